@@ -67,7 +67,8 @@ describe('grouping by cause', () => {
     const otherHosts = { 2: {}, 3: {}, 4: {} }
     const text = exampleMesh(4, Object.fromEntries(Object.keys(otherHosts).map(n => [n, { peers: { 1: undefined } }])))
     const findings = analyze(text).findings.filter(({ rule }) => rule === 'mesh/one-sided-peer')
-    expect(findings.map(({ occurrences }) => occurrences.length)).toEqual([3])
+    // Each of the three has a place in both files.
+    expect(findings.map(({ occurrences }) => occurrences.length)).toEqual([6])
     expect(findings[0]!.id).toMatch(/:(?:\w+\/)?db1$/)
   })
 

@@ -201,9 +201,10 @@ describe('seeds', () => {
 test('matches hosts in any folder by address if a hook sets the key', () => {
   const keyFromHook = { PrivateKey: undefined, PostUp: setKeyHook }
   const mesh = exampleMesh(2, { 2: { interface: keyFromHook, peers: { 1: undefined } } })
-  expect(listFindings('mesh', mesh)).toEqual(['warning mesh/one-sided-peer'])
+  const inBothFiles = ['warning mesh/one-sided-peer', 'warning mesh/one-sided-peer']
+  expect(listFindings('mesh', mesh)).toEqual(inBothFiles)
   const unrelatedFolders = mesh.replace('#- db2/wg0.conf', '#- vpn/other/wg0.conf')
-  expect(listFindings('mesh', unrelatedFolders)).toEqual(['warning mesh/one-sided-peer'])
+  expect(listFindings('mesh', unrelatedFolders)).toEqual(inBothFiles)
 })
 
 test('the fix replaces every secret key of a file with a hook', () => {

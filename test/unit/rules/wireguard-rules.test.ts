@@ -182,6 +182,7 @@ describe('pairs of peers', () => {
     test('reports warnings instead of errors, because peers are matched only by address', () => {
       expect(listFindings('mesh', meshWithoutKeys({ 2: { peers: { 1: undefined } } }))).toEqual([
         'warning mesh/one-sided-peer',
+        'warning mesh/one-sided-peer',
       ])
       expect(
         listFindings(

@@ -34,7 +34,10 @@ export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonl
       safe: fix.safe,
     })
     const listFixes = (other: FindingOccurrence) => (safe.length > 0 ? other.requireFixes('safe') : other.fixes())
-    const globalFixes = occurrences.length > 1 ? listFixes(parent) : []
+    // The places of one mistake have the same fix, which is offered once.
+    const globalFixes = (occurrences.length > 1 ? listFixes(parent) : []).filter(
+      fix => !localFixes.some(({ title, edits }) => title === fix.title && edits.length === fix.edits.length),
+    )
     const fixable = globalFixes.length === 0 ? 0 : occurrences.filter(other => listFixes(other).length > 0).length
     const extent = fixable === occurrences.length ? 'all' : `${fixable} of`
     return [

@@ -9,3 +9,6 @@ export const listRuleIds = (rule: string): readonly string[] => [rule, ruleById.
 
 /** Lists the groups of those ids, the present one first. */
 export const listRuleGroups = (rule: string): readonly string[] => listRuleIds(rule).map(id => id.split('/', 1)[0]!)
+
+/** Checks whether the related locations of a rule's findings are places of them too. */
+export const marksRelated = (rule: string): boolean => ruleById.get(rule)?.marksRelated !== undefined

@@ -26,7 +26,7 @@ import { applyBaseline, type UnusedBaselineEntry } from './baseline.ts'
 import { createFinding, createFindingsWithIds } from './create-finding.ts'
 import { createEntityResolver, type EntityResolver, getLastEntityNameSegment } from './entity-names.ts'
 import type { Finding, RawFinding } from './finding.ts'
-import { listRuleGroups, listRuleIds, ruleById } from './rule-by-id.ts'
+import { listRuleGroups, listRuleIds, marksRelated, ruleById } from './rule-by-id.ts'
 
 /** The parts of the workspace and of the run that suppressions depend on. */
 export interface SuppressionContext {
@@ -229,8 +229,9 @@ function fromComment(parsed: ParsedFile, comment: SuppressionComment): Suppressi
     removal: comment.lineSpan,
     isInSource: true,
     reason: comment.reason,
-    covers: ({ span, formerSpan, root }) =>
+    covers: ({ rule, span, formerSpan, root, related }) =>
       isSpanCovered(parsed, comment, span) ||
+      (marksRelated(rule) && related.some(other => isSpanCovered(parsed, comment, other.span))) ||
       [formerSpan, root?.span].some(other => other && isSpanCovered(parsed, comment, resolveOrigin(other))),
   }
 }

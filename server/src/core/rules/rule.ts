@@ -287,6 +287,11 @@ export interface Rule<S extends RuleScope> {
   readonly valid: string
   /** The rules whose findings supersede the findings of this rule. */
   readonly supersededBy?: readonly Supersession[]
+  /**
+   * Set if the related locations are as much at fault, and so are marked too. The text describes the violation's own
+   * location, as seen from there.
+   */
+  readonly marksRelated?: string
   check(subject: RuleSubjects[S]): Iterable<Violation>
   /**
    * For rules that compare nodes. Reports the problems that the nodes rendered from a template will have, whatever

@@ -37,6 +37,7 @@ import { compareByLocation } from './finding-order.ts'
 import { assessFixes, blamesRightLine, type HarmContext } from './fix-harms/assess-fixes.ts'
 import { stateHarms } from './fix-harms/state-harms.ts'
 import { deduplicateInternalErrors } from './internal-error-findings.ts'
+import { addRelatedPlaces } from './related-places.ts'
 import { type FixSources, mapFixesToSources } from './source-fixes/source-fixes.ts'
 
 export interface CheckResult {
@@ -119,7 +120,7 @@ export function finalizeFindings(
       { unmapped: readable, unsuppressed: shown, reported: findings },
       harms.snapshot.nodes,
     ),
-    findings: markSharedReasons(findings.sort((a, b) => compareByLocation(a, b))),
+    findings: markSharedReasons(findings.map(addRelatedPlaces).sort((a, b) => compareByLocation(a, b))),
     suppressed: applied.flatMap(({ suppressed }) =>
       suppressed.map(entry => ({
         ...entry,

@@ -10,6 +10,7 @@ import { addToGroup } from '../collections/group-by.ts'
 import { addConsequences } from '../findings/consequences.ts'
 import { expandOccurrences, type FindingAtOccurrence, type RawFinding } from '../findings/finding.ts'
 import { dropQuietFindings } from '../findings/quiet-findings.ts'
+import { marksRelated } from '../findings/rule-by-id.ts'
 import { foldSharedRoots } from '../findings/shared-roots.ts'
 import { includeSupersedingRules } from '../findings/supersession.ts'
 import type { Model } from '../model/build-model.ts'
@@ -159,7 +160,8 @@ const indexCrossNodeFindings = memoize(({ crossNodeFindings }: CheckedModel) => 
   const [byRule, byPath] = [new Map<string, RawFinding[]>(), new Map<string, RawFinding[]>()]
   for (const finding of crossNodeFindings) {
     addToGroup(byRule, finding.rule, finding)
-    addToGroup(byPath, finding.span.file.path, finding)
+    const marked = marksRelated(finding.rule) ? finding.related : []
+    for (const { span } of [finding, ...marked]) addToGroup(byPath, span.file.path, finding)
   }
   return { byRule, byPath }
 })

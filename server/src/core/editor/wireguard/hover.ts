@@ -118,7 +118,7 @@ function describeTunnelStatus(mesh: Mesh, peer: MeshPeer, reversePeer: MeshPeer 
     return peer.matchedBy === 'key' && peer.iface.publicKey !== undefined
       ? `The tunnel will not come up, because host ${remoteName} does not list this host as a peer.`
       : `It is unknown whether host ${remoteName} lists this host as a peer.`
-  if (doPresharedKeysMatch(peer.section, reversePeer.section) === false)
+  if (doPresharedKeysMatch(peer, reversePeer) === false)
     return 'The tunnel will not come up, because the preshared keys differ.'
   if (assessEndpoints(mesh, peer) === 'fails')
     return 'The tunnel will not come up, because neither side has a usable Endpoint.'

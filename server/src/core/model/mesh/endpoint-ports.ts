@@ -1,10 +1,24 @@
 /** Compares the port of an Endpoint with the port that the peer listens on. */
 
+import { classifyIpAddress, formatIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { hasUnresolvedBranches, isInUnresolvedBranch } from '../../source/unresolved-branches.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import { getInventoryHost, listOwnAddresses } from './mesh-interfaces.ts'
 import { findEndpointHost, indexPeersByEndpointHost } from './mesh-queries.ts'
+
+/**
+ * Returns the normalized `host:port` of a peer whose public key is known. Endpoints on the local host are skipped
+ * because a forwarder may handle them.
+ */
+export function findEndpointKey({ endpoint, section }: MeshPeer): string | undefined {
+  if (!endpoint || section.publicKey.kind !== 'known' || endpoint.port === 0) return undefined
+  const { address, host, port } = endpoint
+  if (!address) return `${host.toLowerCase()}:${port}`
+  const kind = classifyIpAddress(address)
+  if (kind !== 'public' && kind !== 'private') return undefined
+  return address.family === 6 ? `[${formatIpAddress(address)}]:${port}` : `${formatIpAddress(address)}:${port}`
+}
 
 /** Returns the port that the peer listens on, if the Endpoint has another. It is 0 for a random one. */
 export function findOtherListenPort({ iface, remote, endpoint }: MeshPeer): number | undefined {

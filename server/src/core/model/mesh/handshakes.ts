@@ -10,15 +10,16 @@ import {
   prefixContains,
 } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { haveSamePresharedKey } from '../../syntax/wireguard/keys.ts'
-import { findOtherListenPort, isLikelyWrongPort } from './endpoint-ports.ts'
+import { findEndpointKey, findOtherListenPort, isLikelyWrongPort } from './endpoint-ports.ts'
 import { listForgottenKeys } from './forgotten-keys.ts'
 import { listDoubtfulInterfaces } from './interface-doubts.ts'
+import { assessDisputedKey } from './key-disputes.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import { isShareableSubnet } from './mesh-interfaces.ts'
 import { isLeftoverPair, isSameAddress } from './mesh-queries.ts'
 import { findPeerForAddress, isRoutedElsewhere, routesAllowedIps } from './mesh-routes.ts'
 import { findPeerWithPublicEndpoint } from './private-endpoints.ts'
+import { doPresharedKeysMatch } from './wireguard-keys.ts'
 
 /** Why an Endpoint cannot lead to the peer. A loopback address can, through a forwarder. */
 export type EndpointProblem =
@@ -68,19 +69,6 @@ export const lacksForwarder = ({ iface, endpoint, remote }: MeshPeer): boolean =
   classifyIpAddress(endpoint.address) === 'loopback' &&
   !forwarderPattern.test(iface.file.file.text)
 
-/**
- * Returns the normalized `host:port` of a peer whose public key is known. Endpoints on the local host are skipped
- * because a forwarder may handle them.
- */
-export function findEndpointKey({ endpoint, section }: MeshPeer): string | undefined {
-  if (!endpoint || section.publicKey.kind !== 'known' || endpoint.port === 0) return undefined
-  const { address, host, port } = endpoint
-  if (!address) return `${host.toLowerCase()}:${port}`
-  const kind = classifyIpAddress(address)
-  if (kind !== 'public' && kind !== 'private') return undefined
-  return address.family === 6 ? `[${formatIpAddress(address)}]:${port}` : `${formatIpAddress(address)}:${port}`
-}
-
 export type TunnelState = 'works' | 'uncertain' | 'fails'
 
 /** Decides whether the tunnel of a section comes up. Values that a template fills in are taken to be right. */
@@ -88,13 +76,17 @@ export const assessTunnel = (mesh: Mesh, peer: MeshPeer): TunnelState => getTunn
 
 const getTunnelStates = memoize((mesh: Mesh) =>
   memoize((peer: MeshPeer): TunnelState => {
-    const state =
-      haveMatchingKeys(peer) && ![peer, peer.reverse].some(end => end && isSkipped(mesh, end))
-        ? assessEndpoints(mesh, peer)
-        : 'fails'
-    if (isLeftoverPair(peer)) return state === 'works' ? 'uncertain' : state
+    const ends = peer.reverse ? [peer, peer.reverse] : [peer]
+    const keys = ends.map(end => assessDisputedKey(mesh, end))
+    if (!haveMatchingKeys(peer) || keys.includes('wrong') || ends.some(end => isSkipped(mesh, end))) return 'fails'
+
+    const state = assessEndpoints(mesh, peer)
     const doubtful = listDoubtfulInterfaces(mesh)
-    return state === 'works' && [peer.iface, peer.remote].some(end => end && doubtful.has(end)) ? 'uncertain' : state
+    const isInDoubt =
+      isLeftoverPair(peer) ||
+      keys.includes('doubtful') ||
+      [peer.iface, peer.remote].some(end => end && doubtful.has(end))
+    return state === 'works' && isInDoubt ? 'uncertain' : state
   }),
 )
 
@@ -104,12 +96,13 @@ const isSkipped = (mesh: Mesh, { iface, section }: MeshPeer): boolean =>
 
 export const allZeroKey = `${'A'.repeat(43)}=`
 
-function haveMatchingKeys({ iface, section, remote, reverse, matchedBy }: MeshPeer): boolean {
+function haveMatchingKeys(peer: MeshPeer): boolean {
+  const { iface, section, remote, reverse, matchedBy } = peer
   const key = knownValue(section.publicKey)
   if (key === allZeroKey || [iface, remote].some(end => end && knownValue(end.file.interface.privateKey)?.isZero))
     return false
   if (key !== undefined && key === iface.publicKey) return false
-  if (reverse) return haveSamePresharedKey(section, reverse.section) !== false
+  if (reverse) return doPresharedKeysMatch(peer, reverse) !== false
   if (!remote || remote.file.linesMayBeElsewhere) return true
   const isCertain = matchedBy === 'key' && iface.publicKey !== undefined
   // Without keys, the handshake fails only if every remote [Peer] section is known to refer to another interface.
@@ -127,7 +120,7 @@ export function assessEndpoints(mesh: Mesh, peer: MeshPeer): TunnelState {
 }
 
 /** Decides whether one end can start the handshake. */
-function assessCall(mesh: Mesh, peer: MeshPeer): TunnelState {
+export function assessCall(mesh: Mesh, peer: MeshPeer): TunnelState {
   const { section, endpoint, reverse } = peer
   if (section.endpoint.kind === 'absent') return hasNoEndpoint(peer) ? 'fails' : 'uncertain'
   const port = findOtherListenPort(peer)

@@ -29,13 +29,16 @@ export function formatHostPair(a: MeshInterface, b: MeshInterface): string {
   return [a.host.name, b.host.name].sort().join('/')
 }
 
+/** Checks whether a file shows all of its peers, each with a public key or a stand-in for it. */
+export function showsAllPeers({ file }: MeshInterface): boolean {
+  const hasKey = ({ publicKey, settings }: MeshPeer['section']): boolean =>
+    publicKey.kind === 'known' || settings.some(({ key, placeholder }) => key === 'PublicKey' && placeholder)
+  return !file.template && !file.linesMayBeElsewhere && file.peers.every(hasKey)
+}
+
 /** Checks whether every peer's public key in the file is known, so that the absence of a key can be proven. */
 export function areAllPeerKeysKnown(iface: MeshInterface): boolean {
-  return (
-    !iface.file.template &&
-    !iface.file.linesMayBeElsewhere &&
-    iface.file.peers.every(peer => peer.publicKey.kind === 'known')
-  )
+  return showsAllPeers(iface) && iface.file.peers.every(peer => peer.publicKey.kind === 'known')
 }
 
 /**

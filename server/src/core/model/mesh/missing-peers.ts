@@ -12,13 +12,13 @@ import type { Node } from '../node/node.ts'
 import { findInternodeAddress, getForwardingTables } from './forwarding-tables.ts'
 import type { MeshInterface } from './mesh.ts'
 import {
-  areAllPeerKeysKnown,
   findUncoveredAddresses,
   getNodeInterfaces,
   hasUnknownAllowedIps,
   isInTunnelNetwork,
   isLeftoverPair,
   isSameAddress,
+  showsAllPeers,
 } from './mesh-queries.ts'
 import type { RouteFault } from './route-faults.ts'
 
@@ -97,7 +97,7 @@ function findMissingPeers(cluster: Cluster): ReadonlyMap<MeshMember, readonly Me
     .map(member => ({ member, addressIndex: addresses.indexOf(member.address) }))
   for (const sender of members) {
     const { interfaces } = sender
-    if (hasUnknownAllowedIps(interfaces) || !interfaces.every(areAllPeerKeysKnown)) continue
+    if (hasUnknownAllowedIps(interfaces) || !interfaces.every(showsAllPeers)) continue
     const peerRows = interfaces.map(iface => sourcePeers.get(iface)!)
     const missing = targets.filter(
       ({ member, addressIndex }) =>

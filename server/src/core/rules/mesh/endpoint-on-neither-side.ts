@@ -1,8 +1,7 @@
 /** Reports two hosts that list each other as peers, both without an Endpoint. */
 
 import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
-import { joinTexts, text, type Wording } from '../../format/text.ts'
-import { prefixContains } from '../../ip/ip-network.ts'
+import { joinTexts, text } from '../../format/text.ts'
 import { interfaceTunnelEntity, settingEntity } from '../../model/entity.ts'
 import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
 import { findListenPort } from '../../model/mesh/endpoint-ports.ts'
@@ -14,6 +13,7 @@ import { nameInterface } from '../shared/interface-messages.ts'
 import { addPeerLinesWithKeepalive, needsKeepalive } from '../shared/peer-edits.ts'
 import { supersededByUnmatchedPeer } from '../shared/supersessions.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
+import { offerHub } from './hub-advice.ts'
 import { downgradeIfPeerUncertain } from './uncertain-peers.ts'
 
 export default defineRule({
@@ -40,8 +40,8 @@ export default defineRule({
       'On the chosen host, add Endpoint and `PersistentKeepalive = 25` to the [Peer] section for the other host.',
     ),
     joinSentences(
-      "To use a gateway instead, delete this tunnel's [Peer] sections on both hosts.",
-      'As long as they exist, WireGuard will not use the gateway.',
+      "To use a hub instead, delete this tunnel's [Peer] sections on both hosts, because they take precedence.",
+      'The hub must forward packets, as with `net.ipv4.ip_forward = 1`, and both hosts then depend on it.',
     ),
   ),
   errorMessages: ['Destination address required'],
@@ -102,6 +102,38 @@ PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
 AllowedIPs = 10.20.1.11/32
 PersistentKeepalive = 25
 `,
+    `
+#- mesh: 3
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[mesh/endpoint-on-neither-side]: depends on db1
+#- db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.20.1.13/24
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.0/24
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+`,
   ],
   valid: `
 #- mesh: 2
@@ -122,7 +154,6 @@ PersistentKeepalive = 25
     for (const { a, b } of mesh.tunnels) {
       if (!hasNoEndpoint(a) || !hasNoEndpoint(b)) continue
       const [localName, remoteName] = [nameInterface(a.iface), nameInterface(b.iface)]
-      const gateway = findGatewayName(a)
       const terms = getWireGuardTerms(a.iface.file)
       const violation = {
         span: a.section.publicKeySpan ?? a.section.header,
@@ -130,8 +161,6 @@ PersistentKeepalive = 25
           text`The tunnel between ${localName} and ${remoteName} will never come up,`,
           text`because neither has an ${terms.key('Endpoint')}`,
         ),
-        detail:
-          gateway && text`If you meant to send the traffic through ${gateway}, delete both ${terms.peerSections}.`,
         help: joinTexts(
           text`Add an ${terms.key('Endpoint')} and ${code(terms.assign('PersistentKeepalive', 25))}`,
           'on the side that can reach the other',
@@ -145,7 +174,7 @@ PersistentKeepalive = 25
         entities: [interfaceTunnelEntity(a.iface, b.iface)],
         fixes: () => [...createEndpointFixes(mesh, a), ...createEndpointFixes(mesh, b)].slice(0, 1),
       }
-      yield downgradeIfPeerUncertain(violation, a, b)
+      yield downgradeIfPeerUncertain(offerHub(violation, mesh, a), a, b)
     }
   },
 })
@@ -173,17 +202,6 @@ function reportIsolatedInterface({ file, span }: MeshInterface): Violation {
     help: `Set the ${terms.key('ListenPort')} that the peers call, or add an ${terms.key('Endpoint')} for each peer`,
     entities: [settingEntity(file, 'ListenPort')],
   }
-}
-
-/** Finds the name of another peer that has an endpoint and whose AllowedIPs also cover the remote host. */
-function findGatewayName({ iface, remote }: MeshPeer): Wording | undefined {
-  const gateway = iface.peers.find(
-    other =>
-      other.remote !== remote &&
-      other.endpoint &&
-      other.prefixes.some(({ prefix }) => remote!.addresses.some(({ address }) => prefixContains(prefix, address))),
-  )
-  return gateway && (gateway.remote ? nameInterface(gateway.remote) : (gateway.section.name ?? 'the other peer'))
 }
 
 /**

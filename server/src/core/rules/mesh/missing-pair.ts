@@ -8,10 +8,10 @@ import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { isShareableSubnet } from '../../model/mesh/mesh-interfaces.ts'
 import {
-  areAllPeerKeysKnown,
   formatInterfaceName,
   hasUnknownAllowedIps,
   ownsOrRoutesAddress,
+  showsAllPeers,
 } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -157,7 +157,7 @@ PersistentKeepalive = 25
     const interfaces = mesh.interfaces.filter(
       iface =>
         iface.node?.counted &&
-        areAllPeerKeysKnown(iface) &&
+        showsAllPeers(iface) &&
         !hasUnknownAllowedIps([iface]) &&
         !iface.file.interface.addressesUnknown,
     )

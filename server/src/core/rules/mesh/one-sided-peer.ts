@@ -12,6 +12,7 @@ import {
   hasUnknownAllowedIps,
   isInTunnelNetwork,
   isLinkLocal,
+  showsAllPeers,
 } from '../../model/mesh/mesh-queries.ts'
 import { findPeerForAddress } from '../../model/mesh/mesh-routes.ts'
 import { hasNoPeers } from '../../model/mesh/missing-peers.ts'
@@ -22,6 +23,7 @@ import { missingPathSymptoms } from '../shared/missing-path-messages.ts'
 import { addReversePeer } from '../shared/peer-edits.ts'
 import { supersededByBrokenRoute } from '../shared/supersessions.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
+import { findUsableHub, offerHub } from './hub-advice.ts'
 import { downgradeIfPeerUncertain } from './uncertain-peers.ts'
 import { describeUnlistedHost } from './unlisted-host.ts'
 
@@ -51,6 +53,7 @@ export default defineRule({
   errorMessages: ['Received invalid initiation message'],
   sources: ['Measured with three nodes: if A lists B but B does not list A, there is no handshake and no error'],
   supersededBy: [...supersededByBrokenRoute, { rule: 'mesh/wrong-public-key', sharing: 'tunnel' }],
+  marksRelated: 'the other host lists this one here',
   invalid: `
 #- db1/wg0.conf
 [Interface]
@@ -67,6 +70,7 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 #- db2/wg0.conf
 [Interface]
+#^^^^^^^^^^ 💡 error[mesh/one-sided-peer]: does not list host db1
 PrivateKey = foretellExampleKeyOfDb2///////////////////A=
 Address = 10.20.1.12/24
 ListenPort = 51820
@@ -97,6 +101,7 @@ Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25
 #- dc1/db2/wg0.conf
 [Interface]
+#^^^^^^^^^^ 💡 warning[mesh/one-sided-peer]: matched by address
 Address = 10.20.1.12/24
 ListenPort = 51820
 MTU = 1420
@@ -127,12 +132,16 @@ PersistentKeepalive = 25
 function* checkPeers(mesh: Mesh, peers: readonly MeshPeer[]): Iterable<Violation> {
   const oneSided = peers.filter(peer => isOneSided(mesh, peer))
   // If most of its peers do list a host, the mistake is in the files of the others.
-  const isUnlisted = oneSided.length > 1 && 2 * oneSided.length > peers.length
+  const isUnlisted =
+    oneSided.length > 1 && 2 * oneSided.length > peers.length && !oneSided.every(peer => findUsableHub(mesh, peer))
   const shared = isUnlisted && describeUnlistedHost(mesh, oneSided, oneSided.every(areBothKeysKnown))
+  const report = (peer: MeshPeer): Violation => {
+    const violation = createViolation(mesh, peer, peer.remote!)
+    return shared ? { ...violation, ...shared } : offerHub(violation, mesh, peer)
+  }
+
   for (const peer of peers) {
-    const violation = oneSided.includes(peer)
-      ? { ...createViolation(mesh, peer, peer.remote!), ...shared }
-      : checkAddresses(peer)
+    const violation = oneSided.includes(peer) ? report(peer) : checkAddresses(peer)
     if (violation)
       yield downgradeIfPeerUncertain(violation, areBothKeysKnown(peer) ? undefined : { ...peer, matchedBy: 'likely' })
   }
@@ -157,10 +166,14 @@ const areBothKeysKnown = ({ matchedBy, iface }: MeshPeer) => matchedBy === 'key'
 /** Checks that the remote file definitely has no [Peer] section for this host. */
 function isOneSided(mesh: Mesh, peer: MeshPeer): boolean {
   const { iface, remote, reverse } = peer
-  if (!remote || reverse || remote === iface || !areAllPeerKeysKnown(remote) || hasDuplicateKey(mesh, remote))
-    return false
+  if (!remote || reverse || remote === iface || !showsAllPeers(remote) || hasDuplicateKey(mesh, remote)) return false
+  if (areBothKeysKnown(peer) && areAllPeerKeysKnown(remote)) return true
+
+  // Unrelated examples have stand-ins for keys too, and their addresses often fit by chance.
+  const isInUse = areAllPeerKeysKnown(remote) || remote.node !== undefined || remote.peers.some(other => other.reverse)
+
   // Without keys, this is certain only if every section of the remote file is known to be for another host.
-  return areBothKeysKnown(peer) || (!iface.file.linesMayBeElsewhere && remote.peers.every(other => other.remote))
+  return isInUse && !iface.file.linesMayBeElsewhere && remote.peers.every(other => other.remote)
 }
 
 /** Even if the host's key is unknown, no section of the remote file works for it unless one allows its address. */
@@ -181,6 +194,7 @@ function checkAddresses({ iface, remote, reverse, section }: MeshPeer): Violatio
       describeSymptoms(iface, remote),
     ),
     help: text`Add ${localName} as a peer to ${remote.file.file}, or correct ${terms.key('AllowedIPs')} in that file`,
+    related: [{ span: remote.span, message: msg`no peer in this file allows host ${formatInterfaceName(iface)}` }],
     entities: [interfaceTunnelEntity(iface, remote)],
     relatedEntities: [hostEntity(iface), hostEntity(remote)],
   }

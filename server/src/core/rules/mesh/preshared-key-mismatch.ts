@@ -3,10 +3,8 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
-import type { MeshPeer } from '../../model/mesh/mesh.ts'
 import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
-import { doPresharedKeysMatch } from '../../model/mesh/wireguard-keys.ts'
-import type { Span } from '../../source/span.ts'
+import { doPresharedKeysMatch, findPresharedKeySpan } from '../../model/mesh/wireguard-keys.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { supersededByUnmatchedPeer } from '../shared/supersessions.ts'
@@ -20,8 +18,10 @@ export default defineRule({
   certainty: 'proven',
   versions: 'all',
   title: 'mismatched WireGuard preshared keys',
-  description:
+  description: joinSentences(
     'Reports a tunnel that has different preshared keys on its two sides, or a preshared key on only one side.',
+    'A stand-in, such as `REDACTED`, counts as a key.',
+  ),
   rationale: joinSentences(
     'The tunnel never comes up, and neither side reports the reason.',
     'The handshake completes only if both sides use the same preshared key, or both use none.',
@@ -83,7 +83,7 @@ PersistentKeepalive = 25
   valid: '#- mesh: 2',
   *check(mesh) {
     for (const { a, b } of mesh.tunnels) {
-      if (mayBeSetElsewhere(a) || mayBeSetElsewhere(b) || doPresharedKeysMatch(a.section, b.section) !== false) continue
+      if ([a, b].some(({ iface }) => iface.file.linesMayBeElsewhere) || doPresharedKeysMatch(a, b) !== false) continue
       const [offender, other] = findPresharedKeySpan(b) ? [b, a] : [a, b]
       const [localName, remoteName] = [nameInterface(offender.iface), nameInterface(other.iface)]
       yield downgradeIfPeerUncertain(
@@ -116,12 +116,3 @@ PersistentKeepalive = 25
     }
   },
 })
-
-function mayBeSetElsewhere({ iface }: MeshPeer): boolean {
-  const { linesMayBeElsewhere, interface: interfaceSection } = iface.file
-  return linesMayBeElsewhere || interfaceSection.hooks.some(({ fullCommand }) => /\bpreshared-key\b/.test(fullCommand))
-}
-
-function findPresharedKeySpan({ section: { presharedKey } }: MeshPeer): Span | undefined {
-  return presharedKey.kind === 'known' && !presharedKey.value.isZero ? presharedKey.value.span : undefined
-}

@@ -3,7 +3,7 @@
 import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, renderText, text } from '../../format/text.ts'
 import { hostEntity, peerEntity } from '../../model/entity.ts'
-import { findEndpointKey } from '../../model/mesh/handshakes.ts'
+import { findEndpointKey } from '../../model/mesh/endpoint-ports.ts'
 import type { MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'

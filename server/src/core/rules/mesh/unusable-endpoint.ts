@@ -8,11 +8,13 @@ import { classifyIpAddress, formatIpAddress, formatIpPrefix } from '../../ip/ip-
 import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
 import { findListenPort } from '../../model/mesh/endpoint-ports.ts'
 import { findEndpointProblem, lacksForwarder } from '../../model/mesh/handshakes.ts'
-import type { MeshPeer } from '../../model/mesh/mesh.ts'
-import type { FindingEffect } from '../rule.ts'
+import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
+import type { FindingEffect, Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { supersededByUnmatchedPeer } from '../shared/supersessions.ts'
+import { adviseOnAllowedIps } from './allowed-endpoint.ts'
+import { offerHub } from './hub-advice.ts'
 
 export default defineRule({
   id: 'mesh/unusable-endpoint',
@@ -39,7 +41,10 @@ export default defineRule({
     'Packets to this Endpoint never reach the peer, but wg accepts the address without an error.',
     'If the address is inside the tunnel, the encrypted packets are routed back into the tunnel.',
   ),
-  remedy: 'Set Endpoint to the address that the peer has outside the tunnel.',
+  remedy: joinSentences(
+    'Set Endpoint to the address that the peer has outside the tunnel.',
+    'If it is that address already, take it out of AllowedIPs, or add a route for it through your ordinary gateway.',
+  ),
   sources: [
     'Measured with wireguard-tools 1.0.20210914: 0.0.0.0, 127.0.0.1, 224.0.0.1 and own addresses as endpoints',
     'Measured with wireguard-tools 1.0.20210914: an endpoint inside AllowedIPs',
@@ -94,28 +99,50 @@ Endpoint = 127.0.0.1:3333
 #          ^^^^^^^^^ info[mesh/unusable-endpoint]: this host
 PersistentKeepalive = 25
 `,
+    `
+#- mesh: 2
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32, 192.0.2.2/32
+Endpoint = 192.0.2.2:51820
+#          ^^^^^^^^^ 💡 error[mesh/unusable-endpoint]: out of AllowedIPs
+PersistentKeepalive = 25
+`,
   ],
   valid: '#- mesh: 2',
   *check(mesh) {
-    for (const iface of mesh.interfaces)
-      for (const peer of iface.peers) {
-        const problem = describeEndpointProblem(peer)
-        if (problem === undefined) continue
-        const isLoopback = classifyIpAddress(peer.endpoint!.address!) === 'loopback'
-        yield {
-          effect: isLoopback ? getLoopbackEffect(peer) : 'never-works',
-          span: peer.endpoint!.hostSpan,
-          headline: text`Endpoint ${formatIpAddress(peer.endpoint!.address!)} ${problem}`,
-          help: joinTexts(
-            text`Use the address that ${peer.remote ? nameInterface(peer.remote) : 'the peer'}`,
-            isLoopback ? 'has outside the tunnel, unless a forwarder listens on this port' : 'has outside the tunnel',
-          ),
-          entities: [peerEntity(iface.file, peer.section)],
-          relatedEntities: [hostEntity(iface), ...(peer.remote ? [interfaceTunnelEntity(iface, peer.remote)] : [])],
-        }
-      }
+    for (const peer of mesh.interfaces.flatMap(({ peers }) => peers)) {
+      const problem = describeEndpointProblem(peer)
+      if (problem !== undefined) yield createViolation(mesh, peer, problem)
+    }
   },
 })
+
+function createViolation(mesh: Mesh, peer: MeshPeer, problem: string): Violation {
+  const { iface } = peer
+  const isLoopback = classifyIpAddress(peer.endpoint!.address!) === 'loopback'
+  const violation: Violation = {
+    effect: isLoopback ? getLoopbackEffect(peer) : 'never-works',
+    span: peer.endpoint!.hostSpan,
+    headline: text`Endpoint ${formatIpAddress(peer.endpoint!.address!)} ${problem}`,
+    help: joinTexts(
+      text`Use the address that ${peer.remote ? nameInterface(peer.remote) : 'the peer'}`,
+      isLoopback ? 'has outside the tunnel, unless a forwarder listens on this port' : 'has outside the tunnel',
+    ),
+    entities: [peerEntity(iface.file, peer.section)],
+    relatedEntities: [hostEntity(iface), ...(peer.remote ? [interfaceTunnelEntity(iface, peer.remote)] : [])],
+  }
+
+  const advice = findEndpointProblem(peer)?.kind === 'inside-tunnel' && adviseOnAllowedIps(mesh, peer)
+  return advice ? { ...violation, ...advice } : offerHub(violation, mesh, peer)
+}
 
 /** No forwarder can listen on the port of the interface itself. */
 const getLoopbackEffect = ({ iface, endpoint }: MeshPeer): FindingEffect =>

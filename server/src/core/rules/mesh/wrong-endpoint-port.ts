@@ -14,6 +14,7 @@ import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { supersededByUnmatchedPeer } from '../shared/supersessions.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
+import { offerHub } from './hub-advice.ts'
 
 export default defineRule({
   id: 'mesh/wrong-endpoint-port',
@@ -150,7 +151,8 @@ PersistentKeepalive = 25
         const port = findOtherListenPort(peer)
         if (port === undefined) continue
         const isDown = peer.reverse !== undefined && assessEndpoints(mesh, peer) === 'fails'
-        if (isLikelyWrongPort(mesh, peer, port) || (isDown && port === 0)) yield createViolation(peer, port, isDown)
+        if (isLikelyWrongPort(mesh, peer, port) || (isDown && port === 0))
+          yield offerHub(createViolation(peer, port, isDown), mesh, peer)
         else if (port !== 0 && mayBeForwarded(peer))
           yield {
             ...createViolation(peer, port, false),

@@ -1,12 +1,14 @@
 /** Reports a [Peer] section that describes a known host but does not have that host's public key. */
 
-import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { renderText, text } from '../../format/text.ts'
-import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
-import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { joinTexts, renderText, text } from '../../format/text.ts'
+import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
+import { getKeyDisputes, type KeyDispute } from '../../model/mesh/key-disputes.ts'
+import type { MeshPeer } from '../../model/mesh/mesh.ts'
+import { findEndpointHost, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
@@ -14,13 +16,14 @@ import { getWireGuardTerms } from '../wireguard-terms.ts'
 export default defineRule({
   id: 'mesh/wrong-public-key',
   scope: 'mesh',
-  effects: ['never-works'],
+  effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard peer with the wrong public key',
   description: joinSentences(
     'Reports a [Peer] section that has the wrong PublicKey.',
     'The rule applies only if Foretell can tell which host the section describes.',
+    'Without the private key of that host, it warns if its peers list different public keys for it.',
   ),
   rationale: joinParagraphs(
     'The other host silently drops the handshake, which is encrypted for the wrong key.',
@@ -54,6 +57,51 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  moreInvalid: [
+    `
+#- mesh: 3
+#- db1/wg0.conf
+[Interface]
+PostUp = wg set %i private-key /etc/wireguard/private.key
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/32
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/wrong-public-key]: different public keys
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+#- db3/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb3///////////////////A=
+Address = 10.20.1.13/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
+#           ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[mesh/wrong-public-key]: different public keys
+AllowedIPs = 10.20.1.11/32
+Endpoint = 192.0.2.1:51820
+PersistentKeepalive = 25
+`,
+  ],
   valid: '#- mesh: 2',
   *check(mesh) {
     for (const { peer, intended, reason } of mesh.misdirectedPeers) {
@@ -87,5 +135,45 @@ PersistentKeepalive = 25
               ],
       }
     }
+
+    for (const [peer, dispute] of getKeyDisputes(mesh))
+      if (knownValue(peer.section.publicKey) !== dispute.likelyKey) yield reportDisputedKey(peer, dispute)
   },
 })
+
+function reportDisputedKey(peer: MeshPeer, { sides, likelyKey, isObserved }: KeyDispute): Violation {
+  const { iface, remote, section } = peer
+  const span = section.publicKeySpan ?? section.header
+  const name = remote ? formatInterfaceName(remote) : (section.name ?? findEndpointHost(peer)!)
+  const opponents = [...sides].flatMap(([key, peers]) => (key === knownValue(section.publicKey) ? [] : peers))
+  const command = code(`wg show ${remote?.interfaceName ?? iface.interfaceName} public-key`)
+  return {
+    span,
+    effect: 'breaks-later',
+    headline: text`The peers of host ${name} list different public keys for it, so a tunnel will never come up`,
+    detail: joinTexts(
+      text`Host ${nameInterface(iface)} has this key, and ${opponents.length} other [host has|hosts have] another.`,
+      'An interface has only one key, and drops the handshakes that are made for any other.',
+    ),
+    // Most files may still have the old key of a rotation.
+    help: isObserved
+      ? text`Use the key that the saved output of ${name} shows, which starts with ${likelyKey!.slice(0, 8)}`
+      : text`Run ${command} on ${name}, and use that key in the file of every peer`,
+    related: opponents.slice(0, 20).map(other => ({
+      span: other.section.publicKeySpan ?? other.section.header,
+      message: msg`the key that host ${formatInterfaceName(other.iface)} has for ${name}`,
+    })),
+    entities: [remote ? interfaceTunnelEntity(iface, remote) : peerEntity(iface.file, section)],
+    cause: `keys of ${name}`,
+    fixes: () =>
+      likelyKey === undefined
+        ? []
+        : [
+            {
+              title: `Use the key that other hosts have for ${name}`,
+              safe: false,
+              edits: [replaceSpan(span, likelyKey)],
+            },
+          ],
+  }
+}

@@ -10,6 +10,7 @@ import { formatIpPrefix, prefixContains, toIpPrefix } from '../../ip/ip-network.
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { isRightNode } from '../../model/cluster/rank-values.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { getKeyDisputes } from '../../model/mesh/key-disputes.ts'
 import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findNodeSubnet } from '../../model/node/node-subnet.ts'
@@ -65,8 +66,13 @@ function compareNodes({ nodes, datacenters }: Cluster, files: ComparedFiles): re
 export const listOddMeshLines = memoize((mesh: Mesh): readonly OddLine[] => {
   const interfaces = mesh.interfaces.map(iface => readSections(iface, false)[0] ?? { host: '', lines: new Map() })
   const peers = mesh.interfaces.flatMap(iface => readSections(iface, true))
+
+  // The rule about disputed keys weighs saved output too, and picks no side in a tie.
+  const disputed = new Set(
+    [...getKeyDisputes(mesh).keys()].map(({ section }) => section.publicKeySpan && getSpanKey(section.publicKeySpan)),
+  )
   return [
-    ...comparePeers(peers),
+    ...comparePeers(peers).filter(({ span }) => !disputed.has(getSpanKey(span))),
     ...compareKeys(peers, 'the other peers have'),
     ...compareWithRemotes(mesh, interfaces, peers),
     ...compareValues(interfaces, 'the other hosts have'),
