@@ -201,6 +201,9 @@ const symbolKinds: { readonly [K in editor.SymbolKind]: SymbolKind } = {
   setting: SymbolKind.Property,
   keyspace: SymbolKind.Module,
   table: SymbolKind.Class,
+  type: SymbolKind.Struct,
+  index: SymbolKind.Key,
+  column: SymbolKind.Field,
   peer: SymbolKind.Interface,
   interface: SymbolKind.Class,
 }

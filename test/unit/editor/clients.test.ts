@@ -133,14 +133,15 @@ describe('rename', () => {
   test('works from the file of a client', () => {
     expect(rename(springFile('d$0c1'), 'ams')).toContain('cassandra-rackdc.properties: ams')
     expect(rename(driverFile('basic.session-keyspace = s$0hop'), 'store')).toEqual([
-      'application.conf: store',
       'schema.cql: store',
+      'application.conf: store',
+      'application.conf: store',
     ])
   })
 
   test('is rejected if a client would keep the old name or get another one', () => {
     const composed = driverFile('n = 1', 'basic.load-balancing-policy.local-datacenter = dc${datastax-java-driver.n}')
     expect(rename(rackDc + composed, 'ams')).toContain('client shop')
-    expect(rename(driverFile('basic.session-keyspace = s$0hop'), 'Store')).toContain('client shop')
+    expect(rename(driverFile('basic.session-keyspace = s$0hop'), 'Store')).toMatch(/needs quotes.*application\.conf/)
   })
 })

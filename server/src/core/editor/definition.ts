@@ -5,25 +5,31 @@ import { listFilesInSameClusters } from '../refactorings/cluster-files.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { findQueryReferences, findSchemaName, listDeclarations } from './cql/query-names.ts'
-import { findTableOccurrences } from './cql/table-occurrences.ts'
+import { findNameAtOffset } from './cql/names/name-index.ts'
+import { findDeclarations, findNameReferences, isSchemaObject } from './cql/names/resolve-names.ts'
 import type { Definition } from './editor-types.ts'
+import { getEntityKind } from './occurrences/named-entity.ts'
 import { findOccurrenceAtOffset, getNameOccurrences } from './occurrences/occurrences.ts'
-import { findEntityReferences, isSameSpan } from './rename/entity.ts'
+import { findEntityOccurrences, isSameSpan } from './rename/entity.ts'
 import { findWireGuardDefinition, findWireGuardReferences } from './wireguard/definition.ts'
 
 export function findDefinition(snapshot: Snapshot, path: string, offset: number): Definition | undefined {
   const tunnel = findWireGuardDefinition(snapshot, path, offset)
   if (tunnel) return tunnel
-  const tables = findTableOccurrences(snapshot, path, offset)
-  if (tables) return createDefinition(tables.current.span, tables.all)
-  const name = findSchemaName(snapshot, path, offset)
-  if (name) return { originSpan: name.span, targets: listDeclarations(name) }
+
+  const name = findNameAtOffset(snapshot, path, offset)
+  if (name && isSchemaObject(name)) {
+    const targets = findDeclarations(snapshot, name)
+    return targets.length > 0 ? { originSpan: name.span, targets } : undefined
+  }
+
   const current = findOccurrenceAtOffset(snapshot, path, offset)
   if (!current) return undefined
   return createDefinition(
     current.span,
-    getNameOccurrences(snapshot).filter(occurrence => occurrence.entity === current.entity),
+    getEntityKind(current.entity) === 'keyspace'
+      ? findEntityOccurrences(snapshot, current)
+      : getNameOccurrences(snapshot).filter(occurrence => occurrence.entity === current.entity),
   )
 }
 
@@ -48,11 +54,13 @@ export function findReferences(
 ): readonly Span[] {
   const tunnels = findWireGuardReferences(snapshot, path, offset)
   if (tunnels.length > 0) return tunnels
-  const inCql = findTableOrColumnReferences(snapshot, path, offset, files ?? [...snapshot.parsed.values()])
-  if (inCql) return inCql
+
+  const name = findNameAtOffset(snapshot, path, offset)
+  if (name && isSchemaObject(name)) return findNameReferences(snapshot, name, files)
+
   const current = findOccurrenceAtOffset(snapshot, path, offset)
   if (!current) return []
-  const references = findEntityReferences(snapshot, current.entity, current.name)
+  const references = findEntityOccurrences(snapshot, current, files).map(({ span }) => span)
   if (current.entity.kind !== 'address') return references
   const literals = (files ?? listFilesInSameClusters(snapshot, path)).flatMap(file =>
     findAddressLiterals(file, current.name.includes(':') ? 6 : 4),
@@ -61,22 +69,4 @@ export function findReferences(
     address === current.name && !references.some(reference => isSameSpan(reference, span)) ? span : [],
   )
   return [...references, ...extraReferences]
-}
-
-function findTableOrColumnReferences(
-  snapshot: Snapshot,
-  path: string,
-  offset: number,
-  files: readonly ParsedFile[],
-): readonly Span[] | undefined {
-  const listInSchemas = (schema: string, position: number) =>
-    findTableOccurrences(snapshot, schema, position)?.all.map(({ span }) => span)
-  const name = findSchemaName(snapshot, path, offset)
-  if (!name) return listInSchemas(path, offset)
-  // The first character of a declaration may be a quote.
-  const inSchemas = listDeclarations(name).flatMap(span => listInSchemas(span.file.path, span.start + 1) ?? span)
-  return [
-    ...new Set([...inSchemas, ...(listInSchemas(path, offset) ?? [])]),
-    ...findQueryReferences(snapshot, name, files),
-  ]
 }

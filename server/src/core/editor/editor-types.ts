@@ -91,7 +91,19 @@ export interface InlayHint {
 }
 
 export type SymbolKind =
-  'cluster' | 'datacenter' | 'rack' | 'node' | 'section' | 'setting' | 'keyspace' | 'table' | 'peer' | 'interface'
+  | 'cluster'
+  | 'datacenter'
+  | 'rack'
+  | 'node'
+  | 'section'
+  | 'setting'
+  | 'keyspace'
+  | 'table'
+  | 'type'
+  | 'index'
+  | 'column'
+  | 'peer'
+  | 'interface'
 
 export interface DocumentSymbol {
   readonly name: string
@@ -160,7 +172,7 @@ export interface SemanticToken {
 export interface WorkspaceSymbol {
   readonly name: string
   readonly kind: SymbolKind
-  /** The name of the containing cluster or datacenter. */
+  /** The name of the containing cluster, datacenter, keyspace, table or type. */
   readonly container: string
   readonly span: Span
 }

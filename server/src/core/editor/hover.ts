@@ -25,6 +25,7 @@ import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
 import { getClientLevelHover } from './clients/hover.ts'
 import { getCodeStatementHover } from './clients/statement-hover.ts'
 import { getCqlHover } from './cql/hover.ts'
+import { getCqlNameHover } from './cql/schema-hover.ts'
 import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
 import { getDeploymentVariableHover, getImageVariableHover } from './deployments/variable-hover.ts'
 import type { EditorCommand, Hover, LayeredHover } from './editor-types.ts'
@@ -161,7 +162,8 @@ function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number)
   const occurrence = findOccurrenceAtOffset(snapshot, path, offset)
   const entityHover = occurrence && getOccurrenceHover(snapshot, occurrence)
   if (parsed.kind === 'foretell-yaml') return getProjectConfigHover(snapshot, parsed, offset, entityHover)
-  if (entityHover) return entityHover
+  const nameHover = entityHover ?? getCqlNameHover(snapshot, path, offset)
+  if (nameHover) return nameHover
   switch (parsed.kind) {
     case 'cassandra-yaml':
       return getInitialTokenHover(snapshot, parsed, offset) ?? getCassandraYamlHover(snapshot, parsed, offset)

@@ -1,6 +1,8 @@
-/** Workspace symbols: search by name for clusters, datacenters, racks, nodes and keyspaces. */
+/** Workspace symbols: search by name for clusters, datacenters, racks, nodes, and what schemas define. */
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
+import { redactMessage } from '../source/redact-secrets.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { type IndexedName, listDefinedNames } from './cql/names/name-index.ts'
 import type { WorkspaceSymbol } from './editor-types.ts'
 
 /** Returns the symbols whose name contains the letters of the query in order. An empty query matches all symbols. */
@@ -26,8 +28,28 @@ export function getWorkspaceSymbols(snapshot: Snapshot, query: string): readonly
   }
   for (const { name, nameSpan, cluster } of snapshot.keyspaces)
     symbols.push({ name, kind: 'keyspace', container: formatClusterName(cluster?.name ?? ''), span: nameSpan })
-  return symbols.filter(symbol => matchesSubsequence(symbol.name, query))
+
+  // `shop.orders` finds the table `orders` of that keyspace.
+  const matches = ({ name, container }: WorkspaceSymbol) =>
+    matchesSubsequence(query.includes('.') ? `${container}.${name}` : name, query)
+  return [
+    ...symbols.filter(({ name }) => matchesSubsequence(name, query)),
+    ...listDefinedNames(snapshot).flatMap(toSchemaSymbol).filter(matches).map(redactSymbol),
+  ]
 }
+
+function toSchemaSymbol({ kind, name, keyspace, owner, span }: IndexedName): readonly WorkspaceSymbol[] {
+  const container = [keyspace, owner].filter(Boolean).join('.')
+  if (kind === 'column' || kind === 'field') return [{ name, kind: 'column', container, span }]
+  return kind === 'table' || kind === 'type' || kind === 'index' ? [{ name, kind, container, span }] : []
+}
+
+/** A secret key can be pasted where a name belongs. */
+const redactSymbol = (symbol: WorkspaceSymbol): WorkspaceSymbol => ({
+  ...symbol,
+  name: redactMessage(symbol.name),
+  container: redactMessage(symbol.container),
+})
 
 /** Checks whether the letters are a case-insensitive subsequence of a name, which is how editors match symbols. */
 export function matchesSubsequence(name: string, letters: string): boolean {

@@ -17,9 +17,12 @@ import { looksLikeCql } from '../../syntax/cql/detection.ts'
 import { parseShellCommands, type ShellCommand } from '../../syntax/shell/shell-commands.ts'
 import { expandShellConstants, type ShellEnvironment } from './shell-constants.ts'
 
-/** Finds the CQL in a script. Returns only texts with keyspace or table statements. */
+/** Finds every text that a script passes to cqlsh. */
+export const findCqlshInput = (script: MappedText): readonly MappedText[] => scanScript(script, 0)
+
+/** Like `findCqlshInput`, but returns only texts with keyspace or table statements. */
 export function findCqlInShell(script: MappedText): readonly MappedText[] {
-  return scanScript(script, 0).filter(({ text }) => looksLikeCql(text))
+  return findCqlshInput(script).filter(({ text }) => looksLikeCql(text))
 }
 
 /** Like `findCqlInShell`, for one command that is already split into words: `["cqlsh", "-e", "…"]`. */

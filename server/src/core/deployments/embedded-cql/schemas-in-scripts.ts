@@ -19,13 +19,15 @@ export function toSchemaFiles(texts: readonly MappedText[], path: string): reado
   })
 }
 
+export const isShellScript = (path: string): boolean => /\.(?:sh|bash)$/i.test(path)
+
 const extractSchemas: (file: SourceFile) => readonly RenderedFile[] = memoize(file =>
   file.text.includes('cqlsh') ? toSchemaFiles(findCqlInShell(mapWholeFile(file)), file.path) : [],
 )
 
 export function readShellSchemaDeployments({ byPath }: DeploymentSources): readonly Deployment[] {
   return [...byPath.values()].flatMap(file => {
-    const schemas = /\.(?:sh|bash)$/i.test(file.path) ? extractSchemas(file) : []
+    const schemas = isShellScript(file.path) ? extractSchemas(file) : []
     if (schemas.length === 0) return []
     return [
       { kind: 'shell', scope: dirName(file.path), nodes: [], nonNodes: [], schemas, usedPaths: new Set<string>() },

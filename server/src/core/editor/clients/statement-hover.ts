@@ -11,15 +11,11 @@ import { classifyQuery } from '../../validation/cql/query/classify-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { listCheckedStatements } from '../cql/placed-queries.ts'
 import { getTableCatalog } from '../cql/query-context.ts'
-import { getColumnHover } from '../cql/query-hover.ts'
-import { getTableHover } from '../cql/schema-hover.ts'
 import { type DescribedStatement, describeStatement } from '../cql/statement-hover.ts'
 import type { Hover } from '../editor-types.ts'
 
 export function getCodeStatementHover(snapshot: Snapshot, parsed: ParsedFile, offset: number): Hover | undefined {
   const { file } = parsed
-  const name = getTableHover(snapshot, parsed, offset) ?? getColumnHover(snapshot, parsed, offset)
-  if (name) return name
   const code = findDriverUse(file)?.statements.find(({ span }) => span.start <= offset && offset < span.end)
   if (!code || code.form === 'truncate') return undefined
   // A rejected query asks nothing of the cluster.

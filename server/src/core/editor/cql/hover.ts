@@ -1,4 +1,4 @@
-/** Hovers for CQL other than keyspace and datacenter names, such as consistency levels and replication factors. */
+/** Hovers for CQL other than names: consistency levels, the keywords of queries and replication factors. */
 
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { computeQuorum, isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
@@ -11,8 +11,7 @@ import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { LayeredHover } from '../editor-types.ts'
 import { findCqlStatementAtOffset, findKeyspaceAtOffset } from './cursor-context.ts'
-import { getColumnHover, getQueryHover } from './query-hover.ts'
-import { getCqlPropertyHover, getTableHover } from './schema-hover.ts'
+import { getQueryHover } from './query-hover.ts'
 
 /** Based on org.apache.cassandra.db.ConsistencyLevel. */
 const levelDescriptions: { readonly [L in ConsistencyLevel]: string } = {
@@ -54,12 +53,8 @@ export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: numbe
     if (!level || !touchesOffset(level.span) || !isConsistencyLevel(level.value)) return undefined
     return { span: level.span, markdown: renderConsistencyLevelHover(snapshot, level.value) }
   }
-  const wordHover =
-    getTableHover(snapshot, parsed, offset) ??
-    getColumnHover(snapshot, parsed, offset) ??
-    getQueryHover(snapshot, parsed, offset) ??
-    (statement && getCqlPropertyHover(statement, offset))
-  if (wordHover) return wordHover
+  const queryHover = getQueryHover(snapshot, parsed, offset)
+  if (queryHover) return queryHover
   if (statement?.kind !== 'create-keyspace' && statement?.kind !== 'alter-keyspace') return undefined
   const entries = statement.properties.flatMap(({ name, value }) =>
     name.value === 'replication' && value?.kind === 'map' ? value.entries : [],

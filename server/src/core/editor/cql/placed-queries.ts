@@ -1,4 +1,4 @@
-/** The queries of a file, in a CQL script or in strings. Navigation and completion treat both alike. */
+/** The queries of a file, in a CQL script or in strings. Completion treats both alike. */
 
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { checkStatements, findFileKeyspace } from '../../model/client/checked-statements.ts'
@@ -9,7 +9,6 @@ import { findMappedSpan, sliceMappedText } from '../../source/mapped-text.ts'
 import type { Span } from '../../source/span.ts'
 import { getSpanText } from '../../source/span.ts'
 import type { QueryRange } from '../../syntax/cql/query-ranges.ts'
-import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
 import type { CqlRange } from '../../syntax/cql/query-tree.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -26,8 +25,7 @@ export interface PlacedQuery {
   findOffset(offset: number): number | undefined
 }
 
-export function listPlacedQueries(snapshot: Snapshot, parsed: ParsedFile): readonly PlacedQuery[] {
-  if (parsed.kind === 'cql') return listQueryRanges(parsed).map(range => placeInScript(parsed, range))
+function listPlacedQueries(snapshot: Snapshot, parsed: ParsedFile): readonly PlacedQuery[] {
   const { file } = parsed
   if (!detectProgrammingLanguage(file.path)) return []
   const position = { keyspace: findFileKeyspace(file), codePath: file.path }

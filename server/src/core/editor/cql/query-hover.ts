@@ -1,22 +1,17 @@
-/** Hovers in the queries of a CQL file: for a column, and for the keywords of a statement. */
+/** The hover of the keywords of a query in a CQL file, and the role of a column. */
 
 import { isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
-import { formatBold, formatCodeSpan } from '../../format/escape.ts'
-import { capitalize } from '../../format/text-format.ts'
 import { completeKeyspace } from '../../model/cluster/complete-cluster.ts'
 import { createTableLookup, getQueryKeyspace } from '../../model/keyspace/table-lookup.ts'
-import { formatCqlType } from '../../syntax/cql/column-type.ts'
 import { listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
-import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { classifyQuery } from '../../validation/cql/query/classify-query.ts'
-import { formatPrimaryKey, type QueryTable } from '../../validation/cql/query/query-table.ts'
+import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection } from '../../validation/cql/query/validate-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
 import { findQueryRange, getQueryPosition, getTableCatalog, parseQueryRange, toQuerySpan } from './query-context.ts'
-import { findSchemaName } from './query-names.ts'
 import { describeStatement } from './statement-hover.ts'
 
 /** Such as `clustering column 1 of 2, descending`. */
@@ -27,16 +22,6 @@ export function describeColumnRole(table: QueryTable, name: string): string {
   if (partitionKey.includes(name)) return `partition key column${place(partitionKey)}${indexed}`
   if (!clusteringKey.includes(name)) return `${columns.get(name)!.isStatic ? 'static' : 'regular'} column${indexed}`
   return `clustering column${place(clusteringKey)}, ${descendingColumns.includes(name) ? 'descending' : 'ascending'}${indexed}`
-}
-
-export function getColumnHover(snapshot: Snapshot, { file }: ParsedFile, offset: number): Hover | undefined {
-  const name = findSchemaName(snapshot, file.path, offset)
-  if (name?.column === undefined) return undefined
-  const { column, tables, span } = name
-  const render = (table: QueryTable) =>
-    `Column ${formatBold(column)} of ${formatBold(table.name)} · ${formatCodeSpan(formatCqlType(table.columns.get(column)!.type))}\n\n` +
-    `${capitalize(describeColumnRole(table, column))}. The primary key is ${formatCodeSpan(formatPrimaryKey(table))}.`
-  return { span, markdown: unique(tables.map(render)).join('\n\nAnother schema has:\n\n') }
 }
 
 const toLevel = (text: string | undefined) => (text !== undefined && isConsistencyLevel(text) ? text : undefined)

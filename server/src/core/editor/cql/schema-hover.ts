@@ -1,71 +1,130 @@
-/**
- * Hovers for tables, and for the CQL properties and replication strategies whose description does not depend on
- * context.
- */
+/** The hover of a name in CQL, wherever that is written: a table, column or type, or something that Cassandra defines. */
 
+import { findCompactionDescription } from '../../catalog/cql-compaction-prose.ts'
+import { findCqlFunctionDescription } from '../../catalog/cql-functions-prose.ts'
 import { findCqlOptionDescription } from '../../catalog/cql-options-prose.ts'
-import { stripLocatorPackage } from '../../catalog/cql-replication.ts'
+import { findCqlTypeDescription } from '../../catalog/cql-types-prose.ts'
+import { unique } from '../../collections/lists.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { formatBold, formatCodeSpan } from '../../format/escape.ts'
-import { pluralize } from '../../format/text-format.ts'
-import type { Table } from '../../model/cluster/cluster.ts'
+import { escapeMarkdownText, formatBold, formatCodeSpan } from '../../format/escape.ts'
+import { capitalize, pluralize } from '../../format/text-format.ts'
+import { compareScriptPaths, getSequence } from '../../model/keyspace/migration-name.ts'
+import { mayBeIn, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
+import { indexTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { knownValue } from '../../source/fact.ts'
-import type { Span } from '../../source/span.ts'
-import type { CqlStatement } from '../../syntax/cql/syntax-tree.ts'
-import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import type { QueryTable } from '../../validation/cql/query/query-table.ts'
+import { getSpanText } from '../../source/span.ts'
+import { formatCqlType } from '../../syntax/cql/column-type.ts'
+import type { ColumnDefinition } from '../../syntax/cql/definitions.ts'
+import { formatPrimaryKey, type QueryTable } from '../../validation/cql/query/query-table.ts'
+import { replaySchema } from '../../validation/cql/schema/replay-schema.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { findSchemaName } from './query-names.ts'
+import { findNameAtOffset, type IndexedName } from './names/name-index.ts'
+import { findDefinedNames, resolveTables } from './names/resolve-names.ts'
+import { getTableCatalog } from './query-context.ts'
+import { describeColumnRole } from './query-hover.ts'
 
-const touchesOffset = ({ start, end }: Span, offset: number) => start <= offset && offset <= end
+export function getCqlNameHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {
+  const indexed = findNameAtOffset(snapshot, path, offset)
+  const markdown = indexed && describeName(snapshot, indexed)
+  return markdown ? { span: indexed.span, markdown } : undefined
+}
 
-/** Returns the hover for a property name or for the class of a replication map. */
-export function getCqlPropertyHover(statement: CqlStatement, offset: number): Hover | undefined {
-  if (!('properties' in statement)) return undefined
-  for (const { name, value } of statement.properties) {
-    if (touchesOffset(name.span, offset)) return createDescriptionHover(name.value, name.span)
-    const strategy =
-      name.value === 'replication' && value?.kind === 'map'
-        ? value.entries.find(({ key }) => key.text === 'class')?.value
-        : undefined
-    if (strategy && touchesOffset(strategy.span, offset))
-      return createDescriptionHover(stripLocatorPackage(strategy.text) ?? '', strategy.span)
+function describeName(snapshot: Snapshot, indexed: IndexedName): string | undefined {
+  const { kind, name, owner, span } = indexed
+  const addTitle = (description: string | undefined, title = name) => description && `**${title}**\n\n${description}`
+  switch (kind) {
+    case 'table': {
+      const [table] = resolveTables(snapshot, indexed)
+      return table && renderTable(snapshot, table)
+    }
+    case 'column':
+      return unique(resolveTables(snapshot, indexed).map(table => renderColumn(table, name))).join(
+        '\n\nAnother schema has:\n\n',
+      )
+    case 'type':
+      return renderType(snapshot, indexed)
+    case 'option':
+      return addTitle(findCqlOptionDescription(name))
+    case 'compaction':
+      return addTitle(findCompactionDescription(name, owner))
+    case 'native-type':
+      return addTitle(findCqlTypeDescription(name))
+    case 'function':
+      return addTitle(findCqlFunctionDescription(name), `${getSpanText(span)}()`)
+    case 'keyspace':
+    case 'index':
+    case 'field':
+      return undefined
   }
-  return undefined
 }
 
-function createDescriptionHover(name: string, span: Span): Hover | undefined {
-  const description = findCqlOptionDescription(name)
-  return description === undefined ? undefined : { span, markdown: `**${name}**\n\n${description}` }
-}
+const formatTitle = (noun: string, name: string, keyspace: string | undefined): string =>
+  `${noun} ${formatBold(name)}${keyspace === undefined ? '' : ` in keyspace ${formatBold(keyspace)}`}`
 
-export function getTableHover(snapshot: Snapshot, parsed: ParsedFile, offset: number): Hover | undefined {
-  const name = findSchemaName(snapshot, parsed.file.path, offset)
-  if (!name || name.column !== undefined) return undefined
-  const definition = name.tables[0]!
-  const table = snapshot.keyspaces
-    .flatMap(keyspace => (keyspace.name === definition.keyspace ? keyspace.tables : []))
-    .find(candidate => candidate.name.value === definition.name)
-  return { span: name.span, markdown: renderTableHover(definition, table) }
-}
+const renderColumn = (table: QueryTable, name: string): string =>
+  `Column ${formatBold(name)} of ${formatBold(table.name)} · ${formatCodeSpan(formatCqlType(table.columns.get(name)!.type))}\n\n` +
+  `${capitalize(describeColumnRole(table, name))}. The primary key is ${formatCodeSpan(formatPrimaryKey(table))}.`
 
-function renderTableHover(definition: QueryTable, table: Table | undefined): string {
-  const { name, keyspace, isView, columns, partitionKey, clusteringKey } = definition
-  const formatColumns = (names: readonly string[]) => names.map(formatCodeSpan).join(', ')
+function renderTable({ keyspaces }: Snapshot, definition: QueryTable): string {
+  const { name, keyspace, isView, columns, partitionKey, clusteringKey, descendingColumns, comment } = definition
+  const formatKey = (names: readonly string[]) =>
+    names.map(column => formatCodeSpan(column) + (descendingColumns.includes(column) ? ' descending' : '')).join(', ')
+  const keys =
+    `${pluralize(columns.size, 'column')} · partition key: ${formatKey(partitionKey)}` +
+    (clusteringKey.length > 0 ? ` · clustering key: ${formatKey(clusteringKey)}` : '')
+  const keyFirst = unique([...partitionKey, ...clusteringKey, ...columns.keys()]).flatMap(key => columns.get(key) ?? [])
+
+  const table = keyspaces
+    .flatMap(candidate => (candidate.name === keyspace ? candidate.tables : []))
+    .find(candidate => candidate.name.value === name)
   const graceSeconds = table && knownValue(table.gcGraceSeconds)
   const ttlSeconds = Number(table?.options.get('default_time_to_live')?.value ?? 0)
+
   return [
-    `${isView ? 'View' : 'Table'} ${formatBold(name)}${keyspace === undefined ? '' : ` in keyspace ${formatBold(keyspace)}`}`,
-    partitionKey.length > 0 && columns.size > 0
-      ? `${pluralize(columns.size, 'column')} · partition key: ${formatColumns(partitionKey)}` +
-        (clusteringKey.length > 0 ? ` · clustering key: ${formatColumns(clusteringKey)}` : '')
-      : '',
-    graceSeconds === undefined
-      ? ''
-      : `Tombstones are kept for ${formatDuration(graceSeconds * 1000)} (gc_grace_seconds).`,
-    ttlSeconds > 0 ? `By default, rows expire after ${formatDuration(ttlSeconds * 1000)} (default_time_to_live).` : '',
+    formatTitle(isView ? 'View' : 'Table', name, keyspace),
+    comment && escapeMarkdownText(comment),
+    partitionKey.length > 0 && columns.size > 0 && keys,
+    renderColumnList('Column', keyFirst),
+    graceSeconds !== undefined && `Tombstones are kept for ${formatDuration(graceSeconds * 1000)} (gc_grace_seconds).`,
+    ttlSeconds > 0 && `By default, rows expire after ${formatDuration(ttlSeconds * 1000)} (default_time_to_live).`,
   ]
     .filter(Boolean)
     .join('\n\n')
+}
+
+const maxListedColumns = 60
+
+function renderColumnList(heading: string, columns: readonly ColumnDefinition[]): string {
+  if (columns.length === 0) return ''
+  const rows = columns
+    .slice(0, maxListedColumns)
+    .map(
+      ({ name, type, isStatic }) =>
+        `| ${formatCodeSpan(name)} | ${formatCodeSpan(formatCqlType(type))}${isStatic ? ' static' : ''} |`,
+    )
+  const rest = columns.length > rows.length ? [`| and ${columns.length - rows.length} more | |`] : []
+  return [`| ${heading} | Type |`, '| --- | --- |', ...rows, ...rest].join('\n')
+}
+
+/** Shows the type as the scripts leave it, with the fields that later migrations add or rename. */
+function renderType(snapshot: Snapshot, indexed: IndexedName): string | undefined {
+  const [definition] = findDefinedNames(snapshot, indexed)
+  const creation = definition?.statement.operation
+  if (!creation) return undefined
+  const { name, keyspace } = definition
+
+  // A series of scripts that creates a type of this name alters its own.
+  const operations = indexTableCatalog(getTableCatalog(snapshot)).sharedOperations.filter(
+    operation => operation.objectKind === 'type' && operation.name.value === name && mayBeIn(operation, keyspace),
+  )
+  const getSeries = ({ script }: ScriptedOperation) => getSequence(script.file.path)
+  const rivals = new Set(operations.filter(({ verb }) => verb === 'create').map(getSeries))
+  rivals.delete(getSeries(creation))
+  const changes = operations
+    .filter(operation => operation.verb === 'alter' && !rivals.has(getSeries(operation)))
+    .sort((a, b) => compareScriptPaths(a.script.file.path, b.script.file.path))
+
+  const fields = replaySchema([creation, ...changes]).types.get(name)?.fields ?? []
+  return [formatTitle('Type', name, keyspace), renderColumnList('Field', fields)].filter(Boolean).join('\n\n')
 }

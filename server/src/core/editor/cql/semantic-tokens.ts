@@ -6,9 +6,9 @@ import { classifyCqlWord } from '../../catalog/cql-keywords.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { createSpan } from '../../source/span.ts'
 import { tokenizeCql } from '../../syntax/cql/lexer.ts'
-import type { CqlStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { CqlName, CqlStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { SemanticToken, SemanticTokenKind } from '../editor-types.ts'
-import { getCqlOccurrences } from './occurrences.ts'
+import { listDatacenterNames } from './datacenter-names.ts'
 
 /** Returns the tokens in source order. Data statements are left to the editor's grammar. */
 export function getCqlSemanticTokens(parsed: ParsedCql, series: VersionSeries): readonly SemanticToken[] {
@@ -25,8 +25,8 @@ export function getCqlSemanticTokens(parsed: ParsedCql, series: VersionSeries): 
  */
 function classifyNames(parsed: ParsedCql): ReadonlyMap<number, SemanticTokenKind> {
   const kinds = new Map<number, SemanticTokenKind>()
-  for (const { kind, span } of getCqlOccurrences(parsed))
-    kinds.set(span.start, kind === 'keyspace' ? 'namespace' : 'enumMember')
+  for (const { span } of listDatacenterNames(parsed)) kinds.set(span.start, 'enumMember')
+  for (const { span } of parsed.statements.flatMap(findKeyspaceName)) kinds.set(span.start, 'namespace')
   for (const statement of parsed.statements) {
     if ('properties' in statement) for (const { name } of statement.properties) kinds.set(name.span.start, 'property')
     if (!('columns' in statement)) continue
@@ -34,6 +34,12 @@ function classifyNames(parsed: ParsedCql): ReadonlyMap<number, SemanticTokenKind
     for (const { name } of statement.columns) kinds.set(name.span.start, 'variable')
   }
   return kinds
+}
+
+function findKeyspaceName(statement: CqlStatement): readonly CqlName[] {
+  if (!('tree' in statement)) return []
+  const name = 'keyspace' in statement ? statement.keyspace : statement.name
+  return name && !name.placeholder ? [name] : []
 }
 
 function* classifyStatement(

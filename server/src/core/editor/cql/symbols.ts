@@ -1,42 +1,36 @@
-/** Document symbols (keyspaces and tables) and folding ranges for CQL files. */
+/** The outline and the folding ranges of a CQL file. */
 
 import { createSpan, type Span } from '../../source/span.ts'
-import type { CqlName, CqlStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { DocumentSymbol, FoldingRange } from '../editor-types.ts'
-import { resolveKeyspaceName } from './cursor-context.ts'
+import { listStatementNames } from './names/name-index.ts'
+import { listScriptStatements, type ScriptStatement } from './names/statements.ts'
 
-/**
- * Returns a symbol for each statement that creates or alters a keyspace, or creates a table or view, in source order.
- */
-export function getCqlSymbols(parsed: ParsedCql): readonly DocumentSymbol[] {
-  return parsed.statements.flatMap(statement => {
-    switch (statement.kind) {
-      case 'create-keyspace':
-      case 'alter-keyspace':
-        return statement.name ? createKeyspaceSymbol(statement, statement.name) : []
-      case 'create-table':
-      case 'create-view':
-        return statement.name ? createTableSymbol(parsed, statement, statement.name) : []
-      default:
-        return []
-    }
-  })
-}
+/** Returns a symbol for each statement that creates or alters something, with the columns or fields that it defines. */
+export const getCqlSymbols = (parsed: ParsedCql): readonly DocumentSymbol[] =>
+  listScriptStatements(parsed).flatMap(statement => createSymbol(statement) ?? [])
 
-function createKeyspaceSymbol({ kind, span }: CqlStatement, name: CqlName): DocumentSymbol {
-  const detail = kind === 'create-keyspace' ? 'CREATE' : 'ALTER'
-  return { name: name.text, kind: 'keyspace', detail, span, nameSpan: name.span, children: [] }
-}
+function createSymbol(statement: ScriptStatement): DocumentSymbol | undefined {
+  const { operation, span } = statement
+  if (operation?.verb !== 'create' && operation?.verb !== 'alter') return undefined
+  const { verb, objectKind, name, keyspace, attributes } = operation
 
-function createTableSymbol(parsed: ParsedCql, statement: CqlStatement, name: CqlName): DocumentSymbol {
-  const keyspace = resolveKeyspaceName(parsed, statement)
+  const types = new Map(attributes.map(attribute => [attribute.span.start, attribute.display]))
+  const children = listStatementNames(statement)
+    .filter(({ isDefinition, owner }) => isDefinition && owner !== undefined)
+    .map(({ name, span }): DocumentSymbol => {
+      const detail = types.get(span.start)
+      return { name, kind: 'column', ...(detail && { detail }), span, nameSpan: span, children: [] }
+    })
+
+  const isPlainTable = verb === 'create' && objectKind === 'table'
   return {
-    name: keyspace === undefined ? name.text : `${keyspace}.${name.text}`,
-    kind: 'table',
-    span: statement.span,
+    name: keyspace === undefined ? name.value : `${keyspace}.${name.value}`,
+    kind: objectKind === 'view' ? 'table' : objectKind,
+    ...(!isPlainTable && { detail: verb === 'alter' || objectKind === 'keyspace' ? verb.toUpperCase() : objectKind }),
+    span,
     nameSpan: name.span,
-    children: [],
-    ...(statement.kind === 'create-view' ? { detail: 'view' } : {}),
+    children,
   }
 }
 

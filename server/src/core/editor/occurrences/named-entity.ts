@@ -6,3 +6,6 @@ import type { Node } from '../../model/node/node.ts'
 
 /** The same entity is always the same object. The kind `missing` represents a name that matches no entity. */
 export type NamedEntity = Cluster | Datacenter | Rack | Keyspace | AddressEntity | Node | MissingEntity
+
+/** A missing entity has the kind that its name was expected to have. */
+export const getEntityKind = (entity: NamedEntity) => (entity.kind === 'missing' ? entity.expectedKind : entity.kind)

@@ -1,27 +1,28 @@
 /**
- * Index of every occurrence of a datacenter, rack, keyspace or node address, across all file formats. Go to definition,
- * find references and rename use it. It is built once per snapshot.
+ * The occurrences of datacenters, racks, keyspaces and node addresses, across all file formats. Go to definition, find
+ * references and rename use them. The keyspaces in CQL come from the index in `cql/names`.
  */
 
-import { memoize, memoizeByKey } from '../../cache/memoize.ts'
-import { keepBest } from '../../collections/lists.ts'
+import { memoize } from '../../cache/memoize.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
-import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../../model/cluster/cluster.ts'
+import { type Cluster, listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { createHostNameResolver } from '../../model/cluster/seed-targets.ts'
-import { addressEntity, datacenterEntity, keyspaceEntity, type MissingEntity } from '../../model/entity.ts'
+import { addressEntity, datacenterEntity } from '../../model/entity.ts'
 import { parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { Fact } from '../../source/fact.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { dirName } from '../../source/source-file.ts'
-import { createSpan, getSpanText, type Span } from '../../source/span.ts'
-import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
+import { createSpan, getSpanKey, getSpanText, type Span } from '../../source/span.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findPropertyEntry } from '../../syntax/properties/properties.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { getCqlOccurrences } from '../cql/occurrences.ts'
+import { listDatacenterNames } from '../cql/datacenter-names.ts'
+import { findNameAtOffset, searchNames } from '../cql/names/name-index.ts'
 import { getNamesInProjectConfig, resolveProjectConfigNames } from '../foretell-yaml/occurrences.ts'
+import { findKeyspaceMentions } from './keyspace-mentions.ts'
+import { createNameResolver, createSchemaNameResolver, type NameResolver, resolveKeyspace } from './name-resolvers.ts'
 import type { NamedEntity } from './named-entity.ts'
 import { findHostNameAtOffset } from './named-hosts.ts'
 
@@ -31,9 +32,13 @@ export interface NameOccurrence {
   readonly span: Span
   /** Whether this occurrence defines the entity, instead of only referring to it. */
   readonly isDefinition: boolean
+  /** Set if it may name something in another database. */
+  readonly isDoubtful?: boolean
+  /** Set for a keyspace in a string or a command, where new quotes would need escapes. `quoted` already has them. */
+  readonly embedding?: 'plain' | 'quoted'
 }
 
-/** Returns all occurrences, without duplicates and in no particular order. */
+/** Returns all occurrences but those of keyspaces in CQL, without duplicates and in no particular order. */
 export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOccurrence[] => {
   const occurrences: NameOccurrence[] = []
   const seen = new Map<string, NamedEntity[]>()
@@ -49,12 +54,7 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
   }
   const withNodes = listClustersWithNodes(snapshot)
   for (const cluster of withNodes) addClusterOccurrences(cluster, add)
-  for (const cluster of snapshot.clusters)
-    addClientOccurrences(
-      cluster,
-      hasKnownNodes(cluster) ? createClusterNameResolver(cluster) : createScriptNameResolver(snapshot),
-      add,
-    )
+  for (const cluster of snapshot.clusters) addClientOccurrences(cluster, createNameResolver(snapshot, cluster), add)
   const configOccurrences = withNodes.flatMap(cluster => listConfigOccurrences(snapshot, cluster))
   const isMissing = ({ entity }: NameOccurrence) => entity.kind === 'missing'
   for (const { entity, name, span, isDefinition } of [
@@ -64,53 +64,13 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
     add(entity, name, span, isDefinition)
   for (const parsed of [...snapshot.parsed.values(), ...snapshot.renderedFiles]) {
     if (parsed.kind !== 'cql') continue
-    const resolve = createSchemaNameResolver(snapshot, parsed)
-    for (const { kind, name, span, isDefinition } of getCqlOccurrences(parsed))
-      add(resolve(kind, name), name, span, isDefinition)
+    const datacenters = listDatacenterNames(parsed)
+    if (datacenters.length === 0) continue
+    const resolve = createSchemaNameResolver(snapshot, parsed.file)
+    for (const { value, span } of datacenters) add(resolve('datacenter', value), value, span, false)
   }
   return occurrences
 })
-
-type NameResolver = (kind: 'keyspace' | 'datacenter', name: string) => NamedEntity
-
-function createClusterNameResolver(cluster: Cluster): NameResolver {
-  return (kind, name) => (kind === 'keyspace' ? keyspaceEntity(cluster, name) : datacenterEntity(cluster, name))
-}
-
-/**
- * Creates a resolver for the names in a schema file. Names resolve in the cluster whose keyspaces the file defines, or
- * else in the only cluster or the only one with a schema in its folder, or else in no cluster.
- */
-export function createSchemaNameResolver(snapshot: Snapshot, parsed: ParsedCql): NameResolver {
-  const definedKeyspace = snapshot.keyspaces.find(
-    keyspace => keyspace.cluster && keyspace.statements.some(({ statement }) => statement.span.file === parsed.file),
-  )
-  const [nearest, tied] = keepBest(listClustersWithNodes(snapshot), ({ schemas }) =>
-    schemas.some(({ file }) => dirName(file.path) === dirName(parsed.file.path)),
-  )
-  const isUnassigned =
-    listClustersWithNodes(snapshot).length > 1 &&
-    snapshot.unassignedKeyspaces.some(({ file }) => file === parsed.file.path)
-  const cluster = definedKeyspace?.cluster ?? (tied || isUnassigned ? undefined : nearest)
-  return cluster && hasKnownNodes(cluster) ? createClusterNameResolver(cluster) : createScriptNameResolver(snapshot)
-}
-
-/** Without nodes, a name means the same in all scripts, so that a rename reaches `dev.cql` and `prod.cql`. */
-function createScriptNameResolver(snapshot: Snapshot): NameResolver {
-  return (kind, name) => {
-    const keyspace = snapshot.keyspaces.find(
-      candidate => kind === 'keyspace' && !candidate.cluster?.nodes.length && candidate.name === name,
-    )
-    return keyspace ?? (kind === 'keyspace' ? getMissingKeyspace : getMissingDatacenter)(snapshot, name)
-  }
-}
-
-const createMissingFactory = (expectedKind: MissingEntity['expectedKind']) =>
-  memoizeByKey(
-    (_snapshot: Snapshot, name: string): MissingEntity => ({ kind: 'missing', expectedKind, name, cluster: undefined }),
-  )
-const getMissingKeyspace = createMissingFactory('keyspace')
-const getMissingDatacenter = createMissingFactory('datacenter')
 
 type AddOccurrence = (entity: NamedEntity, name: string, span: Span | undefined, isDefinition: boolean) => void
 
@@ -243,12 +203,61 @@ function findNameSpan(name: string, span: Span | undefined, fromEnd = false): Sp
   return index < 0 ? undefined : createSpan(span.file, span.start + index, span.start + index + name.length)
 }
 
+/**
+ * Lists the occurrences of every keyspace with a name. One that may mean the keyspaces of several clusters is listed
+ * for each. `files` limits the search in CQL and other text.
+ */
+export function listKeyspaceOccurrences(
+  snapshot: Snapshot,
+  name: string,
+  files: readonly ParsedFile[] = [...snapshot.parsed.values()],
+): readonly NameOccurrence[] {
+  const resolve = memoize((file: SourceFile) => resolveKeyspace(snapshot, file, name))
+  const inCql = searchNames(snapshot, { kind: 'keyspace', name }, files).flatMap(
+    ({ span, source, isDefinition = false, isQuoted }) => {
+      const embedding = span.file !== source.script.file && ({ embedding: isQuoted ? 'quoted' : 'plain' } as const)
+      return resolve(source.file).map(entity => ({ entity, name, span, isDefinition, ...embedding }))
+    },
+  )
+
+  const parsed = [...inCql, ...getNameOccurrences(snapshot).filter(other => other.name === name)]
+  const known = new Set(parsed.map(({ span }) => getSpanKey(span)))
+  const inText = files
+    .flatMap(file => findKeyspaceMentions(snapshot, file, name))
+    .filter(({ span }) => !known.has(getSpanKey(span)))
+    .flatMap(({ span, isCertain }) =>
+      resolve(span.file).map(
+        (entity): NameOccurrence => ({
+          entity,
+          name,
+          span,
+          isDefinition: false,
+          isDoubtful: !isCertain,
+          embedding: 'plain',
+        }),
+      ),
+    )
+  return [...parsed, ...inText]
+}
+
 /** Finds the occurrence at an offset. The offset just after a name counts as part of the name. */
 export function findOccurrenceAtOffset(snapshot: Snapshot, path: string, offset: number): NameOccurrence | undefined {
-  const occurrence = getNameOccurrences(snapshot).find(
-    ({ span }) => span.file.path === path && span.start <= offset && offset <= span.end,
-  )
+  const occurrence =
+    getNameOccurrences(snapshot).find(
+      ({ span }) => span.file.path === path && span.start <= offset && offset <= span.end,
+    ) ?? findKeyspaceInCql(snapshot, path, offset)
   if (occurrence) return occurrence
   const host = findHostNameAtOffset(snapshot, path, offset)
   return host && { entity: host.node, name: host.node.name, span: host.span, isDefinition: false }
+}
+
+function findKeyspaceInCql(snapshot: Snapshot, path: string, offset: number): NameOccurrence | undefined {
+  const indexed = findNameAtOffset(snapshot, path, offset)
+  if (indexed?.kind !== 'keyspace') return undefined
+  const { name, span, isDefinition = false, source, statement } = indexed
+  const entity = resolveKeyspace(snapshot, source.file, name)[0]!
+
+  // A query or command may well name what no script creates, as in `FROM system.local` and `DESCRIBE tables`.
+  const isSchemaStatement = statement.parsed !== undefined && 'tree' in statement.parsed
+  return entity.kind !== 'missing' || isSchemaStatement ? { entity, name, span, isDefinition } : undefined
 }

@@ -6,6 +6,7 @@
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { findSystemKeyspace, maxKeyspaceNameLength } from '../../catalog/cql-replication.ts'
 import { latestSeries } from '../../catalog/versions/version-series.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
@@ -14,19 +15,20 @@ import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
 import { formatFileAndLine, type RenameTarget } from '../../refactorings/rename-target.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
-import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import { createSpan, getSpanKey, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { NamedEntity } from '../occurrences/named-entity.ts'
+import { spellsName } from '../cql/names/sources.ts'
+import { getEntityKind, type NamedEntity } from '../occurrences/named-entity.ts'
 import { findHostNameInDeployment, isNodeReferableByName } from '../occurrences/named-hosts.ts'
 import {
-  createSchemaNameResolver,
   findOccurrenceAtOffset,
   getNameOccurrences,
+  listKeyspaceOccurrences,
   type NameOccurrence,
 } from '../occurrences/occurrences.ts'
-import { findKeyspaceQualifiers } from './keyspace-qualifiers.ts'
 import { isSavedRecord } from './saved-records.ts'
 
 /** Prepares the rename of the entity at an offset. Returns undefined if there is no such name. */
@@ -55,10 +57,6 @@ function getNodeRenameWarning({ deployment }: Node): string | undefined {
     default:
       return undefined
   }
-}
-
-function getEntityKind(entity: NamedEntity) {
-  return entity.kind === 'missing' ? entity.expectedKind : entity.kind
 }
 
 function getScope(entity: NamedEntity): object | undefined {
@@ -138,24 +136,48 @@ function renameEntity(
   if (nameError !== undefined) return err(nameError)
   const hostError = entity.kind === 'node' ? checkHostNameConflicts(snapshot, entity, newName) : undefined
   if (hostError !== undefined) return err(hostError)
+
+  const all = listCandidates(snapshot, entity, name)
+  const bySpan = groupBy(all, ({ span }) => getSpanKey(span))
   const edits: TextEdit[] = []
-  for (const span of findEntityReferences(snapshot, entity, name)) {
-    if (isSavedRecord(snapshot, span.file.path)) continue
-    const other = getNameOccurrences(snapshot).find(
-      candidate => candidate.entity !== entity && isSameSpan(candidate.span, span),
-    )
-    if (other && getEntityKind(other.entity) === getEntityKind(entity))
-      return err(
-        joinSentences(
-          `Another ${getEntityKind(entity)} also gets the name ${name} from ${formatFileAndLine(span)}.`,
-          'Define the two names on separate lines first.',
-        ),
-      )
-    if (getSpanText(span) !== name && getSpanText(span).toLowerCase() !== name)
-      return err(`Cannot rename ${name}, because the name is generated from other text in ${formatFileAndLine(span)}.`)
-    edits.push(createRenameEdit(span, entity, newName))
+  for (const occurrence of selectOccurrences(snapshot, all, entity, name)) {
+    if (isSavedRecord(snapshot, occurrence.span.file.path)) continue
+    const reason = explainFixedOccurrence(occurrence, bySpan.get(getSpanKey(occurrence.span)) ?? [], newName)
+    if (reason !== undefined) return err(reason)
+    edits.push(createRenameEdit(occurrence, newName))
   }
   return ok(edits)
+}
+
+/** Explains why an occurrence cannot be edited. `others` are all occurrences with its span. */
+function explainFixedOccurrence(
+  { entity, name, span, isDoubtful, embedding }: NameOccurrence,
+  others: readonly NameOccurrence[],
+  newName: string,
+): string | undefined {
+  const kind = getEntityKind(entity)
+  const isShared = others.some(other => other.entity !== entity && getEntityKind(other.entity) === kind)
+  const place = () => formatFileAndLine(span)
+
+  if (isDoubtful || (isShared && kind === 'keyspace'))
+    return joinSentences(
+      `Cannot rename ${name}, because ${place()} may mean this keyspace or`,
+      isDoubtful ? 'a schema of another database.' : 'that of another cluster.',
+      'If it means this one, change it there first.',
+    )
+  if (isShared)
+    return joinSentences(
+      `Another ${kind} also gets the name ${name} from ${place()}.`,
+      'Define the two names on separate lines first.',
+    )
+  if (!spellsName(span, name))
+    return `Cannot rename ${name}, because the name is generated from other text in ${place()}.`
+  if (embedding === 'plain' && formatCqlIdentifier(newName) !== newName)
+    return joinSentences(
+      `The name ${newName} needs quotes in CQL, which Foretell cannot add in ${place()}.`,
+      'Use a name in lowercase that starts with a letter and is no keyword.',
+    )
+  return undefined
 }
 
 /**
@@ -175,33 +197,36 @@ function checkHostNameConflicts(snapshot: Snapshot, node: Node, newName: string)
   )
 }
 
-/** Finds the span of every reference to an entity. */
-export function findEntityReferences(snapshot: Snapshot, entity: NamedEntity, name: string): readonly Span[] {
-  const spans = getNameOccurrences(snapshot).flatMap(occurrence =>
-    occurrence.entity === entity ? occurrence.span : [],
-  )
-  if (entity.kind === 'node' && isNodeReferableByName(entity)) {
-    const hostSpans = findHostNameInDeployment(snapshot, entity, name).flatMap(({ meaning, span }) =>
-      meaning === 'host' ? span : [],
-    )
-    // A seed list may use another name for the node, and that name does not change.
-    return dedupeSpans([...spans.filter(span => getSpanText(span) === name), ...hostSpans])
-  }
-  if (getEntityKind(entity) !== 'keyspace') return spans
-  const schemas = [...snapshot.parsed.values()].filter(parsed => parsed.kind === 'cql')
-  const qualifiers = schemas
-    .filter(parsed => createSchemaNameResolver(snapshot, parsed)('keyspace', name) === entity)
-    .flatMap(parsed => findKeyspaceQualifiers(parsed, name))
-  return dedupeSpans([...spans, ...qualifiers])
+/** Lists every occurrence of an entity. `files` limits the search for a keyspace. */
+export function findEntityOccurrences(
+  snapshot: Snapshot,
+  { entity, name }: NameOccurrence,
+  files?: readonly ParsedFile[],
+): readonly NameOccurrence[] {
+  return selectOccurrences(snapshot, listCandidates(snapshot, entity, name, files), entity, name)
 }
 
-function dedupeSpans(spans: readonly Span[]): readonly Span[] {
-  const seen = new Set<string>()
-  return spans.filter(({ file, start, end }) => {
-    const key = `${start} ${end} ${file.path}`
-    return !seen.has(key) && seen.add(key)
-  })
+const listCandidates = (snapshot: Snapshot, entity: NamedEntity, name: string, files?: readonly ParsedFile[]) =>
+  getEntityKind(entity) === 'keyspace' ? listKeyspaceOccurrences(snapshot, name, files) : getNameOccurrences(snapshot)
+
+function selectOccurrences(
+  snapshot: Snapshot,
+  candidates: readonly NameOccurrence[],
+  entity: NamedEntity,
+  name: string,
+): readonly NameOccurrence[] {
+  const own = candidates.filter(occurrence => occurrence.entity === entity)
+  if (entity.kind !== 'node' || !isNodeReferableByName(entity)) return removeDuplicates(own)
+
+  const hosts = findHostNameInDeployment(snapshot, entity, name).flatMap(({ meaning, span }) =>
+    meaning === 'host' ? { entity, name, span, isDefinition: false } : [],
+  )
+  // A seed list may use another name for the node, and that name does not change.
+  return removeDuplicates([...own.filter(({ span }) => getSpanText(span) === name), ...hosts])
 }
+
+const removeDuplicates = (occurrences: readonly NameOccurrence[]): readonly NameOccurrence[] =>
+  [...groupBy(occurrences, ({ span }) => getSpanKey(span)).values()].map(([first]) => first!)
 
 export function isSameSpan(a: Span, b: Span): boolean {
   return a.file.path === b.file.path && a.start === b.start && a.end === b.end
@@ -255,22 +280,14 @@ function checkNameConflict({ clusters }: Snapshot, entity: NamedEntity, name: st
 }
 
 /** Creates the edit for one occurrence, with the quoting that its context needs. */
-function createRenameEdit(span: Span, entity: NamedEntity, name: string): TextEdit {
+function createRenameEdit({ span, entity, embedding }: NameOccurrence, name: string): TextEdit {
+  if (embedding) return { span, newText: name }
   const { file, start, end } = span
   const [before, after] = [file.text.charAt(start - 1), file.text.charAt(end)]
   const isQuoted = before === after && (before === '"' || before === "'")
   const isYaml = /\.ya?ml$/i.test(file.path)
   // In `connect("shop")` and `keyspace = "shop"`, the quotes are the program's and not those of CQL.
-  const isWholeString =
-    isQuoted &&
-    detectProgrammingLanguage(file.path) &&
-    !/\w/.test(
-      file.text
-        .slice(0, start - 1)
-        .trimEnd()
-        .slice(-1),
-    ) &&
-    file.text[end + 1] !== '.'
+  const isWholeString = isQuoted && detectProgrammingLanguage(file.path)
   if (getEntityKind(entity) === 'keyspace' && !isYaml && !isWholeString) {
     if (isQuoted) return { span: createSpan(file, start - 1, end + 1), newText: formatCqlIdentifier(name) }
     return { span, newText: formatCqlIdentifier(name) }

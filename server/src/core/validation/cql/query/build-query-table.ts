@@ -34,11 +34,13 @@ export function buildQueryTable(
   const selected =
     view && view.selectedColumns !== '*' ? [...viewKey, ...view.selectedColumns.map(({ text }) => text)] : undefined
   const columns = new Map([...base.columns].filter(([column]) => selected?.includes(column) ?? true))
+  const comment = replayed.options.get('comment')?.value
   const table: QueryTable = {
     name,
     keyspace,
     span: creation.name.span,
     isView,
+    ...(comment?.kind === 'constant' && { comment: comment.text }),
     hasCounters,
     columns,
     partitionKey: view ? viewKey.slice(0, view.partitionKey.length) : replayed.partitionKey,

@@ -12,6 +12,8 @@ export interface QueryTable {
   /** Set if a migration drops the table. The other fields then describe it before that. */
   readonly droppedAt?: Span
   readonly isView: boolean
+  /** The text of the option `comment`. */
+  readonly comment?: string
   readonly hasCounters: boolean
   readonly columns: ReadonlyMap<string, ColumnDefinition>
   readonly partitionKey: readonly string[]
