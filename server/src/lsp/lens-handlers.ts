@@ -1,6 +1,13 @@
 /** Code lenses. A title that needs a simulation is computed in steps, and only on request if the client can ask. */
 
-import type { CancellationToken, CodeLens, Command, Connection } from 'vscode-languageserver'
+import {
+  type CancellationToken,
+  type CodeLens,
+  type Command,
+  type Connection,
+  LSPErrorCodes,
+  ResponseError,
+} from 'vscode-languageserver'
 import type { Task } from '../core/control-flow/task.ts'
 import { listCodeLenses } from '../core/editor/code-lens.ts'
 import type * as editor from '../core/editor/editor-types.ts'
@@ -11,51 +18,65 @@ import { toLocations, toLspCommand, toLspRange } from './to-lsp.ts'
 
 type Resolver = () => Task<Command>
 
+interface ListedLens {
+  readonly item: CodeLens
+  readonly resolver?: Resolver
+  readonly isShown?: editor.CodeLens['isShown']
+}
+
+/** A listed lens cannot be withdrawn, and editors show one without a title as an empty line. */
+const failedCommand: Command = { title: 'Foretell failed here. See its log', command: '' }
+
 export function registerLensHandlers(connection: Connection, runner: LspRequestRunner): void {
   const { withAnalysis, withProgress, getCapabilities, getSettings, hasClientCommands } = runner
   const cache = createLspResolveCache<CodeLens & { readonly resolver?: Resolver | undefined }>()
-  const resolve = async (lens: CodeLens, handler: Resolver | undefined, token: CancellationToken): Promise<CodeLens> =>
-    handler
-      ? {
-          ...lens,
-          command: await withProgress('code lens', { title: '', command: '' }, { params: undefined, token, handler }),
-        }
-      : lens
+  const run = <A>(handler: () => Task<A>, fallback: A, token: CancellationToken) =>
+    withProgress('code lens', fallback, { params: undefined, token, handler })
+  const resolve = async (
+    lens: CodeLens,
+    resolver: Resolver | undefined,
+    token: CancellationToken,
+  ): Promise<CodeLens> => (resolver ? { ...lens, command: await run(resolver, failedCommand, token) } : lens)
+
   connection.onCodeLens(async (params, token) => {
-    const resolvers: (Resolver | undefined)[] = []
+    // Only the items are returned, because the runner converts the positions in its result.
+    const tasks: Omit<ListedLens, 'item'>[] = []
     const items = withAnalysis<CodeLens[]>('code lens', params, [], context => {
       const found = getSettings()?.codeLenses ? listCodeLenses(context.snapshot, context.path, context.getBase()) : []
-      return context
-        .keepLenses(found.map(lens => ({ range: toLspRange(lens.span), lens })))
-        .map(({ range, lens }, index) => {
-          const { prepare } = lens
-          if (!prepare) return { range, command: toCommand(lens, context, hasClientCommands()) }
-          resolvers[index] = function* () {
-            yield* prepare()
-            return toCommand(lens, context, hasClientCommands())
-          }
-          return { range }
-        })
+      return context.keepLenses(found.map(lens => ({ range: toLspRange(lens.span), lens }))).map(({ range, lens }) => {
+        const { prepare, isShown } = lens
+        const getCommand = () => toCommand(lens, context, hasClientCommands())
+        function* resolver(): Task<Command> {
+          yield* prepare!()
+          return getCommand()
+        }
+        tasks.push({ isShown, ...(prepare && { resolver }) })
+        return prepare ? { range } : { range, command: getCommand() }
+      })
     })
-    if (
-      resolvers.length > 0 &&
-      getCapabilities()?.textDocument?.codeLens?.resolveSupport?.properties.includes('command')
-    )
+
+    const shown: ListedLens[] = []
+    for (const [index, item] of items.entries()) {
+      const { isShown } = tasks[index]!
+      if (!isShown || (await run(isShown, false, token))) shown.push({ item, ...tasks[index] })
+    }
+
+    const canDefer = getCapabilities()?.textDocument?.codeLens?.resolveSupport?.properties.includes('command')
+    if (canDefer && shown.some(({ resolver }) => resolver))
       return cache.defer(
-        items.map((item, index) => ({ ...item, resolver: resolvers[index] })),
+        shown.map(({ item, resolver }) => ({ ...item, resolver })),
         ['resolver'],
       )
     const resolved: CodeLens[] = []
-    for (const [index, item] of items.entries()) resolved.push(await resolve(item, resolvers[index], token))
-    return resolved.filter(({ command }) => command?.title)
+    for (const { item, resolver } of shown) resolved.push(await resolve(item, resolver, token))
+    return resolved
   })
-  connection.onCodeLensResolve((lens, token) =>
-    resolve(
-      lens,
-      runner.withFallback('code lens', undefined, () => cache.resolve(lens).resolver),
-      token,
-    ),
-  )
+
+  connection.onCodeLensResolve((lens, token) => {
+    const resolver = runner.withFallback('code lens', undefined, () => cache.resolve(lens).resolver)
+    if (!resolver && !lens.command) throw new ResponseError(LSPErrorCodes.ContentModified, 'The lens is outdated.')
+    return resolve(lens, resolver, token)
+  })
 }
 
 function toCommand(

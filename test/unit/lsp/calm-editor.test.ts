@@ -163,6 +163,21 @@ test('the seeds start with their datacenters', async () => {
   expect(await hover(yaml, '- see')).toMatch(/^\*\*3 seeds:\*\* db1 and db2 in oslo; db4 in riga\./)
 })
 
+test.each([
+  ["ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'oslo': 3, 'riga': 3};", 0],
+  ["ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'oslo': 1};", 2],
+  ["CREATE KEYSPACE other WITH replication = {'class': 'NetworkTopologyStrategy', 'oslo': {{ rf }} };", 1],
+])('a lens with nothing to say is not listed: %s', async (statement, count) => {
+  const withLogins = Object.entries(cluster).map(([path, text]) => [
+    path,
+    path.endsWith('cassandra.yaml') ? `${text}\nauthenticator: PasswordAuthenticator\n` : text,
+  ])
+  const { ask, request } = await start({ ...Object.fromEntries(withLogins), 'more.cql': statement })
+  const lenses = await ask<CodeLens[]>('codeLens', 'more.cql', 'KEYSPACE')
+  const resolved = await Promise.all(lenses.map(lens => request<CodeLens>('codeLens/resolve', lens)))
+  expect(resolved.map(({ command }) => command!.title !== '')).toEqual(Array(count).fill(true))
+})
+
 test('a lens gets its title only when it is resolved, with the bad news first', async () => {
   const { ask, request } = await start({
     ...cluster,

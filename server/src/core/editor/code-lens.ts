@@ -26,7 +26,7 @@ export const maxLensesPerLine = 2
 
 /**
  * Lists the code lenses of a file, in source order. With `base`, a keyspace shows how its tolerance has changed.
- * This simulates nothing, so some lenses may turn out to have no title.
+ * This simulates nothing, so some lenses may turn out not to be shown.
  */
 export function listCodeLenses(snapshot: Snapshot, path: string, base?: Snapshot): readonly CodeLens[] {
   const getLine = ({ span }: CodeLens) => offsetToPosition(span.file, span.start).line

@@ -73,8 +73,10 @@ export interface CodeLens {
   readonly title: string
   /** If missing, the lens only displays its title. */
   readonly command?: EditorCommand
-  /** Set if the title needs a simulation, which this runs in steps. An empty title then means that there is no lens. */
+  /** Set if the title needs a simulation, which this runs in steps. */
   readonly prepare?: () => Task<void>
+  /** Set if the lens may have nothing to say. Only one for which this returns true has a title. */
+  readonly isShown?: () => Task<boolean>
   /** It only follows another lens, and takes none of the room of its line. */
   readonly isAppendix?: true
   /** The locations that the title counts. Editors that support it list them. */

@@ -3,6 +3,7 @@
 import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
 import { lazy } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
+import type { Task } from '../control-flow/task.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { hasKnownNodes } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
@@ -10,7 +11,7 @@ import { completeKeyspace, listSimulatedClusters } from '../model/cluster/comple
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { getRingReplication } from '../model/keyspace/workload.ts'
 import { summarizeKeyspace } from '../reports/keyspace/keyspace-lens.ts'
-import { answerForKeyspace, getAnswerTask, listRequestsInUse } from '../reports/keyspace/level-in-use.ts'
+import { answerForKeyspace, getAnswerTask, hasAnswer, listRequestsInUse } from '../reports/keyspace/level-in-use.ts'
 import { isWeak } from '../reports/keyspace/weakest-failure.ts'
 import { isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -24,10 +25,6 @@ export function createKeyspaceLenses(
   base: Snapshot | undefined,
 ): readonly CodeLens[] {
   const { keyspaces, reportingClusters } = snapshot
-  const hasWeakPoint = (keyspace: Keyspace): boolean => {
-    const answer = answerForKeyspace(snapshot, keyspace)
-    return answer !== undefined && isWeak(answer)
-  }
   const shown = keyspaces
     .filter(({ cluster, nameSpan }) => {
       if (!cluster || resolveOrigin(nameSpan).file.path !== path || isDeploymentDefault(nameSpan)) return false
@@ -37,34 +34,51 @@ export function createKeyspaceLenses(
     .map(completeKeyspace)
     .filter(({ cluster }) => cluster)
     .filter(keyspace => !keyspace.isSystem || listRequestsInUse(keyspace).length > 0)
-  return [...groupBy(shown, ({ nameSpan }) => resolveOrigin(nameSpan).start).values()].flatMap(copies => {
-    const listWeakFirst = lazy(() => copies.toSorted((a, b) => Number(hasWeakPoint(b)) - Number(hasWeakPoint(a))))
-    const createLens = (index: number, getTitle: (keyspace: Keyspace) => string): CodeLens => ({
-      span: resolveOrigin(copies[0]!.nameSpan),
-      *prepare() {
-        for (const keyspace of copies) {
-          yield* getAnswerTask(snapshot)(keyspace)
-          const before = base && findBeforeEdit(base, keyspace)
-          if (before) yield* getAnswerTask(base)(before)
-        }
-      },
-      get title() {
-        const keyspace = listWeakFirst()[index]!
-        return keyspace.isSystem && !hasWeakPoint(keyspace) ? '' : getTitle(keyspace)
-      },
-      get command() {
-        const keyspace = listWeakFirst()[index]!
-        return createSimulation(keyspace, answerForKeyspace(snapshot, keyspace))
-      },
-    })
-    return [
-      ...copies.map((_, index) => createLens(index, keyspace => formatTitle(snapshot, keyspace, base))),
-      Object.assign(
-        createLens(0, () => 'Simulate failure…'),
-        { isAppendix: true } as const,
-      ),
-    ]
+  const byPlace = groupBy(shown, ({ nameSpan }) => resolveOrigin(nameSpan).start)
+  return [...byPlace.values()].flatMap(copies => createLenses(snapshot, copies, base))
+}
+
+/** Creates the lenses of one statement, which has a copy of its keyspace in each cluster that runs it. */
+function createLenses(
+  snapshot: Snapshot,
+  copies: readonly Keyspace[],
+  base: Snapshot | undefined,
+): readonly CodeLens[] {
+  const { isSystem, nameSpan } = copies[0]!
+  const hasWeakPoint = (keyspace: Keyspace): boolean => {
+    const answer = answerForKeyspace(snapshot, keyspace)
+    return answer !== undefined && isWeak(answer)
+  }
+  // A system keyspace has a lens only for bad news, which takes a simulation to know.
+  const hasTitle = (keyspace: Keyspace) => (isSystem ? hasWeakPoint(keyspace) : hasAnswer(snapshot, keyspace))
+  const getRank = (keyspace: Keyspace) => Number(hasTitle(keyspace)) + Number(hasWeakPoint(keyspace))
+  const listWeakFirst = lazy(() => copies.toSorted((a, b) => getRank(b) - getRank(a)))
+
+  function* prepare(): Task<void> {
+    for (const keyspace of copies) {
+      yield* getAnswerTask(snapshot)(keyspace)
+      const before = base && findBeforeEdit(base, keyspace)
+      if (before) yield* getAnswerTask(base)(before)
+    }
+  }
+
+  const createLens = (index: number, isAppendix: boolean): CodeLens => ({
+    span: resolveOrigin(nameSpan),
+    ...(isAppendix && { isAppendix }),
+    prepare,
+    *isShown() {
+      if (isSystem) yield* prepare()
+      return (isAppendix && !isSystem) || index < copies.filter(hasTitle).length
+    },
+    get title() {
+      return isAppendix ? 'Simulate failure…' : formatTitle(snapshot, listWeakFirst()[index]!, base)
+    },
+    get command() {
+      const keyspace = listWeakFirst()[index]!
+      return createSimulation(keyspace, answerForKeyspace(snapshot, keyspace))
+    },
   })
+  return [...copies.map((_, index) => createLens(index, false)), createLens(0, true)]
 }
 
 function formatTitle(snapshot: Snapshot, keyspace: Keyspace, base: Snapshot | undefined): string {

@@ -76,11 +76,16 @@ export const getAnswerTask = memoize((snapshot: Snapshot) =>
   memoizeGenerator((keyspace: Keyspace) => computeAnswer(snapshot, keyspace)),
 )
 
-function* computeAnswer(
-  snapshot: Snapshot,
-  { name: written, cluster }: Keyspace,
-  choose?: RequestChooser,
-): Task<KeyspaceTolerance | undefined> {
+/** Checks, without a simulation, whether `answerForKeyspace` has a result. */
+export const hasAnswer = (snapshot: Snapshot, keyspace: Keyspace): boolean =>
+  prepareUsualAnswer(snapshot)(keyspace) !== undefined
+
+const prepareUsualAnswer = memoize((snapshot: Snapshot) =>
+  memoize((keyspace: Keyspace) => prepareAnswer(snapshot, keyspace)),
+)
+
+/** Returns undefined if the keyspace cannot be simulated, or no request goes to it. */
+function prepareAnswer(snapshot: Snapshot, { name: written, cluster }: Keyspace, choose?: RequestChooser) {
   if (!cluster || isSingleNodeWithoutGoal(cluster)) return undefined
   // Unknown roles would leave every result undecided, so the lens and the hover state them as a condition.
   const scenario = buildScenario(cluster, { noAuth: hasUnknownRoles(cluster) })
@@ -93,15 +98,26 @@ function* computeAnswer(
   const requests = (choose?.(all) ?? (logins.length > 0 ? logins : all.expected.requests)).filter(
     ({ operation }) => operation !== 'truncate',
   )
-  if (requests.length === 0) return undefined
+  return requests.length > 0 ? { all, keyspace, survival: survival.value, requests } : undefined
+}
+
+function* computeAnswer(
+  snapshot: Snapshot,
+  asked: Keyspace,
+  choose?: RequestChooser,
+): Task<KeyspaceTolerance | undefined> {
+  const prepared = choose ? prepareAnswer(snapshot, asked, choose) : prepareUsualAnswer(snapshot)(asked)
+  if (!prepared) return undefined
+  const { all, keyspace, survival, requests } = prepared
+
   yield 'simulating'
   const weakness = yield* findWeakness(replaceRequests(all, requests))
   yield 'counting the nodes that may fail'
-  const broken = selectWorstResults(weakness.assessment).find(request => request.keyspace === name)?.level
+  const broken = selectWorstResults(weakness.assessment).find(request => request.keyspace === keyspace.name)?.level
   const levels = [...groupBy(requests, ({ level }) => level).values()]
-    .map(group => measureLevel(all.scenario, survival.value, group))
+    .map(group => measureLevel(all.scenario, survival, group))
     .sort((a, b) => Number(b.level === broken) - Number(a.level === broken) || a.nodes - b.nodes || a.spare - b.spare)
-  return { ...weakness, keyspace, survival: survival.value, levels }
+  return { ...weakness, keyspace, survival, levels }
 }
 
 /** The requests have one level. */
