@@ -26,6 +26,7 @@ export const suitesByScript: Readonly<Record<string, Suites>> = {
   'test:machine': {
     electron: ['test/e2e/electron.mjs'],
     installation: [...machineTests, 'installation'],
+    neovim: [...machineTests, 'neovim'],
     'ordinary-user': [...machineTests, 'ordinary-user'],
     site: ['test/e2e/site.mjs'],
     wine: [...machineTests, 'wine'],

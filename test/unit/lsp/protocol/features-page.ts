@@ -8,8 +8,8 @@ export const probes: Probes = { ...documentProbes, ...workspaceProbes }
 
 /** Features that the server leaves out, with the reason. */
 export const unsupportedFeatures: Readonly<Record<string, string>> = {
-  'textDocument/typeDefinition': 'Configuration files define no types.',
-  'textDocument/implementation': 'Configuration files define no types.',
+  'textDocument/typeDefinition': 'Go to Definition works on the name of a type.',
+  'textDocument/implementation': 'Nothing has implementations.',
   'inlineValue, inlineCompletion, moniker, hierarchies, colors': 'Configuration files have no use for them.',
   'textDocument/willSave': 'Files are checked as you type.',
   'workspace/textDocumentContent': 'Few editors request it yet.',
