@@ -20,6 +20,7 @@ import { createReportDocuments } from './report-documents.ts'
 import { registerRuleDocuments, rulePageScheme } from './rule-documents.ts'
 import { createLanguageServerController } from './server-lifecycle.ts'
 import { statusNotificationMethod, type WorkspaceStatus } from './server-requests.ts'
+import { sendSingleYamlFiles } from './single-yaml.ts'
 import { createStatusItem } from './status-item.ts'
 import { createWhatIfPanel } from './what-if-panel.ts'
 import { detectEmptyFolder, watchForRelevantFiles } from './workspace-detection.ts'
@@ -28,6 +29,7 @@ import { detectEmptyFolder, watchForRelevantFiles } from './workspace-detection.
 const documentSelector = [
   { language: 'wireguard' },
   { language: 'cql' },
+  { scheme: 'untitled', language: 'yaml' },
   { pattern: documentNamesGlob },
   { scheme: pasteScheme },
 ]
@@ -98,6 +100,7 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
     createClusterTree(server, comparison.onDidChange),
     plans,
     registerFileRequestHandlers(client),
+    sendSingleYamlFiles(client),
     registerRuleDocuments(server),
     whatIf,
     paste,

@@ -8,6 +8,7 @@ import * as vscode from 'vscode'
 import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { detectEncoding } from '../../server/src/core/source/file-encoding.ts'
 import {
+  isCassandraYamlByContent,
   isEvidenceOfClusterOrMesh,
   isEvidenceWhenOpened,
   selectEvidenceCandidates,
@@ -26,6 +27,13 @@ const isExcluded = (uri: vscode.Uri): boolean =>
     .split('/')
     .some(name => excludedFolders.includes(name))
 
+/** An untitled document has only its language, and YAML may be for any program. */
+function isOwnBuffer(document: vscode.TextDocument): boolean {
+  if (!document.isUntitled) return false
+  if (document.languageId !== 'yaml') return ['cql', 'wireguard'].includes(document.languageId)
+  return isCassandraYamlByContent({ path: 'untitled.yaml', text: document.getText() })
+}
+
 /**
  * Calls `onDetected` once: right away if the workspace has a relevant file, or else when one is created, changed or
  * opened.
@@ -42,8 +50,7 @@ export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable
   const checkDocument = (document: vscode.TextDocument) => {
     const path = toPath(document.uri)
     const isCandidate = /^(?:file|untitled|vscode-.*)$/.test(document.uri.scheme) && shouldReadFile(path)
-    const isOwnBuffer = document.isUntitled && ['cql', 'wireguard'].includes(document.languageId)
-    if (isOwnBuffer || (isCandidate && isEvidenceWhenOpened({ path, text: document.getText() }))) notify()
+    if (isOwnBuffer(document) || (isCandidate && isEvidenceWhenOpened({ path, text: document.getText() }))) notify()
   }
   const checkFile = async (uri: vscode.Uri) => {
     if (!isDone && !isExcluded(uri) && (await isRelevantFile(uri))) notify()

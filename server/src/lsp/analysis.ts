@@ -3,11 +3,13 @@
  * parse keeps its last good text, and pasted output counts as a file.
  */
 
+import { detectFileKindByName, isCassandraYamlByContent } from '../core/syntax/file-kind.ts'
 import type { LastGoodAnalysis } from '../core/workspace/last-good-files.ts'
 import { placePastedOutput } from '../core/workspace/pasted-output.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import type { LanguageServerSession } from './session-state.ts'
+import type { SyncedWorkspace } from './synced-workspace.ts'
 import { type Analysis, syncWorkspace } from './synced-workspace.ts'
 import { pathToUri } from './uri-paths.ts'
 
@@ -31,21 +33,32 @@ export function getFilesSnapshot(session: LanguageServerSession): Snapshot {
   return session.main.workspace.snapshot()
 }
 
+const listOpenYamlPaths = ({ files }: SyncedWorkspace): readonly string[] =>
+  [...files.documents].flatMap(([path, text]) =>
+    detectFileKindByName(path) === undefined && isCassandraYamlByContent({ path, text }) ? path : [],
+  )
+
 /** Applies the pending changes to the workspaces. */
 export function applyChanges(session: LanguageServerSession): void {
   const today = session.host.today()
   // Suppressions expire at midnight, with or without an edit.
   if (today !== session.lastCheckDate) session.areOptionsStale = true
   session.lastCheckDate = today
+  const openPaths = listOpenYamlPaths(session.main)
+  if (openPaths.join('\n') !== session.openYamlPaths.join('\n')) session.areOptionsStale = true
+  session.openYamlPaths = openPaths
   const askHost = (uri: string | undefined) => uri !== undefined && session.host.isOutsideGit?.(uri) === true
   const isOutsideGit = (path: string) => askHost(pathToUri(session.roots, path))
-  const options = session.areOptionsStale ? { today, isOutsideGit, ...toWorkspaceVersionOptions(session) } : undefined
+  const options = session.areOptionsStale
+    ? { today, isOutsideGit, openPaths, ...toWorkspaceVersionOptions(session) }
+    : undefined
   session.areOptionsStale = false
   syncWorkspace(session.main, options)
   if (options) session.base?.workspace.apply({ options })
   for (const file of session.loose.values()) {
     const own = {
       today,
+      openPaths: [file.path],
       ...toWorkspaceVersionOptions({ ...session, roots: [] }),
       isOutsideGit: () => askHost(file.uri),
     }

@@ -131,7 +131,7 @@ const isUntitled = (uri: string): boolean => uri.startsWith('untitled:')
 /** A thousand hosts have the same few file names, so a typical name is registered once for all folders. */
 function toExclusiveFilter({ kind, file }: ParsedFile, uri: string): DocumentFilter {
   const { scheme, pattern } = toPathFilter(uri)
-  if (isUntitled(uri)) return { scheme, language: kind }
+  if (isUntitled(uri)) return { scheme, language: kind === 'cassandra-yaml' ? 'yaml' : kind }
   if (baseName(file.path) === pastedFileName) return { scheme }
   // CQL in a `.sql` file is left to the SQL extension, until the user changes the language.
   if (kind === 'cql' && (file.path.endsWith('.sql') || !hasSelectedName(file.path)))

@@ -118,6 +118,8 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   folderSettings: ReadonlyMap<string, EditorSettings>
   /** The workspaces have not received the current settings or date yet. */
   areOptionsStale: boolean
+  /** The `openPaths` that the main workspace has received. */
+  openYamlPaths: readonly string[]
   /** The date that the workspaces last received. Empty before the first check. */
   lastCheckDate: string
   /** The number of reads in progress. No full pass starts until all have finished. */

@@ -61,6 +61,7 @@ export function createLanguageServerSession(
     settings: defaultEditorSettings,
     folderSettings: new Map(),
     areOptionsStale: true,
+    openYamlPaths: [],
     lastCheckDate: '',
     pendingReads: 0,
     folderGeneration: 0,

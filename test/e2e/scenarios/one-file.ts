@@ -6,6 +6,10 @@ import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
 const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'oslo': 2};"
+const yaml = `cluster_name: shop
+seed_provider: [{ class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{ seeds: 10.0.0.1 }] }]
+concurent_reads: 32
+`
 const privateKey = Buffer.alloc(32, 72).toString('base64')
 
 /** Returns an empty path, which opens no folder. */
@@ -13,6 +17,7 @@ export function writeLooseFiles(folder: string): string {
   writeFileSync(join(folder, 'schema.cql'), schema.replace('shop', 'carts'))
   writeFileSync(join(folder, 'wg0.conf'), `[Interface]\nPrivateKey = ${privateKey}\nAddress = 10.8.0.1/24\n`)
   writeFileSync(join(folder, 'cassandra-rackdc.properties'), 'dc=oslo\nrack=r1\n')
+  writeFileSync(join(folder, 'db1.yaml'), yaml)
   return ''
 }
 
@@ -49,6 +54,20 @@ export async function withoutFolder({ editor, step, picture, status, whatIf, fol
     await page.locator('.suggest-widget.visible').waitFor({ state: 'detached' })
     await page.keyboard.type('\n# done')
     await page.locator('.view-line', { hasText: /^prefer_local=true$/ }).waitFor()
+  })
+  await step('a single or untitled YAML file with a seed provider is checked', async () => {
+    const error = page.locator('.editor-group-container.active .squiggly-error')
+    await openFile(join(folder, 'db1.yaml'))
+    await error.first().waitFor()
+    await editor.goTo('3:7')
+    await page.keyboard.type('r')
+    await error.first().waitFor({ state: 'detached' })
+    await runCommand('File: New Untitled Text File')
+    await runCommand('Change Language Mode')
+    await editor.typeInPalette('YAML')
+    await editor.quickInput.locator('.monaco-list-row', { hasText: '(yaml)' }).first().click()
+    await page.keyboard.insertText(yaml)
+    await error.first().waitFor()
   })
   await step('a word of a description finds its rules', async () => {
     await runCommand('Foretell: Explain Rule…')

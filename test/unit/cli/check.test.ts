@@ -70,6 +70,13 @@ test('source code is checked without any configuration', async () => {
   expect([status, output]).toEqual([0, expect.stringContaining('1 warning in 1 file.')])
 })
 
+test('a YAML file with a seed provider is checked if it is named', async () => {
+  const provider = 'seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n'
+  const files = new Map([['db1.yaml', `${provider}    parameters: [{ seeds: 10.0.0.1 }]\nconcurent_reads: 32\n`]])
+  expect((await runCommand(['check', 'db1.yaml'], files)).output).toContain('settings/unknown-key')
+  expect((await runCommand(['check'], files)).output).not.toContain('settings/unknown-key')
+})
+
 describe('JSON output', () => {
   test('has exactly the keys of version 1', async () => {
     const report = parseJson((await runCommand(['check', '--format', 'json'], invalidConfig)).output)

@@ -41,6 +41,34 @@ test('an untitled buffer has a warning, a status and a map, until it is closed',
   expect(session.published.get('untitled:Untitled-1')).toEqual([])
 })
 
+const pastedYaml = `cluster_name: carts
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters: [{ seeds: "10.0.0.1" }]
+concurent_reads: 32
+`
+
+test.each([
+  ['untitled:Untitled-1', { folders: [] }],
+  ['file:///elsewhere/db1.yaml', { folders: [] }],
+  ['db1.yaml', {}],
+])('%s is a cassandra.yaml by its seed provider, also after an edit', async (uri, options) => {
+  const session = await start({}, options)
+  const hasTypo = () => session.published.get(uri)?.some(({ message }) => `${message}`.includes('concurent_reads'))
+  await session.open(uri, pastedYaml, 'yaml')
+  expect(hasTypo()).toBe(true)
+  await session.edit(uri, `${pastedYaml}num_tokens: 16\n`)
+  expect(hasTypo()).toBe(true)
+  await session.edit(uri, 'cluster_name: search\nconcurent_reads: 32\n')
+  expect(hasTypo()).toBe(false)
+})
+
+test('a copy that is opened in the folder of a cluster is no further node', async () => {
+  const session = await start({ ...Object.fromEntries(fiveTokenNodes.map(({ path, text }) => [path, text])) })
+  expect(await session.open('old.yaml', pastedYaml, 'yaml')).toMatchObject({ nodes: 5 })
+  expect(session.published.get('old.yaml') ?? []).toEqual([])
+})
+
 test('a file outside the folder joins none of its clusters, and its lens simulates its own', async () => {
   const session = await start(Object.fromEntries(fiveTokenNodes.map(({ path, text }) => [path, text])))
   const uri = 'file:///elsewhere/tests/schema.cql'

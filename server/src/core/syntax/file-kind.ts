@@ -39,7 +39,7 @@ import { parseEnvironmentScript } from './jvm/environment-script.ts'
 import { parseJvmOptions } from './jvm/jvm-options.ts'
 import { detectNetworkTool, parseNetworkdPath } from './network-config/detection.ts'
 import { parseNetworkConfig } from './network-config/network-config.ts'
-import { detectNodeFileByContent, stripHostSuffix } from './node-file-detection.ts'
+import { detectNodeFileByContent, isCassandraYamlByContent, stripHostSuffix } from './node-file-detection.ts'
 import type { ParsedFile } from './parsed-file.ts'
 import { parseSnitchProperties } from './properties/properties.ts'
 import { isSchedulerPath, mayConcernRepairs } from './repair-files.ts'
@@ -61,7 +61,7 @@ import { parseCassandraYaml } from './yaml/cassandra-yaml.ts'
 import { looksLikeCassandraYaml } from './yaml/cassandra-yaml-detection.ts'
 import { parseForetellYaml } from './yaml/foretell-yaml.ts'
 
-export { getOutputSearchLength, isKafkaSink, isSavedOutputCandidate, mentionsSavedOutput }
+export { getOutputSearchLength, isCassandraYamlByContent, isKafkaSink, isSavedOutputCandidate, mentionsSavedOutput }
 
 export type FileKind = ParsedFile['kind']
 

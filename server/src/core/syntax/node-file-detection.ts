@@ -22,6 +22,10 @@ export function stripHostSuffix(path: string): string {
   return suffix === undefined ? path : path.slice(0, -suffix.length - 1)
 }
 
+/** Cassandra's seed provider is proof enough for a file that the user names or opens, whatever it is called. */
+export const isCassandraYamlByContent = (file: SourceFile): boolean =>
+  /\.ya?ml$/i.test(file.path) && /^seed_provider:/m.test(file.text) && isRenamedCassandraYaml(file)
+
 /** The path must mention Cassandra or racks, because the variables of other programs look much the same. */
 export function detectNodeFileByContent(file: SourceFile): NodeFileKind | undefined {
   const { path, text } = file

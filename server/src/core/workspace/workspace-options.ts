@@ -22,6 +22,8 @@ export interface WorkspaceOptions {
   readonly today?: string
   /** Paths that are checked even if foretell.yaml excludes them, because the user named them individually. */
   readonly neverExcluded?: ReadonlySet<string>
+  /** The YAML files that are open in an editor, and that only their content shows to be a cassandra.yaml. */
+  readonly openPaths?: readonly string[]
   /** The files and folders that the user asked to check. Test resources among them count for the coverage. */
   readonly requestedPaths?: readonly string[]
   /** Files and folders that the host could not read. Each reason is worded to follow a colon. */

@@ -44,6 +44,7 @@ import { applyImageScripts } from './image-files.ts'
 import { checkIncrementally, type FullCheckResult } from './incremental-check.ts'
 import { createLastGoodTracker, type LastGoodAnalysis } from './last-good-files.ts'
 import { findLinkedDuplicates } from './linked-duplicates.ts'
+import { recognizeNamedYaml } from './named-yaml.ts'
 import { readNumberedScripts } from './numbered-scripts.ts'
 import { isExcludedByConfig, listReferencedPaths } from './project-config-file.ts'
 import { applyProvisioningScripts } from './provisioned-files.ts'
@@ -220,7 +221,7 @@ function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, cach
   const sorted = files
     .filter(({ path, isFolder }) => !(isFolder && isContainerData(path)))
     .sort((a, b) => compareAscending(a.path, b.path))
-  const parsed = sorted.map(caches.parse)
+  const parsed = recognizeNamedYaml(sorted.map(caches.parse), options)
   const config = options.configFile && parseForetellYaml(options.configFile)
   const configs = buildConfigIndex(parsed, config, options)
   const recognized = ignoreQuotedOutput(parsed, options)
