@@ -136,7 +136,7 @@ test('resolves a table to its CREATE TABLE in another file', () => {
     `${schema}#- change.cql\nUSE shop;\nALTER TABLE ord$0ers ADD note text;`,
   )
   expect(findDefinition(snapshot, path, offset)?.targets.map(({ file }) => file.path)).toEqual(['schema.cql'])
-  expect(findReferences(snapshot, path, offset).map(({ file }) => file.path)).toEqual(['change.cql', 'schema.cql'])
+  expect(findReferences(snapshot, path, offset).map(({ file }) => file.path)).toEqual(['schema.cql', 'change.cql'])
 })
 
 test('formatting normalizes key-value separators and preserves significant whitespace', () => {

@@ -1,4 +1,4 @@
-/** The hover of a name in CQL, wherever that is written: a table, column or type, or something that Cassandra defines. */
+/** The hover of a name in CQL, in any file: a table, column or type, or something that Cassandra defines. */
 
 import { findCompactionDescription } from '../../catalog/cql-compaction-prose.ts'
 import { findCqlFunctionDescription } from '../../catalog/cql-functions-prose.ts'

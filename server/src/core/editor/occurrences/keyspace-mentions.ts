@@ -4,7 +4,7 @@
  * complete, and break the program.
  */
 
-import { hasSqlDatabase, isOnlyForSql, isSqlScript } from '../../model/joins/query-recipients.ts'
+import { findTableRecipient } from '../../model/client/unchecked-recipients.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { isDocumentation } from '../../syntax/cql/script-mentions.ts'
@@ -12,7 +12,6 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findCodeStatements } from '../../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { findSourceCodeStrings, mayBeExecuted } from '../../syntax/source-code/string-expressions.ts'
-import { listCreatedTables } from '../../syntax/table-users.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { listDefinedNames } from '../cql/names/name-index.ts'
 import { getTableCatalog } from '../cql/query-context.ts'
@@ -34,8 +33,6 @@ const cqlshOptionPattern = /[\s"']-k["', ]{0,9}$/
 /** These options of nodetool take a value that is no keyspace. */
 const nodetoolValuePattern = /\s(?:-(?:h|u|pw|t|dc|cf|hosts)|--(?:host|username|password|tag|in-dc|table))["', ]{1,9}$/
 const tableKeywordPattern = /\b(?:from|into|update|table|truncate|exists|on|copy|view|type|index)\s{1,99}["\\]{0,2}$/i
-/** `TABLE = "`, `table: ` and `ordersTable("`. */
-const tableLabelPattern = /table\w{0,30}["']? {0,9}[:=(, ] {0,9}["'`]?$/i
 const sqlClientPattern = /\b(?:psql|mysql|mariadb|sqlite3|clickhouse)\b/i
 
 const unsearchedKinds: ReadonlySet<ParsedFile['kind']> = new Set(['cql', 'foretell-yaml', 'saved-output', 'wireguard'])
@@ -43,7 +40,6 @@ const unsearchedKinds: ReadonlySet<ParsedFile['kind']> = new Set(['cql', 'forete
 export function findKeyspaceMentions(snapshot: Snapshot, parsed: ParsedFile, name: string): readonly KeyspaceMention[] {
   const { file } = parsed
   if (unsearchedKinds.has(parsed.kind) || !file.text.toLowerCase().includes(name.toLowerCase())) return []
-  if (isOnlyForSql(file)) return []
 
   const isExecuted = createExecutionTest(file)
   const mentions = [...file.text.matchAll(/\w+/g)].flatMap(({ 0: word, index }) => {
@@ -57,44 +53,54 @@ export function findKeyspaceMentions(snapshot: Snapshot, parsed: ParsedFile, nam
   return mentions.filter(({ isCertain }) => isCertain || !isDocumentation(file.path))
 }
 
+/** The text around a word. `command` is the start of its line, with the lines that a backslash joins to it. */
+interface Context {
+  readonly before: string
+  readonly command: string
+  readonly after: string
+}
+
 /** Returns whether a word is certainly the keyspace, or undefined if nothing suggests that it is. */
 function judgeMention(snapshot: Snapshot, parsed: ParsedFile, keyspace: string, span: Span): boolean | undefined {
   const { file, start, end } = span
   const before = file.text.slice(Math.max(0, start - contextLength), start)
   const command = before.replaceAll('\\\n', ' ').split('\n').at(-1)!
-  const after = file.text.slice(end, end + contextLength)
+  const context = { before, command, after: file.text.slice(end, end + contextLength) }
   if (sqlClientPattern.test(command)) return undefined
 
-  const isNodetoolOperand =
-    command
-      .split(/[;|&>#]/)
-      .at(-1)!
-      .includes('nodetool') &&
-    /[ "',]$/.test(command) &&
-    !nodetoolValuePattern.test(command)
-  const qualified = /^["\\]{0,2}\.["\\]{0,2}(\w{0,99})/.exec(after)?.[1]
-  if (qualified === undefined) {
-    // `shop-api`, `shop/` and `shop${ENV}` are other names.
-    if (/^[-/${%@]/.test(after)) return undefined
-    const isCqlshOption = command.includes('cqlsh') && cqlshOptionPattern.test(command)
-    return labelPattern.test(command) || usePattern.test(command) || isCqlshOption || isNodetoolOperand || undefined
-  }
+  const table = /^["\\]{0,2}\.["\\]{0,2}(\w{0,99})/.exec(context.after)?.[1]
+  if (table === undefined) return isKeyspaceValue(context) || undefined
 
-  const isKnown = listDefinedNames(snapshot).some(
-    ({ name, owner, keyspace: other = keyspace }) =>
-      owner === undefined && other === keyspace && name.toLowerCase() === qualified.toLowerCase(),
-  )
+  // These tools talk only to Cassandra.
   const isInStatement = tableKeywordPattern.test(before)
-  if (isInStatement ? /cql/i.test(command) : isKnown && isNodetoolOperand) return true
-  // Without a name after the dot, the program appends one.
-  if (isInStatement ? !isKnown && qualified !== '' : !isKnown || !tableLabelPattern.test(command)) return undefined
+  const isDefined = isDefinedIn(snapshot, keyspace, table)
+  if (isInStatement ? /cql/i.test(command) : isDefined && isNodetoolOperand(context)) return true
 
-  // An SQL database may have a schema and a table of the same names.
-  const { signs } = getTableCatalog(snapshot)
-  if (!isSqlScript(parsed)) return !hasSqlDatabase(signs)
-  const sqlTables = [...snapshot.parsed.values()].filter(isSqlScript).flatMap(({ file }) => listCreatedTables(file))
-  return sqlTables.includes(qualified.toLowerCase()) ? undefined : false
+  // A program appends the table to `FROM shop.`. Outside a statement, `shop.orders` may be a topic or a module.
+  const isTable = isInStatement ? isDefined || table === '' : isDefined && /table/i.test(command)
+  const recipient = isTable && findTableRecipient(parsed, table, snapshot.parsed, getTableCatalog(snapshot))
+  return recipient && recipient !== 'sql' ? recipient === 'unopposed' : undefined
 }
+
+function isKeyspaceValue(context: Context): boolean {
+  const { command, after } = context
+  // `shop-api`, `shop/` and `shop${ENV}` are other names.
+  if (/^[-/${%@]/.test(after)) return false
+  const isCqlshOption = command.includes('cqlsh') && cqlshOptionPattern.test(command)
+  return labelPattern.test(command) || usePattern.test(command) || isCqlshOption || isNodetoolOperand(context)
+}
+
+/** `nodetool` must be in the same command of a list or a pipeline. */
+function isNodetoolOperand({ command }: Context): boolean {
+  const last = command.split(/[;|&>#]/).at(-1)!
+  return last.includes('nodetool') && /[ "',]$/.test(last) && !nodetoolValuePattern.test(last)
+}
+
+const isDefinedIn = (snapshot: Snapshot, keyspace: string, object: string): boolean =>
+  listDefinedNames(snapshot).some(
+    ({ name, owner, keyspace: other = keyspace }) =>
+      owner === undefined && other === keyspace && name.toLowerCase() === object.toLowerCase(),
+  )
 
 /** Returns a test for offsets outside comments. In source code, they must be in a string that may reach Cassandra. */
 function createExecutionTest(file: SourceFile): (offset: number) => boolean {

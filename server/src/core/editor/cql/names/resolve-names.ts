@@ -75,7 +75,7 @@ const getBaseTables = memoize(
     ),
 )
 
-/** Lists the places in some files that name the same thing, declarations first. The columns of a view are those of its table. */
+/** Lists the places that name the same thing, declarations first. The columns of a view are those of its table. */
 export function findNameReferences(
   snapshot: Snapshot,
   indexed: IndexedName,

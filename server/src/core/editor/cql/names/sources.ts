@@ -6,8 +6,8 @@ import { unique } from '../../../collections/lists.ts'
 import { findCqlshInput } from '../../../deployments/embedded-cql/cql-in-shell.ts'
 import { isShellScript, toSchemaFiles } from '../../../deployments/embedded-cql/schemas-in-scripts.ts'
 import { findFileKeyspace } from '../../../model/client/checked-statements.ts'
-import { findStatementRecipient, type Recipient } from '../../../model/joins/query-recipients.ts'
-import { findSchemaRecipient, parseSchemaStatement } from '../../../model/keyspace/program-tables.ts'
+import { isSentToCassandra } from '../../../model/client/unchecked-recipients.ts'
+import { parseSchemaStatement } from '../../../model/keyspace/program-tables.ts'
 import { findSelectedKeyspace } from '../../../model/keyspace/scripted-operations.ts'
 import type { QueryPosition } from '../../../model/keyspace/table-lookup.ts'
 import { LimitExceededError } from '../../../source/limits.ts'
@@ -53,13 +53,9 @@ export function listSchemaSources(snapshot: Snapshot, parsed: ParsedFile): reado
     return [...scripts, ...parseShellInput(file).map(script => ({ script, file, position: {} }))]
 
   const { schemaStatements = [] } = findCodeStatements(file)
-  const inCode = schemaStatements.filter(statement =>
-    isLikely(findSchemaRecipient(statement, getTableCatalog(snapshot).signs)),
-  )
+  const inCode = schemaStatements.filter(statement => isSentToCassandra(statement, getTableCatalog(snapshot)))
   return [...scripts, ...inCode.map(toCodeSource)]
 }
-
-const isLikely = (recipient: Recipient): boolean => recipient === 'cassandra' || recipient === 'probable'
 
 function toCodeSource(statement: CodeStatement): CqlSource {
   const { file } = statement.span
@@ -88,14 +84,13 @@ const parseShellInput = memoize((file: SourceFile): readonly ParsedCql[] => {
 })
 
 function listQueriesInCode(snapshot: Snapshot, parsed: ParsedFile): readonly CodeStatement[] {
-  const { signs } = getTableCatalog(snapshot)
   const checked = listCheckedStatements(snapshot, parsed)
   const isDecided = new Map(checked.map(query => [query.statement, query.uncheckedBecause !== 'undecided-recipient']))
 
   // USE and TRUNCATE are not among the checked statements.
   return findCodeStatements(parsed.file).statements.filter(
     statement =>
-      statement.string && (isDecided.get(statement) ?? isLikely(findStatementRecipient(statement, [], signs))),
+      statement.string && (isDecided.get(statement) ?? isSentToCassandra(statement, getTableCatalog(snapshot))),
   )
 }
 
