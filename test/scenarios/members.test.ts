@@ -139,6 +139,16 @@ describe('a file that reaches no member', () => {
     expect(open(files).simulate({ lose: ['turku-db1'] }).clusters[0]!.result).toBe('ok')
   })
 
+  test.each([
+    ['tuning/jvm-server.options', '-Dcassandra.ring_delay_ms=9000\n', false],
+    ['tuning/cassandra-env.sh', 'MAX_HEAP_SIZE="8G"\nHEAP_NEWSIZE="800M"\n', false],
+    ['backup/jvm-server.options', '-Dcassandra.ring_delay_ms=9000\n', true],
+  ])('%s beside hosts takes no answer away', (file, text, passes) => {
+    const files = state('', { ...layouts.folders(designCluster({ sizes: [6] })), [file]: text })
+    expect(passesGate(files, 'turku-db1')).toBe(passes)
+    expect(open(files).simulate({ lose: ['rack:turku/row1'] }).clusters[0]!.result).toBe('ok')
+  })
+
   test('keeps its errors if it is for a datacenter without listed members', () => {
     const yaml = writeSettings(two)
     const files = state(counts, { 'turku/cassandra.yaml': yaml, 'gent/cassandra.yaml': `${yaml}no_such_key: 1\n` }, two)
@@ -162,6 +172,13 @@ test.each(['conf/SITE/cassandra.yaml', 'cassandra-SITE.yaml', 'SITE/etc/cassandr
     expect(nodes.map(node => node.shared)).toEqual([true, true])
   },
 )
+
+test('saved members get the file of their datacenter, although other hosts have their own', () => {
+  const hosts = under('conf', without(without(layouts.folders(two), 'gent'), 'db3'))
+  const files = { ...hosts, 'conf/gent/cassandra.yaml': `${writeSettings(two)}no_such_key: 1\n`, 'status.txt': status }
+  expect(listSizes(files)).toEqual([6])
+  expect(passesGate(state('', files, two), '10.7.1.2')).toBe(false)
+})
 
 test.each(['files/mail.cql', 'templates/mail.cql.j2', 'files/cql/001_mail.cql'])(
   '%s in an Ansible role is read',

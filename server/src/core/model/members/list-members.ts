@@ -7,6 +7,7 @@ import { getSpanKey } from '../../source/span.ts'
 import { groupNodesIntoClusters } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
 import type { ListedMember, NodeDraft } from '../node/node-draft.ts'
+import { getNodeDraftPath } from '../node/node-draft.ts'
 import { isShippedRackFile } from '../node/rack-files.ts'
 import { splitUnpairedMembers } from '../observed/cluster-membership.ts'
 import { joinOutputs } from '../observed/join-outputs.ts'
@@ -50,19 +51,19 @@ interface ClusterDraft {
 interface MemberContext extends MemberFiles {
   readonly toNode: (draft: NodeDraft) => Node
   readonly cache: GenerationalCache
+  /** Lists the shared files beside these hosts. The hosts have their own, but further members may need them. */
+  readonly listBases: (hosts: readonly Node[]) => readonly Node[]
 }
 
 /** `nodes` are those that files or deployments show. Each later source adds only what the earlier ones leave open. */
-export function listMembers(nodes: readonly Node[], context: MemberContext): Members {
-  const { files, config, cache, toNode } = context
+export function listMembers(nodes: readonly Node[], given: Omit<MemberContext, 'listBases'>): Members {
+  const { files, config, cache, toNode } = given
   const joinSavedOutput = (groups: readonly (readonly Node[])[]) => joinOutputs(files, groups, config, cache)
 
   // A shared file is no further node beside hosts that have their own.
   const grouped = groupNodesIntoClusters(nodes)
   const superseded = new Set(grouped.flatMap(listSupersededSettings))
-  const bases = [...superseded]
-    .filter(({ yamlIsShared }) => !yamlIsShared)
-    .map(({ draft }) => toNode({ ...draft, role: 'base' }))
+  const context = { ...given, listBases: indexBases(grouped, superseded) }
 
   const firstJoin = joinSavedOutput(grouped.map(group => group.filter(node => !superseded.has(node))))
   const shown = firstJoin.clusters.map(joined => addShownMembers(joined, context))
@@ -78,17 +79,25 @@ export function listMembers(nodes: readonly Node[], context: MemberContext): Mem
     : joinSavedOutput(declared.filter(({ length }) => length > 0))
   const groups = clusters.map(cluster => addSavedMembers(cluster, context))
 
-  const spares = listSpareSettings(firstJoin.clusters, groups).map(({ draft }) => toNode({ ...draft, role: 'spare' }))
-  return { ...unjoined, groups, statedByGroup: findOutcomes(groups, drafts), bases: [...bases, ...spares] }
+  // Shared files that reach no member are still checked by themselves.
+  const settings = firstJoin.clusters.flatMap(cluster => listSettingsNodes(cluster.declared))
+  const used = new Set(groups.flat().map(({ yaml }) => yaml))
+  const bases = [...superseded, ...settings]
+    .filter(node => !used.has(node.yaml) && !(superseded.has(node) && node.yamlIsShared))
+    .map(node => toNode({ ...node.draft, role: superseded.has(node) ? 'base' : 'spare' }))
+
+  return { ...unjoined, groups, statedByGroup: findOutcomes(groups, drafts), bases }
 }
 
-/** Lists the shared files that made way for members, and then reached none. They are still checked by themselves. */
-function listSpareSettings(clusters: readonly JoinedCluster[], groups: Members['groups']): readonly Node[] {
-  const settings = clusters.flatMap(({ declared }) => listSettingsNodes(declared))
-  if (settings.length === 0) return []
-
-  const used = new Set(groups.flat().map(({ yaml }) => yaml))
-  return settings.filter(({ yaml }) => !used.has(yaml))
+/** Hosts are found by their paths, because a later stage may create them again. */
+function indexBases(groups: Members['groups'], superseded: ReadonlySet<Node>): MemberContext['listBases'] {
+  const byPath = new Map(
+    groups.flatMap(group => {
+      const bases = group.filter(node => superseded.has(node) && !node.yamlIsShared)
+      return bases.length === 0 ? [] : group.map(({ draft }) => [getNodeDraftPath(draft), bases] as const)
+    }),
+  )
+  return hosts => hosts.map(({ draft }) => byPath.get(getNodeDraftPath(draft))).find(Boolean) ?? []
 }
 
 /** Adds the members that saved output lists, or else those of a topology file. */
@@ -137,12 +146,13 @@ const inCluster = memoizeByKey((config: NodeConfig, cluster: string): NodeConfig
 function addListed(
   nodes: readonly Node[],
   { placed, others }: Pick<StatedGroup, 'others'> & Partial<StatedGroup>,
-  part: MemberFiles,
+  part: MemberContext,
   name?: string,
 ): readonly NodeDraft[] {
   const candidates = listSettingsNodes(nodes).filter(node => !placed?.has(node))
   const settings = candidates.filter(node => hasMembers(node, others, nodes.length === 1, part))
   const hosts = nodes.filter(node => !settings.includes(node))
+  settings.push(...part.listBases(hosts))
 
   // Without such files, the others get a cassandra.yaml that is not one host's alone.
   const lenders = hosts.filter(node =>
@@ -204,6 +214,7 @@ function addSavedMembers(cluster: JoinedCluster, part: MemberContext): readonly 
     node => !matches.has(node) && hasMembers(node, withoutFiles, false, part),
   )
   const hosts = declared.filter(node => !settings.includes(node))
+  settings.push(...part.listBases(hosts))
 
   const saved = createObservedDrafts(cluster, part.config)
   const drafts =

@@ -14,9 +14,9 @@ import { isBackupPath } from './unused-files.ts'
 interface FileKind {
   readonly affects: readonly Aspect[]
   /** Checks for a node of which something is unknown without such a file. */
-  readonly needs: (node: Node) => boolean
-  /** Checks for a node that a list describes well enough for an answer, but that would start with such a file. */
-  readonly mayRead?: (node: Node) => boolean
+  readonly needs?: (node: Node) => boolean
+  /** Checks for a node that is known well enough for an answer, but that would start with such a file. */
+  readonly mayRead: (node: Node) => boolean
 }
 
 const uses = ({ snitch }: Node, source: SnitchLocationSource): boolean =>
@@ -40,7 +40,15 @@ const fileKinds: Partial<Record<ParsedFile['kind'], FileKind>> = {
     needs: node => !node.topology && isUnplaced(node) && uses(node, 'topology'),
     mayRead: node => !node.topology && uses(node, 'topology'),
   },
-  'jvm-options': { affects: ['settings'], needs: ({ yaml, jvmOptions }) => !!yaml && jvmOptions.length === 0 },
+  // A system property can change the ports and addresses of a node.
+  'jvm-options': {
+    affects: ['network', 'settings'],
+    mayRead: ({ yaml, jvmOptions }) => !!yaml && jvmOptions.length === 0,
+  },
+  'cassandra-env': {
+    affects: ['network', 'settings'],
+    mayRead: ({ yaml, environmentScript }) => !!yaml && !environmentScript,
+  },
 }
 
 const reason = 'It is unknown which nodes use it. Put it in or above their folders, or name it after its host.'
@@ -53,11 +61,11 @@ export function findMissedFileGap(parsed: ParsedFile, nodes: readonly Node[]): N
   const { path } = parsed.file
   const members = nodes.filter(({ deployed }) => !deployed)
   const gap = withAspects({ file: path, reason }, kind.affects)
-  if (members.some(kind.needs)) return gap
+  if (kind.needs && members.some(kind.needs)) return gap
 
   if (isBackupPath(path) || (parsed.kind === 'rackdc' && changesNoPlace(parsed, members))) return undefined
   const isInReach = ({ draft }: Node): boolean => !areInOtherEnvironments(getNodeDraftPath(draft), path)
-  return members.some(node => kind.mayRead?.(node) && isInReach(node)) ? { ...gap, kind: 'setup' } : undefined
+  return members.some(node => kind.mayRead(node) && isInReach(node)) ? { ...gap, kind: 'setup' } : undefined
 }
 
 /** Checks for the shipped file, or one that repeats the place of some member. */
