@@ -99,8 +99,11 @@ describe('a shared rack file', () => {
   })
 
   test('is compared with saved output, and with an entry under nodes', () => {
-    const saved = { 'status.txt': status, ...shared('conf', 'turku', 'row1', writeSettings(two)) }
-    expect(listConflicts(saved)).toContain(rackFile)
+    for (const site of ['turku', 'Turku']) {
+      const saved = state('', { 'status.txt': status, ...shared('conf', site, 'row1', writeSettings(two)) }, two)
+      expect(listConflicts(saved)).toContain(rackFile)
+      expect(passesGate(saved, '10.7.0.2')).toBe(false)
+    }
 
     const hosts = { ...without(layouts.folders(one), 'rackdc'), [rackFile]: 'dc=turku\nrack=row1\n' }
     expect(listConflicts(state('nodes: { turku-db2: { rack: row2 } }', hosts))).toEqual([rackFile])

@@ -8,7 +8,8 @@ import { groupNodesIntoClusters } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
 import type { ListedMember, NodeDraft } from '../node/node-draft.ts'
 import { getNodeDraftPath } from '../node/node-draft.ts'
-import { isShippedRackFile } from '../node/rack-files.ts'
+import { namesPlace } from '../node/path-labels.ts'
+import { isForAllNodes, isShippedRackFile } from '../node/rack-files.ts'
 import { splitUnpairedMembers } from '../observed/cluster-membership.ts'
 import { joinOutputs } from '../observed/join-outputs.ts'
 import type { JoinedCluster } from '../observed/joined-cluster.ts'
@@ -187,11 +188,11 @@ function hasMembers(
   if (members.length === 0) return false
   if (own === undefined || listServedDatacenters(node, datacenters).length > 0) return true
 
-  // The only files are those of all members, unless a map has their datacenter beside a listed one.
+  // The only files are those of all members, unless their folder or a map shows a further datacenter.
   const isFurther = (names: readonly string[]): boolean =>
     names.includes(own) && names.some(name => datacenters.includes(name))
   const isShipped = node.rackdc !== undefined && isShippedRackFile(node.rackdc)
-  return isAlone && (isShipped || !listMappedDatacenters(files, config).some(isFurther))
+  return isAlone && (isShipped || !(namesPlace(node.name, own) || listMappedDatacenters(files, config).some(isFurther)))
 }
 
 const toListed = memoizeByKey(
@@ -210,8 +211,9 @@ function addSavedMembers(cluster: JoinedCluster, part: MemberContext): readonly 
   if (!observedCluster) return declared
 
   // The files of a datacenter that is not in the ring stay a node, so that the difference is reported.
+  const isForAll = ({ rackdc }: Node): boolean => declared.length === 1 && !!rackdc && isForAllNodes(rackdc, [])
   const settings = listSettingsNodes(declared).filter(
-    node => !matches.has(node) && hasMembers(node, withoutFiles, false, part),
+    node => !matches.has(node) && hasMembers(node, withoutFiles, isForAll(node), part),
   )
   const hosts = declared.filter(node => !settings.includes(node))
   settings.push(...part.listBases(hosts))
