@@ -93,6 +93,17 @@ describe('a withheld preshared key', () => {
     expect(summarize(text)).toEqual([])
     expect(await runGate(text, 2)).toBe('OK passes')
   })
+
+  test('is not matched by a hook for another peer', async () => {
+    const PostUp = `wg set %i peer ${exampleKeys[2].public} preshared-key /k`
+    const text = exampleMesh(
+      3,
+      { 1: { peers: { 2: { PresharedKey: 'REDACTED' } } }, 2: { interface: { PostUp } } },
+      true,
+    )
+    expect(summarize(text)).toEqual(['error mesh/preshared-key-mismatch db1'])
+    expect(await runGate(text, 3)).toBe('FAIL stops')
+  })
 })
 
 test.each([

@@ -29,8 +29,17 @@ export function doPresharedKeysMatch(a: MeshPeer, b: MeshPeer): boolean | undefi
   return isOneSided ? false : undefined
 }
 
-const mayGetKeyFromHook = ({ iface }: MeshPeer): boolean =>
-  iface.file.interface.hooks.some(({ fullCommand }) => /\bpreshared-key\b/.test(fullCommand))
+/** A hook that names only other peers says nothing about this one. */
+function mayGetKeyFromHook(peer: MeshPeer): boolean {
+  const { peers, file } = peer.iface
+  return file.interface.hooks.some(({ fullCommand }) => {
+    if (!/\bpreshared-key\b/.test(fullCommand)) return false
+
+    const isNamed = ({ section: { publicKey } }: MeshPeer): boolean =>
+      publicKey.kind === 'known' && fullCommand.includes(publicKey.value)
+    return isNamed(peer) || !peers.some(isNamed)
+  })
+}
 
 const lacksPresharedKey = ({ section: { presharedKey, settings } }: MeshPeer): boolean =>
   presharedKey.kind === 'known'
