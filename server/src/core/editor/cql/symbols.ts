@@ -3,25 +3,27 @@
 import { createSpan, type Span } from '../../source/span.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { DocumentSymbol, FoldingRange } from '../editor-types.ts'
-import { listStatementNames } from './names/name-index.ts'
 import { listScriptStatements, type ScriptStatement } from './names/statements.ts'
+import { listDefinedColumns } from './names/written-names.ts'
 
 /** Returns a symbol for each statement that creates or alters something, with the columns or fields that it defines. */
 export const getCqlSymbols = (parsed: ParsedCql): readonly DocumentSymbol[] =>
   listScriptStatements(parsed).flatMap(statement => createSymbol(statement) ?? [])
 
-function createSymbol(statement: ScriptStatement): DocumentSymbol | undefined {
-  const { operation, span } = statement
+function createSymbol({ operation, span }: ScriptStatement): DocumentSymbol | undefined {
   if (operation?.verb !== 'create' && operation?.verb !== 'alter') return undefined
-  const { verb, objectKind, name, keyspace, attributes } = operation
+  const { verb, objectKind, name, keyspace } = operation
 
-  const types = new Map(attributes.map(attribute => [attribute.span.start, attribute.display]))
-  const children = listStatementNames(statement)
-    .filter(({ isDefinition, owner }) => isDefinition && owner !== undefined)
-    .map(({ name, span }): DocumentSymbol => {
-      const detail = types.get(span.start)
-      return { name, kind: 'column', ...(detail && { detail }), span, nameSpan: span, children: [] }
-    })
+  const children = listDefinedColumns(operation).map(
+    ({ name, span, type }): DocumentSymbol => ({
+      name,
+      kind: 'column',
+      ...(type && { detail: type }),
+      span,
+      nameSpan: span,
+      children: [],
+    }),
+  )
 
   const isPlainTable = verb === 'create' && objectKind === 'table'
   return {

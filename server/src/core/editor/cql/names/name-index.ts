@@ -27,7 +27,7 @@ export interface IndexedName extends WrittenName {
 
 const listSchemaNames = memoize(listWrittenNames)
 
-export const listStatementNames = (statement: ScriptStatement): readonly WrittenName[] =>
+const listStatementNames = (statement: ScriptStatement): readonly WrittenName[] =>
   statement.parsed ? listSchemaNames(statement) : listWrittenNames(statement)
 
 const toIndexedName = (source: CqlSource, statement: ScriptStatement, written: WrittenName): IndexedName => ({

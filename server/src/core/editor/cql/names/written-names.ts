@@ -201,15 +201,23 @@ function readViewQuery(scan: Scan, view: WrittenName): readonly WrittenName[] {
   return [base, ...columns.map(column => toColumnOf(base, column))]
 }
 
+/** Lists the columns or fields that an operation declares, and the new names that it gives, which have no type. */
+export const listDefinedColumns = ({
+  attributes,
+  renamedColumns,
+}: SchemaOperation): readonly (Pick<WrittenName, 'name' | 'span'> & { readonly type?: string })[] => [
+  ...attributes.flatMap(({ kind, name, span, display }) => (kind === 'column' ? { name, span, type: display } : [])),
+  ...renamedColumns.map(({ to }) => readName(to)),
+]
+
 /** Reads the columns of a table or the fields of a type, and their types. */
 function readColumns(scan: Scan, operation: SchemaOperation, object: WrittenName): readonly WrittenName[] {
   const { parsed, tokens, span } = scan
-  const { attributes, droppedColumns, renamedColumns } = operation
-  const declared = attributes.filter(({ kind }) => kind === 'column').map(({ name, span }) => ({ name, span }))
-  const definitions = [...declared, ...renamedColumns.map(({ to }) => readName(to))]
+  const { droppedColumns, renamedColumns } = operation
+  const definitions = listDefinedColumns(operation)
 
   // In `id uuid PRIMARY KEY`, the key is the declaration itself.
-  const starts = new Set(declared.map(column => column.span.start))
+  const starts = new Set(definitions.flatMap(column => (column.type === undefined ? [] : column.span.start)))
   const keys =
     parsed && isTableStatement(parsed)
       ? [...parsed.partitionKey, ...parsed.clusteringKey, ...parsed.clusteringOrder]
@@ -222,7 +230,7 @@ function readColumns(scan: Scan, operation: SchemaOperation, object: WrittenName
     starts.has(span.start + token.start) ? readType(scan, index + 1) : [],
   )
   return [
-    ...definitions.map(column => ({ ...toColumnOf(object, column), isDefinition: true })),
+    ...definitions.map(({ name, span }) => ({ ...toColumnOf(object, { name, span }), isDefinition: true })),
     ...[...uses, ...readAlteredColumn(scan, object)].map(column => toColumnOf(object, column)),
     ...types,
   ]
