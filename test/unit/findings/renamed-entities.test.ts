@@ -76,6 +76,15 @@ describe.each([
   ])('covers nothing if it names %s', (_, name, rule, fixture) => expect(count(fixture, rule, name)).toBe(0))
 })
 
+test.each(['l2', 'east', 'live', 'shop'])('a suppression for %s does not cover another node below that name', name => {
+  expect(countSuppressed(live.replaceAll('#- live/', '#- shop/east/'), snapshotRule, name)).toBe(0)
+})
+
+test('the name of a node is no former name of its cluster', () => {
+  expect(countSuppressed(live, 'seeds/too-few', 'datacenter:Test Cluster/east')).toBe(1)
+  expect(countSuppressed(live, 'seeds/too-few', 'datacenter:l2/east')).toBe(0)
+})
+
 test('two numbered entries cover the keyspaces of two clusters', () => {
   expect(countHidden(both, factorRule, ['keyspace:shop', 'keyspace:shop 2'])).toBe(2)
 })

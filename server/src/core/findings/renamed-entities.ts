@@ -13,6 +13,7 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { defaultClusterName, findCustomClusterName, toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import type { Entity, HostEntity } from '../model/entity.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
+import { knownValue } from '../source/fact.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
@@ -83,7 +84,11 @@ const listClusterParts = memoize((cluster: Cluster): ReadonlySet<string> => {
 const getPresentNames = memoize(({ model, getName }: RenamingContext) => ({
   clusters: model.clusters.map(({ name }) => toStoredClusterName(name)),
   hosts: new Set([...model.nodes, ...(model.meshes ?? []).flatMap(({ hosts }) => hosts)].map(({ name }) => name)),
-  keyspaces: new Set(model.keyspaces?.map(getName)),
+  // A suppression may give only the last segment, and a folder is often named after one of these.
+  others: new Set([
+    ...(model.keyspaces ?? []).flatMap(keyspace => [getName(keyspace), keyspace.name]),
+    ...model.clusters.flatMap(({ name, datacenters }) => [name, ...datacenters.map(datacenter => datacenter.name)]),
+  ]),
 }))
 
 /** The name may also be only its last segment, as in a suppression. */
@@ -91,7 +96,7 @@ export function isFormerName(context: RenamingContext, name: string, entity: Ent
   const current = parseName(context.getName(entity) ?? '')
   const former = parseName(name)
   const count = ownSegmentCounts[current.kind]
-  if (count === undefined || getPresentNames(context).keyspaces.has(name)) return false
+  if (count === undefined || getPresentNames(context).others.has(name)) return false
   if (former.kind === '' ? count > 0 : former.kind !== current.kind) return false
 
   const scopeLength = former.segments.length - count
@@ -118,21 +123,27 @@ export function isFormerName(context: RenamingContext, name: string, entity: Ent
   }
 }
 
+/** A cluster's name is its `cluster_name`, and a folder or node in parentheses if others have that too. */
 function wasCluster(
   context: RenamingContext,
   name: string,
   cluster: Cluster | undefined,
-  fileParts: readonly string[] = [],
+  owners: readonly Node[] = [],
 ): boolean {
   const { clusters } = getPresentNames(context)
-  if (name === '*' || (cluster && name === toStoredClusterName(cluster.name))) return true
+  const ownName = cluster && toStoredClusterName(cluster.name)
+  if (name === '*' || name === ownName) return true
   if (clusters.includes(name)) return false
 
   // `Test Cluster` stands for a name that was not known, unless a cluster is still called that.
-  const isPlaceholder = (part: string): boolean =>
-    placeholderNames.includes(part) && !clusters.some(other => splitParts(other)[0] === part)
-  return splitParts(name).every(
-    part => isPlaceholder(part) || fileParts.includes(part) || (cluster && listClusterParts(cluster).has(part)),
+  const [base = '', ...qualifiers] = splitParts(name)
+  const nodes = [...owners, ...(cluster?.nodes ?? [])]
+  const hasBase = (other: string | undefined): boolean => splitParts(other ?? '')[0] === base
+  const isPlaceholder = placeholderNames.includes(base) && !clusters.some(hasBase)
+  if (!isPlaceholder && !hasBase(ownName) && !nodes.some(node => hasBase(knownValue(node.clusterName)))) return false
+
+  return qualifiers.every(
+    part => (cluster && listClusterParts(cluster).has(part)) || owners.some(node => listHostParts(node).has(part)),
   )
 }
 
@@ -165,9 +176,7 @@ function wasOwner(
 
   const hosts = owner.kind === 'node' ? [owner] : context.listFileNodes(owner.file.path)
   const fileParts = paths.flatMap(listPathParts)
-  return (
-    wasHost(context, second ?? first, hosts, fileParts) && (!second || wasCluster(context, first, cluster, fileParts))
-  )
+  return wasHost(context, second ?? first, hosts, fileParts) && (!second || wasCluster(context, first, cluster, hosts))
 }
 
 function wasTunnel(context: RenamingContext, name: string, [a, b]: readonly [HostEntity, HostEntity]): boolean {
