@@ -29,7 +29,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Use a heap of 8 to 16 GiB, or at most 31 GiB if measurements show that you need more.',
-    'If you need more, add nodes. Only ZGC, which never compresses pointers, loses nothing at this limit.',
+    'Beyond that, add nodes. Only ZGC, which never compresses pointers, loses nothing at this limit.',
   ),
   sources: [
     'OpenJDK 17: UseCompressedOops (measured: true at -Xmx32736m with G1, false at -Xmx32g)',
