@@ -116,7 +116,7 @@ describe('an Endpoint that leads into the tunnel', () => {
     ['10.20.1.0/24, 192.0.2.0/29', '192.0.2.2', '10.20.1.0/24, 192.0.2.0/31, 192.0.2.3/32, 192.0.2.4/30'],
     ['10.20.1.0/24, 2001:db8::/127', '[2001:db8::1]', '10.20.1.0/24, 2001:db8::/128'],
   ])('is taken out of %j', (allowed, host, expected) => {
-    expect(listProblems(client(allowed, host))[0]!.help).toMatch(/^Take \S+ out of AllowedIPs/)
+    expect(listProblems(client(allowed, host))[0]!.help).toMatch(/^Take that address out of AllowedIPs/)
     expect(applyFirstFix(client(allowed, host))).toEqual(client(expected, host))
     expect(summarize(client(expected, host))).toEqual([])
   })

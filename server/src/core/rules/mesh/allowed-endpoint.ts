@@ -38,20 +38,20 @@ export function adviseOnAllowedIps(mesh: Mesh, peer: MeshPeer): Partial<Violatio
   const rest = excludeAddress(allowed.prefix, address)
   const isOnlyEntry = rest.length === 0 && owner.prefixes.length === 1
   const action = isOnlyEntry
-    ? text`${host} out of ${key}, and list the address that the peer has inside the tunnel`
+    ? text`out of ${key}, and list the address that the peer has inside the tunnel`
     : joinTexts(
-        text`${host} out of ${key}${rest.length > 0 && ` by splitting ${formatIpPrefix(allowed.prefix)}`}`,
+        text`out of ${key}${rest.length > 0 && ` by splitting ${formatIpPrefix(allowed.prefix)}`}`,
         iface.file.managed && 'and out of the routes into the tunnel',
       )
-  const cost = 'Other traffic to that address then bypasses the tunnel'
+  const cost = 'Other traffic to it then bypasses the tunnel'
 
   const isFixable = culprit === 'allowed-ips' && !isOnlyEntry && !iface.file.managed && rest.length <= maxSplitPrefixes
   return {
     headline: text`${key} contains the ${terms.key('Endpoint')} ${host}, so encrypted packets will loop back into the tunnel`,
     help:
       culprit === 'allowed-ips'
-        ? text`Take ${action}. ${cost}`
-        : text`If the peer has this address outside the tunnel, take ${action}. ${cost}. Otherwise correct the ${terms.key('Endpoint')}`,
+        ? text`Take that address ${action}. ${cost}`
+        : text`If the peer has this address outside the tunnel, take it ${action}. ${cost}. Otherwise correct the ${terms.key('Endpoint')}`,
     related: [{ span: allowed.entry.span, message: `the entry of ${key} that contains it` }],
     fixes: () =>
       isFixable
