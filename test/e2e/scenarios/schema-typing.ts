@@ -14,16 +14,21 @@ export async function run({ editor, step, picture, status }: Stage): Promise<voi
   const list = page.locator('.suggest-widget.visible')
   const type = (text: string) => page.keyboard.type(text, { delay: 60 })
 
+  // A list needs time to open, and nothing signals that none will.
+  const pause = () => page.waitForTimeout(1500)
+
+  // VS Code asks nothing for a letter that is typed while it still waits for the answer to a space.
   const accept = async (typed: string, label: string) => {
-    await type(typed)
+    await type(typed.slice(0, -1))
+    await pause()
+    await type(typed.slice(-1))
     await list.locator('.monaco-list-row.focused', { hasText: label }).waitFor()
     await page.keyboard.press('Enter')
     await list.waitFor({ state: 'hidden' })
   }
-  // A list that would take the key needs time to open. Nothing signals that none will.
   const endLine = async (typed: string) => {
     await type(typed)
-    await page.waitForTimeout(1500)
+    await pause()
     await page.keyboard.press('Enter')
   }
   const leaveBrackets = () => page.keyboard.press('Control+End')

@@ -17,11 +17,18 @@ function complete(text: string, { version = '4.1', trigger = '', file = 'queries
 const listLabels = (...args: Parameters<typeof complete>) => complete(...args).map(({ label }) => label)
 
 const write = 'DELETE FROM shop.users WHERE email = ?;'
+const routes =
+  'CREATE TABLE shop.routes (id int PRIMARY KEY, stops list<frozen<address>>, ends map<text, tuple<int, address>>);'
 const table = 'CREATE TABLE shop.t (a int, b map<int, int>, c int, s int STATIC,'
 
 test.each([
   ['SELECT home.$0 FROM shop.users;', 'street, zip'],
   ['UPDATE shop.users SET home.$0', 'street, zip'],
+  ['UPDATE shop.users SET home = {$0}', 'street, zip'],
+  ["INSERT INTO shop.users (email, home) VALUES ('a', {street: 'b', $0})", 'zip'],
+  [`${routes} UPDATE shop.routes SET stops = stops + [{zip: 1}, {$0}]`, 'street, zip'],
+  [`${routes} UPDATE shop.routes SET ends = {'first': (1, {z$0})}`, 'street, zip'],
+  [`${routes} UPDATE shop.routes SET ends = {$0}`, ''],
   ['SELECT email.$0 FROM shop.users;', ''],
   ['SELECT * FROM shop.orders WHERE month = 1.$0', ''],
   ['TRUNCATE shop.$0', 'users, orders'],

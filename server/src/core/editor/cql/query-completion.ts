@@ -4,7 +4,7 @@ import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { Span } from '../../source/span.ts'
 import { createSpan } from '../../source/span.ts'
-import { formatCqlType } from '../../syntax/cql/column-type.ts'
+import { type CqlType, formatCqlType } from '../../syntax/cql/column-type.ts'
 import type { CqlToken } from '../../syntax/cql/lexer.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
 import { tokenizeCqlQuery } from '../../syntax/cql/query-tokens.ts'
@@ -21,6 +21,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
 import { suggestSelectorFunctions, suggestValueFunctions } from './function-completion.ts'
 import { suggestTables } from './name-completion.ts'
+import { findInnermostType, listLiteralBrackets } from './open-literal.ts'
 import { findPlacedQuery } from './placed-queries.ts'
 import { listQueryTables, parseQueryRange } from './query-context.ts'
 import { describeColumnRole } from './query-hover.ts'
@@ -48,10 +49,12 @@ export function suggestInQuery(
     const { keyspace, name } = query.table ?? {}
     if (name?.start === probe) return suggestTables(snapshot, keyspace?.text, position.keyspace)
     const owner = query.mentions.find(mention => mention.name.end === probe - 1 && before.endsWith('.'))
-    if (owner) return suggestFields(findTable(query), owner.name.text)
+    if (owner) return suggestFields(findTable(query), findTable(query)?.columns.get(owner.name.text)?.type)
     const clause = query.mentions.find(mention => mention.name.start === probe)?.clause
     if (clause) return suggestAtColumn({ query, clause, table: findTable(query), series }, before)
   }
+  const fields = suggestInLiteral(before, series, findTable)
+  if (fields.length > 0) return fields
   if (parsed.error?.start !== probe || before.endsWith('.')) return []
   // A value can stand wherever the parser rejects a name, but accepts a call.
   const called = parseWith('probe()')!
@@ -137,8 +140,28 @@ function findReceivingColumn(query: CqlQuery, offset: number): CqlToken | undefi
   return target?.element || target?.field ? undefined : target?.column
 }
 
-function suggestFields(table: QueryTable | undefined, column: string): readonly Suggestion[] {
-  const type = table?.columns.get(column)?.type
+/** Suggests the fields that the literal of a user-defined type does not have yet. */
+function suggestInLiteral(
+  before: string,
+  series: VersionSeries,
+  findTable: (query: CqlQuery) => QueryTable | undefined,
+): readonly Suggestion[] {
+  const brackets = listLiteralBrackets(tokenizeCqlQuery(before))
+  if (brackets.length === 0) return []
+
+  // With a marker in place of the unfinished literal, the parser tells which column gets it.
+  const { start } = brackets[0]!.token
+  const parsed = parseCqlQuery(`${before.slice(0, start)}?`, series)
+  const listed = brackets.at(-1)!.keys.map(formatCqlIdentifier)
+  return (parsed ? listSingleQueries(parsed.query) : []).flatMap(query => {
+    const column = findReceivingColumn(query, start)
+    const table = column && findTable(query)
+    const type = table && findInnermostType(table.columns.get(column.text)?.type, brackets, table)
+    return suggestFields(table, type).filter(({ label }) => !listed.includes(label))
+  })
+}
+
+function suggestFields(table: QueryTable | undefined, type: CqlType | undefined): readonly Suggestion[] {
   const fields = type?.kind === 'user' ? table!.types.get(type.name) : undefined
   return (fields ?? []).map(({ name, type }, rank) => {
     const label = formatCqlIdentifier(name)
