@@ -9,6 +9,9 @@ const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopolo
 const yaml = `cluster_name: shop
 seed_provider: [{ class_name: org.apache.cassandra.locator.SimpleSeedProvider, parameters: [{ seeds: 10.0.0.1 }] }]
 concurent_reads: 32
+commitlog_sync: batch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+endpoint_snitch: SimpleSnitch
 `
 const privateKey = Buffer.alloc(32, 72).toString('base64')
 
@@ -24,6 +27,8 @@ export function writeLooseFiles(folder: string): string {
 export async function withoutFolder({ editor, step, picture, status, whatIf, folder }: Stage): Promise<void> {
   const { page, runCommand, openFile } = editor
   await step('an untitled CQL buffer starts the server, and its lens opens the map', async () => {
+    // The list of languages is filled once, so it must not open before the extension has loaded.
+    await page.locator('.activitybar [aria-label^="Foretell"]').first().waitFor()
     await runCommand('File: New Untitled Text File')
     await runCommand('Change Language Mode')
     await editor.typeInPalette('CQL')
