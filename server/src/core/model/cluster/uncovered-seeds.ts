@@ -5,11 +5,11 @@ import { isLoopback, parseIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import {
-  areAllPeerKeysKnown,
   getNodeInterfaces,
   hasUnknownAllowedIps,
   isInTunnelNetwork,
   ownsOrRoutesAddress,
+  showsAllPeers,
 } from '../mesh/mesh-queries.ts'
 import { isTunnelAddress } from '../mesh/wireguard-addresses.ts'
 import type { Node } from '../node/node.ts'
@@ -35,7 +35,7 @@ export const listUncoveredSeeds = memoize(({ mesh, nodes }: Cluster): readonly U
   const ofNodes = new Set(hosts.map(node => knownValue(node.addresses.effectiveBroadcast)))
   return nodes.flatMap(node => {
     const interfaces = getNodeInterfaces(mesh, node)
-    if (interfaces.length === 0 || hasUnknownAllowedIps(interfaces) || !interfaces.every(areAllPeerKeysKnown)) return []
+    if (interfaces.length === 0 || hasUnknownAllowedIps(interfaces) || !interfaces.every(showsAllPeers)) return []
     const seeds = (knownValue(node.seeds) ?? []).map(
       ({ value: { address }, span }) => ({ address, span, noun: 'seed' }) as const,
     )

@@ -1,4 +1,5 @@
 /** Reports settings, schemas and Java options that the target version of a planned upgrade will reject. */
+
 import { findConfigClassProperty, getLatestSettingName, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -13,6 +14,7 @@ import type { SettingLoadErrorKind } from '../../validation/cassandra-yaml/load/
 import { getDefaultSetting } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
+import { isInTemplateBranch } from '../../validation/cassandra-yaml/template-branches.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { buildLegacyRenameEdits } from '../shared/setting-values.ts'
 import { describeStartupConflict } from '../shared/startup-conflict-messages.ts'
@@ -187,6 +189,8 @@ function* checkRenamedSettings(node: Node, target: VersionSeries): Iterable<Viol
     const property = findConfigClassProperty(target, rootConfigClass, entry.key.text)
     const isRenamed = property?.renamed !== undefined && property.name !== entry.key.text
     if (!isRenamed || findConfigClassProperty(series, rootConfigClass, entry.key.text)?.renamed) continue
+    if (isInTemplateBranch(entry.key.span)) continue
+
     const createEdits = () =>
       (findConfigClassProperty(series, rootConfigClass, property.name)
         ? buildLegacyRenameEdits(entry, property)
