@@ -53,6 +53,16 @@ test('a rack of a stated datacenter gets its answer at any level, but "any rack"
   expect(findRow(withRacks(3, 'QUORUM'), 'rack')).toBe('unknown')
 })
 
+test('hosts without a rack file elsewhere do not doubt a datacenter that has no room for them', () => {
+  const files: Files = { ...schema, ...layouts.folders(design) }
+  for (const { name } of design.hosts.slice(7)) delete files[`${name}/cassandra-rackdc.properties`]
+  const nodes = design.hosts.slice(0, 6).map(({ address }) => address)
+  const stated = { ...files, ...state({ datacenters: { turku: { nodes } }, ...atLevel('LOCAL_QUORUM') }) }
+
+  expect(simulate(stated, 'rack:turku/row1').result).toBe('ok')
+  expect(simulate(stated, 'turku-db1', 'turku-db2').result).toBe('fails')
+})
+
 const writeResource = (version: string, extra = '') => `apiVersion: cassandra.datastax.com/v1beta1
 kind: CassandraDatacenter
 metadata: { name: turku }

@@ -29,7 +29,7 @@ import { createDraft } from '../node/node-draft.ts'
 import { type Cluster, detachFromEmptyCluster, hasKnownNodes, type Keyspace, unnamedDatacenter } from './cluster.ts'
 import { copyCluster } from './copy-cluster.ts'
 import { mayHaveExternalNodes } from './further-nodes.ts'
-import { getKnowledge, isClusterComplete } from './knowledge.ts'
+import { getKnowledge, hasAllMembers, isClusterComplete } from './knowledge.ts'
 import { listUnmatchedDatacenters } from './map-datacenters.ts'
 import { getPreparation } from './prepared-cluster.ts'
 import { isSingleNodeCluster } from './single-node.ts'
@@ -166,8 +166,16 @@ function placeNodes(cluster: Cluster, sizes: MapReplicas): ReadonlyMap<Node, str
     missing.set(name, (missing.get(name) ?? 0) - 1)
   }
   for (const { name, nodes } of cluster.datacenters) for (const node of nodes) place(node, name)
+
+  // A datacenter whose members are all listed has no room for another host.
+  const withRoom = [...missing.keys()].filter(name => !hasAllMembers(cluster, name))
+  const candidates = withRoom.length > 0 ? withRoom : [...missing.keys()]
   for (const node of cluster.nodesWithoutDatacenter)
-    place(node, [...missing].reduce((a, b) => (b[1] > a[1] ? b : a))[0])
+    place(
+      node,
+      candidates.reduce((a, b) => (missing.get(b)! > missing.get(a)! ? b : a)),
+    )
+
   const nodeNames = generateNodeNames(cluster)
   const added = new Map<string, number>()
   // A datacenter beyond the limits gets no assumed nodes, which leaves the verdicts unknown.

@@ -77,10 +77,13 @@ function judgeMembers(
   { name, nodes }: Datacenter,
   extent: Knowledge['extent'],
 ): SiteKnowledge['members'] {
+  // A free place is not listed while a host of unknown datacenter may fill it.
+  const hasStatedSize = stated?.sizes.get(name) === nodes.length
+  if (hasStatedSize && (extent === 'closed' || areAllStated(nodes))) return 'stated'
+
   // Further seeds of an operator's resource can add datacenters, but its `size` settles this one.
-  if (areAllStated(nodes) || nodes.every(({ deployed }) => deployed?.operator)) return 'stated'
-  if (extent !== 'closed') return 'open'
-  return stated?.sizes.get(name) === nodes.length ? 'stated' : 'shown'
+  if (nodes.every(({ deployed }) => deployed?.operator)) return 'stated'
+  return extent === 'closed' ? 'shown' : 'open'
 }
 
 function judgeRacks(nodes: readonly Node[]): SiteKnowledge['racks'] {

@@ -56,8 +56,8 @@ const addKeyspaces = 'Add the output of `nodetool describecluster` or `SELECT * 
 
 const fixedTexts = {
   contradicted: {
-    cause: 'foretell.yaml differs from the other files',
-    help: 'Compare it with them, and see `foretell check`.',
+    cause: 'some of the files contradict each other',
+    help: 'Compare them with foretell.yaml, and see `foretell check`.',
   },
   'unconfirmed-members': {
     cause: 'the files do not prove who is in the cluster',
