@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode'
 import { type BaseLanguageClient, DidOpenTextDocumentNotification, State } from 'vscode-languageclient'
-import { isCassandraYamlByContent } from '../../server/src/core/syntax/workspace-evidence.ts'
+import { hasSeedProvider } from '../../server/src/core/syntax/workspace-evidence.ts'
 
 export function sendSingleYamlFiles(client: BaseLanguageClient): vscode.Disposable {
   let sent = new WeakSet<vscode.TextDocument>()
@@ -12,7 +12,7 @@ export function sendSingleYamlFiles(client: BaseLanguageClient): vscode.Disposab
     const { uri } = document
     const isSingle = uri.scheme === 'file' && !vscode.workspace.getWorkspaceFolder(uri)
     if (!client.isRunning() || !isSingle || sent.has(document)) return
-    if (!isCassandraYamlByContent({ path: uri.path, text: document.getText() })) return
+    if (!hasSeedProvider({ path: uri.path, text: document.getText() })) return
 
     sent.add(document)
     const params = client.code2ProtocolConverter.asOpenTextDocumentParams(document)

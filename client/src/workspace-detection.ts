@@ -8,7 +8,7 @@ import * as vscode from 'vscode'
 import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { detectEncoding } from '../../server/src/core/source/file-encoding.ts'
 import {
-  isCassandraYamlByContent,
+  hasSeedProvider,
   isEvidenceOfClusterOrMesh,
   isEvidenceWhenOpened,
   selectEvidenceCandidates,
@@ -31,7 +31,7 @@ const isExcluded = (uri: vscode.Uri): boolean =>
 function isOwnBuffer(document: vscode.TextDocument): boolean {
   if (!document.isUntitled) return false
   if (document.languageId !== 'yaml') return ['cql', 'wireguard'].includes(document.languageId)
-  return isCassandraYamlByContent({ path: 'untitled.yaml', text: document.getText() })
+  return hasSeedProvider({ path: 'untitled.yaml', text: document.getText() })
 }
 
 /**

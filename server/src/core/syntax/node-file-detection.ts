@@ -1,7 +1,9 @@
 /** Recognizes the files of a node that are kept under another name, such as `cassandra/db1.yaml`. */
+
 import type { SourceFile } from '../source/source-file.ts'
 import { baseName } from '../source/source-file.ts'
 import { isRenamedCassandraYaml } from './yaml/cassandra-yaml-detection.ts'
+import { hasSeedProvider } from './yaml/seed-provider.ts'
 
 type NodeFileKind = 'cassandra-yaml' | 'rackdc' | 'topology'
 
@@ -24,7 +26,7 @@ export function stripHostSuffix(path: string): string {
 
 /** Cassandra's seed provider is proof enough for a file that the user names or opens, whatever it is called. */
 export const isCassandraYamlByContent = (file: SourceFile): boolean =>
-  /\.ya?ml$/i.test(file.path) && /^seed_provider:/m.test(file.text) && isRenamedCassandraYaml(file)
+  hasSeedProvider(file) && isRenamedCassandraYaml(file)
 
 /** The path must mention Cassandra or racks, because the variables of other programs look much the same. */
 export function detectNodeFileByContent(file: SourceFile): NodeFileKind | undefined {

@@ -16,13 +16,13 @@ import {
   shouldReadFile,
 } from './file-kind.ts'
 import { isCassandraJvmOptions } from './jvm/detection.ts'
-import { isCassandraYamlByContent } from './node-file-detection.ts'
 import { isSavedOutputCandidate, outputMarkers } from './saved-output/detection.ts'
 import { isDependencyList, mentionsDriver } from './source-code/driver-use.ts'
 import { detectProgrammingLanguage } from './source-code/languages.ts'
 import { mayHaveStartCommand } from './start-commands.ts'
+import { hasSeedProvider } from './yaml/seed-provider.ts'
 
-export { isCassandraYamlByContent, shouldReadFile }
+export { hasSeedProvider, shouldReadFile }
 
 const conclusiveNamePattern =
   /^(?:foretell\.ya?ml|wg\d{1,3}\.conf|cassandra(?:\.yaml|-env\.sh|-(?:rackdc|topology)\.properties))$/
