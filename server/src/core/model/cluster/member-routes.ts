@@ -68,7 +68,9 @@ export function judgeRoutes({ mesh, nodes }: Cluster): RouteKnowledge {
   const views = members.every(({ hasFile }) => hasFile) ? [] : mesh.hosts.map(host => viewFrom(host, members))
 
   const hostsLackingPeers = views.filter(lacksPeers).map(({ own }) => own!.node)
-  const possibleGateways = views.flatMap(listPossibleGateways)
+  // Every host of a datacenter names the same gateways.
+  const named = groupBy(views.flatMap(listPossibleGateways), ({ node, carries }) => `${carries} ${node.name}`)
+  const possibleGateways = [...named.values()].map(([first]) => first!)
   return { state: hostsLackingPeers.length > 0 ? 'open' : 'assumed', hostsLackingPeers, possibleGateways }
 }
 
