@@ -32,6 +32,9 @@ test('a node of unknown rack may be in any rack', () => {
 
   expect(simulate(files, names[2]!).result).toBe('ok')
   expect(simulate(files, names[2]!, names[3]!).result).toBe('unknown')
+  expect(simulate(files, names[2]!, names[3]!).missingFacts).toEqual([
+    { fact: 'nodes', datacenters: ['turku'], hosts: names },
+  ])
   expect(simulate(files, names[0]!, names[3]!).result).toBe('unknown')
   expect(simulate(files, ...names.slice(1)).result).toBe('fails')
   expect(simulate(files, 'rack:turku/row1').result).toBe('unknown')

@@ -133,7 +133,12 @@ function askForNodes(
 
   const isEmpty = (name: string): boolean => !cluster.datacenters.some(other => other.name === name)
   const settings = listSettingsNodes(nodes)
-  const own = nodes.filter(node => !node.isAssumed && !settings.includes(node) && !isStatedNode(node))
+  // Where foretell.yaml already names the nodes, counts would take those names away.
+  const isNamedHere = ({ draft: { listed } }: Node): boolean =>
+    !listed!.isCounted && datacenters.some(name => name === listed!.datacenter?.value)
+  const own = nodes.filter(
+    node => !node.isAssumed && !settings.includes(node) && (!isStatedNode(node) || isNamedHere(node)),
+  )
   return [
     {
       fact: 'nodes',
