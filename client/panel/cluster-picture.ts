@@ -44,7 +44,7 @@ const nodeSizes = [
 ] as const
 
 export function createClusterPicture(map: ClusterMap, events: PictureEvents): ClusterPicture {
-  const names = map.sites.map(({ racks }) => racks.map(({ nodes }) => nodes.map(node => node.name)))
+  const names = map.sites.map(({ racks }) => racks.map(({ nodes }) => nodes.map(node => node.shownName ?? node.name)))
   const size = nodeSizes.find(({ maxNodes }) => names.flat(2).length <= maxNodes)!
   const groups = size.name === 'card' ? names.map(racks => racks.flat()) : names.flat()
   const labels = abbreviateNodeNames(groups, size.maxLabelLength)
@@ -191,19 +191,24 @@ const renderZone = (zone: string, text: string): HTMLElement =>
 
 /** A node that saved output shows as down is no failure target, but can still be focused. */
 function renderNode(
-  { name, address, isGateway, isAssumed }: ClusterMapNode,
+  { name, shownName = name, address, isGateway, isAssumed }: ClusterMapNode,
   { map, labels }: SiteContext,
 ): HTMLElement {
   const isDead = map.snapshot?.down.includes(name) ?? false
   const label = [
-    `${map.isMesh ? 'host' : 'node'} ${name}`,
+    `${map.isMesh ? 'host' : 'node'} ${shownName}`,
     isAssumed && 'assumed',
     isGateway && 'a gateway',
     address !== name && address,
   ]
   const kind = `node${isGateway ? ' passes-on' : ''}${isAssumed ? ' assumed' : ''}`
-  const button = renderTargetButton(`node:${name}`, kind, labels.get(name) ?? name, label.filter(Boolean).join(', '))
-  Object.assign(button.dataset, { node: name, search: `${name} ${address}`.toLowerCase() })
+  const button = renderTargetButton(
+    `node:${name}`,
+    kind,
+    labels.get(shownName) ?? shownName,
+    label.filter(Boolean).join(', '),
+  )
+  Object.assign(button.dataset, { node: name, search: `${shownName} ${address}`.toLowerCase() })
   if (isDead) {
     button.removeAttribute('data-lose')
     button.removeAttribute('aria-pressed')

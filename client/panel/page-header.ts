@@ -21,7 +21,7 @@ export function renderHeader(
   const title =
     clusters.length > 1
       ? createElement('select', { 'aria-label': 'Cluster', 'data-id': 'cluster', onchange }, ...options)
-      : formatClusterName(cluster)
+      : (sketch && cluster) || formatClusterName(cluster)
   const { snapshot: savedState, assumedNodes } = clusters.find(map => map.cluster === cluster)!
   const isPasted = savedState?.isPasted && host.kind === 'editor'
   return [

@@ -30,7 +30,7 @@ export function renderLine({ status, says }: WhatIfAnswer['lines'][number]): HTM
 
 function renderVerdict(answer: WhatIfAnswer, map: ClusterMap, host: WhatIfHost): HTMLElement {
   const { isMesh } = map
-  const { status, headline, caveat, closing, lose, result } = answer
+  const { status, headline, details, caveat, closing, lose, result } = answer
   const hosts = formatTruncatedList(
     lose.map(id => id.replace(/^node:/, 'host:').replace(':', ' ')),
     6,
@@ -45,6 +45,7 @@ function renderVerdict(answer: WhatIfAnswer, map: ClusterMap, host: WhatIfHost):
       ' ',
       createElement('span', {}, ...renderInlineCode(headline)),
     ),
+    details.length > 0 ? createElement('p', { class: 'details' }, ...renderInlineCode(details.join(' '))) : undefined,
     caveat && renderLine(caveat),
     createElement('p', {}, isMesh && lose.length > 0 ? `Down: ${hosts}. ` : '', ...renderInlineCode(closing)),
     ...(result === 'unknown' && !isMesh ? renderWaysToDecide(answer, map, host) : []),

@@ -39,7 +39,7 @@ export async function readDuring(
   help: string,
   change: () => Promise<void>,
 ): Promise<void> {
-  const level = /quorum reads until|reads below a quorum can miss/.test(help) ? 'LOCAL_QUORUM' : 'LOCAL_ONE'
+  const level = /Read at a quorum until|reads below a quorum can miss/.test(help) ? 'LOCAL_QUORUM' : 'LOCAL_ONE'
   // A quorum read repairs its row. The other half of the rows is left to the steps of the help.
   const half = { ...rows, ids: rows.ids.filter(id => id % 2 === 0) }
   let [isDone, total] = [false, 0]

@@ -52,7 +52,13 @@ function printBlock(block: ReportBlock, layout: TerminalLayout): readonly string
   const printHeading = (text: string) => wrapText(text, width).map(paint.bold)
   switch (block.kind) {
     case 'title':
-      return printHeading(block.text)
+      return [...printHeading(block.text), ...(block.note ? wrapText(block.note, width) : [])]
+    case 'step':
+      return [
+        ...wrapText(block.action, width),
+        ...(block.command ? printCommand(block.command, width) : []),
+        ...printItems(block.notes, width),
+      ]
     case 'statuses':
       return [...printStatusLines(block.lines, layout), ...printItems(block.items ?? [], width)]
     case 'paragraph':
@@ -71,6 +77,7 @@ function printBlock(block: ReportBlock, layout: TerminalLayout): readonly string
       return [
         ...printHeading(block.heading),
         ...printTable(block.hideHeader ? undefined : block.columns, block.rows, layout),
+        ...(block.legend ? printWithHangingIndent(indent, indent.length, block.legend, width).map(paint.faint) : []),
         ...printItems(block.notes ?? [], width),
       ]
   }
@@ -86,19 +93,28 @@ export function printWithHangingIndent(
   return lines.map((line, index) => `${index === 0 ? label : ' '.repeat(labelWidth)}${line}`)
 }
 
+/** A command that fits on a line stays whole. */
+function printCommand(text: string, width: number): readonly string[] {
+  const room = Math.max(minWrappedWidth, width - indent.length)
+  return wrapText(text, room, room).map(line => indent + line)
+}
+
 function printItems(items: readonly string[], width: number): readonly string[] {
   return items.flatMap(item => printWithHangingIndent(`${indent}- `, indent.length + 2, item, width))
 }
 
 function printStatusLines(lines: readonly ReportStatusLine[], { paint, width }: TerminalLayout): readonly string[] {
   const labelWidth = Math.max(4, ...lines.map(({ status }) => status.length)) + columnGap
-  return lines.flatMap(({ status, label, text }) => {
+  return lines.flatMap(({ status, label, text, details = [] }) => {
     const word = paint.bold(getStatusColor(status, paint)(status)) + ' '.repeat(labelWidth - status.length)
     const column = label === undefined ? '' : sanitizeLine(label) + ' '.repeat(columnGap)
     // A long name would leave the text no room beside it.
-    if (column.length > width / 3)
-      return printWithHangingIndent(word, labelWidth, `${label!.trimEnd()}: ${text}`, width)
-    return printWithHangingIndent(word + column, labelWidth + column.length, text, width)
+    const first =
+      column.length > width / 3
+        ? printWithHangingIndent(word, labelWidth, `${label!.trimEnd()}: ${text}`, width)
+        : printWithHangingIndent(word + column, labelWidth + column.length, text, width)
+    const margin = ' '.repeat(labelWidth)
+    return [...first, ...details.flatMap(detail => printWithHangingIndent(margin, labelWidth, detail, width))]
   })
 }
 

@@ -5,8 +5,10 @@
 
 import { groupBy } from '../core/collections/group-by.ts'
 import { escapeHtml, renderHtmlText } from '../core/format/escape.ts'
+import { joinSentences } from '../core/format/message-template.ts'
 import { capitalize, formatList, pluralize } from '../core/format/text-format.ts'
 import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
+import type { ReportStep } from '../core/reports/document.ts'
 import type { FailureOverview, FailureOverviewLine, FailureOverviewRow } from '../core/reports/failure-overview.ts'
 import type { FailureTarget } from '../core/reports/failure-target-list.ts'
 import type { ResilienceTextReportData } from '../core/reports/resilience-report.ts'
@@ -16,17 +18,23 @@ import { describeReportScorecard } from '../core/reports/scorecard-report.ts'
 /** Further rows, and further targets of a row, are collapsed. */
 const [maxRows, maxTargets] = [12, 3]
 
-export function printScorecard(page: ResilienceTextReportData, remedies: readonly string[]): string {
-  const { size, assumptions, lines, weakestPoint, notes } = describeReportScorecard(page)
-  const summary = `${size}${assumptions.length > 0 ? `, assuming ${formatList(assumptions, 6)}` : ''}.`
+export function printScorecard(page: ResilienceTextReportData, steps: readonly ReportStep[]): string {
+  const { size, assumed, lines, weakestPoint, notes } = describeReportScorecard(page)
+  const summary = joinSentences(`${size}.`, assumed)
   return [
     `<section class="failures"><h1>${escapeHtml(describeCluster(page.scenario.cluster))}</h1>`,
-    `<p class="quiet">${escapeHtml(summary)}</p>`,
+    `<p class="quiet">${renderHtmlText(summary)}</p>`,
     ...lines.map(printLine),
     weakestPoint ? `<p><strong>Weakest point: ${escapeHtml(weakestPoint)}.</strong></p>` : '',
-    ...[...remedies, ...notes].map(note => `<p class="quiet">${renderHtmlText(note)}</p>`),
+    ...notes.map(note => `<p class="quiet">${renderHtmlText(note)}</p>`),
+    ...steps.map(printStep),
     '</section>',
   ].join('')
+}
+
+function printStep({ action, command, notes }: ReportStep): string {
+  const lines = [action, ...(command ? [command] : []), ...notes]
+  return `<p>${lines.map(renderHtmlText).join('<br>')}</p>`
 }
 
 export function printFailureOverviews(overviews: readonly FailureOverview[]): string {

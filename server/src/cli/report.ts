@@ -14,10 +14,10 @@ import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
 import { type AssertionReportEntry, buildAssertionReport } from '../core/reports/assertion-report.ts'
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import { formatAllClear, listNotAnalyzed, notAnalyzedHeading } from '../core/reports/coverage-text.ts'
+import { listScorecardSteps } from '../core/reports/next-steps.ts'
 import { precomputeSimulations } from '../core/reports/precomputed-simulations.ts'
 import { buildResilienceReportTask, limitResilienceRows } from '../core/reports/resilience-report.ts'
 import { sortLargestClusterFirst } from '../core/reports/scenario-lines.ts'
-import { describeRemedies } from '../core/reports/scorecard-remedies.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { buildWhatIfScorecard, type WhatIfScorecard } from '../core/reports/what-if/what-if-answer.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -63,7 +63,7 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
   const resilienceTask = buildResilienceReportTask(snapshot, {})
   const resilience = requireOk(runWithProgress(resilienceTask, 'Finding the smallest failing sets', host))
   const pages = sortLargestClusterFirst(resilience.pages, ({ scenario }) => scenario)
-  const remedies = pages.map(page => describeRemedies(page, page.scorecard, false))
+  const remedies = pages.map(page => listScorecardSteps(page, page.scorecard, false))
   const scorecards = new Map<string, WhatIfScorecard>(
     pages.map((page, i) => [page.scenario.cluster.name, buildWhatIfScorecard(page, page.scorecard, remedies[i])]),
   )

@@ -8,7 +8,7 @@ import { unique } from '../core/collections/lists.ts'
 import type { RawFinding } from '../core/findings/finding.ts'
 import { indexNodeErrors } from '../core/findings/node-errors.ts'
 import { joinSentences } from '../core/format/message-template.ts'
-import { formatList, pluralize } from '../core/format/text-format.ts'
+import { pluralize } from '../core/format/text-format.ts'
 import type { Client } from '../core/model/client/client.ts'
 import type { Cluster, Datacenter, Keyspace } from '../core/model/cluster/cluster.ts'
 import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
@@ -57,7 +57,7 @@ export function buildClusterTree(
 }
 
 function buildScorecardItem(
-  { result, now, warning, caveat, lines, weakestPoint, assumptions, notes }: ClusterScorecard,
+  { result, now, warning, caveat, lines, weakestPoint, assumed, notes }: ClusterScorecard,
   cluster: string,
 ): ClusterTreeNode {
   const buildRow = ({ result, condition, effect, target }: (typeof lines)[number]): ClusterTreeNode => ({
@@ -76,12 +76,7 @@ function buildScorecardItem(
     // Without a weakest point, either something fails already or only the traffic of a lost datacenter must move.
     fails: now?.result === 'fails' ? 'Requests fail now' : 'Traffic must move if a datacenter fails',
   }
-  const detail = joinSentences(
-    warning,
-    caveat,
-    assumptions.length > 0 && `Assuming ${formatList(assumptions)}.`,
-    ...notes,
-  )
+  const detail = joinSentences(warning, caveat, assumed, ...notes)
   return {
     kind: 'scorecard',
     name: weakestPoint ? `Weakest point: ${weakestPoint}` : names[result],

@@ -4,7 +4,7 @@ import { sumBy } from '../core/collections/lists.ts'
 import { omitUndefined } from '../core/collections/omit-undefined.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
-import { escapeMarkdownText, renderMarkdownText } from '../core/format/escape.ts'
+import { escapeMarkdownText } from '../core/format/escape.ts'
 import { type Keyspace, listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { completeKeyspace } from '../core/model/cluster/complete-cluster.ts'
 import { summarizeCluster, summarizeMesh } from '../core/reports/cluster-summaries.ts'
@@ -14,12 +14,12 @@ import { renderFailureMarkdown } from '../core/reports/failure-document.ts'
 import { buildFailureReportTask } from '../core/reports/failure-report.ts'
 import { listFailureTargets } from '../core/reports/failure-target-list.ts'
 import { renderKeyspaceDetails } from '../core/reports/keyspace/level-tables.ts'
+import { listScorecardSteps, toStepBlock } from '../core/reports/next-steps.ts'
 import { findLeastSize } from '../core/reports/nodes-report.ts'
 import { listOutageAdvice } from '../core/reports/outage-advice.ts'
 import { buildResilienceTables } from '../core/reports/resilience-document.ts'
 import { buildResilienceReport } from '../core/reports/resilience-report.ts'
 import { sortLargestClusterFirst } from '../core/reports/scenario-lines.ts'
-import { describeRemedies } from '../core/reports/scorecard-remedies.ts'
 import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { FailureTargetItem, SimulateParams, SimulateResponse, WorkspaceStatus } from './custom-requests.ts'
 
@@ -66,7 +66,7 @@ function renderKeyspacePage(snapshot: Snapshot, keyspace: Keyspace): string {
   const page = result?.ok ? result.value.pages[0] : undefined
   const title = { kind: 'title', text: 'Failures tolerated in the worst case' } as const
   const tables = page && page.rows.length > 0 ? renderMarkdown([title, ...buildResilienceTables(page, true)]) : ''
-  const remedies = page && describeRemedies(page, page.scorecard, false).map(renderMarkdownText).join('\n\n')
+  const remedies = page && renderMarkdown(listScorecardSteps(page, page.scorecard, false).map(toStepBlock)).trim()
   return [`# Keyspace ${escapeMarkdownText(keyspace.name)}`, renderKeyspaceDetails(keyspace), remedies, tables]
     .filter(Boolean)
     .join('\n\n')

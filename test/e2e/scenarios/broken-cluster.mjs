@@ -95,7 +95,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await page.locator('.tab.active', { hasText: 'What if…' }).waitFor()
     await whatIf.locator('.scorecard').waitFor()
     await whatIf.getByRole('button', { name: /^rack rack2 of frankfurt/ }).click()
-    await whatIf.locator('.sentence.fail', { hasText: /of keyspace shop in frankfurt fail/ }).waitFor()
+    await whatIf.locator('.sentence.fail', { hasText: /keyspace shop fails? in frankfurt/ }).waitFor()
     await runCommand('View: Toggle Panel Visibility')
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await whatIf.locator('td.fail[aria-selected="true"][data-id="LOCAL_QUORUM from frankfurt"]').waitFor()

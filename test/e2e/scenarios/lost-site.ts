@@ -39,7 +39,7 @@ export async function run({ editor, step, picture, status, whatIf }: Stage): Pro
   })
   await step('the row opens the map, and another cluster keeps the failure', async () => {
     await page.keyboard.press('Enter')
-    await whatIf.locator('.headline', { hasText: 'keyspace shipments in ams' }).waitFor()
+    await whatIf.locator('.headline', { hasText: /keyspace shipments fails? in ams/ }).waitFor()
     await picture('map')
     await whatIf.getByLabel('Cluster', { exact: true }).selectOption('cache')
     await whatIf.locator('.headline', { hasText: 'only the clients in fra fail' }).waitFor()

@@ -1,9 +1,11 @@
 /** What an answer assumes about clients, logins and keyspace names, and that a strict result does not. */
+
 import { describe, expect, test } from 'vitest'
 import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
 import { buildClusterScorecard } from '../../../server/src/core/reports/scorecard-report.ts'
 import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
 import { unwrap } from '../../support/unwrap.ts'
+import { formatVerdict } from '../../support/verdict-text.ts'
 import {
   containers,
   createKeyspace,
@@ -165,7 +167,7 @@ services:
   test('may come from a module of settings, and the answer says that it is a default', () => {
     const text = containers(3) + fromSettings
     expect(judge(text)).toBe('ok unknown')
-    expect(simulate(text).headline).toContain('assuming that CL is QUORUM')
+    expect(formatVerdict(simulate(text))).toContain('Assumed: that CL is QUORUM')
   })
 })
 
@@ -206,7 +208,7 @@ describe('a keyspace whose name is a variable', () => {
   test('takes the name that the user asks about, but not for a gate', () => {
     expect(simulate(create('{name}'), { keyspace: 'shop' })).toMatchObject({
       result: 'fails',
-      headline: expect.stringContaining('{name} is shop'),
+      decidingAssumptions: [{ kind: 'keyspace-name', text: expect.stringContaining('{name} is shop') }],
     })
     expect(accepts(create('{name}'), 'shop', true)).toBe(false)
   })

@@ -208,6 +208,6 @@ describe('a retry policy', () => {
 
   test('is listed, and named as the reason', () => {
     expect(listGaps(cluster + driver3(LQ, downgrading3))).toEqual(['Foretell simulates only the default retry policy.'])
-    expect(simulate(driver3(LQ, downgrading3), { lose: ['db1', 'db2'] }).headline).toContain('retry policy decides')
+    expect(simulate(driver3(LQ, downgrading3), { lose: ['db1', 'db2'] }).reason).toContain('retry policy decides')
   })
 })

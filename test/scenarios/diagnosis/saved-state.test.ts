@@ -77,7 +77,7 @@ describe('an error beside the output', () => {
     'Cassandra timeout during read query at consistency LOCAL_QUORUM (2 responses were required but only 1 replica responded)',
   ])('%s gives no OK at any level', async message => {
     const { text } = await run('simulate --level LOCAL_QUORUM', `${createCapture('UN DN UN')}${message}\n`)
-    expect(text).toMatch(/^UNKNOWN .*the error in cluster.txt/)
+    expect(text).toMatch(/^UNKNOWN .*[Tt]he error in cluster.txt/)
   })
 
   const startupError =
@@ -96,7 +96,7 @@ describe('an error beside the output', () => {
   ])('that fits the state %s is named by an OK', async (states, message) => {
     const text = createCapture(states, { shop: 'dc1=3', system_auth: 'dc1=3' }) + message
     expect((await run('simulate', text)).text).toMatch(
-      /^OK [^.]*(?:\.\d+)*[^.]*that the error in cluster.txt does not affect/,
+      /^OK [^.]*(?:\.\d+)*[^.]*\. Assumed: [^.]*that the error in cluster.txt does not affect/,
     )
     expect((await run('resilience', text)).text).toContain('the error in cluster.txt')
   })
@@ -166,7 +166,7 @@ describe('a keyspace that fails with all nodes up', () => {
 
   test('does not hide what a failure adds to the scorecard', async () => {
     const { text } = await run('resilience --no-auth', createCapture('UN UN UN', { ...keyspaces, carts: 'dc1=2' }))
-    expect(text).toMatch(/If any node fails, reads and writes of keyspace carts fail/)
+    expect(text).toMatch(/If any node fails, LOCAL_QUORUM on keyspace carts fails/)
   })
 
   test('blocks the gate until it is ignored, and is then named', async () => {

@@ -21,7 +21,7 @@ test.each([
   [`${containers(1).replace(/ {2}db[23]:.*\n/g, '')}#- prod/shop.cql\nCREATE ${map("'oslo': 2")}`, "'oslo': 3"],
 ])('the help has its conditions, and a plan that has the operator count the nodes: %#', async (text, factors) => {
   const output = await print('check --verbose', text)
-  expect(output).toMatch(/This needs 3 nodes[\w ]*, and quorum reads/)
+  expect(output).toMatch(/This needs 3 nodes[\w ]*\. Read at a quorum/)
   const plan = await print(
     /`foretell (plan change-factor [^`]+)`/.exec(output)![1]!.replace('DATACENTER', 'oslo'),
     text,

@@ -30,6 +30,7 @@ describe('resilience command', () => {
     expect(Object.keys(cluster)).toEqual([
       'cluster',
       'scorecard',
+      'decidingAssumptions',
       'missingFacts',
       'rows',
       'workloads',
@@ -78,7 +79,7 @@ describe('resilience command', () => {
   })
   test('pretty output fits in 80 columns', async () => {
     const { output } = await runCommand(['resilience'], unknownTokens)
-    expect(output).toContain('  LOCAL_QUORUM *     1      1      ok              2 nodes that share a range\n')
+    expect(output).toContain('  LOCAL_QUORUM *  dc1         1      1      ok\n')
     expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
   })
 })

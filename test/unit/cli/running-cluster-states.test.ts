@@ -54,7 +54,7 @@ describe('the gate', () => {
     ['the view of a node without gossip', silent + capture, 'may come from a node with gossip disabled'],
   ])('fails for %s', async (_, text, cause) => {
     const { status, output } = await gate({ 'cluster.txt': text }, healthy[0]!.hostId)
-    expect(output).toContain(cause)
+    expect(output.replace(/\s+/g, ' ')).toContain(cause)
     expect(status).toBe(1)
   })
 

@@ -29,7 +29,7 @@ describe('simulate', () => {
   test('starts from the down nodes, and names the snapshot', async () => {
     const now = await simulateQuorum(save(oneDown))
     expect(now).toMatchObject({ verdict: 'survives', lost: { nodes: ['10.1.0.2'] }, snapshot: { down: ['10.1.0.2'] } })
-    expect(now.assuming).toContain('saved output in cluster.txt, which may be out of date')
+    expect(now.assuming).toContain('saved output in cluster.txt may be out of date')
     const { verdict, ring } = await simulateQuorum(save(oneDown), '--lose node:10.1.0.3')
     expect([verdict, ring.basis]).toEqual(['partial', 'exact'])
     expect(ring.fraction).toBeCloseTo(4 / 6)

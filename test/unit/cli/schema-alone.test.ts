@@ -218,8 +218,8 @@ describe('simulate', () => {
   test('claims no share of the data, and no failure of logins', async () => {
     const files = { 'a.cql': create('a', "'x': 2") + create('b', "'x': 5") }
     const { text } = await run('simulate --lose db1 --verbose', files)
-    expect(text).toContain('fail for part of the data')
-    expect(text).not.toMatch(/%|system_auth|logins (?:may )?fail/i)
+    expect(text).toContain('fails for part of the data')
+    expect(text).not.toMatch(/% (?!more data)|system_auth|logins (?:may )?fail/i)
   })
 
   test.each([
@@ -230,7 +230,8 @@ describe('simulate', () => {
     'resilience --verbose',
   ])('%s says once that the nodes are assumed', async command => {
     const { text } = await run(command, { 'a.cql': create('a', "'x': 3") + create('b', "'y': 3") })
-    expect(text.match(/nodes are assumed/g)).toHaveLength(1)
+    const pattern = command.includes('--fail-on-outage') ? /nodes are assumed/g : /nodes are assumed|at least 3 nodes/g
+    expect(text.match(pattern)).toHaveLength(1)
     expect(text).toContain(command.includes('--fail-on-outage') ? 'nodetool status' : 'foretell init')
   })
 
@@ -316,7 +317,7 @@ describe('findings', () => {
     expect(finding!.span.file.text.slice(finding!.span.start, finding!.span.end)).toBe('2')
     expect(finding!.fixes().flatMap(({ edits }) => edits.map(({ newText }) => newText))).toEqual(['3', '3'])
     const { text } = await run('check', weak)
-    expect(text).toContain('This needs 3 nodes in each of oslo and bergen, and quorum reads')
+    expect(text).toContain('This needs 3 nodes in each of oslo and bergen. Read at a quorum')
     expect(text).toContain('foretell plan change-factor')
   })
 

@@ -44,6 +44,8 @@ describe('JSON output', () => {
       'cluster',
       'result',
       'headline',
+      'conditions',
+      'decidingAssumptions',
       'missingFacts',
       'lost',
       'outcomes',
@@ -134,7 +136,7 @@ describe('workloads', () => {
       },
     ])
     const printed = await getOutputLines(workload, '--lose', 'dc:dc1', '--verbose')
-    expect(printed[0]).toBe('FAIL  With datacenter dc1 down, QUORUM writes of keyspace shop in dc1 fail.')
+    expect(printed[0]).toBe('FAIL  With datacenter dc1 down, QUORUM writes of keyspace shop fail in dc1.')
     expect(printed.slice(1, 3)).toEqual(
       workloads.map(({ says }: { says: string }, index: number) => `${['FAIL', 'OK  '][index]}  ${says}`),
     )
@@ -143,7 +145,7 @@ describe('workloads', () => {
     expect((await simulate('--lose', 'dc:dc1')).clusters[0].workloads).toEqual([])
     const { output } = await runCommand(['simulate', '--lose', 'dc:dc1'], files, { columns: 300 })
     expect(output.replaceAll('\n      ', ' ').split('\n')[0]).toBe(
-      'OK    With datacenter dc1 down, requests to keyspace shop succeed if clients in dc1 switch to another datacenter, assuming LOCAL_QUORUM.',
+      'OK    With datacenter dc1 down, LOCAL_QUORUM on keyspace shop works in dc2. Clients in dc1 must switch to dc2. Assumed: that consistency level.',
     )
     expect(output).toContain('  LOCAL_QUORUM *     ●●●          2             ok\n')
     expect(output).toContain('  QUORUM             ●●●○○○       4             unavailable\n')
@@ -156,7 +158,7 @@ describe('workloads', () => {
     ])
     const { output } = await runCommand(['simulate', '--lose', 'node:db1'], filesWithoutReplicas, { columns: 300 })
     expect(output.replaceAll('\n      ', ' ').split('\n')[0]).toBe(
-      'FAIL  With node db1 down, nothing fails that works with all nodes up. As before, LOCAL_QUORUM reads of keyspace shop in dc2 fail.',
+      'FAIL  With node db1 down, nothing fails that works with all nodes up. As before, LOCAL_QUORUM reads of keyspace shop fail in dc2.',
     )
   })
 })

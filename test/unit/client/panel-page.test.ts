@@ -87,7 +87,7 @@ test('a node that is down now is to be started before it is replaced', () => {
 
 test('a lost site leads with what fails elsewhere, and its own clients are gray', () => {
   const { read } = openPage(estateFiles, { cluster: 'core', lose: ['dc:fra'] })
-  expect(read('.headline')[0]).toMatch(/QUORUM reads and writes of keyspace shipments in ams fail/)
+  expect(read('.headline')[0]).toMatch(/QUORUM on keyspace shipments fails in ams/)
   expect(read('.services > p.quiet')).toEqual([expect.stringMatching(/^Clients in fra that do not fail over/)])
   expect(read('.tab:has(.fail)')).toEqual([expect.stringMatching(/^shipments/)])
   expect(read('.tab')[0]).toMatch(/^shipments/)
@@ -146,7 +146,11 @@ test('a datacenter without replicas has no dots, even for a level that counts th
 test('each failure has a row with its remedy, and a trial says what it leaves failing', () => {
   const files = createFiles('1x3', createKeyspace('carts', "'dc1': 2") + createKeyspace('logs', "'dc1': 1"))
   const { read, click } = openPage(files, { lose: ['node:db1'] })
-  expect(read('.sentence > *')).toEqual([expect.stringMatching(/^FAIL/), expect.stringMatching(/carts.*logs/)])
+  expect(read('.sentence > *')).toEqual([
+    expect.stringMatching(/^FAIL/),
+    'Assumed: that consistency level.',
+    expect.stringMatching(/carts.*logs/),
+  ])
   expect(read('.service > .remedy')).toEqual([expect.stringContaining('carts'), expect.stringContaining('logs')])
   expect(read('[data-id="section timeline"]')[0]).toContain('db1 needs a repair')
   click('Try it')

@@ -38,7 +38,7 @@ test('RF 2 spares no node', () => {
 
 test('the datacenter with fewer replicas comes first', () => {
   expect(show(open('2x3', "'dc1': 3, 'dc2': 2", 'LOCAL_QUORUM'))).toMatchInlineSnapshot(`
-    "LOCAL_QUORUM fails with one node down
+    "LOCAL_QUORUM fails with one node down in dc2
     LOCAL_QUORUM needs a majority of the 2 replicas in dc2: ⌊2/2⌋ + 1 = 2. Without node db4, only 1 is left. In dc1, it needs 2 of 3.
     | Level | Needs | Nodes may fail | Node db4 down |
     | --- | --- | --- | --- |

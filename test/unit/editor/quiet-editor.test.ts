@@ -87,7 +87,9 @@ test('without the panel, the page of a keyspace has the remedy', () => {
 
 test('the hover promises no spare node if roles have none', () => {
   const snapshot = open(define('shop', 3) + define('system_auth', 1), withLogins)
-  expect(getHover(snapshot, 'schema.cql', 18)!.markdown).toContain('| 2 of 3 | 0 (roles) | ●●○ **fails** (roles) |')
+  expect(getHover(snapshot, 'schema.cql', 18)!.markdown).toContain(
+    '| 2 of 3 | 0 (because of system_auth) | ●●○ **fails** (because of system_auth) |',
+  )
 })
 
 test('one action suppresses all findings of a line', () => {

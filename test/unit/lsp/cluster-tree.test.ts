@@ -43,10 +43,10 @@ describe('tree of two datacenters', () => {
     const lines = renderTree(await requestTree(createTwoDcFiles()))
     expect(lines.slice(0, 12)).toEqual([
       'cluster prod · Cassandra 5.0 (inferred from settings) · 6 nodes',
-      '  scorecard Tolerates any single failure · Assuming LOCAL_QUORUM.',
+      '  scorecard Tolerates any single failure · Assumed: LOCAL_QUORUM.',
       '    scorecard If any node fails · requests succeed',
       '    scorecard If any rack fails · requests succeed',
-      '    scorecard If any datacenter fails · requests succeed once its clients switch to another',
+      '    scorecard If any datacenter fails · requests succeed once its clients switch',
       '    scorecard If any link fails · requests succeed',
       '  datacenter dc1 · 3 nodes, 3 racks',
       '    rack r1 · 1 node',

@@ -41,7 +41,7 @@ test('in an empty window, the pasted text is the cluster', async () => {
   const { clusters } = await requestMaps({ output })
   expect(clusters.map(({ snapshot }) => snapshot)).toEqual([
     {
-      source: 'These results are based on the saved output in the pasted text, which may be out of date.',
+      source: 'The saved output in the pasted text may be out of date.',
       down: ['10.20.1.12'],
       unsafeToRestart: ['10.20.1.11', '10.20.1.13'],
       isPasted: true,

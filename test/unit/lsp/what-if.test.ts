@@ -40,7 +40,9 @@ test('a smallest failing set breaks the request, and an unknown consistency leve
   expect(says).toMatch(/^It takes 2 nodes/)
   const lose = sets[0]!.map(name => `node:${name}`)
   const result = await lsp.request<SimulateResponse>('foretell/simulate', { lose, cluster: 'prod' })
-  expect(result.markdown).toMatch(/FAIL.*reads and writes of keyspace shop in dc1 fail, assuming LOCAL_QUORUM/)
+  expect(result.markdown).toMatch(
+    /FAIL.*LOCAL_QUORUM on keyspace shop fails in dc1\. {2}\n {2}Assumed: that consistency level/,
+  )
   expect((await requestCutSets('SIX')).sets).toEqual([])
 })
 

@@ -28,7 +28,7 @@ describe('MCP tools on a sample', () => {
     check: [{ select: ['consistency'] }, /\d+ files, .*6 nodes, 1 cluster/],
     nodes: [{ settings: ['num_tokens'] }, /Setting num_tokens/],
     simulate: [{ lose: ['dc:us-east'], for: '6h' }, /us-east/],
-    resilience: [{ level: 'LOCAL_QUORUM' }, /failures tolerated/],
+    resilience: [{ level: 'LOCAL_QUORUM' }, /Failures tolerated/],
     explain: [{ rule: 'seeds/too-few' }, /seeds\/too-few/],
   }
   test.each(Object.entries(toolCases))('%s returns the output of its CLI command', async (name, [args, expected]) => {

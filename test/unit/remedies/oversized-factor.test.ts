@@ -8,12 +8,12 @@ const simple = (rf: number) => `'SimpleStrategy', 'replication_factor': ${rf}`
 const perDatacenter = (rf: number) => `'NetworkTopologyStrategy', 'dc1': ${rf}`
 
 test.each([
-  [3, simple(4), /^Move keyspace shop to NetworkTopologyStrategy and RF 3 with/],
-  [3, simple(7), /^Move keyspace shop to NetworkTopologyStrategy and RF 3 with/],
+  [3, simple(4), /^Move keyspace shop to NetworkTopologyStrategy and RF 3(?:\.| with) `foretell plan/],
+  [3, simple(7), /^Move keyspace shop to NetworkTopologyStrategy and RF 3(?:\.| with) `foretell plan/],
   [4, simple(6), /^Move keyspace shop to NetworkTopologyStrategy and RF 3 \(fewer copies\)/],
-  [3, perDatacenter(5), /^Lower the RF of shop to 3 with/],
+  [3, perDatacenter(5), /^Lower the RF of shop to 3(?:\.| with) `foretell plan/],
   [2, simple(4), /^Add a rack of 1 node to dc1, then move keyspace shop to NetworkTopologyStrategy and RF 3/],
-  [2, perDatacenter(5), /^Lower the RF of shop to 3 with/],
+  [2, perDatacenter(5), /^Lower the RF of shop to 3(?:\.| with) `foretell plan/],
 ])('%i nodes with %s', async (count, replication, remedy) => {
   const files = toFiles(
     `#- cluster: 1x${count}\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': ${replication}};`,

@@ -46,12 +46,12 @@ describe('the search', () => {
   test('a higher RF comes first with its plan, and no level falls to one replica', async () => {
     const { help, remedies } = await find(rfTwo, oneNode)
     expect(help).toBe(
-      'Raise the RF of shop to 3 with `foretell plan change-factor --keyspace shop --dc east --to 3`. This needs 3 nodes in east, and quorum reads until the plan ends',
+      'Raise the RF of shop to 3 with `foretell plan change-factor --keyspace shop --dc east --to 3`. This needs 3 nodes in east. Read at a quorum until the plan ends',
     )
     expect(remedies).toEqual([
       {
         title: 'Raise the RF of shop to 3',
-        cost: 'This needs 3 nodes in east, and quorum reads until the plan ends. The keyspace has 50 % more data per node in east, and needs a full repair.',
+        cost: 'This needs 3 nodes in east. Read at a quorum until the plan ends. The keyspace has 50 % more data per node in east, and needs a full repair.',
         change: { replication: { east: 3 } },
         plan: ['change-factor', '--keyspace', 'shop', '--dc', 'east', '--to', '3'],
       },
@@ -212,10 +212,12 @@ describe('the choice of an operator', () => {
     const [workload, other] = ['east', 'west'].map(name => use('LOCAL_QUORUM', name))
     const spec = { ...twoSites, replication: { east: 2, west: 2 }, workload, moreWorkloads: [other!] }
     const help =
-      'to 3 in east and west with `foretell plan change-factor --keyspace shop --dc east,west --to 3`. This needs 3 nodes in each of east and west, and quorum reads until the plan ends'
+      'to 3 in east and west with `foretell plan change-factor --keyspace shop --dc east,west --to 3`. This needs 3 nodes in each of east and west. Read at a quorum until the plan ends'
     const { findings } = JSON.parse(await run(`check --format json --select ${oneNode}`, spec))
     expect(findings.map((finding: { help: string }) => finding.help.endsWith(help))).toEqual([true, true])
-    expect(await run('resilience', spec)).toContain(help)
+    expect(await run('resilience', spec)).toContain(
+      'to 3 in east and west. `foretell plan change-factor --keyspace shop --dc east,west --to 3` - This needs 3 nodes in each of east and west. - Read at a quorum until the plan ends.',
+    )
   })
 
   test('no datacenter gets the majority while another has clients', async () => {
@@ -245,7 +247,7 @@ describe('the choice of an operator', () => {
   test('one plan raises the RF of the keyspace and of system_auth', async () => {
     const { help } = await find({ ...rfTwo, authReplication: { east: 2 } }, oneNode)
     expect(help).toBe(
-      'Raise the RF of shop and system_auth to 3 with `foretell plan change-factor --keyspace shop,system_auth --dc east --to 3`. This needs 3 nodes in east, and quorum reads until the plan ends',
+      'Raise the RF of shop and system_auth to 3 with `foretell plan change-factor --keyspace shop,system_auth --dc east --to 3`. This needs 3 nodes in east. Read at a quorum until the plan ends',
     )
   })
 
@@ -296,14 +298,15 @@ describe('the command line', () => {
 
   test('the scorecard is followed by its remedies', async () => {
     expect(await run('resilience', twoRacks)).toContain(
-      'To let shop survive any one rack: Add a rack of 2 nodes to east with `foretell plan add-node --dc east --new NAME1=ADDRESS1,r3 --new NAME2=ADDRESS2,r3`. Needs 2 new machines.',
+      'To let shop survive any one rack: Add a rack of 2 nodes to east. `foretell plan add-node --dc east --new NAME1=ADDRESS1,r3 --new NAME2=ADDRESS2,r3` - The first node',
     )
+    expect(await run('resilience --verbose', twoRacks)).toContain('Needs 2 new machines.')
   })
 
   test('the command for many new nodes shows one for each rack', async () => {
     const east = Array.from({ length: 20 }, (_, index) => `r${(index % 2) + 1}`)
     expect(await run('resilience', { ...twoRacks, nodes: { east } })).toContain(
-      '`foretell plan add-node --dc east --new NAME=ADDRESS,r3`, with one `--new` for each node: 10 in r3.',
+      '`foretell plan add-node --dc east --new NAME=ADDRESS,r3`, with one `--new` for each node: 10 in r3 ',
     )
   })
 

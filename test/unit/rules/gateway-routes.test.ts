@@ -154,10 +154,10 @@ describe('a split between replicas', () => {
     ['gw-east has no route to 10.2.0.0/24', lacksSubnet],
     ['gw-east has no tunnel to gw-west', lacksTunnel],
     ['east cannot reach west through WireGuard', lacksEndpoints],
-  ])('leads the verdict: %s', async (cause, files) => {
+  ])('is the doubt of the verdict: %s', async (cause, files) => {
     expect(await query(files, 'simulate')).toMatchObject({
       result: 'unknown',
-      headline: expect.stringContaining(cause),
+      doubt: expect.stringContaining(cause),
     })
     expect((await runCommand(['simulate', '--all-up', '--fail-on-outage'], files)).status).toBe(1)
     const { output } = await runCommand(['resilience'], files)
@@ -168,7 +168,7 @@ describe('a split between replicas', () => {
   test('fails the requests that cross it', async () => {
     expect(await query(lacksSubnet, 'simulate', '--level', 'EACH_QUORUM')).toMatchObject({
       result: 'fails',
-      headline: expect.stringMatching(/^east cannot reach west/),
+      reason: expect.stringMatching(/^east cannot reach west/),
     })
   })
 

@@ -29,7 +29,7 @@ describe('without a schema', () => {
   })
 
   test('resilience has a table, and restarts one node at a time', async () => {
-    expect(await runText(noSchema, 'resilience')).toContain('Assumed keyspace (RF east: 3, west: 2), clients in east\n')
+    expect(await runText(noSchema, 'resilience')).toContain('tolerated by assumed keyspace (RF east: 3, west: 2)\n')
     expect((await runResilience(noSchema)).restartBatches).toHaveLength(8)
   })
 

@@ -157,7 +157,7 @@ WHERE ${key
       ...create('abcabc', [byBuyer]),
       ...createCluster({ east: 'abcabc' }, 'authenticator: PasswordAuthenticator'),
     }
-    expect(await runProse(files, 'simulate --lose east1')).toMatch(/ok if roles can be read.*view updates may fail/)
+    expect(await runProse(files, 'simulate --lose east1')).toMatch(/ok if logins work.*view updates may fail/)
   })
 
   test('plans and diff name the effect', async () => {
@@ -172,7 +172,7 @@ WHERE ${key
 test('a share of the data fails all queries on an index', async () => {
   const schema = `${createKeyspace('shop', { east: 2 })}${orders}CREATE INDEX by_buyer ON shop.orders (buyer);`
   const files = { ...createCluster({ east: 'abc' }), 'schema.cql': schema }
-  expect((await simulate(files, '--lose east1')).headline).toContain(
+  expect((await simulate(files, '--lose east1')).reason).toContain(
     'all queries on index by_buyer without the partition key',
   )
   expect((await simulate(files, '--lose east1 --level ONE')).headline).not.toContain('index')

@@ -1,6 +1,8 @@
 /** Tests what a paste alone tells: the replication in `Owns`, the members of a deployment, and outputs without nodes. */
+
 import { expect, test } from 'vitest'
 import { findKeyspaceArgument } from '../../../server/src/core/syntax/saved-output/command-line.ts'
+import { formatVerdict } from '../../support/verdict-text.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { createKeyspace, runText, simulate } from './simulation-fixtures.ts'
 
@@ -32,7 +34,8 @@ test.each([
   ['a rack with two replicas', { dc1: ['UN 75.0 a', 'UN 75.0 a', 'UN 75.0 b', 'UN 75.0 c'] }, 'ok', 'SimpleStrategy'],
   ['no replicas', { dc1: ['UN 0.0 a'] }, 'fails', 'no replicas'],
 ])('the column shows %s', async (_, datacenters, result, text) => {
-  expect(await ask(formatStatus(datacenters))).toMatchObject({ result, headline: expect.stringContaining(text) })
+  const answer = await ask(formatStatus(datacenters))
+  expect([answer.result, formatVerdict(answer)]).toEqual([result, expect.stringContaining(text)])
 })
 
 const fourRacks = [...'aabbccdd'].map(rack => `UN 37.5 ${rack}`)
@@ -47,8 +50,8 @@ test.each([
   ['one replica in each rack', threeRacks, 'rack:dc1/a', 'ok'],
   ['whole replicas in each datacenter', formatStatus({ dc1: fourRacks, dc2: fourRacks }), 'rack:dc1/a', 'ok'],
 ])('rack awareness is not taken for granted: %s', async (_, status, target, expected) => {
-  const { result, headline } = await simulate({ 'status.txt': status }, `--no-auth --lose ${target}`)
-  expect([result, headline.includes('SimpleStrategy')]).toEqual([expected, expected === 'unknown'])
+  const answer = await simulate({ 'status.txt': status }, `--no-auth --lose ${target}`)
+  expect([answer.result, formatVerdict(answer).includes('SimpleStrategy')]).toEqual([expected, expected === 'unknown'])
 })
 
 test('a remark after a rack gives no all-clear', async () => {
@@ -66,7 +69,7 @@ test('an empty cluster may show a system keyspace, unless the command names anot
 test('plain ownership and that of a system keyspace tell nothing', async () => {
   const plain = formatStatus({ dc1: ['DN 33.3 a', 'UN 33.3 a', 'UN 33.4 a'] }).replace(' (effective)', '')
   for (const status of [plain, formatStatus(rfTwo, { command: 'nodetool status system_auth' })])
-    expect((await ask(status)).headline).toMatch(/succeed, assuming LOCAL_QUORUM and RF dc1: 3\.$/)
+    expect(formatVerdict(await ask(status))).toMatch(/works\. Assumed: that consistency level; RF dc1: 3\.$/)
 })
 
 test('check reports the requests that fail at the derived replication', async () => {

@@ -6,7 +6,7 @@ const allocationSetting = 'allocate_tokens_for_local_replication_factor: 3'
 const quorumReads = '--level QUORUM --operation read --client-dc east'
 
 test.each([
-  ['', /^FAIL .* fail for about 6 % of the data/],
+  ['', /^FAIL .* fails for about 6 % of the data/],
   [allocationSetting, /^UNKNOWN .* may fail, depending on the tokens/],
 ])(
   'two of 12 nodes down in different racks make about 6 %% of the data unavailable (%s)',
@@ -37,7 +37,7 @@ test.each([1, 2, 3, 4, 8])('RF 2 on three nodes fails without one, whatever thei
     ...Object.fromEntries(nodes.map(([path, text]) => [path, text.replace('num_tokens: 16', `num_tokens: ${count}`)])),
     'schema.cql': createKeyspace('shop', { east: 2 }),
   }
-  expect(await runText(files, 'simulate --lose east1')).toMatch(/^FAIL .* fail for about 67 % of the data/)
+  expect(await runText(files, 'simulate --lose east1')).toMatch(/^FAIL .* fails for about 67 % of the data/)
 })
 
 /** Gives the same nodes tokens from a linear congruential generator, so that the simulation is exact. */

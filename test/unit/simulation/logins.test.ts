@@ -51,7 +51,7 @@ test('the default replication is assumed and reported if no file sets one', asyn
     says: expect.stringMatching(/^If system_auth still has its default/),
   })
   expect(assuming.join()).toContain('it assumes the default (SimpleStrategy, RF 1)')
-  expect(await runText(files, 'resilience')).toContain('Logins (system_auth, assumed SimpleStrategy, RF 1)')
+  expect(await runText(files, 'resilience --verbose')).toContain('logins (system_auth, assumed SimpleStrategy, RF 1)')
   const overridden = await simulate(files, '--lose east1 --keyspace system_auth --replication east:3')
   expect(overridden.workloads).toMatchObject([{ after: 'survives' }])
 })
@@ -65,7 +65,7 @@ test('without authentication, system_auth is not a workload', async () => {
 test('an authenticator that a template fills in leaves logins unknown', async () => {
   const files = { ...createCluster({ east: 'abc' }, 'authenticator: ${AUTHENTICATOR}'), 'schema.cql': shop }
   expect(await runText(files, 'simulate --lose east1')).toMatch(
-    /^UNKNOWN .* because the authenticator is unknown.*authentication: <true\|false>/s,
+    /^UNKNOWN .* The authenticator is unknown.*authentication: <true\|false>/s,
   )
 })
 
@@ -73,7 +73,8 @@ test('the default superuser needs a quorum of all datacenters', async () => {
   const replication = { east: 3, west: 3 }
   const schema = createKeyspace('shop', replication) + createKeyspace('system_auth', replication)
   const files = { ...createCluster({ east: 'abc', west: 'abc' }, authentication), 'schema.cql': schema }
-  expect(await runText(files, 'simulate --lose east')).toContain(
+  expect(await runText(files, 'simulate --lose east')).toContain('that no client logs in as the superuser')
+  expect(await runText(files, 'simulate --lose east --verbose')).toContain(
     'Logins in west succeed, except for the default superuser',
   )
 })

@@ -37,7 +37,7 @@ describe('one cluster', () => {
   test('leads with the clients elsewhere, and gives the others one line', async () => {
     const output = await loseFra('core')
     expect(output.split('\n').slice(0, 2)).toEqual([
-      'FAIL  With datacenter fra down, QUORUM reads and writes of keyspace shipments in ams fail.',
+      'FAIL  With datacenter fra down, QUORUM on keyspace shipments fails in ams.',
       'FAIL  Clients in fra that do not fail over have no node left for keyspace carts.',
     ])
     expect(output.match(/\w+\/store\.py/g)).toEqual(['shipping/store.py'])
@@ -49,7 +49,9 @@ describe('one cluster', () => {
   })
 
   test('says first that nothing else fails, and still fails', async () => {
-    expect(await loseFra('cache')).toMatch(/^FAIL {2}With datacenter fra down, only the clients in fra fail, because/)
+    expect(await loseFra('cache')).toMatch(
+      /^FAIL {2}With datacenter fra down, only the clients in fra fail\. They have no node left/,
+    )
   })
 
   test('does not say so while something is unknown', async () => {
@@ -111,7 +113,7 @@ describe('several clusters', () => {
     async options => {
       const output = await run(sketches, 'simulate', '--lose', 'fra', ...options)
       expect(output.match(/requests succeed if clients in fra switch/g)).toHaveLength(2)
-      expect(output.match(/To state the real nodes|The nodes are assumed/g)).toHaveLength(1)
+      expect(output.match(/State facts in foretell.yaml|The nodes are assumed/g)).toHaveLength(1)
     },
   )
 })

@@ -151,7 +151,7 @@ test.each<[string, Files, string, RegExp]>([
     'the other datacenter can be lost',
     { ...healthy, ...oneHost },
     'simulate --lose dc:bergen',
-    /^OK .* 5 h .*1 node is known, and 5 are assumed/,
+    /^OK .*Assumed: [^.]*at least 3 nodes in oslo.* 5 h /,
   ],
   [
     'the gate does not pass',
@@ -206,7 +206,7 @@ test.each<[string, Files, string, RegExp]>([
     'a container offers production',
     { ...container, ...schema("'datacenter1': 1") },
     'resilience',
-    /^Cluster Test Cluster is one node .* `--replication east:3,west:3`. .* run `foretell init`. $/,
+    /^Cluster Test Cluster is one node .* `--replication east:3,west:3`. .*: `foretell init`. $/,
   ],
   [
     'its clients are tried in each datacenter',
@@ -245,7 +245,9 @@ test.each<[string, Files, string, RegExp]>([
 
 test('the name that one keyspace had in a cluster of its own still selects it', async () => {
   const files = { 'a.cql': create('a', "'oslo': 2") + create('b', "'oslo': 3, 'bergen': 3") }
-  expect(await run(files, 'resilience --cluster', 'sketch (oslo, bergen)')).toMatch(/^Cluster sketch /)
+  expect(await run(files, 'resilience --cluster', 'sketch (oslo, bergen)')).toMatch(
+    /^Cluster \(unnamed\) .* in 2 datacenters/,
+  )
 })
 
 test('a datacenter that one map misspells is reported there, and not on the client', () => {

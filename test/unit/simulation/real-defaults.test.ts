@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { buildAssertionReport } from '../../../server/src/core/reports/assertion-report.ts'
 import { createSnapshot } from '../../model-check/query-foretell.ts'
+import { formatVerdict } from '../../support/verdict-text.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { createCluster, createKeyspace, type Files, runCheck, runText, simulate } from './simulation-fixtures.ts'
 
@@ -55,7 +56,9 @@ class Shop {
 
 test('a transaction without a serial level uses SERIAL', async () => {
   const files = createWorkspace({})
-  expect((await simulate(files, '--operation lwt --lose dc:west')).headline).toMatch(/fail, assuming SERIAL/)
+  expect(formatVerdict(await simulate(files, '--operation lwt --lose dc:west'))).toMatch(
+    /, SERIAL .* fail in east\. Assumed: that consistency level/,
+  )
   for (const assertion of ['shop lwt survives any 1 link', 'shop lwt stays local'])
     expect(await listAssertionRules(createWorkspace({}, assertion))).toEqual(['assertions/failed'])
   expect(await listAssertionRules(createWorkspace({}, 'shop lwt LOCAL_SERIAL survives any 1 link'))).toEqual([])

@@ -15,32 +15,30 @@ const twoKeyspaces = {
 
 test('failures come first, and a percentage counts unavailable data', async () => {
   const lines = (await runText(twoKeyspaces, 'simulate --lose east1')).split('\n')
-  expect(lines[0]).toMatch(/^FAIL {2}With node east1 down, .* keyspace sessions fail for about 67 % of the data/)
-  expect(lines[2]).toBe('Keyspace sessions (RF east: 2)')
+  expect(lines[0]).toMatch(/^FAIL {2}With node east1 down, .* keyspace sessions fails for about 67 % of the data/)
+  expect(lines.find(line => line.startsWith('Keyspace'))).toBe('Keyspace sessions (RF east: 2)')
   expect(lines.slice(1).filter(line => line.includes('%') && !line.includes('% unavailable'))).toEqual([])
 })
 
 test('keyspaces with different replication never share numbers or an explanation', async () => {
   const output = await runText(twoKeyspaces, 'simulate --verbose')
-  expect(output).toContain('requests to keyspaces payments and sessions succeed')
+  expect(output).toContain('on keyspaces payments and sessions works')
   expect(output).toContain('Keyspace payments (RF east: 3)')
 })
 
-test.each(['simulate', 'resilience'])(
-  '%s shows the common consistency levels and those in use, and --verbose shows all',
-  async command => {
-    const files = {
-      ...twoKeyspaces,
-      'foretell.yaml': 'workloads:\n  - { keyspace: payments, read: TWO, clients: [east] }\n',
-    }
-    const listLevels = async (options: string) =>
-      (await runText(files, `${command} --keyspace payments${options}`)).match(
-        /(?<=^ {2})[A-Z_]{3,}( \(\w+\))?( \*)?/gm,
-      )
-    expect(await listLevels('')).toEqual(['LOCAL_ONE', 'TWO *', 'LOCAL_QUORUM', 'QUORUM', 'ALL'])
-    expect(await listLevels(' --verbose')).toEqual(expect.arrayContaining(['ANY (writes)', 'ONE', 'THREE', 'SERIAL']))
-  },
-)
+test.each([
+  ['simulate', ['LOCAL_ONE', 'TWO *', 'LOCAL_QUORUM', 'QUORUM', 'ALL']],
+  ['resilience', ['TWO *']],
+])('%s shows the consistency levels %j, and --verbose shows all', async (command, levels) => {
+  const files = {
+    ...twoKeyspaces,
+    'foretell.yaml': 'workloads:\n  - { keyspace: payments, read: TWO, clients: [east] }\n',
+  }
+  const listLevels = async (options: string) =>
+    (await runText(files, `${command} --keyspace payments${options}`)).match(/(?<=^ {2})[A-Z_]{3,}( \(\w+\))?( \*)?/gm)
+  expect(await listLevels('')).toEqual(levels)
+  expect(await listLevels(' --verbose')).toEqual(expect.arrayContaining(['ANY (writes)', 'ONE', 'THREE', 'SERIAL']))
+})
 
 const meshFiles = Object.fromEntries(parseFixture(exampleMesh(4, {}, true)).files.map(({ path, text }) => [path, text]))
 

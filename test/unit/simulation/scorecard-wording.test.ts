@@ -35,6 +35,23 @@ test.each([
     'If any datacenter fails',
     'QUORUM across datacenters on keyspace shop',
   ],
+  // No failover helps against the loss of the other datacenter.
+  [
+    '2x3',
+    "'dc1': 3, 'dc2': 3",
+    workload('read: QUORUM, clients: [dc1]'),
+    'If a datacenter such as dc2 fails',
+    'QUORUM across datacenters on keyspace shop',
+  ],
+  // Neither change repairs these alone.
+  [
+    '2x3',
+    "'dc1': 3",
+    workload('read: LOCAL_QUORUM, clients: [dc1]'),
+    'If datacenter dc1 fails',
+    'keyspace shop without replicas in dc2, and clients in dc1 without a failover',
+  ],
+  ['1x2', "'dc1': 2", '', 'If any node fails', 'RF 2 of keyspace shop on only 2 nodes'],
 ])('%s with %s %s', (shape, factors, more, condition, cause) => {
   const snapshot = open(shape, factors, more)
   const { now, lines, weakestPoint } = buildClusterScorecard(snapshot.clusters[0]!, snapshot)

@@ -1,28 +1,35 @@
 /** Words a verified change for the user: what to do, what it costs, and the plan that does it safely. */
 
-import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import type { DiskForecast } from '../changes/disk-forecast.ts'
-import { describeDiskUse } from '../changes/disk-forecast.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatPlanCommand, type PlanLink } from '../format/plan-link.ts'
 import { capitalize, formatBytes, formatList } from '../format/text-format.ts'
 import { type Cluster, isSketch, type Keyspace } from '../model/cluster/cluster.ts'
-import { getKnowledge, isClusterComplete } from '../model/cluster/knowledge.ts'
-import { describeRaiseNeeds, linkFactorPlan } from '../rules/shared/factor-plan.ts'
+import { getKnowledge } from '../model/cluster/knowledge.ts'
+import { linkFactorPlan, listRaiseNeeds } from '../rules/shared/factor-plan.ts'
+import {
+  type FactorChange,
+  formatDatacenters,
+  hasDatacenter,
+  isLowering,
+  isWeaker,
+  listFactorChanges,
+  listNewRacks,
+  losesCopies,
+} from './change-facts.ts'
 import { compareLevels, usesLocalLevel } from './client-candidates.ts'
 import type { Goal } from './goals.ts'
 import {
   type AddedNode,
   type ChangeTarget,
-  dropsReplicas,
   type Factors,
   findFactors,
-  type LevelChange,
   listLevelChanges,
   type RemedyChange,
 } from './remedy-change.ts'
+import { listCosts } from './remedy-costs.ts'
 import { authReadSetting, findRoleKeyspace } from './role-candidates.ts'
 import type { SideEffects } from './side-effects.ts'
 
@@ -33,8 +40,14 @@ export interface Remedy {
   readonly help: string
   /** What must hold before a higher RF, as a sentence without its period. The help has it too. */
   readonly needs: string | undefined
-  /** Full sentences. */
+  /** Full sentences, with everything in `cautions` and `expenses`. */
   readonly cost: string
+  /** The command of the plan in backticks, with any words that it needs. The help has it too. */
+  readonly command: string | undefined
+  /** Sentences on what must hold for the change to be safe, and on what it gives up. They are never left out. */
+  readonly cautions: readonly string[]
+  /** Sentences on hardware, time and latency. */
+  readonly expenses: readonly string[]
   readonly target: ChangeTarget
   readonly change: RemedyChange
   /** The plan that changes the replication, or that adds the nodes for it. Undefined if no data moves,
@@ -54,17 +67,7 @@ export function describeRemedy(
 ): Remedy {
   const { keyspace, workloads } = goal
   const { replication, authReplication, addNodes, disks, ...settings } = change
-  const weaker = listLevelChanges(keyspace, change).filter(isWeaker)
-  const isStrong = workloads.some(({ config }) => config?.strong)
-  const losses = [
-    effects.losesRemoteWrites
-      ? 'reads in another datacenter may be stale'
-      : weaker.some(({ kind }) => kind !== 'serial') && 'weaker consistency',
-    change.serial !== undefined && 'transactions must then come from one datacenter at a time',
-    change.authRead !== undefined && 'nodes may see changes of roles late',
-    losesCopies(keyspace, change) && 'fewer copies',
-    isStrong && change.failover !== undefined && usesLocalLevel(goal, change) && 'reads may then be stale',
-  ].filter(loss => loss !== false)
+  const losses = listLosses(goal, change, effects)
   const title =
     capitalize(describeAction(goal, change, effects.needsLevelsFirst)) +
     (losses.length > 0 ? ` (${losses.join(', ')})` : '')
@@ -81,20 +84,23 @@ export function describeRemedy(
   )
   const { read, write, replaces, ...afterLevels } = settings
   const isWhole = !next && Object.keys(startsWithLevels(goal, change) ? afterLevels : settings).length === 0
-  const needs = describeNeeds(goal, change)
-  const start =
-    plan && !isSketch(keyspace.cluster!) ? `${isWhole ? ' with' : ', starting with'} ${describePlan(plan)}` : ''
+  const needs = listNeeds(goal, change)
+  const command = plan && !isSketch(keyspace.cluster!) ? describePlan(plan) : undefined
+  const conditions = [
+    ...(awaited.length > 0 ? [`Foretell names the plan once ${awaited.join(' and ')}`] : []),
+    ...needs,
+  ]
+  const costs = listCosts(goal, change, effects, forecasts)
+  const select = (isCaution: boolean) => costs.flatMap(cost => (cost.isCaution === isCaution ? cost.text : []))
+
   return {
     title,
-    help:
-      title +
-      (awaited.length > 0 ? `. Foretell names the plan once ${awaited.join(' and ')}` : start) +
-      (needs ? `. ${needs}` : ''),
-    needs,
-    cost: joinSentences(
-      describeCost(goal, change, effects),
-      ...forecasts.map(forecast => describeForecast(goal, forecast)),
-    ),
+    help: [msg`${title}${command && `${isWhole ? ' with' : ', starting with'} ${command}`}`, ...conditions].join('. '),
+    needs: needs.join('. ') || undefined,
+    cost: joinSentences(...costs.map(({ text }) => text)),
+    command: command && (isWhole ? command : `Start with ${command}`),
+    cautions: [...conditions.map(text => `${text}.`), ...select(true)],
+    expenses: select(false),
     target: { keyspace, workloads },
     change,
     plan,
@@ -103,28 +109,34 @@ export function describeRemedy(
   }
 }
 
+/** Lists the guarantees that a change weakens, in a few words each. */
+function listLosses(goal: Goal, change: RemedyChange, { losesRemoteWrites }: SideEffects): readonly string[] {
+  const { keyspace, workloads } = goal
+  const weaker = listLevelChanges(keyspace, change).filter(isWeaker)
+  const isStrong = workloads.some(({ config }) => config?.strong)
+  return [
+    losesRemoteWrites
+      ? 'reads in another datacenter may be stale'
+      : weaker.some(({ kind }) => kind !== 'serial') && 'weaker consistency',
+    change.serial !== undefined && 'transactions must then come from one datacenter at a time',
+    change.authRead !== undefined && 'nodes may see changes of roles late',
+    losesCopies(keyspace, change) && 'fewer copies',
+    isStrong && change.failover !== undefined && usesLocalLevel(goal, change) && 'reads may then be stale',
+  ].filter(loss => loss !== false)
+}
+
 /** The first replicas of a datacenter are all empty, so no quorum helps there, and the plan protects the reads. */
-function describeNeeds({ keyspace }: ChangeTarget, { replication, addNodes }: RemedyChange): string | undefined {
+function listNeeds({ keyspace }: ChangeTarget, { replication, addNodes }: RemedyChange): readonly string[] {
   const raised = listFactorChanges(keyspace, replication).filter(change => !isLowering(change))
   const factors = raised.map(({ datacenter, to }) => [datacenter, to] as const)
   const needsMore = raised.some(({ from }) => from === 0)
-  return raised.length > 0 && !(addNodes && needsMore)
-    ? describeRaiseNeeds(keyspace.name, factors, needsMore)
-    : undefined
+  return raised.length > 0 && !(addNodes && needsMore) ? listRaiseNeeds(keyspace.name, factors, needsMore) : []
 }
 
 /** At the old level, a new and empty replica could answer a read. */
 const startsWithLevels = ({ keyspace }: ChangeTarget, change: RemedyChange): boolean =>
   change.replication !== undefined &&
   listLevelChanges(keyspace, change).some(level => level.kind === 'read' && compareLevels(level) > 0)
-
-/** The new nodes of a remedy have no names yet. */
-function describeForecast({ keyspace }: ChangeTarget, forecast: DiskForecast): string {
-  const { node, datacenter, verdict } = forecast
-  const subject = keyspace.cluster!.nodes.includes(node) ? `node ${node.name}` : `a new node in ${datacenter.name}`
-  const condition = verdict === 'overfull' ? 'without larger volumes, ' : ''
-  return describeDiskUse(forecast, forecast.use!, capitalize(condition + subject))
-}
 
 const maxListedNodes = 9
 
@@ -172,35 +184,6 @@ export function isWeakening({ keyspace }: ChangeTarget, change: RemedyChange): b
   )
 }
 
-const isWeaker = (change: LevelChange): boolean => compareLevels(change) < 0
-
-interface FactorChange {
-  readonly datacenter: string
-  readonly from: number
-  readonly to: number
-}
-
-const isLowering = ({ from, to }: FactorChange): boolean => to < from
-
-/** A node holds one copy at most, so going from RF 5 to RF 3 on three nodes loses none. */
-function losesCopies(keyspace: Keyspace, change: RemedyChange): boolean {
-  const { datacenters } = keyspace.cluster!
-  const lowered = listFactorChanges(keyspace, change.replication).filter(isLowering)
-  return datacenters.some(
-    ({ name, nodes }) =>
-      (dropsReplicas({ keyspace }, change) || lowered.some(({ datacenter }) => datacenter === name)) &&
-      (change.replication![name]! < nodes.length || !isClusterComplete(keyspace.cluster!)),
-  )
-}
-
-/** Empty for a change of strategy, where the old factors say nothing about a datacenter. */
-function listFactorChanges(keyspace: Keyspace, replication: Factors = {}): readonly FactorChange[] {
-  const factors = findFactors(keyspace)
-  return Object.entries(factors ? replication : {})
-    .map(([datacenter, to]) => ({ datacenter, from: factors!.get(datacenter) ?? 0, to }))
-    .filter(({ from, to }) => from !== to)
-}
-
 interface NewReplication {
   readonly keyspace: Keyspace
   readonly factors: Factors
@@ -223,8 +206,6 @@ function listReplications({ keyspace }: ChangeTarget, change: RemedyChange): rea
     ...(change.authReplication ? [toEntry(findRoleKeyspace(cluster)!, change.authReplication)] : []),
   ]
 }
-
-const hasDatacenter = ({ datacenters }: Cluster, name: string): boolean => datacenters.some(item => item.name === name)
 
 function describeNewNodes(cluster: Cluster, addNodes: readonly AddedNode[]): string {
   const groups = [...groupBy(addNodes, ({ datacenter }) => datacenter)]
@@ -249,12 +230,6 @@ function describeNewNodes(cluster: Cluster, addNodes: readonly AddedNode[]): str
   return `add ${formatList(merged, 5)}`
 }
 
-function listNewRacks({ datacenters }: Cluster, nodes: readonly AddedNode[]): readonly string[] {
-  const isNew = ({ datacenter, rack }: AddedNode): boolean =>
-    datacenters.some(({ name, racks }) => name === datacenter && !racks.some(other => other.name === rack))
-  return unique(nodes.filter(isNew).map(({ datacenter, rack }) => `${datacenter}/${rack}`))
-}
-
 /** The name of the keyspace stands between `verb` and `rest`, so that equal changes can share a phrase. */
 function describeFactors({ keyspace: { name, cluster }, changes, strategyRf }: NewReplication) {
   if (strategyRf) return { verb: 'move keyspace', name, rest: `to NetworkTopologyStrategy and RF ${strategyRf}` }
@@ -267,12 +242,6 @@ function describeFactors({ keyspace: { name, cluster }, changes, strategyRf }: N
   const verb = isFirst ? 'give' : `${changes.some(isLowering) ? 'lower' : 'raise'} the RF of`
   return { verb, name, rest: formatList(targets, 5) }
 }
-
-const formatDatacenters = (changes: readonly FactorChange[]): string =>
-  formatList(
-    changes.map(({ datacenter }) => datacenter),
-    5,
-  )
 
 function describeLevels({ keyspace: { name } }: ChangeTarget, change: RemedyChange): string | undefined {
   const [read, write] = (['read', 'write'] as const).map(kind => {
@@ -318,75 +287,4 @@ function listPlans(target: ChangeTarget, change: RemedyChange): readonly PlanLin
       : linkFactorPlan(name, listTargets(entry))
   })
   return [...ofNodes, ...ofReplicas]
-}
-
-function describeCost(goal: Goal, change: RemedyChange, { findings, losesRemoteWrites }: SideEffects): string {
-  const { keyspace } = goal
-  const { addNodes = [], failover } = change
-  const factors = listFactorChanges(keyspace, change.replication)
-  const raised = factors.filter(({ from, to }) => from > 0 && to > from)
-  const filled = factors.filter(({ from }) => from === 0).map(({ datacenter }) => datacenter)
-  const levels = listLevelChanges(keyspace, change)
-  const isSpread = Object.keys(change.replication ?? {}).length > 1 || findFactors(keyspace)?.size !== 1
-  const usesRemoteLevel = goal.requests.some(({ level }) => !isLocalLevel(level))
-  const leavesDatacenter = levels.some(({ level, to }) => !isLocalLevel(to) && (isLocalLevel(level) || level === 'ONE'))
-  const warning = findings.find(({ severity }) => severity === 'warning')
-  const growth = [...groupBy(raised, ({ from, to }) => Math.round((100 * (to - from)) / from))].map(
-    ([percent, group]) =>
-      `${percent} % more data ${addNodes.length > 0 ? 'in' : 'per node in'} ${formatDatacenters(group)}`,
-  )
-  return joinSentences(
-    addNodes.length > 0 &&
-      msg`Needs ${addNodes.length} new [machine|machines]${needsZones(goal, addNodes) && ', and a new zone for each new rack'}.`,
-    listNewRacks(keyspace.cluster!, addNodes).length > 0 &&
-      'The first node of a new rack can receive a full copy of the data.',
-    growth.length > 0 && `The keyspace has ${formatList(growth, 5)}, and needs a full repair.`,
-    filled.length > 0 &&
-      msg`[Datacenter|Datacenters] ${filled} [gets|get] a copy of the keyspace, which needs a rebuild.`,
-    change.replication &&
-      !findFactors(keyspace) &&
-      'Replicas can move to other nodes, which needs a full repair and a cleanup.',
-    losesCopies(keyspace, change) && 'The data has fewer copies.',
-    factors.some(isLowering) && 'The change needs a repair and a cleanup.',
-    change.authReplication && 'Requests can fail until the repair of system_auth ends.',
-    change.authRead && 'The setting needs a rolling restart. A node may miss a changed password until a repair.',
-    keyspace.cluster!.datacenters.length > 1 &&
-      isSpread &&
-      (leavesDatacenter || (filled.length > 0 && usesRemoteLevel && levels.length === 0)) &&
-      'Requests can wait for a round trip to another datacenter.',
-    describeLevelCost(
-      levels.filter(({ kind }) => kind !== 'serial'),
-      losesRemoteWrites,
-    ),
-    change.serial && 'Transactions from two datacenters can both succeed, even if they conflict.',
-    failover && describeFailoverCost(goal, change),
-    warning && `A warning remains: ${warning.headline}.`,
-  )
-}
-
-function describeFailoverCost(goal: Goal, change: RemedyChange): string {
-  return usesLocalLevel(goal, change)
-    ? 'After a failover, reads may miss the latest local writes.'
-    : 'After a failover, requests travel further.'
-}
-
-function needsZones({ keyspace: { cluster } }: ChangeTarget, addNodes: readonly AddedNode[]): boolean {
-  const hasNewRack = listNewRacks(cluster!, addNodes).length > 0 || !hasDatacenter(cluster!, addNodes[0]!.datacenter)
-  return hasNewRack && cluster!.nodes.some(({ zone }) => zone.kind === 'known')
-}
-
-/** Reads that see the latest write from their own datacenter still do, or the change would be no remedy. */
-function describeLevelCost(levels: readonly LevelChange[], isInTitle: boolean): string | false {
-  if (levels.length === 0) return false
-  const weaker = levels.filter(isWeaker)
-  const isStronger = levels.some(level => compareLevels(level) > 0)
-  if (weaker.length === 0 && !isStronger)
-    return isLocalLevel(levels[0]!.to) ? 'Only local replicas can answer.' : 'Any datacenter can answer.'
-  const weakerKinds = unique(weaker.map(({ kind }) => `${kind}s`))
-  const isLocal = weaker.some(({ level, to }) => isLocalLevel(to) && !isLocalLevel(level))
-  return joinSentences(
-    weaker.length > 0 && msg`${isLocal ? 'Only local' : 'Fewer'} replicas confirm ${weakerKinds}.`,
-    isLocal && !isInTitle && 'Reads in another datacenter may be stale.',
-    isStronger && `${weaker.length > 0 ? 'Other requests' : 'Requests'} need more replicas.`,
-  )
 }

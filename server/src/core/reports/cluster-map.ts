@@ -107,6 +107,8 @@ export interface ClusterMapNode {
   readonly zone?: string
   /** No file has the node. */
   readonly isAssumed?: true
+  /** Replaces `name` wherever people read it. */
+  readonly shownName?: string
   /** It is one of a count in foretell.yaml, and no real host has its name. */
   readonly isCounted?: true
 }
@@ -235,12 +237,13 @@ export const formatClientName = ({ name, variant }: Cluster['clients'][number]):
   variant === undefined ? name : `${name} (${variant})`
 
 function toMapNode(node: Node, gateways: ReadonlySet<string>): ClusterMapNode {
-  const { name, addresses, zone, isAssumed } = node
+  const { name, shownName, addresses, zone, isAssumed } = node
   return {
     name,
     address: knownValue(addresses.effectiveBroadcast) ?? '',
     isGateway: gateways.has(name),
     ...(isAssumed && { isAssumed }),
+    ...(shownName !== undefined && { shownName }),
     ...(isCountedOnly(node) && { isCounted: true }),
     ...(zone.kind === 'known' && { zone: zone.value }),
   }

@@ -13,6 +13,7 @@ import {
   type RequestResult,
 } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+import { lacksOnlyLogins } from '../simulation/verdict/unknown-logins.ts'
 import { describeTrafficMove, getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import { isOtherwiseCertain, selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { ReportBlock, ReportStatusLine } from './document.ts'
@@ -27,7 +28,11 @@ export interface ClusterSummary extends ReportStatusLine {
   readonly clients: readonly string[]
 }
 
-export function summarizeCluster({ subject, assessment, targets }: FailureTextReportData): ClusterSummary {
+export function summarizeCluster({
+  subject,
+  assessment,
+  targets,
+}: Pick<FailureTextReportData, 'subject' | 'assessment' | 'targets'>): ClusterSummary {
   const { name, datacenters } = subject.scenario.cluster
   const [first] = selectWorstResults(assessment)
   const isAlike = (other: RequestResult): boolean =>
@@ -40,12 +45,17 @@ export function summarizeCluster({ subject, assessment, targets }: FailureTextRe
     cluster: name,
     lose: targets,
     status: getVerdictStatus(assessment),
-    text: first ? describeFailures(alike, assessment, datacenters.length > 1) : describeRest(assessment),
+    text:
+      first && !lacksOnlyLogins(assessment)
+        ? describeFailures(alike, assessment, datacenters.length > 1)
+        : describeRest(assessment),
     clients: unique(clients),
   }
 }
 
-function describeRest({ result, results }: Assessment): string {
+function describeRest(assessment: Assessment): string {
+  const { result, results } = assessment
+  if (lacksOnlyLogins(assessment)) return 'enough replicas, but logins may fail'
   if (result !== 'ok') return 'the result is unknown'
   const switching = unique(results.filter(isAssumedToSwitch).map(({ client }) => client))
   return msg`requests succeed${switching.length > 0 && msg` if clients in ${switching} switch`}`

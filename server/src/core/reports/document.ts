@@ -13,6 +13,17 @@ export interface ReportStatusLine {
   /** What the line is about. The terminal shows it as a column, so it includes its padding. */
   readonly label?: string
   readonly text: string
+  /** Each gets a line of its own below the text. */
+  readonly details?: readonly string[]
+}
+
+/** One thing to do. */
+export interface ReportStep {
+  readonly action: string
+  /** It gets a line of its own, so that it can be copied. Backticks mark the command itself. */
+  readonly command?: string | undefined
+  /** What must hold for the step to be safe, and what it gives up. */
+  readonly notes: readonly string[]
 }
 
 /**
@@ -31,7 +42,8 @@ export interface ReportPlace {
 }
 
 export type ReportBlock =
-  | { readonly kind: 'title'; readonly text: string }
+  | { readonly kind: 'title'; readonly text: string; readonly note?: string | false }
+  | ({ readonly kind: 'step' } & ReportStep)
   | { readonly kind: 'statuses'; readonly lines: readonly ReportStatusLine[]; readonly items?: readonly string[] }
   | { readonly kind: 'paragraph'; readonly text: string }
   | {
@@ -41,6 +53,8 @@ export type ReportBlock =
       readonly columns: readonly string[]
       readonly hideHeader?: boolean
       readonly rows: readonly (readonly ReportTableCell[])[]
+      /** Explains the `*` in the rows. */
+      readonly legend?: string | false
       readonly notes?: readonly string[]
     }
   | { readonly kind: 'list'; readonly heading: string; readonly items: readonly string[] }
@@ -85,17 +99,20 @@ export function renderMarkdown(blocks: readonly ReportBlock[]): string {
   return `${blocks.map(renderBlock).join('\n\n')}\n`
 }
 
+const renderBullets = (items: readonly string[]): string =>
+  items.map(item => `- ${renderMarkdownText(item)}`).join('\n')
+
 function renderBlock(block: ReportBlock): string {
-  const renderBullets = (items: readonly string[]) => items.map(item => `- ${renderMarkdownText(item)}`).join('\n')
   switch (block.kind) {
     case 'title':
-      return `## ${renderMarkdownText(block.text)}`
+      return [`## ${renderMarkdownText(block.text)}`, ...(block.note ? [renderMarkdownText(block.note)] : [])].join(
+        '\n\n',
+      )
+    case 'step':
+      return renderStepMarkdown(block)
     case 'statuses':
       return [
-        ...block.lines.map(
-          ({ status, label, text }) =>
-            `- **${status}** ${label ? `${escapeMarkdownText(label.trimEnd())}: ` : ''}${renderMarkdownText(text)}`,
-        ),
+        ...block.lines.map(renderStatusLine),
         ...(block.items ?? []).map(item => `  - ${renderMarkdownText(item)}`),
       ].join('\n')
     case 'list':
@@ -112,12 +129,32 @@ function renderBlock(block: ReportBlock): string {
         block.columns.map(renderMarkdownText),
         block.rows.map(row => row.map(renderCell)),
       )
-      return [`### ${renderMarkdownText(block.heading)}`, table, renderBullets(block.notes ?? [])]
+      return [
+        `### ${renderMarkdownText(block.heading)}`,
+        table,
+        block.legend && renderMarkdownText(block.legend),
+        renderBullets(block.notes ?? []),
+      ]
         .filter(Boolean)
         .join('\n\n')
     }
   }
 }
+
+/** Two spaces end a line in Markdown. */
+function renderStatusLine({ status, label, text, details = [] }: ReportStatusLine): string {
+  const lines = [text, ...details].map(renderMarkdownText).join('  \n  ')
+  return `- **${status}** ${label ? `${escapeMarkdownText(label.trimEnd())}: ` : ''}${lines}`
+}
+
+function renderStepMarkdown({ action, command, notes }: ReportStep): string {
+  const lines = [action, ...(command ? [command] : [])].map(renderMarkdownText).join('  \n')
+  return [lines, renderBullets(notes)].filter(Boolean).join('\n\n')
+}
+
+/** For a place that has no room for several lines. */
+export const formatStep = ({ action, command, notes }: ReportStep): string =>
+  [action, command && `${command}.`, ...notes].filter(Boolean).join(' ')
 
 function renderPlace({ location, link, text }: ReportPlace): string {
   const label = escapeMarkdownText(location)
@@ -132,11 +169,4 @@ function renderCell(cell: ReportTableCell): string {
 /** Renders a Markdown table. The cells must already be escaped. */
 export function renderMarkdownTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
   return [columns, columns.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
-}
-
-/** Makes one paragraph of two closing footnotes. */
-export function joinLastFootnotes(blocks: readonly ReportBlock[]): readonly ReportBlock[] {
-  const [first, second] = blocks.slice(-2)
-  if (first?.kind !== 'footnote' || second?.kind !== 'footnote') return blocks
-  return [...blocks.slice(0, -2), { kind: 'footnote', text: `${first.text} ${second.text}` }]
 }

@@ -8,6 +8,7 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { hasKnownNodes } from '../model/cluster/cluster.ts'
 import { canSimulate } from '../model/cluster/complete-cluster.ts'
 import { takesStatements } from '../model/cluster/single-node.ts'
+import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { isOtherEnvironment } from '../model/members/distribute-facts.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import { findClusterKey } from '../model/project-config/cluster-config.ts'
@@ -163,8 +164,11 @@ export function askForFacts(requests: readonly FactRequest[], needsNames = false
   const deciding = requests.flatMap(({ facts }) => facts).filter(({ assumed }) => !assumed)
   if (deciding.length === 0) return undefined
   const orSaved = deciding.every(({ fact }) => fact === 'nodes') && ', or save the output of `nodetool status` here'
+  const orAltered =
+    deciding.every(fact => fact.fact === 'replication' && fact.keyspace === authKeyspaceName) &&
+    ', or add your `ALTER KEYSPACE system_auth` statement'
   return {
-    text: msg`To decide this, complete these lines in foretell.yaml${orSaved}:`,
+    text: msg`To decide this, complete these lines in foretell.yaml${orSaved}${orAltered}:`,
     lines: formatFactLines(aboutOutages(requests), needsNames),
   }
 }
@@ -172,7 +176,9 @@ export function askForFacts(requests: readonly FactRequest[], needsNames = false
 /** Returns the sentence that leads from a decided answer to the block. */
 export function pointToFacts(requests: readonly FactRequest[]): string | false {
   const kinds = unique(aboutOutages(requests).flatMap(({ facts }) => facts.map(({ fact }) => fact)))
-  return kinds.length > 0 && `To state the real ${formatList(kinds, 4)} in foretell.yaml, run \`foretell init\`.`
+  return (
+    kinds.length > 0 && `State ${kinds.length > 1 ? 'facts' : `your ${kinds[0]}`} in foretell.yaml: \`foretell init\`.`
+  )
 }
 
 /** Returns a plain scalar if YAML reads it back as the same string, otherwise a quoted scalar. */

@@ -1,10 +1,11 @@
 /**
- * The human-readable report of `simulate`. It gives the verdict, the table that explains it and one line about repair.
- * Everything else is added on request.
+ * The human-readable report of `simulate`: the verdict, other results, the next step, the table that explains it
+ * and one line about repair. Everything else is added on request.
  */
 
 import { isAnythingDown } from '../analysis/network/reachability.ts'
 import { groupBy } from '../collections/group-by.ts'
+import { unique } from '../collections/lists.ts'
 import { formatDuration } from '../format/duration.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
@@ -14,11 +15,12 @@ import { adviseOnSavedState, hasOnlySingleReplicas } from '../simulation/recover
 import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests.ts'
 import { listSavedStateNotices } from '../simulation/scenario/saved-state.ts'
-import { canWork, countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
+import { countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
 import { isSplitDoubt } from '../simulation/verdict/network-doubts.ts'
+import { awaitsLogin } from '../simulation/verdict/unknown-logins.ts'
+import { describeUnknownRoles } from '../simulation/wording/dependency-messages.ts'
 import { listStatedDoubts } from '../simulation/wording/doubt-messages.ts'
-import { describeDriverFailover } from '../simulation/wording/gate-messages.ts'
 import {
   describeHealthyResult,
   getVerdictStatus,
@@ -28,18 +30,16 @@ import {
 } from '../simulation/wording/summary-lines.ts'
 import {
   describeChronicFailures,
-  describeHowToSettle,
   describeIgnoredKeyspaces,
   describeOwnSiteClients,
-  describeVerdict,
   selectWorstResults,
 } from '../simulation/wording/verdict-messages.ts'
+import { listVerdictDetails, statesUnknownRoles } from '../simulation/wording/verdict-text.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import { buildSummaryBlock, summarizeCluster, summarizeMesh } from './cluster-summaries.ts'
 import { renderCoverageMarkdown } from './coverage-text.ts'
 import {
   buildReportListBlock,
-  joinLastFootnotes,
   limitStatusLines,
   noClusterText,
   type ReportBlock,
@@ -48,22 +48,20 @@ import {
 } from './document.ts'
 import { buildFailingStatementBlocks, listShownStatements } from './failing-statements.ts'
 import type { ClusterFailureReport, FailureReportResult, FailureTextReportData } from './failure-report.ts'
-import { describeSituation, selectShownLines } from './failure-summary.ts'
-import { buildOutageGateBlocks } from './gate-report.ts'
+import { selectShownLines } from './failure-summary.ts'
+import { buildOutageGateBlocks, type OutageGate } from './gate-report.ts'
 import { buildMeshFailureBlocks } from './mesh/mesh-failure-report.ts'
+import { listFailureSteps, toStepBlock } from './next-steps.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'
-import {
-  buildAssumptionBlocks,
-  buildMissingFactBlocks,
-  describeCluster,
-  sortLargestClusterFirst,
-} from './scenario-lines.ts'
+import { buildAssumptionBlocks, buildFooterBlocks, describeCluster, sortLargestClusterFirst } from './scenario-lines.ts'
 import { omitQuotedEntries } from './simulated-coverage.ts'
 
 export interface FailureDocumentOptions {
   readonly verbose: boolean
   /** Adds the timeline and the advice for long outages. */
   readonly showsTimeline: boolean
+  /** The cluster is only being tried, so no remedy could be applied to its files. */
+  readonly isTrial?: boolean
   readonly formatPath?: (path: string) => string
 }
 
@@ -81,28 +79,46 @@ export function buildFailureDocument(
     summaryLineStatuses.indexOf(getVerdictStatus(assessment))
   const sorted = sortLargestClusterFirst(pages, ({ subject }) => subject.scenario).toSorted((a, b) => rank(a) - rank(b))
   const summaries = [...sorted.map(summarizeCluster), ...report.meshes.map(summarizeMesh)]
-  return joinLastFootnotes([
+  const getFailure = (page: FailureTextReportData): ClusterFailureReport => report.clusters[pages.indexOf(page)]!
+
+  const answers = pages.map(page => ({
+    scenario: page.subject.scenario,
+    missing: page.missing,
+    isUnknown: page.assessment.result === 'unknown',
+    assumptions: getFailure(page).decidingAssumptions,
+  }))
+  return [
     ...gate,
     ...(count > 1 ? [buildSummaryBlock(summaries)] : []),
     ...sorted.flatMap(page => [
       ...(count > 1 ? [{ kind: 'title', text: describeCluster(page.subject.scenario.cluster) } as const] : []),
-      ...buildClusterBlocks(report.clusters[pages.indexOf(page)]!, page, options, report.gate !== undefined),
+      ...buildClusterBlocks(getFailure(page), page, options, report.gate),
     ]),
-    ...buildMissingFactBlocks(
-      pages.map(({ subject, missing, assessment }) => ({
-        ...subject,
-        missing,
-        isUnknown: assessment.result === 'unknown',
-      })),
-      report.gate !== undefined,
-    ),
+    ...buildFooterBlocks(answers, listFooterOptions(pages, options), report.gate !== undefined),
     ...report.meshes.flatMap(mesh => buildMeshFailureBlocks(mesh, options.verbose)),
-  ])
+  ]
+}
+
+function listFooterOptions(
+  pages: readonly FailureTextReportData[],
+  { verbose, showsTimeline }: FailureDocumentOptions,
+): readonly (string | false)[] {
+  const scenarios = pages.map(({ subject }) => subject.scenario)
+  const isBrief = !verbose && pages.length > 0
+  return [
+    ...(isBrief
+      ? unique(scenarios.flatMap(({ savedState }) => (savedState ? listSavedStateNotices(savedState) : [])))
+      : []),
+    scenarios.some(({ assumedKeyspaces }) => assumedKeyspaces.size > 0) &&
+      'For real results, add the schema, or try `--replication`.',
+    isBrief && !showsTimeline && pages.some(({ timeline }) => timeline.length > 0) && 'Timeline: `--for 6h`.',
+    isBrief && 'Details: `--verbose`.',
+  ]
 }
 
 /** Renders the report for an editor, with the timeline and what was not analyzed. */
-export function renderFailureMarkdown(result: FailureReportResult): string {
-  const blocks = buildFailureDocument(result, { verbose: false, showsTimeline: true })
+export function renderFailureMarkdown(result: FailureReportResult, isTrial = false): string {
+  const blocks = buildFailureDocument(result, { verbose: false, showsTimeline: true, isTrial })
   return renderMarkdown(blocks) + renderCoverageMarkdown(getUnquotedCoverage(result))
 }
 
@@ -116,51 +132,52 @@ export function getUnquotedCoverage({ report, pages }: FailureReportResult, verb
 function buildClusterBlocks(
   failure: ClusterFailureReport,
   page: FailureTextReportData,
-  { verbose, showsTimeline, formatPath }: FailureDocumentOptions,
-  hasGate: boolean,
+  { verbose, showsTimeline, isTrial, formatPath }: FailureDocumentOptions,
+  gate: OutageGate | undefined,
 ): readonly ReportBlock[] {
-  const { scenario } = page.subject
-  const verdict = { status: getVerdictStatus(failure), text: describeFirstLine(failure, page, hasGate, verbose) }
-  const shown = buildOutcomeTables(page, verbose)
+  const { subject, assessment, targets } = page
+  const lines = [buildVerdictLine(failure, gate, verbose), ...listFurtherLines(page, verbose, gate !== undefined)]
+  // A gate is asked whether to go on now, and a remedy takes days.
+  const steps = gate || isTrial ? [] : listFailureSteps(subject, assessment, targets, verbose)
+
   const isLong = verbose || showsTimeline
-  const repair = !isLong && summarizeRecovery(scenario, page.failure, page.subject.selection.keyspaces)
   const closing = joinSentences(
     !verbose && describeUnaffected(page),
-    !hasGate && describeScopeAndStart(page),
-    repair,
+    !gate && describeScopeAndStart(page),
+    !isLong && summarizeRecovery(subject, page.failure),
     ...(isLong ? [] : page.wayBack),
   )
-  const footnote = joinSentences(
-    shown.length > 0 && '* used by your clients, or assumed.',
-    !verbose && scenario.savedState && listSavedStateNotices(scenario.savedState).join(' '),
-    scenario.assumedKeyspaces.size > 0 && 'For real results, add the schema, or try `--replication`.',
-    !verbose && describeMoreDetails(Boolean(repair)),
-  )
+
   return [
-    { kind: 'statuses', lines: [verdict, ...listFurtherLines(page, verbose, hasGate)] },
-    ...buildFailingStatementBlocks(listShownStatements(page.assessment, verbose), verbose, formatPath),
-    ...shown,
+    { kind: 'statuses', lines },
+    ...buildFailingStatementBlocks(listShownStatements(assessment, verbose), verbose, formatPath),
+    ...steps.map(toStepBlock),
+    ...buildOutcomeTables(page, verbose),
     ...(closing === '' ? [] : [{ kind: 'paragraph', text: closing } as const]),
     ...(isLong ? buildRecoveryBlocks(page) : []),
-    ...(verbose ? buildAssumptionBlocks(failure.assuming, failure.unknown, scenario) : []),
-    ...(footnote === '' ? [] : [{ kind: 'footnote', text: footnote } as const]),
+    ...(verbose ? buildAssumptionBlocks(failure.assuming, failure.unknown, subject.scenario) : []),
   ]
 }
 
-/** The reasons of a gate and the lines of `--verbose` name every doubt, so the verdict then names none. */
-function describeFirstLine(
-  { headline, result }: ClusterFailureReport,
-  page: FailureTextReportData,
-  hasGate: boolean,
+/** The kinds of conditions and assumptions that a gate lists when it passes. */
+const notedByGate: readonly string[] = ['driver', 'ordinary-role']
+
+/** Leaves out the parts that the lines of a gate or of `--verbose` have. */
+function buildVerdictLine(
+  failure: ClusterFailureReport,
+  gate: OutageGate | undefined,
   verbose: boolean,
-): string {
-  if (result === 'unknown' && (hasGate || verbose))
-    return describeVerdict(describeSituation(page.targets, page.subject.scenario, page.forSeconds), page, false)
-  return joinSentences(
+): ReportStatusLine {
+  const { headline, reason, doubt, conditions, decidingAssumptions } = failure
+  const isKept = ({ kind }: { readonly kind: string }): boolean => !gate?.passed || !notedByGate.includes(kind)
+  const details = listVerdictDetails({
     headline,
-    describeHowToSettle(page.assessment),
-    !hasGate && canWork(page.assessment) && describeDriverFailover(page),
-  )
+    ...(reason && { reason }),
+    ...(doubt && !gate && !verbose && { doubt }),
+    conditions: conditions.filter(isKept),
+    decidingAssumptions: decidingAssumptions.filter(isKept),
+  })
+  return { status: getVerdictStatus(failure), text: headline, details }
 }
 
 function listFurtherLines(
@@ -189,12 +206,10 @@ function listFurtherLines(
   ]
 }
 
-const describeMoreDetails = (hasTimeline: boolean): string =>
-  `Use ${hasTimeline ? '`--for DURATION` for a timeline, or ' : ''}\`--verbose\` for all details.`
-
-function describeScopeAndStart({ subject, targets }: FailureTextReportData): string {
+/** The headline of an OK names the ignored keyspaces. */
+function describeScopeAndStart({ subject, targets, assessment }: FailureTextReportData): string {
   const advice = targets.length === 0 && adviseOnSavedState(subject.scenario)
-  return joinSentences(describeIgnoredKeyspaces(subject), advice && `${advice.start}.`)
+  return joinSentences(assessment.result !== 'ok' && describeIgnoredKeyspaces(subject), advice && `${advice.start}.`)
 }
 
 /** Lists the one line for what fails with all nodes up too, unless the verdict has said all of that. */
@@ -226,7 +241,13 @@ export function selectFurtherProblems(page: FailureTextReportData): readonly Sim
   const others = lines.filter(
     ({ results }) => results.length === 0 || !results.every(result => losesOnlyOwnSite(result) && !result.isLeftOut),
   )
-  return sortLinesBySite(selectShownLines(others)).filter(line => {
+  const hasUnknownRoles = page.subject.scenario.logins?.isAssumed === true && assessment.results.some(awaitsLogin)
+  // One line about system_auth, or the assumption about the superuser, stands for the lines about logins.
+  const repeatsLogins = ({ status, results }: SimulationSummaryLine): boolean =>
+    results.some(({ login }) => login) && (hasUnknownRoles || (status === 'OK' && assessment.assumesOrdinaryRole))
+  const candidates = sortLinesBySite(selectShownLines(others)).filter(line => !repeatsLogins(line))
+
+  const further = candidates.filter(line => {
     const { status, results } = line
     if (line === doubts[0] && (assessment.result === 'unknown' || assessment.doubts.some(isSplitDoubt))) return false
     if (status === 'OK') return results.length === 0 || results.some(hasCaveat)
@@ -238,6 +259,10 @@ export function selectFurtherProblems(page: FailureTextReportData): readonly Sim
     if (isAnythingDown(failure) && results.some(describeHealthyResult)) return true
     return status !== 'NOTE' && !(results.length > 0 && results.every(isStated))
   })
+  if (!hasUnknownRoles || statesUnknownRoles(page.subject, assessment)) return further
+
+  const says = `Logins may fail. ${describeUnknownRoles(page.subject.scenario, assessment.results)}`
+  return [...further, { kind: 'unknown', status: 'UNKNOWN', says, results: [] }]
 }
 
 /** A request that succeeds, but may miss a write or exclude the default superuser. */

@@ -11,7 +11,6 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
-import { joinSentences } from '../format/message-template.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import { addDownNodes } from '../simulation/assessment/down-node-impact.ts'
 import type { ExplainedOutcome } from '../simulation/assessment/simulate-failure.ts'
@@ -46,9 +45,8 @@ import {
 } from '../simulation/verdict/assess-failure.ts'
 import type { UnstatedFact } from '../simulation/verdict/missing-facts.ts'
 import { combineMovedTraffic, type MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
-import { describeIndexQueries } from '../simulation/wording/dependency-messages.ts'
 import type { SimulationSummaryLine } from '../simulation/wording/summary-lines.ts'
-import { describeVerdict } from '../simulation/wording/verdict-messages.ts'
+import { describeVerdict, type VerdictText } from '../simulation/wording/verdict-text.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { FactRequest } from './fact-request.ts'
@@ -59,7 +57,7 @@ import { buildOutageGate, type GatedFailure, type OutageGate } from './gate-repo
 import { addLostMembers } from './lost-members.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
-import { describeNonMemberTarget, refuseSimulation, refuseTarget } from './refused-targets.ts'
+import { createRealTargetTest, describeNonMemberTarget, refuseSimulation, refuseTarget } from './refused-targets.ts'
 import { checkLostNodes } from './restart-errors.ts'
 import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
 import { type ScenarioRequest, selectScenarios, toScenarioOptions, toTableFilter } from './select-scenarios.ts'
@@ -79,12 +77,10 @@ export interface FailureRequest extends ScenarioRequest {
   readonly onlyRepresentatives?: boolean
 }
 
-export interface ClusterFailureReport extends AnswerAssumptions, MovedTraffic {
+export interface ClusterFailureReport extends AnswerAssumptions, MovedTraffic, VerdictText {
   readonly cluster: string
   /** The verdict for the expected requests, under the listed assumptions. */
   readonly result: Verdict
-  /** The verdict as a sentence, and a second one if the share of the data understates it. */
-  readonly headline: string
   /** Set if the files lack some or all nodes, so that the rest is assumed from the replication of the keyspaces. */
   readonly assumedNodes?: true
   /** What foretell.yaml could state to change or decide the answer. */
@@ -181,22 +177,16 @@ export function* buildFailureReportTask(
     )
   const listed = request.lose.flatMap(text => (isMeshTarget(text) ? text : split(text)))
   const { selected, lose } = addLostMembers(snapshot, question, { selected: selection.value, lose: listed })
-  const getKnownTargets = lazy(() => listKnownTargets(selected))
   const unmatched = lose.find(text => !isMeshTarget(text))
   if (selected.length === 0 && unmatched !== undefined)
     return selectedMeshes.length > 0
       ? err(describeUnknownMeshTarget(unmatched, selectedMeshes))
       : refuseSimulation(snapshot)
-  const targets: string[] = []
   const nonMemberError = describeNonMemberTarget(snapshot, lose)
   if (nonMemberError) return err(nonMemberError)
-  const selectedClusters = selected.map(({ scenario }) => scenario.cluster)
-  for (const text of lose) {
-    const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:').replace(/^site:/, 'dc:'), selectedClusters)
-    const target = resolveFailureTarget(name, getKnownTargets)
-    if (!target.ok && !isMeshTarget(text)) return refuseTarget(target.error, selected, snapshot)
-    if (target.ok && !targets.includes(target.value)) targets.push(target.value)
-  }
+  const resolved = resolveTargets(lose, selected, isMeshTarget)
+  if (!resolved.ok) return refuseTarget(resolved.error, selected, snapshot)
+  const targets = resolved.value
   const candidates = selected.map((subject): ClusterRequest => {
     const { scenario } = subject
     const down = (scenario.savedState?.down ?? []).map(({ name }) => `node:${name}`)
@@ -213,8 +203,10 @@ export function* buildFailureReportTask(
   const missing = targets.find(
     target => !isMeshTarget(target) && candidates.every(candidate => !candidate.targets.includes(target)),
   )
-  if (missing !== undefined)
-    return refuseTarget(describeUnknownFailureTarget(missing, getKnownTargets()), selected, snapshot)
+  if (missing !== undefined) {
+    const real = listKnownTargets(selected).filter(createRealTargetTest(selected))
+    return refuseTarget(describeUnknownFailureTarget(missing, real), selected, snapshot)
+  }
   const pages: FailureTextReportData[] = []
   const clusters: ClusterFailureReport[] = []
   for (const candidate of candidates.filter(entry => lose.length === 0 || entry.targets.length > 0)) {
@@ -233,6 +225,24 @@ export function* buildFailureReportTask(
   const gate = request.failOnOutage ? { gate: buildOutageGate(pages, toScenarioOptions(request), isIncomplete) } : {}
   const unsimulated = omitSimulatedClients(snapshot, selected, request.requireComplete)
   return ok({ report: { version: 1, clusters, meshes, coverage: unsimulated, ...gate }, pages })
+}
+
+/** Returns the full form of each target. One that only a mesh without Cassandra has is left out. */
+function resolveTargets(
+  lose: readonly string[],
+  selected: readonly AssessedCluster[],
+  isMeshTarget: (text: string) => boolean,
+): Result<readonly string[]> {
+  const clusters = selected.map(({ scenario }) => scenario.cluster)
+  const getKnownTargets = lazy(() => listKnownTargets(selected))
+  const targets: string[] = []
+  for (const text of lose) {
+    const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:').replace(/^site:/, 'dc:'), clusters)
+    const target = resolveFailureTarget(name, getKnownTargets, createRealTargetTest(selected))
+    if (!target.ok && !isMeshTarget(text)) return target
+    if (target.ok) targets.push(target.value)
+  }
+  return ok(unique(targets))
 }
 
 const listKnownTargets = (selected: readonly AssessedCluster[]): readonly string[] =>
@@ -278,10 +288,7 @@ function* simulateCluster(
     cluster: cluster.name,
     result: assessment.result,
     ...combineMovedTraffic([assessment]),
-    headline: joinSentences(
-      describeVerdict(describeSituation(request.targets, scenario, forSeconds), { subject, assessment, failure }),
-      describeIndexQueries(assessment.results),
-    ),
+    ...describeVerdict(describeSituation(request.targets, scenario, forSeconds), { subject, assessment, failure }),
     missingFacts: request.missing.facts,
     ...reportNodeSource(scenario),
     ...reportAnswerAssumptions(scenario),
@@ -304,7 +311,7 @@ function* simulateCluster(
     numbers: cost.estimates,
     links: estimateLinkUtilization(cluster, failure),
   }
-  const advice = adviseRecovery(scenario, failure, selection.keyspaces, forSeconds)
+  const advice = adviseRecovery(subject, failure, forSeconds)
   const page = { ...request, failure, isPartitioned, lines, assessment, advice, outcomes, representatives }
   const wayBack = describeWayBack(scenario, failure, assessment.results)
   const fullTimeline = [...timeline, ...later].sort((a, b) => a.after - b.after)

@@ -30,6 +30,7 @@ import {
   summarizeWorkloads,
   summaryLineStatuses,
 } from '../simulation/wording/summary-lines.ts'
+import { formatUnitName, toShownUnit } from '../simulation/wording/unit-names.ts'
 import type { GatedFailure } from './gate-report.ts'
 import { describeRestartErrors } from './restart-errors.ts'
 
@@ -127,6 +128,7 @@ export function describeSituation(
     const names = targets
       .filter(target => target.startsWith(`${kind}:`) && !isolated.includes(target))
       .map(target => target.slice(kind.length + 1))
+      .map(name => (kind === 'node' ? formatUnitName(toShownUnit(cluster, { kind, name })) : name))
     return names.length > 0 ? `${noun}${names.length > 1 ? 's' : ''} ${formatList(names, 6)}` : []
   })
   parts.push(...isolated.map(target => `every link of ${target.slice('link:'.length)}`))

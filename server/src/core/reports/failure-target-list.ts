@@ -7,6 +7,7 @@ import {
   listGateways,
   listUsedTunnels,
 } from '../analysis/network/reachability.ts'
+import { getShownName } from '../format/message-template.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
@@ -75,7 +76,7 @@ export function listClusterFailureTargets(declared: Cluster): readonly FailureTa
     targets.push({
       id: `node:${node.name}`,
       kind: 'node',
-      name: node.name,
+      name: getShownName(node),
       detail: describeNodeLocation(node),
       cluster: cluster.name,
       span: node.span,

@@ -11,6 +11,7 @@ import { combineMovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import { computeScorecard, findWeakestRow } from '../simulation/verdict/scorecard.ts'
 import { describeScorecard, formatScorecardLine, listScorecardLines } from '../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
+import { formatAssumptions } from '../simulation/wording/verdict-assumptions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface KeyspaceVerdict {
@@ -50,7 +51,7 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
       ...(text.warning ? [`WARN: ${text.warning}`] : []),
       ...listScorecardLines(text).map(line => `${getVerdictStatus(line)}: ${formatScorecardLine(line)}`),
       ...(text.caveat ? [`WARN: ${text.caveat}`] : []),
-      ...text.assumptions.map(assumption => `Assuming ${assumption}.`),
+      ...[formatAssumptions(text.assumptions) || []].flat(),
       ...text.notes,
     ]
     const { trafficMovesTo } = combineMovedTraffic([current, ...rows])

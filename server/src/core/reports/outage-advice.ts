@@ -13,13 +13,9 @@ export interface OutageAdvice {
   readonly says: readonly string[]
 }
 
-export function listOutageAdvice({
-  subject: { scenario },
-  failure,
-  targets,
-}: FailureTextReportData): readonly OutageAdvice[] {
+export function listOutageAdvice({ subject, failure, targets }: FailureTextReportData): readonly OutageAdvice[] {
   if (targets.length === 0) return []
-  const { cluster } = scenario
+  const { cluster } = subject.scenario
   const thresholds = new Set([
     0,
     ...buildFailureTimeline(cluster, failure, undefined, undefined).map(({ after }) => after),
@@ -27,7 +23,7 @@ export function listOutageAdvice({
   const advice: OutageAdvice[] = []
   for (const after of [...thresholds].sort((a, b) => a - b)) {
     // At the limit itself, the earlier advice still applies.
-    const messages = adviseRecovery(scenario, failure, undefined, after + 1)
+    const messages = adviseRecovery({ ...subject, selection: {} }, failure, after + 1)
     if (messages.join() !== advice.at(-1)?.says.join()) advice.push({ after, says: messages })
   }
   return advice

@@ -62,7 +62,7 @@ interface OutcomeTable {
 }
 
 function buildKeyspaceTables(
-  { heading, replication, rows, isExpected }: KeyspaceReportRows<ComparedOutcome>,
+  { heading, replication, rows, isExpected, describeSources }: KeyspaceReportRows<ComparedOutcome>,
   page: FailureTextReportData,
   verbose: boolean,
 ): readonly OutcomeTable[] {
@@ -96,6 +96,7 @@ function buildKeyspaceTables(
         heading: `${heading}${hasSeveralDatacenters ? `, coordinator in ${formatAlternatives(clients)}` : ''}`,
         columns: ['Consistency level', `Replicas ${isPartitioned ? 'reachable' : 'up'}`, 'Needed', 'Result'],
         rows: lines.map(({ label, cells }) => [label, ...cells]),
+        legend: describeSources(group.flatMap(([, own]) => own)),
         notes: [
           ...(outcomes.some(hasHiddenTimeouts) ? [halfDotNote] : []),
           ...explainFailures(explained, clients.length > 1),

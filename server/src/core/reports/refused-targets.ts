@@ -2,12 +2,13 @@
 
 import type { Err } from '../control-flow/result.ts'
 import { err } from '../control-flow/result.ts'
-import { joinSentences } from '../format/message-template.ts'
+import { getShownName, joinSentences } from '../format/message-template.ts'
 import { formatAlternatives } from '../format/text-format.ts'
 import { isForDevelopment } from '../model/cluster/assumed-production.ts'
 import { isOnlyListed } from '../model/node/node-draft.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { describeUnpairedNodes } from '../simulation/scenario/saved-state.ts'
+import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { describeMissingCluster } from './coverage-text.ts'
 import type { FactBlock } from './fact-request.ts'
@@ -28,15 +29,24 @@ export function refuseSimulation(snapshot: Snapshot): Err {
   )
 }
 
+/** Returns a test for the failure targets that are no assumed node, and so may be what the user meant to type. */
+export function createRealTargetTest(selected: readonly AssessedCluster[]): (target: string) => boolean {
+  const assumed = selected.flatMap(({ scenario }) => scenario.cluster.nodes.filter(({ isAssumed }) => isAssumed))
+  const targets = new Set(assumed.flatMap(({ name }) => [`node:${name}`, `gateway:${name}`]))
+  return target => !targets.has(target)
+}
+
 /** The user knows the names of the real nodes and racks, and not those of assumed or counted ones. */
 export function refuseTarget(problem: string, selected: readonly SelectedScenario[], snapshot: Snapshot): Err {
   const clusters = selected.map(({ scenario }) => scenario.cluster)
   const [advice] = clusters.flatMap(({ datacenters }) => {
     const examples = datacenters.flatMap(({ name, nodes }) => {
       const node = nodes.find(({ isAssumed, draft }) => isAssumed || (draft.listed?.isCounted && isOnlyListed(draft)))
-      return node ? `\`--lose ${node.name}\`${datacenters.length > 1 ? ` for ${name}` : ''}` : []
+      return node ? `\`--lose ${getShownName(node)}\`${datacenters.length > 1 ? ` for ${name}` : ''}` : []
     })
-    return examples.length > 0 ? `To lose any one node, use ${formatAlternatives(examples)}.` : []
+    return examples.length > 0
+      ? `Your files do not name all nodes. To lose any one node, use ${formatAlternatives(examples)}.`
+      : []
   })
   const requests = selected
     .map(subject => requestFacts(snapshot, subject.original, subject))

@@ -2,39 +2,37 @@
 
 import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import { sumBy } from '../collections/lists.ts'
-import { joinSentences, msg } from '../format/message-template.ts'
-import { formatList, pluralize } from '../format/text-format.ts'
+import { joinSentences } from '../format/message-template.ts'
+import { pluralize } from '../format/text-format.ts'
 import { isForDevelopment } from '../model/cluster/assumed-production.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listDependencies } from '../simulation/requests/dependencies.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
+import type { Scenario } from '../simulation/scenario/scenario.ts'
 import {
   describeScorecard,
   formatScorecardLine,
   listScorecardDoubts,
   type ScorecardLine,
+  type ScorecardText,
 } from '../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
+import { formatAssumptions } from '../simulation/wording/verdict-assumptions.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { joinLastFootnotes, noClusterText, type ReportBlock } from './document.ts'
+import { noClusterText, type ReportBlock } from './document.ts'
 import { askAboutWorkspace } from './fact-request.ts'
+import { listScorecardSteps, toStepBlock } from './next-steps.ts'
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
 import type { ResilienceReportResult, ResilienceTextReportData } from './resilience-report.ts'
 import { listRestartConditions } from './restart-conditions.ts'
 import { buildRestartBlocks } from './restart-document.ts'
-import {
-  buildAssumptionBlocks,
-  buildMissingFactBlocks,
-  describeCluster,
-  sortLargestClusterFirst,
-} from './scenario-lines.ts'
-import { describeRemedies } from './scorecard-remedies.ts'
+import { buildAssumptionBlocks, buildFooterBlocks, describeCluster, sortLargestClusterFirst } from './scenario-lines.ts'
 import { omitQuotedEntries } from './simulated-coverage.ts'
 import { selectTableRows } from './table-selection.ts'
-import { buildToleranceTables } from './tolerance-tables.ts'
+import { buildToleranceTable } from './tolerance-tables.ts'
 
 /** Keeps a cluster with dozens of keyspaces readable. `--verbose` lifts the limit. */
 const maxTables = 4
@@ -51,51 +49,67 @@ export function buildResilienceDocument(
       ...(block ? [{ kind: 'yaml', ...block } as const] : []),
     ]
   }
-  const offer = pages.every(({ scenario }) => isForDevelopment(scenario.cluster)) && productionOffer
-  const blocks = sortLargestClusterFirst(pages, ({ scenario }) => scenario).flatMap((page): readonly ReportBlock[] => {
-    const { scenario, restartPlan } = page
-    const { cluster } = scenario
-    if (!hasScorecard(page, verbose)) {
-      const text = `Cluster ${formatClusterName(cluster.name)} is one node for development, which tolerates no failure.`
-      return [{ kind: 'paragraph', text: joinSentences(text, offer) }]
-    }
-    const { size, assumptions, now, warning, lines, caveat, weakestPoint, notes } = describeScorecard(
-      page,
-      page.scorecard,
-    )
-    const assuming = assumptions.length > 0 && `, assuming ${formatList(assumptions, 6)}`
-    const closing = [...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []), ...notes]
-    const footnote = joinSentences(
-      ...scenario.notices.slice(cluster.hasAssumedNodes ? 1 : 0),
-      offer || (scenario.assumedKeyspaces.size > 0 && 'Use `--replication` to try another replication.'),
-      !verbose && 'Use `--verbose` for all levels, tables and assumptions.',
-    )
-    return [
-      { kind: 'title', text: msg`${describeCluster(cluster)}: ${size}${assuming}` },
-      ...(now ? [buildScorecardBlock([now])] : []),
-      ...buildWarningBlocks(warning),
-      buildScorecardBlock(lines),
-      ...buildWarningBlocks(caveat),
-      ...[...closing, ...describeRemedies(page, page.scorecard, verbose)].map(
-        text => ({ kind: 'paragraph', text }) as const,
-      ),
-      ...buildResilienceTables(page, verbose),
-      ...buildRestartBlocks(cluster, restartPlan, listRestartConditions(page), verbose),
-      ...(verbose ? buildAssumptionBlocks(page.assuming, getClusterAnalysisInput(cluster).unknown, scenario) : []),
-      ...(footnote === '' ? [] : [{ kind: 'footnote', text: footnote } as const]),
-    ]
+
+  const answers = sortLargestClusterFirst(pages, ({ scenario }) => scenario).map(page => {
+    const { scenario, missing, scorecard } = page
+    const text = hasScorecard(page, verbose) ? describeScorecard(page, scorecard) : undefined
+    const isUnknown = !!text && [scorecard.current, ...scorecard.rows].some(({ result }) => result === 'unknown')
+    return { page, text, scenario, missing, isUnknown, assumptions: text?.assumptions ?? [] }
   })
-  return joinLastFootnotes([
-    ...blocks,
-    ...buildMissingFactBlocks(
-      pages.map(page => ({
-        ...page,
-        isUnknown:
-          hasScorecard(page, verbose) &&
-          [page.scorecard.current, ...page.scorecard.rows].some(({ result }) => result === 'unknown'),
-      })),
-    ),
-  ])
+
+  const scenarios = answers.flatMap(({ text, scenario }) => (text ? scenario : []))
+  const offer = pages.every(({ scenario }) => isForDevelopment(scenario.cluster)) && productionOffer
+  const options = [
+    answers.length === 1 && scenarios.map(describeNotices).join(''),
+    offer ||
+      (scenarios.some(({ assumedKeyspaces }) => assumedKeyspaces.size > 0) &&
+        'Use `--replication` to try another replication.'),
+    !verbose && scenarios.length > 0 && 'Details: `--verbose`.',
+  ]
+  return [
+    ...answers.flatMap(({ page, text }): readonly ReportBlock[] => {
+      if (!text) return [describeSingleNode(page)]
+      // A notice speaks of "this cluster", so only that of a sole cluster can join the footer.
+      const notices = answers.length > 1 && describeNotices(page.scenario)
+      return [
+        ...buildClusterBlocks(page, text, verbose),
+        ...(notices ? [{ kind: 'footnote', text: notices } as const] : []),
+      ]
+    }),
+    ...buildFooterBlocks(answers, options),
+  ]
+}
+
+/** The first notice about a partly known cluster counts its assumed nodes, which the footer does. */
+const describeNotices = ({ notices, cluster }: Scenario): string =>
+  joinSentences(...notices.slice(cluster.hasAssumedNodes ? 1 : 0))
+
+const describeSingleNode = ({ scenario: { cluster } }: ResilienceTextReportData): ReportBlock => ({
+  kind: 'paragraph',
+  text: `Cluster ${formatClusterName(cluster.name)} is one node for development, which tolerates no failure.`,
+})
+
+function buildClusterBlocks(
+  page: ResilienceTextReportData,
+  text: ScorecardText,
+  verbose: boolean,
+): readonly ReportBlock[] {
+  const { scenario, restartPlan } = page
+  const { cluster } = scenario
+  const { size, assumptions, now, warning, lines, caveat, weakestPoint, notes } = text
+  const closing = [...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []), ...notes]
+  return [
+    { kind: 'title', text: `${describeCluster(cluster)}: ${size}`, note: formatAssumptions(assumptions) },
+    ...(now ? [buildScorecardBlock([now])] : []),
+    ...buildWarningBlocks(warning),
+    buildScorecardBlock(lines),
+    ...buildWarningBlocks(caveat),
+    ...closing.map(sentences => ({ kind: 'paragraph', text: sentences }) as const),
+    ...listScorecardSteps(page, page.scorecard, verbose).map(toStepBlock),
+    ...buildResilienceTables(page, verbose),
+    ...buildRestartBlocks(cluster, restartPlan, listRestartConditions(page), verbose),
+    ...(verbose ? buildAssumptionBlocks(page.assuming, getClusterAnalysisInput(cluster).unknown, scenario) : []),
+  ]
 }
 
 export function getCoverageBelowScorecards({ report, pages }: ResilienceReportResult, verbose: boolean): Coverage {
@@ -119,44 +133,51 @@ export const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBloc
 const buildWarningBlocks = (text: string | undefined): readonly ReportBlock[] =>
   text ? [{ kind: 'statuses', lines: [{ status: 'WARN', text }] }] : []
 
+/** Without `verbose`, the tables have only the levels in use. */
 export function buildResilienceTables(page: ResilienceTextReportData, verbose: boolean): readonly ReportBlock[] {
-  const { cluster, logins, savedState } = page.scenario
+  const { cluster, logins, savedState, derived } = page.scenario
   if (savedState?.isPartial) return []
   // The tables count the known nodes, and would show failures that a larger cluster does not have.
   if (!verbose && page.scorecard.current.results.some(({ isDoubted, source }) => isDoubted && source !== 'login'))
     return []
+
   const hasDownNodes = Boolean(savedState?.down.length)
   const getMeanTolerance = (rows: readonly ResilienceRow[]) =>
     sumBy(rows, ({ tolerates }) => tolerates.nodes) / rows.length
-  const keyspaces = selectTableRows(page.rows, {
-    subject: page,
-    representatives: page.representatives,
-    verbose,
-  }).toSorted((a, b) => getMeanTolerance(a.rows) - getMeanTolerance(b.rows))
-  const tables = keyspaces.flatMap(group =>
-    buildToleranceTables(
-      { ...group, mayIgnoreRacks: page.scenario.derived?.mayIgnoreRacks },
-      cluster,
-      verbose,
-      hasDownNodes,
-    ),
-  )
+  const tables = selectTableRows(page.rows, { subject: page, representatives: page.representatives, verbose })
+    .map(group => (verbose ? group : { ...group, rows: group.rows.filter(group.isExpected) }))
+    .filter(({ rows }) => rows.length > 0)
+    .toSorted((a, b) => getMeanTolerance(a.rows) - getMeanTolerance(b.rows))
+    .map(({ heading, rows, isExpected, describeSources }) => {
+      const sources = describeSources(rows)
+      const legend = sources && logins?.isAssumed ? `${sources}. The numbers do not count logins.` : sources
+      const table = { heading: heading.charAt(0).toLowerCase() + heading.slice(1), rows, isExpected, legend }
+      return buildToleranceTable({ ...table, mayIgnoreRacks: derived?.mayIgnoreRacks }, cluster, verbose, hasDownNodes)
+    })
   const shown = verbose ? tables : tables.slice(0, maxTables)
-  const replication = logins && `${logins.isAssumed ? 'assumed ' : ''}${formatReplication(logins.replication)}`
-  const loginRows = {
-    heading: `Logins (system_auth, ${replication})`,
-    rows: page.workloads,
-    isExpected: () => !logins?.isAssumed,
-  }
-  const hidden = tables.length > shown.length && ` ${pluralize(tables.length - shown.length, 'more table')} not shown.`
+
   const isDependent = page.expected.requests.some(
     request => listDependencies(page.scenario, request, 'stated').length > 0,
   )
-  const scope = isDependent && ' Only these rows also count roles and views.'
-  const legend = msg`The numbers are the failures tolerated in the worst case${hasDownNodes && ', in addition to the down nodes'}. * used by your clients, or assumed.${scope}${hidden}`
+  const note = joinSentences(
+    tables.length > shown.length && `${pluralize(tables.length - shown.length, 'more table')} not shown.`,
+    verbose && isDependent && shown.length > 0 && 'Only the rows with * also count logins and materialized views.',
+  )
   return [
     ...shown,
-    ...buildToleranceTables(loginRows, cluster, verbose, hasDownNodes),
-    ...(shown.length > 0 ? [{ kind: 'footnote', text: legend } as const] : []),
+    ...(verbose || shown.length === 0 ? buildLoginTable(page, verbose, hasDownNodes) : []),
+    ...(note === '' ? [] : [{ kind: 'footnote', text: note } as const]),
   ]
+}
+
+function buildLoginTable(
+  { scenario: { cluster, logins }, workloads: rows }: ResilienceTextReportData,
+  verbose: boolean,
+  hasDownNodes: boolean,
+): readonly ReportBlock[] {
+  if (!logins || rows.length === 0) return []
+  const { isAssumed, replication } = logins
+  const heading = `logins (system_auth, ${isAssumed ? 'assumed ' : ''}${formatReplication(replication)})`
+  const legend = !isAssumed && '* the level at which nodes read roles'
+  return [buildToleranceTable({ heading, rows, isExpected: () => !isAssumed, legend }, cluster, verbose, hasDownNodes)]
 }

@@ -34,6 +34,7 @@ import type { MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import { type ClusterRestartPlan, getRestartPlan } from '../simulation/verdict/restart-plan.ts'
 import { computeScorecard, type Scorecard } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
+import { listVerdictAssumptions, type VerdictAssumption } from '../simulation/wording/verdict-assumptions.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { FactRequest } from './fact-request.ts'
@@ -67,6 +68,8 @@ export interface ClusterResilience extends AnswerAssumptions {
   readonly cluster: string
   /** One row for each kind of single failure that the cluster has. */
   readonly scorecard: readonly ScorecardEntry[]
+  /** The assumptions without which a row of the scorecard could be another. */
+  readonly decidingAssumptions: readonly VerdictAssumption[]
   /** Set if no file has the nodes, so that they are assumed from the replication of the keyspaces. */
   readonly assumedNodes?: true
   /** What foretell.yaml could state to change or decide the answer. */
@@ -131,42 +134,7 @@ export function* buildResilienceReportTask(
       ...(yield* analyzeCluster(selected, request)),
       missing: requestFacts(snapshot, selected.original, selected),
     })
-  const clusters = pages.map(
-    ({
-      scenario,
-      selection: { ignoredKeyspaces },
-      scorecard,
-      rows,
-      representatives,
-      workloads,
-      restartPlan,
-      assuming,
-      missing,
-    }): ClusterResilience => {
-      // The rows of every keyspace are expanded lazily, because only programs read them.
-      const getAllRows = lazy(() => expandToAllKeyspaces(rows.map(reportSizes), representatives))
-      return {
-        cluster: scenario.cluster.name,
-        scorecard: scorecard.rows.map(({ kind, result, unit, assessment, trafficMovesTo }) => ({
-          failure: kind,
-          result,
-          ...(trafficMovesTo && { trafficMovesTo }),
-          example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
-        })),
-        missingFacts: missing.facts,
-        ...reportNodeSource(scenario),
-        ...reportAnswerAssumptions(scenario),
-        ...(ignoredKeyspaces && { ignoredKeyspaces }),
-        get rows() {
-          return getAllRows()
-        },
-        workloads: workloads.map(reportSizes),
-        restartBatches: restartPlan.batches,
-        ...(scenario.savedState && { unsafeToRestart: restartPlan.blockedNodes }),
-        assuming,
-      }
-    },
-  )
+  const clusters = pages.map(reportCluster)
   const meshes = selectMeshes(snapshot, request).map(mesh => buildMeshResilience(mesh, snapshot.coverage))
   return ok({
     report: {
@@ -180,6 +148,37 @@ export function* buildResilienceReportTask(
     },
     pages,
   })
+}
+
+function reportCluster(page: ResilienceTextReportData): ClusterResilience {
+  const { scenario, selection, scorecard, rows, representatives, workloads, restartPlan, assuming, missing } = page
+  const { ignoredKeyspaces } = selection
+  // The rows of every keyspace are expanded lazily, because only programs read them.
+  const getAllRows = lazy(() => expandToAllKeyspaces(rows.map(reportSizes), representatives))
+  return {
+    cluster: scenario.cluster.name,
+    scorecard: scorecard.rows.map(({ kind, result, unit, assessment, trafficMovesTo }) => ({
+      failure: kind,
+      result,
+      ...(trafficMovesTo && { trafficMovesTo }),
+      example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
+    })),
+    decidingAssumptions: listVerdictAssumptions(page, [
+      scorecard.current,
+      ...scorecard.rows.map(row => row.assessment),
+    ]),
+    missingFacts: missing.facts,
+    ...reportNodeSource(scenario),
+    ...reportAnswerAssumptions(scenario),
+    ...(ignoredKeyspaces && { ignoredKeyspaces }),
+    get rows() {
+      return getAllRows()
+    },
+    workloads: workloads.map(reportSizes),
+    restartBatches: restartPlan.batches,
+    ...(scenario.savedState && { unsafeToRestart: restartPlan.blockedNodes }),
+    assuming,
+  }
 }
 
 /** Returns the report. A cluster with more than `maxRows` rows keeps those of one keyspace of each replication. */

@@ -3,11 +3,12 @@
 import { groupBy } from '../collections/group-by.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { capitalize } from '../format/text-format.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import { type Cluster, isSketch } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
 import { countAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
+import type { VerdictAssumption } from '../simulation/wording/verdict-assumptions.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
 import type { FactRequest } from './fact-request.ts'
 import { askForFacts, pointToFacts } from './fact-request.ts'
@@ -21,8 +22,9 @@ export function sortLargestClusterFirst<T>(pages: readonly T[], getScenario: (pa
 }
 
 /** Formats a title such as `Cluster orders (Cassandra 5.0)`. */
-export function describeCluster({ name, version }: Cluster): string {
-  return `Cluster ${formatClusterName(name)} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
+export function describeCluster(cluster: Cluster): string {
+  const { name, version } = cluster
+  return `Cluster ${isSketch(cluster) ? name : formatClusterName(name)} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
 }
 
 /** The `snapshot` field of the JSON reports. */
@@ -49,23 +51,33 @@ interface AnsweredCluster {
   readonly scenario: Scenario
   readonly missing: FactRequest
   readonly isUnknown: boolean
+  /** Those that the answer has stated. */
+  readonly assumptions: readonly VerdictAssumption[]
 }
 
-/** Says once for all clusters of a report what is assumed, and asks for what is missing. */
-export function buildMissingFactBlocks(answers: readonly AnsweredCluster[], hasGate = false): readonly ReportBlock[] {
+/**
+ * Builds the end of a report, once for all its clusters: where the nodes come from, further `options`, and the one way
+ * to state what is missing.
+ */
+export function buildFooterBlocks(
+  answers: readonly AnsweredCluster[],
+  options: readonly (string | false)[],
+  hasGate = false,
+): readonly ReportBlock[] {
   const block = askForFacts(answers.flatMap(({ missing, isUnknown }) => (isUnknown ? missing : [])))
-  const asking = block ? [{ kind: 'yaml', ...block } as const] : []
+
   // The reasons of a gate already say what is assumed.
-  if (hasGate) return asking
-  const scenarios = answers.map(({ scenario }) => scenario)
-  const counts = scenarios.flatMap(({ cluster }) => {
-    const count = countAssumedNodes(cluster)
-    return count && scenarios.length > 1 ? `In cluster ${formatClusterName(cluster.name)}, ${count}` : (count ?? [])
+  const asked = hasGate ? [] : answers
+  const counts = asked.flatMap(({ scenario: { cluster }, assumptions }) => {
+    const count = !assumptions.some(({ kind }) => kind === 'nodes') && countAssumedNodes(cluster)
+    return count && answers.length > 1 ? `In cluster ${formatClusterName(cluster.name)}, ${count}` : count || []
   })
-  const text = joinSentences(...counts, !block && pointToFacts(answers.map(({ missing }) => missing)))
-  const note: ReportBlock =
-    counts.length > 0 ? { kind: 'statuses', lines: [{ status: 'NOTE', text }] } : { kind: 'footnote', text }
-  return [...(text === '' ? [] : [note]), ...asking]
+
+  const text = joinSentences(...counts, ...options, !block && pointToFacts(asked.map(({ missing }) => missing)))
+  return [
+    ...(text === '' ? [] : [{ kind: 'footnote', text } as const]),
+    ...(block ? [{ kind: 'yaml', ...block } as const] : []),
+  ]
 }
 
 /** Builds the lists of what is assumed and what is not known, apart from what the status lines say. */

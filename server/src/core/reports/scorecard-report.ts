@@ -13,6 +13,7 @@ import {
   type ScorecardText,
 } from '../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
+import { formatAssumptions } from '../simulation/wording/verdict-assumptions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { addSavedErrors } from './diagnosis/saved-errors.ts'
 import type { FailureOverviewLine } from './failure-overview.ts'
@@ -21,15 +22,18 @@ import type { ResilienceTextReportData } from './resilience-report.ts'
 export interface ClusterScorecard extends ScorecardText {
   /** The worst result of any line. */
   readonly result: Verdict
+  /** The assumptions as a sentence. */
+  readonly assumed: string | false
 }
 
 export function buildClusterScorecard(cluster: Cluster, snapshot: Snapshot): ClusterScorecard {
   const subject = addSavedErrors(prepareAssessment(buildScenario(cluster), {}, snapshot), snapshot, cluster)
   const text = describeScorecard(subject, runToCompletion(computeScorecard(subject)))
-  return { ...text, result: findWorstVerdict(listScorecardLines(text).map(({ result }) => result)) }
+  const result = findWorstVerdict(listScorecardLines(text).map(line => line.result))
+  return { ...text, result, assumed: formatAssumptions(text.assumptions) }
 }
 
-interface ReportScorecard extends Omit<ScorecardText, 'lines' | 'now'> {
+interface ReportScorecard extends Omit<ClusterScorecard, 'lines' | 'now' | 'result'> {
   readonly lines: readonly Pick<FailureOverviewLine, 'status' | 'says'>[]
 }
 
@@ -40,5 +44,9 @@ export function describeReportScorecard(page: ResilienceTextReportData): ReportS
     says: formatScorecardLine(line),
   }))
   const warn = (says: string | undefined) => (says ? [{ status: 'WARN', says } as const] : [])
-  return { ...text, lines: [...warn(text.warning), ...lines, ...warn(text.caveat)] }
+  return {
+    ...text,
+    assumed: formatAssumptions(text.assumptions),
+    lines: [...warn(text.warning), ...lines, ...warn(text.caveat)],
+  }
 }

@@ -4,6 +4,7 @@
  * By default there are rows for the common consistency levels and those in use, from the datacenters that have clients.
  * Only keyspaces with the same replication share a table, so every number in a table is true for all of its keyspaces.
  */
+
 import { consistencyLevelOrder, listCommonLevels } from '../analysis/requests/level-order.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../collections/group-by.ts'
@@ -16,6 +17,7 @@ import {
   listRepresentedKeyspaces,
 } from '../simulation/scenario/representative-keyspaces.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
+import { describeLevelSources } from '../simulation/wording/level-sources.ts'
 import { requestOperationNouns } from '../simulation/wording/operation-nouns.ts'
 import { describeKeyspaces } from '../simulation/wording/summary-lines.ts'
 import type { ReportTableCell } from './document.ts'
@@ -39,6 +41,8 @@ export interface KeyspaceReportRows<R> {
   readonly rows: readonly R[]
   /** Checks whether a row is about an expected request of any of the keyspaces. */
   readonly isExpected: (row: R) => boolean
+  /** Says where the levels of the expected ones among these rows come from. False if there are none. */
+  readonly describeSources: (rows: readonly R[]) => string | false
 }
 
 /** Selects the rows to show, grouped by replication. `rows` cover one representative keyspace of each replication. */
@@ -71,18 +75,23 @@ export function selectTableRows<R extends ReportRequestRow>(
       )
     }
     const { replication } = getClusterAnalysisInput(cluster).keyspaces.find(({ name }) => name === representative)!
+    const findRequests = ({ operation, level, clientDatacenter }: R) =>
+      requests.filter(
+        request =>
+          request.operation === operation &&
+          request.level === level &&
+          [request.client, ...(request.isLocationAssumed ? [] : request.failover)].includes(clientDatacenter) &&
+          expected.coversKeyspace(request.keyspace),
+      )
     return {
       heading: `${describeKeyspaces(keyspaces)} (${formatReplication(replication as RingReplication)})`,
       replication: replication as RingReplication,
       rows: keyspaceRows.filter(isShown),
-      isExpected: ({ operation, level, clientDatacenter }: R) =>
-        requests.some(
-          request =>
-            request.operation === operation &&
-            request.level === level &&
-            [request.client, ...(request.isLocationAssumed ? [] : request.failover)].includes(clientDatacenter) &&
-            expected.coversKeyspace(request.keyspace),
-        ),
+      isExpected: row => findRequests(row).length > 0,
+      describeSources: shown => {
+        const used = shown.flatMap(findRequests)
+        return used.length > 0 && `* ${describeLevelSources(used)}`
+      },
     }
   })
 }

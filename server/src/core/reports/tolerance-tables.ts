@@ -8,7 +8,7 @@ import { unknownDatacenter } from '../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { msg } from '../format/message-template.ts'
-import { formatAlternatives, pluralize } from '../format/text-format.ts'
+import { formatAlternatives, formatList, pluralize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { hasAllRacks } from '../model/cluster/knowledge.ts'
 import type { ReportBlock, ReportTableCell } from './document.ts'
@@ -16,7 +16,9 @@ import type { ResilienceRowWithLatency } from './resilience-report.ts'
 import { mergeOperationRows } from './table-selection.ts'
 
 export interface ToleranceRows {
+  /** Such as `keyspace shop (RF east: 3)`. */
   readonly heading: string
+  readonly legend: string | false
   readonly rows: readonly ResilienceRowWithLatency[]
   readonly isExpected: (row: ResilienceRow) => boolean
   /** The strategy may be another than the rows are for, so their racks are not shown. */
@@ -30,17 +32,21 @@ interface Column {
 
 const unitsBySize: readonly FailureUnitKind[] = ['nodes', 'tunnels', 'gateways', 'racks', 'datacenters']
 
-/** Builds the tables for one group of keyspaces. Client datacenters that have the same numbers share a table. */
-export function buildToleranceTables(
-  { heading, rows, isExpected, mayIgnoreRacks }: ToleranceRows,
+/**
+ * Builds the table for one group of keyspaces. Client datacenters that have the same numbers share their rows, and only
+ * if some differ does the table get a column for them.
+ */
+export function buildToleranceTable(
+  { heading, rows, isExpected, legend, mayIgnoreRacks }: ToleranceRows,
   cluster: Cluster,
   verbose: boolean,
-  hasDownNodes = false,
-): readonly ReportBlock[] {
+  hasDownNodes: boolean,
+): ReportBlock {
   const columns = chooseColumns(rows, cluster, verbose, mayIgnoreRacks)
   // A rack that is unknown, or that spans the whole datacenter, does not help to locate the failure.
   const hasRacks = hasAllRacks(cluster) && cluster.datacenters.every(({ racks }) => racks.length > 1)
   const units = unitsBySize.filter(unit => unit !== 'racks' || hasRacks)
+
   const buildLines = (clientRows: readonly ResilienceRowWithLatency[]) =>
     mergeOperationRows(clientRows, isExpected, (row, isUsed) => [
       ...columns.map(({ format }) => muteUnlessUsed(format(row), isUsed)),
@@ -50,28 +56,42 @@ export function buildToleranceTables(
     client,
     lines: buildLines(clientRows),
   }))
-  const groups = groupBy(byClient, ({ lines }) => JSON.stringify(lines.map(({ label, cells }) => [label, cells])))
-  return [...groups.values()].map(group => {
-    const clients = `, clients in ${formatAlternatives(group.map(({ client }) => client))}`
-    return {
-      kind: 'table',
-      heading: `${heading}${cluster.datacenters.length > 1 ? clients : ''}`,
-      columns: ['Consistency level', ...columns.map(({ name }) => name), 'Smallest failing set'],
-      rows: group[0]!.lines.map(({ label, cells, rows: lineRows }, index) => [
+  const groups = [
+    ...groupBy(byClient, ({ lines }) => JSON.stringify(lines.map(({ label, cells }) => [label, cells]))).values(),
+  ]
+  const listClients = (group: Readonly<typeof byClient>): readonly string[] => group.map(({ client }) => client)
+
+  // A narrow terminal has room for the clients or for an example, but not for both.
+  const hasClients = groups.length > 1
+  const hasExample = verbose || !hasClients
+  const buildRows = (group: Readonly<typeof byClient>) =>
+    group[0]!.lines.map(({ label, cells, rows: lineRows }, index) => {
+      const alike = group.flatMap(({ lines }) => lines[index]!.rows)
+      const example = alike.every(row => breaksOnlyWrites(row, rows, units))
+        ? 'one tunnel (writes time out)'
+        : describeSmallestFailure(alike, units, hasDownNodes, cluster)
+      return [
         label,
+        ...(hasClients ? [formatList(listClients(group), verbose ? group.length : 3)] : []),
         ...cells.slice(0, -1),
-        muteUnlessUsed(
-          describeSmallestFailure(
-            group.flatMap(({ lines }) => lines[index]!.rows),
-            units,
-            hasDownNodes,
-            cluster,
-          ),
-          lineRows.some(isExpected),
-        ),
-      ]),
-    }
-  })
+        ...(hasExample ? [muteUnlessUsed(example, lineRows.some(isExpected))] : []),
+      ]
+    })
+
+  const clients =
+    !hasClients && cluster.datacenters.length > 1 && `, clients in ${formatAlternatives(listClients(byClient))}`
+  return {
+    kind: 'table',
+    heading: msg`${hasDownNodes ? 'Further failures' : 'Failures'} tolerated by ${heading}${clients}`,
+    columns: [
+      'Level',
+      ...(hasClients ? ['Clients in'] : []),
+      ...columns.map(({ name }) => name),
+      ...(hasExample ? ['Can fail with'] : []),
+    ],
+    rows: groups.flatMap(buildRows),
+    legend,
+  }
 }
 
 /** Red is for what the user can and should change. */
@@ -184,6 +204,24 @@ function describeSmallestFailure(
   if (example.length > maxExampleLength) return text
   const isOnlySet = rows.every(row => String(row.smallestFatal[unit].sets) === String(set)) && (setCount ?? 1) === 1
   return isOnlySet ? example : `e.g. ${example}`
+}
+
+/**
+ * Checks for a write that one tunnel breaks, although reads at its level have their replicas. It enters another
+ * datacenter through one random node, and times out if the tunnel to that node is down.
+ */
+function breaksOnlyWrites(
+  row: ResilienceRow,
+  all: readonly ResilienceRow[],
+  units: readonly FailureUnitKind[],
+): boolean {
+  const { operation, level, clientDatacenter, smallestFatal } = row
+  if (operation !== 'write' || smallestFatal.tunnels.size !== 1 || findSmallestUnit(row, units) !== 'tunnels')
+    return false
+  const read = all.find(
+    other => other.operation === 'read' && other.level === level && other.clientDatacenter === clientDatacenter,
+  )
+  return read !== undefined && read.tolerates.tunnels > 0
 }
 
 /** Assumed nodes have no names that the user knows, and are alike within a datacenter. */

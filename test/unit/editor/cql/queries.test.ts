@@ -94,7 +94,7 @@ test('a statement uses the level of the workload, or says what it assumes', () =
 
     **OK** One failed node, rack or link is tolerated.  
     **OK** One failed datacenter is tolerated once the clients switch to another datacenter.  
-    Assuming LOCAL_QUORUM."
+    Assumed: LOCAL_QUORUM."
   `)
 })
 

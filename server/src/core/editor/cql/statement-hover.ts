@@ -8,7 +8,7 @@ import { unique } from '../../collections/lists.ts'
 import { runToCompletion } from '../../control-flow/task.ts'
 import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { formatAlternatives, formatList } from '../../format/text-format.ts'
+import { formatAlternatives } from '../../format/text-format.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
@@ -34,6 +34,7 @@ import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
 import { countAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus, nameTrafficTargets } from '../../simulation/wording/summary-lines.ts'
+import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { QueryClass, QueryReach } from '../../validation/cql/query/classify-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -144,7 +145,7 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
   ]
   const caveats = joinSentences(
     warning,
-    assumptions.length > 0 && `Assuming ${formatList(assumptions, assumptions.length)}.`,
+    formatAssumptions(assumptions),
     ...notes,
     countAssumedNodes(subject.scenario.cluster),
   )

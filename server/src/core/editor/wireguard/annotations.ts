@@ -1,6 +1,6 @@
 /** Inlay hints, code lenses, document symbols and semantic tokens for WireGuard files. */
 
-import { formatHostPair, formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
+import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isSecretValue } from '../../source/redact-secrets.ts'
@@ -8,6 +8,7 @@ import { createSpan, type Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardPeer, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import { getInterfacesByPath, type Snapshot } from '../../workspace/snapshot.ts'
 import type { CodeLens, DocumentSymbol, InlayHint, SemanticToken } from '../editor-types.ts'
+import { createTunnelLenses } from './tunnel-lenses.ts'
 
 /** Returns a hint with the host name after each `[Peer]`, unless a comment on that line already gives the name. */
 export function getWireGuardInlayHints(snapshot: Snapshot, path: string): readonly InlayHint[] {
@@ -31,7 +32,7 @@ export function getWireGuardInlayHints(snapshot: Snapshot, path: string): readon
 }
 
 /**
- * Returns *Simulate outage of this tunnel…* on [Peer] sections that form a tunnel to another host, and a lens for the
+ * Returns a lens on each [Peer] section that forms a tunnel to another host, and a lens for the
  * outage of the file's node, or of its gateway if the host does not run Cassandra.
  */
 export function getWireGuardCodeLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
@@ -57,14 +58,7 @@ export function getWireGuardCodeLenses(snapshot: Snapshot, path: string): readon
       title: `Simulate outage of gateway ${iface.host.name}…`,
       command: createSimulateCommand(`gateway:${iface.host.name}`),
     })
-  for (const { remote, reverse, section } of iface.peers)
-    if (remote && reverse && remote.host !== iface.host)
-      lenses.push({
-        span: section.header,
-        title: 'Simulate outage of this tunnel…',
-        command: createSimulateCommand(`tunnel:${formatHostPair(iface, remote)}`),
-      })
-  return lenses
+  return [...lenses, ...createTunnelLenses(snapshot, cluster, iface)]
 }
 
 export function getWireGuardSymbols(

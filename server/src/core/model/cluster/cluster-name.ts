@@ -6,6 +6,17 @@ export const defaultClusterName = 'Test Cluster'
 /** The identifier of a cluster whose `cluster_name` is not known, in JSON and for `--cluster`. */
 export const unknownClusterName = 'name-unknown'
 
+/** The identifiers of a cluster of which the files have only a schema, and of one that only foretell.yaml describes. */
+export const schemaClusterName = 'sketch'
+export const statedClusterName = 'stated'
+
+/** What people read for the names that Foretell gives. */
+const shownNames = [
+  [unknownClusterName, 'unnamed'],
+  [schemaClusterName, 'unnamed'],
+  [statedClusterName, 'in foretell.yaml'],
+] as const
+
 const isUnknownName = (name: string): boolean =>
   name === unknownClusterName || name.startsWith(`${unknownClusterName} (`)
 
@@ -14,8 +25,11 @@ const isUnknownName = (name: string): boolean =>
  * `(unnamed, staging)` if a folder or node tells it from others.
  */
 export function formatClusterName(name: string): string {
-  if (!isUnknownName(name)) return name
-  return name === unknownClusterName ? '(unnamed)' : name.replace(`${unknownClusterName} (`, '(unnamed, ')
+  for (const [identifier, shown] of shownNames) {
+    if (name === identifier) return `(${shown})`
+    if (name.startsWith(`${identifier} (`)) return name.replace(`${identifier} (`, `(${shown}, `)
+  }
+  return name
 }
 
 /** Returns a cluster's name in baselines and suppressions, which store an unknown name as the default one. */

@@ -9,6 +9,7 @@ import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
+import { getShownName } from '../../format/message-template.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { known, knownValue, unknown } from '../../source/fact.ts'
 import { fitClientToMaps } from '../client/undecided-datacenter.ts'
@@ -179,11 +180,26 @@ function placeNodes(cluster: Cluster, sizes: MapReplicas): ReadonlyMap<Node, str
   const nodeNames = generateNodeNames(cluster)
   const added = new Map<string, number>()
   // A datacenter beyond the limits gets no assumed nodes, which leaves the verdicts unknown.
-  for (const [name, count] of missing)
-    if (count > 0 && canAssume(added.set(name, count)))
-      for (let index = 0; index < count; index++)
-        places.set(createAssumedNode(cluster, nodeNames.next().value, name), name)
+  for (const [name, count] of missing) {
+    if (count <= 0 || !canAssume(added.set(name, count))) continue
+    const shownNames = generateShownNames(cluster, name)
+    for (let index = 0; index < count; index++) {
+      const node = createAssumedNode(cluster, nodeNames.next().value, name)
+      places.set(hasKnownNodes(cluster) ? { ...node, shownName: shownNames.next().value } : node, name)
+    }
+  }
   return places
+}
+
+/** Numbers the assumed nodes after the known ones of their datacenter, like counted nodes: `dublin-2`. */
+function* generateShownNames(
+  { nodes, datacenters, takenNodeNames = [] }: Cluster,
+  site: string,
+): Generator<string, never> {
+  const taken = new Set<string>([...nodes.map(getShownName), ...takenNodeNames])
+  const prefix = site === unnamedDatacenter ? 'node' : site
+  const present = datacenters.find(({ name }) => name === site)?.nodes.length ?? 0
+  for (let number = present + 1; ; number++) if (!taken.has(`${prefix}-${number}`)) yield `${prefix}-${number}`
 }
 
 /** Beside real nodes, a name such as `db2` could be taken for a real host in another datacenter. */

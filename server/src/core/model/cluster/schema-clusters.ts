@@ -34,6 +34,7 @@ import { listStandaloneKeyspaces } from '../observed/observed-keyspaces.ts'
 import { getClusterConfig } from '../project-config/cluster-config.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { hasKnownNodes } from './cluster.ts'
+import { schemaClusterName } from './cluster-name.ts'
 import { completeCluster } from './complete-cluster.ts'
 import { copyCluster } from './copy-cluster.ts'
 import { takesStatements } from './single-node.ts'
@@ -213,7 +214,7 @@ function nameOutlines(outlines: readonly Outline[], others: readonly Cluster[]):
     const path = getDefiningPath(keyspaces.find(isOwn) ?? keyspaces[0]!)
     const findEntry = ({ name }: Keyspace): string | undefined =>
       [...config.clusters].find(([, own]) => others.length === 0 && own.keyspaces.has(name))?.[0]
-    const [name = 'sketch'] = keyspaces.flatMap(
+    const [name = schemaClusterName] = keyspaces.flatMap(
       keyspace => findStatedCluster(keyspace, config) ?? findEntry(keyspace) ?? [],
     )
     return [
@@ -232,7 +233,7 @@ function nameOutlines(outlines: readonly Outline[], others: readonly Cluster[]):
 export function selectNamedClusters(clusters: readonly Cluster[], name: string): readonly Cluster[] {
   const exact = clusters.filter(cluster => cluster.name === name)
   const isNamed = (keyspace: Keyspace): boolean => {
-    const stem = findStatedCluster(keyspace, keyspace.cluster!.config) ?? 'sketch'
+    const stem = findStatedCluster(keyspace, keyspace.cluster!.config) ?? schemaClusterName
     const path = getDefiningPath(keyspace)
     const names = [stem, `${stem} (${formatDatacenterDetail([keyspace])})`, `${stem} (${path})`]
     return names.includes(name) || name.startsWith(`${stem} (${path}, `)

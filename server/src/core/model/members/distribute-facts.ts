@@ -6,6 +6,7 @@ import { detectEnvironment, isStageWord, listOtherEnvironments } from '../../sou
 import { baseName } from '../../source/source-file.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
 import { nameClusters } from '../cluster/assemble-cluster.ts'
+import { statedClusterName } from '../cluster/cluster-name.ts'
 import { getDeclaringPath } from '../cluster/node-layout.ts'
 import { isSetupForDevelopers } from '../cluster/single-node.ts'
 import type { Node } from '../node/node.ts'
@@ -38,9 +39,6 @@ interface Candidate<C = Shown> {
 
 /** The entries under `nodes` that may add a member, by name. */
 type Entries = ReadonlyMap<string, NodeConfig>
-
-/** The name of a cluster that only foretell.yaml describes, at its top level. */
-const statedClusterName = 'stated'
 
 const listStatedDatacenters = ({ datacenters }: Pick<ProjectConfig, 'datacenters'>) =>
   [...datacenters].filter(([, { members }]) => members)

@@ -39,7 +39,7 @@ function summarizeTolerance(answer: KeyspaceTolerance, before: KeyspaceTolerance
   if (row?.kind === 'node')
     return edit && tightest.nodes === 0
       ? edit
-      : `${level} ${row.result === 'fails' ? 'fails' : 'can fail'} with one ${noun} down${nameCause(answer)}`
+      : `${level} ${row.result === 'fails' ? 'fails' : 'can fail'} with one ${noun} down${nameWeakSites(answer)}${nameCause(answer)}`
   if (row) return describeException(answer, row)
   return edit ?? describeNodes(answer, tightest, noun) + describeLargerFailures(answer)
 }
@@ -51,10 +51,24 @@ function describeNodes(
 ): string {
   const row = scorecard.rows.find(({ kind }) => kind === 'node')
   const tolerates = msg`${level} tolerates ${isLowerBound && 'at least '}${pluralize(nodes, noun)} down`
-  if (row?.result === 'ok' && hasUnknownRoles(keyspace.cluster)) return `${tolerates} if system_auth does`
+  if (row?.result === 'ok' && hasUnknownRoles(keyspace.cluster)) return `${tolerates}, but logins may fail`
   if (row?.result === 'ok') return msg`${tolerates}${nodes > spare && formatCause({ cause: 'failover' })}`
   if (row?.trafficMovesTo) return `${level} tolerates 1 ${noun} down if its traffic moves`
   return `${level} has ${spare > 0 ? pluralize(spare, 'spare replica') : 'no spare replica'} (tolerance unknown)`
+}
+
+/** Returns text such as ` in dublin` if the replicas there cannot spare a node, and those elsewhere can. */
+function nameWeakSites({ assessment, survival, levels }: KeyspaceTolerance): string {
+  const [worst] = selectWorstResults(assessment)
+  const { level } = levels[0]!
+  const weak = survival.levels.flatMap(row =>
+    row.level === level && row.tolerated === 0 ? (row.clientDatacenter ?? []) : [],
+  )
+
+  // Other levels, roles or views may make the nodes of further datacenters matter.
+  const isOnlyCause = levels.every(other => other.level === level || other.nodes > 0) && !findOtherCause(worst)
+  const isLocal = survival.replication.kind !== 'simple' && weak.length < survival.datacenters.length
+  return worst && weak.includes(worst.client) && isOnlyCause && isLocal ? msg` in ${weak}` : ''
 }
 
 function nameCause({ assessment, keyspace }: KeyspaceTolerance): string {

@@ -216,7 +216,7 @@ export function renderLevelNeeds(keyspace: Keyspace, level: ConsistencyLevel): s
 }
 
 const causeLabels = {
-  role: ' (roles)',
+  role: ' (because of system_auth)',
   views: ' (view updates)',
   forwarding: '',
   pending: ' (pending replicas)',

@@ -15,6 +15,7 @@ import { hasDefaultCommitLevel } from '../../simulation/requests/workload-reques
 import type { Assessment, RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { canWork, isAssumedToSwitch } from '../../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite } from '../../simulation/verdict/lost-sites.ts'
+import { failsElsewhere } from '../../simulation/verdict/scorecard.ts'
 import { describeFailureUnit } from '../../simulation/wording/unit-names.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { renderMarkdownTable } from '../document.ts'
@@ -23,7 +24,7 @@ import { groupRequirements } from './explain-quorum.ts'
 import type { KeyspaceTolerance, LevelInUse } from './level-in-use.ts'
 import { measureLevel } from './level-in-use.ts'
 import { formatCause } from './level-tables.ts'
-import { assessUnit, failsElsewhere, findOtherCause, findWeakness, isWeak, replaceRequests } from './weakest-failure.ts'
+import { assessUnit, findOtherCause, findWeakness, isWeak, replaceRequests } from './weakest-failure.ts'
 
 /** What becomes of the requests at one level. */
 export interface LevelOutcome extends LevelInUse {

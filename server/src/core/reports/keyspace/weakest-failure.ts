@@ -12,8 +12,7 @@ import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-proje
 import type { Scenario } from '../../simulation/scenario/scenario.ts'
 import type { LevelVerdict } from '../../simulation/tolerance/keyspace-survival.ts'
 import type { AssessedCluster, Assessment, RequestResult } from '../../simulation/verdict/assess-failure.ts'
-import { assessFailure, isNewFailure } from '../../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
+import { assessFailure } from '../../simulation/verdict/assess-failure.ts'
 import type { Scorecard, ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { computeScorecard, findWeakestRow } from '../../simulation/verdict/scorecard.ts'
 import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
@@ -39,16 +38,8 @@ export function* findWeakness(subject: AssessedCluster): Task<Weakness> {
       request => request.result === 'unknown' && request.source !== 'login' && !needsAssumedRole(request),
     )
   const row = current.result === 'fails' ? undefined : (findWeakestRow(scorecard) ?? rows.find(mayFail))
-  const found = { subject, scorecard, row, unit: row?.unit, assessment: row?.assessment ?? current }
-  if (row?.kind !== 'datacenter' || failsElsewhere(row.assessment)) return found
-  // That a client in dublin stops with dublin is no news. That it also stops without madrid is.
-  const others = row.distinctUnits.map(unit => ({ unit, assessment: assessUnit(subject, unit) }))
-  return { ...found, ...others.find(({ assessment }) => failsElsewhere(assessment)) }
+  return { subject, scorecard, row, unit: row?.unit, assessment: row?.assessment ?? current }
 }
-
-/** Checks whether a request fails whose own datacenter is up. */
-export const failsElsewhere = ({ results }: Assessment): boolean =>
-  results.some(request => isNewFailure(request) && !losesOnlyOwnSite(request))
 
 /** Outcomes are cached by the identity of their failure. */
 const resolveUnit = memoizeWithKey(

@@ -16,9 +16,9 @@ import { verdictOrder } from '../../simulation/assessment/assess-request.ts'
 import { countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
+import { nameKeyspaces } from '../../simulation/wording/request-names.ts'
 import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
-import { nameKeyspaces } from '../../simulation/wording/verdict-messages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { ClusterMap } from '../cluster-map.ts'
 import { buildClusterMaps } from '../cluster-map.ts'
@@ -60,11 +60,11 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
   const { cluster, remedy } = tried.value
   const result = yield* buildFailureReportTask(tried.value.snapshot, { cluster, lose, replication })
   if (!result.ok) return { problem: result.error, markdown: '' }
-  const markdown = renderFailureMarkdown(result.value)
+  const isChanged = tried.value.snapshot !== snapshot
+  const markdown = renderFailureMarkdown(result.value, isChanged)
   const { report, pages } = result.value
   const [failure, mesh, page] = [report.clusters[0], report.meshes[0], pages[0]]
   if (!failure || !page) return { markdown, ...(mesh && { answer: buildMeshAnswer(mesh, lose) }) }
-  const isChanged = tried.value.snapshot !== snapshot
   const original = getTriedCluster({ snapshot, cluster: isChanged ? question.cluster : failure.cluster })
   const simulated = page.subject.scenario.cluster
   const comparison = base && !isChanged ? yield* compareFailureWithBase(base, snapshot, failure, question) : undefined

@@ -5,6 +5,7 @@
 
 import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -21,11 +22,10 @@ import type { Scorecard } from '../../simulation/verdict/scorecard.ts'
 import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
-import {
-  describeHowToSettle,
-  describeOwnSiteClients,
-  selectWorstResults,
-} from '../../simulation/wording/verdict-messages.ts'
+import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
+import { describeOwnSiteClients, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
+import { listVerdictDetails, type VerdictText } from '../../simulation/wording/verdict-text.ts'
+import { formatStep, type ReportStep } from '../document.ts'
 import type { FactBlock } from '../fact-request.ts'
 import { askForFacts } from '../fact-request.ts'
 import { type FailingStatement, listShownStatements } from '../failing-statements.ts'
@@ -40,13 +40,16 @@ import { listServiceAnswers, type ServiceAnswer } from './service-answers.ts'
 import type { TrialAnswer } from './trial-answer.ts'
 import type { TriedRemedy } from './what-if-question.ts'
 
-export interface WhatIfAnswer extends Pick<ClusterFailureReport, 'cluster' | 'timeline' | 'numbers' | 'links'> {
+export interface WhatIfAnswer
+  extends VerdictText,
+    Pick<ClusterFailureReport, 'cluster' | 'timeline' | 'numbers' | 'links'> {
   /** The failure targets that the user took down. */
   readonly lose: readonly string[]
   readonly result: Verdict
   /** WARN if the requests that fail only need their traffic to move. */
   readonly status: ReportStatus
-  readonly headline: string
+  /** The other parts of the verdict as lines, in the order of the terminal. */
+  readonly details: readonly string[]
   /** If no service fails, the worst other problem stands right below the headline, where an OK cannot hide it. */
   readonly caveat?: WhatIfAnswer['lines'][number]
   readonly services: readonly ServiceAnswer[]
@@ -128,15 +131,15 @@ export function buildClusterAnswer(
   page: FailureTextReportData,
   changed: readonly ComparedOutcome[] = [],
 ): WhatIfAnswer {
-  const { cluster, result, timeline, numbers, links } = failure
-  const { scenario, selection } = page.subject
-  const help = describeHowToSettle(page.assessment)
+  const { cluster, result, timeline, numbers, links, headline, reason, doubt, conditions, decidingAssumptions } =
+    failure
+  const { scenario } = page.subject
   const notices = page.lines.filter(({ status, isSnapshotSource }) => status === 'NOTE' && !isSnapshotSource)
   const ownSite = describeOwnSiteClients(page.assessment)?.says
   const statements = listShownStatements(page.assessment)
   const { cutLinks } = getPartitionState(getClusterAnalysisInput(scenario.cluster).simulated, page.failure)
   const { failing, lines: others } = splitProblems(page)
-  const caveat = failing.length > 0 || help ? undefined : others.find(({ status }) => status !== 'NOTE')
+  const caveat = failing.length > 0 || doubt ? undefined : others.find(({ status }) => status !== 'NOTE')
   const lines = others.filter(line => line !== caveat)
   const missing = askForFacts([page.missing])
   const services = listServiceAnswers(page, failing, statements)
@@ -144,7 +147,11 @@ export function buildClusterAnswer(
     cluster,
     lose: page.targets,
     result,
-    headline: failure.headline,
+    headline,
+    ...omitUndefined({ reason, doubt }),
+    conditions,
+    decidingAssumptions,
+    details: listVerdictDetails(failure),
     status: getVerdictStatus(failure),
     ...(caveat && { caveat }),
     services,
@@ -152,11 +159,10 @@ export function buildClusterAnswer(
     ...(ownSite && { ownSite }),
     ...(statements.length > 0 && { statements }),
     closing: joinSentences(
-      help,
       pointToRows(services, lines, ownSite !== undefined) || (!caveat && describeUnaffected(page)),
     ),
     recovery: joinSentences(
-      isAnythingDown(page.failure) && summarizeRecovery(scenario, page.failure, selection.keyspaces),
+      isAnythingDown(page.failure) && summarizeRecovery(page.subject, page.failure),
       ...page.wayBack,
     ),
     down: failure.lost.nodes,
@@ -230,6 +236,9 @@ export function buildMeshAnswer(failure: MeshFailureReport, lose: readonly strin
     result,
     status: getVerdictStatus({ result }),
     headline: worst?.says ?? 'The files do not show which hosts have contact.',
+    conditions: [],
+    decidingAssumptions: [],
+    details: [],
     services: [],
     lines,
     recovery: '',
@@ -249,7 +258,7 @@ export function buildMeshAnswer(failure: MeshFailureReport, lose: readonly strin
 export function buildWhatIfScorecard(
   subject: AssessedCluster,
   scorecard: Scorecard,
-  remedies: readonly string[] = [],
+  steps: readonly ReportStep[] = [],
 ): WhatIfScorecard {
   const { size, assumptions, warning, lines, caveat, weakestPoint, notes } = describeScorecard(subject, scorecard)
   const broken = scorecard.rows.flatMap(({ assessment }) =>
@@ -258,7 +267,7 @@ export function buildWhatIfScorecard(
     ),
   )
   return {
-    summary: `${size}${assumptions.length > 0 ? `, assuming ${formatList(assumptions, 6)}` : ''}`,
+    summary: joinSentences(`${size}.`, formatAssumptions(assumptions)),
     rows: lines.flatMap(line =>
       line.unit
         ? {
@@ -272,7 +281,7 @@ export function buildWhatIfScorecard(
     notes: [
       ...[warning, caveat].flatMap(text => text || []),
       ...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []),
-      ...remedies,
+      ...steps.map(formatStep),
       ...notes,
     ],
     weakKeyspaces: unique(broken.map(({ keyspace }) => keyspace)),

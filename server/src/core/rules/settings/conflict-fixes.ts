@@ -55,6 +55,9 @@ const changesByCheck: { readonly [check: string]: (conflict: Conflict) => readon
   'rf-below-minimum': copyFirstToSecond,
   'rf-above-maximum': copyFirstToSecond,
   'scripted-functions': ({ a }) => setValue(a, 'false'),
+  // Only the user knows the password. To remove the other setting would turn TLS off, and hide the findings about it.
+  'tls-without-keystore-password': () => [],
+  'shared-keystore-without-password': () => [],
   'mutation-larger-than-half-segment': removeFirst,
   'validations-above-compactors': removeFirst,
   'function-threads-off': removeFirst,

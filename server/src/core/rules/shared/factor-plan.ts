@@ -27,15 +27,15 @@ export function linkSimplePlan(keyspace: string, rf: number, cluster: Cluster | 
 }
 
 /**
- * Returns a sentence without its period. With too few nodes, the larger quorum spares none. Below a quorum, an empty
+ * Returns sentences without their periods. With too few nodes, the larger quorum spares none. Below a quorum, an empty
  * replica can answer alone. Clients cannot choose the level of logins, and where a whole quorum may be empty, the plan
  * says how to read.
  */
-export function describeRaiseNeeds(keyspace: string, factors: Factors, mayEmptyQuorum = false): string {
+export function listRaiseNeeds(keyspace: string, factors: Factors, mayEmptyQuorum = false): readonly string[] {
   const nodes = [...groupBy(factors, ([, rf]) => rf)].map(([rf, group]) => {
     const names = group.flatMap(([name]) => (name === unnamedDatacenter ? [] : name))
     return msg`${rf} [node|nodes]${names.length > 0 && msg` in ${names.length > 1 && 'each of '}${names}`}`
   })
-  const reads = keyspace !== authKeyspaceName && !mayEmptyQuorum && ', and quorum reads until the plan ends'
-  return msg`This needs ${formatList(nodes, 5)}${reads}`
+  const reads = keyspace !== authKeyspaceName && !mayEmptyQuorum ? ['Read at a quorum until the plan ends'] : []
+  return [`This needs ${formatList(nodes, 5)}`, ...reads]
 }

@@ -19,7 +19,7 @@ import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { listMapFactors } from '../../model/keyspace/map-replicas.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { describeResidency, findBreachIn, hasResidency, mayStoreIn } from '../../model/keyspace/residency.ts'
-import { describeRaiseNeeds, linkFactorPlan, linkSimplePlan } from './factor-plan.ts'
+import { linkFactorPlan, linkSimplePlan, listRaiseNeeds } from './factor-plan.ts'
 
 /** The smallest replication factor whose quorum tolerates one replica down. */
 export const recommendedRf = 3
@@ -164,7 +164,7 @@ export function adviseOnRfWithoutNodes(keyspace: Keyspace, targetRf: number): Re
 }
 
 function describePlannedRaise(link: PlanLink, factors: readonly (readonly [string, number])[]): Wording {
-  const needs = describeRaiseNeeds(link.options.keyspace!, factors, link.procedure === 'change-strategy')
+  const needs = listRaiseNeeds(link.options.keyspace!, factors, link.procedure === 'change-strategy').join('. ')
   return text`RF to ${formatList(unique(factors.map(([, rf]) => String(rf))))} with ${namePlanLink(link)}. ${needs}`
 }
 

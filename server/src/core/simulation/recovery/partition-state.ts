@@ -4,8 +4,11 @@ import { getGossipViews, hasPartition } from '../../analysis/failure/gossip-view
 import { getLiveCoordinators } from '../../analysis/failure/live-coordinators.ts'
 import type { SimulatedCluster } from '../../analysis/failure/simulated-cluster.ts'
 import { type Failure, noFailure } from '../../analysis/network/reachability.ts'
+import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
+import type { ClientRequest } from '../requests/workload-requests.ts'
 
 /** Pairs of nodes that have no contact even without the failure are left out. */
 export interface PartitionState {
@@ -63,6 +66,18 @@ export const restartAdvice: string =
   'If one end restarts, the two ends treat each other as down until they are connected again. ' +
   'Their requests then succeed or get Unavailable instead of timing out. A write that times out may still be stored.'
 
-export const conflictWarning: string =
-  'Both sides keep accepting local writes, and the higher timestamp wins. ' +
-  'A LOCAL_SERIAL transaction can apply on both sides.'
+/** At these levels, a write needs no majority of the whole cluster. */
+const oneSidedLevels: readonly ConsistencyLevel[] = ['ANY', 'ONE', 'TWO', 'THREE', 'LOCAL_ONE', 'LOCAL_QUORUM']
+
+/** Warns of the conflicts that these requests can cause while the datacenters are apart. */
+export function describeConflicts(requests: readonly ClientRequest[]): string | false {
+  const levels = requests.flatMap(({ operation, level }) =>
+    ['read', 'scan', 'truncate'].includes(operation) ? [] : level,
+  )
+  const text = joinSentences(
+    levels.some(level => oneSidedLevels.includes(level)) &&
+      'Both sides keep accepting local writes, and the higher timestamp wins.',
+    levels.includes('LOCAL_SERIAL') && 'A LOCAL_SERIAL transaction can apply on both sides.',
+  )
+  return text !== '' && text
+}

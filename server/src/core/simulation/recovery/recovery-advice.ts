@@ -6,7 +6,7 @@
 import { type FailureSummary, summarizeFailure } from '../../analysis/failure/failure-summary.ts'
 import { type Failure, isAnythingDown } from '../../analysis/network/reachability.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { getShownName, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isSketch } from '../../model/cluster/cluster.ts'
@@ -20,15 +20,18 @@ import { forecastHints } from '../estimates/hint-forecast.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import type { AssessedCluster } from '../verdict/assess-failure.ts'
 import { adviseOnDownNodes, findGraceSeconds, hasOnlySingleReplicas, toArgument } from './down-node-advice.ts'
 import { getOutageSettings, type OutageSettings } from './failure-timeline.ts'
 import {
-  conflictWarning,
+  describeConflicts,
   describeSilentNodes,
   getPartitionState,
   type PartitionState,
   restartAdvice,
 } from './partition-state.ts'
+
+type RecoverySubject = Pick<AssessedCluster, 'scenario' | 'selection' | 'expected'>
 
 interface Outage {
   readonly scenario: Scenario
@@ -50,9 +53,8 @@ interface Outage {
  * the outage.
  */
 export function adviseRecovery(
-  scenario: Scenario,
+  { scenario, selection: { keyspaces }, expected }: RecoverySubject,
   whole: Failure,
-  keyspaces: readonly string[] | undefined,
   forSeconds: number | undefined,
 ): readonly string[] {
   const failure = omitJoiningNodes(scenario, whole)
@@ -67,7 +69,7 @@ export function adviseRecovery(
   const advice = forSeconds === undefined ? adviseAnyDuration(outage) : adviseDuration(outage, forSeconds)
   return [
     partition.silentNodes.length > 0 && restartAdvice,
-    partition.splitsDatacenters && conflictWarning,
+    partition.splitsDatacenters && describeConflicts([...expected.requests, ...expected.leftOut]),
     ...advice,
     describeTablesWithoutGrace(settings),
   ].filter(text => text !== false)
@@ -75,9 +77,8 @@ export function adviseRecovery(
 
 /** Says in one line when an outage needs a repair, after what is special about a partition. */
 export function summarizeRecovery(
-  scenario: Scenario,
+  { scenario, selection: { keyspaces }, expected }: RecoverySubject,
   whole: Failure,
-  keyspaces: readonly string[] | undefined,
 ): string | false {
   const failure = omitJoiningNodes(scenario, whole)
   if (!isAnythingDown(failure)) return false
@@ -87,7 +88,7 @@ export function summarizeRecovery(
   const { partition } = outage
   return joinSentences(
     partition.silentNodes.length > 0 && `${describeSilentNodes(partition)}.`,
-    partition.splitsDatacenters && conflictWarning,
+    partition.splitsDatacenters && describeConflicts([...expected.requests, ...expected.leftOut]),
     describeRepairNeed(outage),
   )
 }
@@ -233,12 +234,7 @@ function describeRepair({ down, downNodes, partition: { cutNodes } }: Outage): s
   if (down.kind === 'way')
     return `${run} ${cutNodes.length > 0 && cutNodes.length <= 5 ? formatList(cutNodes, 5) : 'each node of both sides'}, one at a time.`
   const targets =
-    downNodes.length > 5
-      ? `each node of ${formatList(down.names)}`
-      : formatList(
-          downNodes.map(({ name }) => name),
-          5,
-        )
+    downNodes.length > 5 ? `each node of ${formatList(down.names)}` : formatList(downNodes.map(getShownName), 5)
   const order = downNodes.length > 1 ? ', one at a time' : ''
   const clients = down.kind === 'datacenter' ? `, before clients return to ${formatList(down.datacenters)}` : ''
   return `${run} ${targets}${order}${clients}.`
@@ -322,7 +318,7 @@ function describeRebuild({ scenario: { cluster }, down, downNodes }: Outage): st
  * because seeds do not bootstrap.
  */
 function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
-  const subject = nodes.length === 1 ? nodes[0]!.name : 'the nodes one at a time'
+  const subject = nodes.length === 1 ? getShownName(nodes[0]!) : 'the nodes one at a time'
   const form = nodes[0]!.deployment?.kind
   if (form === 'k8ssandra' || form === 'cass-operator')
     return `Have the operator replace ${subject} (a CassandraTask with \`command: replacenode\`), then run a repair.`

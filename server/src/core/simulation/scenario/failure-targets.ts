@@ -10,6 +10,7 @@ import {
   type FailureUnit,
   formatTunnelName,
   getNetworkHostNames,
+  listGateways,
   listUsedTunnels,
   resolveFailureUnits,
 } from '../../analysis/network/reachability.ts'
@@ -61,32 +62,50 @@ export function splitFailureTargets(text: string, getKnownTargets: () => readonl
 /**
  * Expands a bare name such as `db1` or `east` to a full target, and checks that a target with that name exists.
  * `getKnownTargets` returns the `listFailureTargetNames` of all clusters. A tunnel is left to `parseFailure`, because
- * its ends may be written in either order.
+ * its ends may be written in either order. `isSuggested` keeps targets out of "Did you mean".
  */
-export function resolveFailureTarget(text: string, getKnownTargets: () => readonly string[]): Result<string> {
+export function resolveFailureTarget(
+  text: string,
+  getKnownTargets: () => readonly string[],
+  isSuggested: (target: string) => boolean = () => true,
+): Result<string> {
   if (text.startsWith('rack:') && !text.includes('/'))
     return err(`"${text}" is missing the datacenter. Use rack:DC/RACK.`)
   if (text.startsWith('tunnel:') && !text.includes('/'))
     return err(`"${text}" is missing the other end of the tunnel. Use tunnel:A/B.`)
-  if (hasKind(text)) return ok(text)
-  const knownTargets = new Set(getKnownTargets())
-  const matches = [...knownTargets].filter(
-    target => getTargetName(target) === text || (target.startsWith('rack:') && target.endsWith(`/${text}`)),
-  )
-  // Every node is also a host that can fail as a gateway, with the same effect.
-  const hosts = matches.filter(target => target !== `gateway:${text}` || !knownTargets.has(`node:${text}`))
-  // Racks are often named after their zones. A link or a zone is meant only if nothing else has the name.
-  const preferred = hosts.filter(target => getTargetKind(target) !== 'zone' && getTargetKind(target) !== 'link')
-  const distinct = preferred.length > 0 ? preferred : hosts
-  if (distinct.length === 1) return ok(distinct[0]!)
-  if (distinct.length > 1) return err(`"${text}" is ambiguous. Use one of ${formatTruncatedList(distinct, 10)}.`)
-  const nearest = findClosestName(text, [...knownTargets].map(getTargetName))
-  if (isAddressAmongNames(text, [...knownTargets])) return err(`Unknown node "${text}". ${unresolvedAddressHelp}`)
+  if (hasKind(text) && !text.startsWith('node:')) return ok(text)
+
+  const knownTargets = unique(getKnownTargets())
+  const matches = findNamedTargets(text, knownTargets)
+  if (matches.length > 1) return err(`"${text}" is ambiguous. Use one of ${formatTruncatedList(matches, 10)}.`)
+  if (matches.length === 1 || hasKind(text)) return ok(matches[0] ?? text)
+
+  if (isAddressAmongNames(text, knownTargets)) return err(`Unknown node "${text}". ${unresolvedAddressHelp}`)
+  const nearest = findClosestName(text, knownTargets.filter(isSuggested).map(getTargetName))
   const help =
     nearest === undefined
       ? 'Use a name, or node:NAME, rack:DC/RACK, zone:NAME, dc:NAME, link:DC/DC, tunnel:A/B or gateway:NAME.'
       : `Did you mean "${nearest}"?`
   return err(`Unknown node, rack or datacenter "${text}". ${help}`)
+}
+
+/** `text` is a bare name, or `node:NAME`. */
+function findNamedTargets(text: string, knownTargets: readonly string[]): readonly string[] {
+  const name = hasKind(text) ? getTargetName(text) : text
+  const isNode = (target: string): boolean => getTargetKind(target) === 'node'
+  const endsWithName = (target: string): boolean => target.endsWith(`/${name}`)
+
+  const matches = (hasKind(text) ? knownTargets.filter(isNode) : knownTargets).filter(
+    target => getTargetName(target) === name || (getTargetKind(target) === 'rack' && endsWithName(target)),
+  )
+  // Hosts that share a name are told apart by their folders, as in `prod/db1` and `staging/db1`.
+  if (matches.length === 0) return knownTargets.filter(isNode).filter(endsWithName)
+
+  // Every node is also a host that can fail as a gateway, with the same effect.
+  const hosts = matches.filter(target => target !== `gateway:${name}` || !matches.includes(`node:${name}`))
+  // Racks are often named after their zones. A link or a zone is meant only if nothing else has the name.
+  const preferred = hosts.filter(target => getTargetKind(target) !== 'zone' && getTargetKind(target) !== 'link')
+  return preferred.length > 0 ? preferred : hosts
 }
 
 /** Replaces the address, host name or host ID of a node by its name, unless something else has that name. */
@@ -129,7 +148,10 @@ export function listFailureTargetNames({ topology, network }: ClusterAnalysisInp
     if (rack.name !== '') targets.add(`rack:${topology.datacenters[rack.datacenter]}/${rack.name}`)
   for (const unit of [...listZones(topology), ...listLinks(topology)]) targets.add(formatFailureTarget(unit))
   for (const node of topology.nodes) targets.add(`node:${node.name}`)
-  for (const host of getNetworkHostNames(topology, network)) targets.add(`gateway:${host}`)
+  // Any host can fail as a gateway, but those that forward traffic are listed first.
+  const hosts = getNetworkHostNames(topology, network)
+  const gateways = network ? listGateways(network).map(host => hosts[host]!) : []
+  for (const host of [...gateways, ...hosts.slice(topology.nodes.length), ...hosts]) targets.add(`gateway:${host}`)
   if (network) for (const key of listUsedTunnels(network)) targets.add(`tunnel:${formatTunnelName(network.hosts, key)}`)
   return [...targets]
 }
@@ -211,7 +233,6 @@ export function describeUnknownFailureTarget(target: string, knownTargets: reado
   if (noun === 'zone' && names.length === 0)
     return `${start} No node has a zone. Set \`nodes.NAME.zone\` in foretell.yaml.`
   if (nearest !== undefined) return `${start} Did you mean "${nearest}"?`
-  return names.length === 0
-    ? `${start} No ${noun} was found.`
-    : `${start} Known ${noun}s: ${formatTruncatedList(names, 10)}.`
+  if (names.length > 0) return `${start} Known ${noun}s: ${formatTruncatedList(unique(names), 10)}.`
+  return noun === 'node' ? start : `${start} No ${noun} was found.`
 }

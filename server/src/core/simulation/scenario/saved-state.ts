@@ -68,7 +68,7 @@ export function nameSavedFile(path: string): string {
 }
 
 export function describeSavedSource({ files }: Pick<SavedState, 'files'>): string {
-  return `These results are based on the saved output in ${formatList(files.map(nameSavedFile))}, which may be out of date.`
+  return `The saved output in ${formatList(files.map(nameSavedFile))} may be out of date.`
 }
 
 export function describeUnpairedNodes(names: readonly string[]): string {

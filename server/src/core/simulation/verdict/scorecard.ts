@@ -24,9 +24,10 @@ import {
   type RequestResult,
 } from './assess-failure.ts'
 import type { Doubt } from './doubts.ts'
-import { listSitesLeftByDrivers } from './lost-sites.ts'
+import { listSitesLeftByDrivers, losesOnlyOwnSite, rankBySite } from './lost-sites.ts'
 import { combineMovedTraffic, type MovedTraffic } from './moved-traffic.ts'
 import { findAssumedNetworkDoubt, isSplitDoubt } from './network-doubts.ts'
+import { hasOnlyLoginProblems, lacksOnlyLogins } from './unknown-logins.ts'
 
 export interface ScorecardRow extends MovedTraffic {
   readonly kind: FailureKind
@@ -83,8 +84,7 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
       doubted,
       failures.map(({ unit, failure }) => ({ unit, failure: addDownNodes(scenario, failure) })),
       passes,
-      ({ result, results, trafficMovesTo }) =>
-        !trafficMovesTo && (seeksNew ? results.some(isNewFailure) : result === 'fails'),
+      assessment => isWorstOfKind(assessment, kind, seeksNew),
     )
     const worst = assessed.reduce((a, b) => (rankAssessment(b) > rankAssessment(a) ? b : a))
     const ofSingles = findWorstVerdict([worst.assessment.result, isTruncated ? 'unknown' : 'ok'])
@@ -99,6 +99,14 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
   return { current, rows }
 }
 
+/** Checks whether no other failure of a kind can be worse. With `seeksNew`, what fails anyway does not count. */
+function isWorstOfKind({ result, results, trafficMovesTo }: Assessment, kind: FailureKind, seeksNew: boolean): boolean {
+  if (trafficMovesTo || !(seeksNew ? results.some(isNewFailure) : result === 'fails')) return false
+
+  // That a client in dublin stops with dublin is no news. That it also stops without madrid is.
+  return kind !== 'datacenter' || results.some(request => request.result === 'fails' && rankBySite(request) === 0)
+}
+
 function findFailingDefaults(subject: AssessedCluster, failures: readonly UnitFailure[]): readonly RequestResult[] {
   for (const { failure } of failures) {
     const failing = listFailingDefaults(subject, failure)
@@ -107,9 +115,19 @@ function findFailingDefaults(subject: AssessedCluster, failures: readonly UnitFa
   return []
 }
 
-/** Finds the smallest failure that breaks a request, even if its traffic moves. There is none if one fails already. */
-export const findWeakestRow = ({ current, rows }: Scorecard): ScorecardRow | undefined =>
-  current.result === 'fails' ? undefined : rows.find(row => row.result === 'fails' && !row.trafficMovesTo)
+/** Checks whether a request fails whose own datacenter is up, or that a failover does not save. */
+export const failsElsewhere = ({ results }: Assessment): boolean =>
+  results.some(request => isNewFailure(request) && !losesOnlyOwnSite(request))
+
+/**
+ * Finds the smallest failure that breaks a request, even if its traffic moves. A datacenter that takes only its own
+ * clients along comes last. There is none if a request fails already.
+ */
+export function findWeakestRow({ current, rows }: Scorecard): ScorecardRow | undefined {
+  if (current.result === 'fails') return undefined
+  const failing = rows.filter(row => row.result === 'fails' && !row.trafficMovesTo)
+  return failing.find(row => row.kind !== 'datacenter' || failsElsewhere(row.assessment)) ?? failing[0]
+}
 
 /** Checks that some requests work now, and that the others fail with all nodes up too, as to a leftover keyspace. */
 export const failsOnlyAsAlways = ({ savedState }: Scenario, { result, results }: Assessment): boolean =>
@@ -153,13 +171,16 @@ const restsOnDriver = ({ unit, assessment }: AssessedUnit): boolean =>
   unit?.kind === 'datacenter' && listSitesLeftByDrivers(assessment.results).length > 0
 
 /** Of the failures with an unknown result, one that may break a request tells the most. */
-function rankAssessment({
-  assessment: { result, results, assumesOrdinaryRole, trafficMovesTo },
-}: AssessedUnit): number {
-  if (trafficMovesTo) return 4 + Number(assumesOrdinaryRole)
+function rankAssessment({ assessment }: AssessedUnit): number {
+  const { result, results, assumesOrdinaryRole, trafficMovesTo } = assessment
   if (result === 'ok') return Number(assumesOrdinaryRole)
-  if (result === 'fails') return 6 + Number(results.some(mayBeNewFailure)) + Number(results.some(isNewFailure))
-  return results.every(request => request.result === 'ok') ? 2 : 3
+  if (lacksOnlyLogins(assessment)) return 2
+  if (result === 'unknown') return hasOnlyLoginProblems(assessment) ? 3 : 4
+  if (trafficMovesTo) return 5 + Number(assumesOrdinaryRole)
+
+  // Worst is a new failure of clients whose own datacenter is up, because no failover helps them.
+  const siteRanks = results.filter(isNewFailure).map(rankBySite)
+  return 7 + Number(results.some(mayBeNewFailure)) + [2, 1, 0].filter(rank => siteRanks.some(own => own <= rank)).length
 }
 
 /** Rings are sampled only if no failure is certain to break a request, and only where the tokens decide. */

@@ -30,13 +30,21 @@ export const listAssumedLocations = ({ datacenters }: Cluster): readonly string[
       : []
   })
 
-/** Returns a phrase such as `at least 3 nodes in each datacenter`. An OK does not hold for fewer. */
-export function describeNeededNodes({ datacenters }: Cluster): string | false {
-  const partlyKnown = datacenters.filter(({ nodes }) => nodes.length > 1 && nodes.some(({ isAssumed }) => isAssumed))
+/**
+ * Returns a phrase such as `at least 3 nodes per datacenter`. An OK does not hold for fewer. The size of a datacenter
+ * that is `lost` makes no difference.
+ */
+export function describeNeededNodes({ datacenters }: Cluster, lost: readonly string[]): string | false {
+  const partlyKnown = datacenters.filter(
+    ({ name, nodes }) => !lost.includes(name) && nodes.some(({ isAssumed }) => isAssumed),
+  )
   const [first, ...others] = partlyKnown
   if (!first) return false
-  const least = `at least ${first.nodes.length} nodes`
+
+  const least = `at least ${pluralize(first.nodes.length, 'node')}`
   if (datacenters.length === 1) return least
-  if (datacenters.every(({ nodes }) => nodes.length === first.nodes.length)) return `${least} per datacenter`
-  return `${least} in ${first.name}${others.map(({ name, nodes }) => `, ${nodes.length} in ${name}`).join('')}`
+  if (others.length > 0 && datacenters.every(({ nodes }) => nodes.length === first.nodes.length))
+    return `${least} per datacenter`
+  const parts = [`${least} in ${first.name}`, ...others.map(({ name, nodes }) => `${nodes.length} in ${name}`)]
+  return parts.join(', ')
 }

@@ -2,11 +2,13 @@
 
 import { unique } from '../../collections/lists.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { msg } from '../../format/message-template.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { getKeyspaceSchema } from '../../model/keyspace/keyspace-schema.ts'
 import type { KeyspaceViews } from '../../model/keyspace/views.ts'
 import type { RequestAssessment } from '../assessment/assess-request.ts'
 import type { Dependency, RoleRead } from '../requests/dependencies.ts'
+import { formatReplication } from '../scenario/replication-option.ts'
+import type { Scenario } from '../scenario/scenario.ts'
 import type { RequestResult } from '../verdict/assess-failure.ts'
 
 export const nameViews = ({ names }: KeyspaceViews): string =>
@@ -25,7 +27,7 @@ export function nameDependentRequests(dependency: Dependency): string {
 export function explainDependency(dependency: Dependency): string {
   if (dependency.kind === 'views')
     return `replicas reject a ${dependency.isReadRepair ? 'read repair' : 'write'} if their partner for ${nameViews(dependency)} is down`
-  if (dependency.isAssumed) return 'the replication of their roles in system_auth is unknown'
+  if (dependency.isAssumed) return 'no file shows the replication of system_auth, which has their roles'
   return `${dependency.isSuperuser ? 'the superuser `cassandra`' : 'their role'} cannot be read from system_auth at ${dependency.level}`
 }
 
@@ -39,21 +41,24 @@ export function describeRoleOnset({ cacheMillis }: Pick<RoleRead, 'cacheMillis'>
 type UnmetResult = Pick<RequestAssessment, 'result' | 'unmet'>
 
 /** Returns a predicate for requests with an `unmet` dependency, such as `fail for some rows, because …`. */
-export function describeUnmetDependency({ result, unmet }: UnmetResult): string {
+export const describeUnmetDependency = (result: UnmetResult): string =>
+  `${describeDependencyEffect(result)}, because ${explainDependency(result.unmet!.dependency)}`
+
+export function describeDependencyEffect({ result, unmet }: UnmetResult): string {
   const { dependency, verdict } = unmet!
   const fail = result === 'fails' ? 'fail' : 'may fail'
   const extent =
     dependency.kind === 'views'
       ? ' for some rows'
       : !dependency.isAssumed && msg`${verdict === 'partial' && ' for some roles'} ${describeRoleOnset(dependency)}`
-  return msg`${fail}${extent}, because ${explainDependency(dependency)}`
+  return msg`${fail}${extent}`
 }
 
 /** Returns a few words for the cell of a table. */
 export function summarizeUnmetDependency({ result, unmet }: UnmetResult): string {
   if (isReadRepair(unmet!.dependency)) return 'read repair may fail'
   if (unmet!.dependency.kind === 'views') return result === 'fails' ? 'view updates fail' : 'view updates may fail'
-  if (result !== 'fails') return 'ok if roles can be read'
+  if (result !== 'fails') return 'ok if logins work'
   return `${unmet!.verdict === 'partial' ? 'some ' : ''}roles cannot be read`
 }
 
@@ -66,6 +71,18 @@ export function adviseOnDependency(dependency: Dependency): string {
 
 export const stateAuthReplication =
   'Add your `ALTER KEYSPACE system_auth` statement, or the output of `DESCRIBE FULL SCHEMA`'
+
+/** The one line about a system_auth whose replication is unknown. `results` have the logins under its default. */
+export function describeUnknownRoles({ logins }: Scenario, results: readonly RequestResult[]): string {
+  const failing = results.filter(
+    ({ source, result, hasNoCoordinator }) => source === 'login' && result !== 'ok' && !hasNoCoordinator,
+  )
+  const verb = failing.some(({ isDoubted }) => isDoubted) ? 'is not' : 'may not be'
+  return joinSentences(
+    'No file shows the replication of system_auth.',
+    failing.length > 0 && `Its default (${formatReplication(logins!.replication)}) ${verb} enough.`,
+  )
+}
 
 /** A query on an index asks every range unless it has the partition key, so one unavailable range fails it. */
 export function describeIndexQueries(results: readonly RequestResult[]): string | false {

@@ -112,7 +112,7 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
       return describeNotAnalyzed(doubt)
     case 'unknown-authentication':
       return {
-        cause: 'the authenticator is unknown, so logins may fail',
+        cause: 'the authenticator is unknown, so clients may need to log in',
       }
     case 'unmatched-datacenters':
       return describeUnmatchedDatacenters(doubt.entries)
@@ -235,7 +235,7 @@ function describeMissingNodes({
   }
 }
 
-/** Returns a phrase that can follow "assuming". */
+/** Returns a phrase that can follow "Assumed:". */
 export function describeUnreadSetups(doubts: readonly Doubt[]): string | false {
   const files = unique(
     doubts.flatMap(doubt => ('isAssumption' in doubt ? doubt.entries.map(({ file }) => baseName(file)) : [])),

@@ -7,18 +7,19 @@ import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatAlternatives } from '../../format/text-format.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
-import { needsAssumedRole } from '../assessment/assess-request.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { AssessedCluster, Assessment } from '../verdict/assess-failure.ts'
 import { canWork, isNewFailure } from '../verdict/assess-failure.ts'
 import type { Doubt } from '../verdict/doubts.ts'
 import { type FailureSpread, findFailureSpread } from '../verdict/failure-spread.ts'
 import { combineMovedTraffic, type MovedTraffic } from '../verdict/moved-traffic.ts'
+import { isSplitDoubt } from '../verdict/network-doubts.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
 import { failsOnlyAsAlways, findWeakestRow, mayBeNewFailure } from '../verdict/scorecard.ts'
+import { awaitsLogin, hasOnlyLoginProblems, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
 import { findWorkingLevels } from '../verdict/working-levels.ts'
 import { describeFailingDefaults, describeReplacedRequests } from './default-level-messages.ts'
-import { stateAuthReplication } from './dependency-messages.ts'
+import { describeUnknownRoles } from './dependency-messages.ts'
 import {
   describeDoubts,
   describeSplit,
@@ -27,15 +28,17 @@ import {
   listStatedDoubts,
 } from './doubt-messages.ts'
 import { describeOversizedTunnels } from './network-messages.ts'
+import { nameKeyspaces } from './request-names.ts'
+import { describeEnoughReplicas } from './success-messages.ts'
 import { describeTrafficMove } from './summary-lines.ts'
-import { describeFailureUnit, formatFailureTarget, formatUnitName } from './unit-names.ts'
+import { describeFailureUnit, formatFailureTarget, formatUnitName, toShownUnit } from './unit-names.ts'
+import { listVerdictAssumptions, type VerdictAssumption } from './verdict-assumptions.ts'
 import {
   describeChronicFailures,
   describeIgnoredKeyspaces,
   describeWorstProblem,
+  formatProblem,
   identifyWorstProblem,
-  listVerdictAssumptions,
-  nameKeyspaces,
   selectWorstResults,
 } from './verdict-messages.ts'
 import { describeWeakestPoint } from './weakest-point.ts'
@@ -55,7 +58,7 @@ export interface ScorecardLine extends MovedTraffic {
 export interface ScorecardText {
   /** The size of the cluster. */
   readonly size: string
-  readonly assumptions: readonly string[]
+  readonly assumptions: readonly VerdictAssumption[]
   /** The state without a further failure. It is left out if all nodes are up and all requests succeed. */
   readonly now: ScorecardLine | undefined
   /** A sentence about what may be wrong already, although it decides no row. */
@@ -74,18 +77,23 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const { cluster, savedState } = subject.scenario
   const { leftOut } = subject.expected
   const down = savedState?.down ?? []
-  const problems = [describeSplit(current.doubts), describeWorstProblem(subject, current)].filter(Boolean)
+  const split = describeSplit(current.doubts)
+  const problems = [split, describePresentProblem(subject, current)].filter(Boolean)
   if (current.trafficMovesTo) problems.push(`the application ${describeTrafficMove(current.trafficMovesTo)}`)
   const condition = down.length > 0 ? msg`Now, with ${down} down` : 'Now, with all nodes up'
   const weakest = findWeakestRow({ current, rows })
   const assessments = [current, ...rows.map(({ assessment }) => assessment)]
-  const doubts = describeDoubts(listScorecardDoubts({ current, rows })).map(formatDoubt)
+  // The line about the present names the split, so only its help is left to say.
+  const doubts = describeDoubts(listScorecardDoubts({ current, rows })).map(text =>
+    text.doubt === current.doubts.find(isSplitDoubt) && text.help ? text.help : formatDoubt(text),
+  )
+  const results = assessments.flatMap(assessment => assessment.results)
   const keyspaces = unique(leftOut.map(({ keyspace }) => keyspace))
   const { kind, failingDefaults = [] } = rows.find(row => row.failingDefaults?.length) ?? {}
   const showsCurrent = problems.length > 0 || down.length > 0
   return {
     size: msg`${cluster.nodes.length} [node|nodes]${cluster.datacenters.length > 1 && ` in ${cluster.datacenters.length} datacenters`}`,
-    assumptions: listVerdictAssumptions(subject, ...assessments),
+    assumptions: listVerdictAssumptions(subject, assessments),
     now: showsCurrent
       ? {
           result: current.result,
@@ -112,12 +120,20 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
       ...(rows.some(row => row.needsDriver && canWork(row))
         ? ['A driver fails over when its datacenter is lost, so its application must outlive its site.']
         : []),
-      ...(assessments.some(({ results }) => results.some(needsAssumedRole)) ? [`${stateAuthReplication}.`] : []),
+      ...(subject.scenario.logins?.isAssumed && results.some(awaitsLogin)
+        ? [`Logins may fail. ${describeUnknownRoles(subject.scenario, results)}`]
+        : []),
       ...(keyspaces.length > 0
         ? [msg`[Keyspace|Keyspaces] ${keyspaces} [has|have] no workload and [is|are] not counted.`]
         : []),
     ],
   }
+}
+
+function describePresentProblem(subject: AssessedCluster, current: Assessment): string | undefined {
+  const problem = describeWorstProblem(subject, current)
+  if (!problem) return undefined
+  return lacksOnlyLogins(current) ? describeEnoughReplicas(subject, current, false).text : formatProblem(problem)
 }
 
 /** Lists the doubts that the notes of a scorecard state. The present counts only if it gets a line, or no row does. */
@@ -166,10 +182,16 @@ interface RowParts extends Pick<ScorecardLine, 'effect' | 'target'> {
   readonly effectKey?: string | undefined
 }
 
+/** Checks for a row in which every request has its replicas, and the input or the logins are in doubt. */
+const isOnlyDoubted = ({ result, assessment }: ScorecardRow): boolean =>
+  result === 'unknown' &&
+  hasOnlyLoginProblems(assessment) &&
+  (assessment.doubts.length > 0 || lacksOnlyLogins(assessment))
+
 function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: Assessment): RowParts {
   const { kind, result, unit, assessment } = row
   const affected = selectWorstResults(assessment)
-  if (affected.length === 0 || !unit) return describeRowWithoutProblem(subject, row)
+  if (affected.length === 0 || !unit || isOnlyDoubted(row)) return describeRowWithoutProblem(subject, row)
   if (row.trafficMovesTo) {
     const effect = `the application ${describeTrafficMove(row.trafficMovesTo)}`
     return { article: 'a', units: kind, effect, target: formatFailureTarget(unit) }
@@ -195,8 +217,8 @@ function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: 
   const isGeneral = spread.units === 'all' || spread.units === 'datacenter'
   const general = isGeneral ? { place: spread.units === 'all' && spread.isLocal ? place : undefined } : undefined
   return {
-    ...describeUnits(unit, spread),
-    effect: describeWorstProblem(subject, assessment, general)!,
+    ...describeUnits(toShownUnit(subject.scenario.cluster, unit), spread),
+    effect: formatProblem(describeWorstProblem(subject, assessment, general)!),
     effectKey: identifyWorstProblem(assessment, general),
     target: formatFailureTarget(unit),
   }
@@ -213,6 +235,11 @@ function describeKnownPart(subject: AssessedCluster, { distinctUnits, assessment
 
 function describeRowWithoutProblem(subject: AssessedCluster, row: ScorecardRow): RowParts {
   const { kind, result, isTruncated, needsSwitch } = row
+  if (result === 'unknown' && !isTruncated && lacksOnlyLogins(row.assessment)) {
+    const replicas = describeEnoughReplicas(subject, row.assessment, false).text + describeSwitchingClients(row)
+    return { article: 'any', units: kind, effect: replicas, effectKey: replicas }
+  }
+
   const effect = effectByVerdict[result]
   const known = result === 'unknown' && !isTruncated && describeKnownPart(subject, row)
   if (known) return { article: 'a', units: kind, effect: known, effectKey: known }
@@ -223,13 +250,17 @@ function describeRowWithoutProblem(subject: AssessedCluster, row: ScorecardRow):
       effect: msg`${effect}${isTruncated && `: there are too many ${kind}s to simulate each`}`,
       effectKey: isTruncated ? undefined : 'no problem',
     }
-  const other = kind === 'datacenter' || kind === 'zone' ? 'another' : 'another datacenter'
   return {
     article: 'any',
     units: kind,
-    effect: msg`${effect}${needsSwitch && ` once its clients switch to ${other}`}`,
+    effect: effect + describeSwitchingClients(row),
     effectKey: `no problem ${needsSwitch}`,
   }
+}
+
+function describeSwitchingClients({ kind, needsSwitch }: ScorecardRow): string {
+  if (!needsSwitch) return ''
+  return kind === 'datacenter' ? ' once its clients switch' : ' once its clients switch to another datacenter'
 }
 
 function describeUnits(unit: FailureUnit, spread: FailureSpread): Pick<RowParts, 'article' | 'units'> {

@@ -218,12 +218,12 @@ function describeEffect({ outcome, isDoubted }: SummarizedResult, requests: stri
   return outcome.verdict === 'fails' ? `${requests} fail` : `${share} of the data is unavailable for ${requests}`
 }
 
-const numeralLevels: ReadonlySet<string> = new Set(['ONE', 'TWO', 'THREE'])
+export const isNumeralLevel = (level: string): boolean => ['ONE', 'TWO', 'THREE'].includes(level)
 
 /** Returns text such as `QUORUM reads and writes`. Avoids `TWO reads`, which looks like a count of requests. */
 export function describeOperations({ operations, levels }: Pick<RequestGroup, 'operations' | 'levels'>): string {
   const nouns = formatList(operations.map(operation => requestOperationNouns[operation]))
-  if (levels.every(level => numeralLevels.has(level))) return msg`${nouns} at consistency [level|levels] ${levels}`
+  if (levels.every(isNumeralLevel)) return msg`${nouns} at consistency [level|levels] ${levels}`
   return `${formatList(levels, 4)} ${nouns}`
 }
 

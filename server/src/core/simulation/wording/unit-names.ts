@@ -2,10 +2,18 @@
 
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { FailureUnit } from '../../analysis/network/reachability.ts'
+import { getShownName } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 
 export function formatUnitName(unit: FailureUnit): string {
   if (unit.kind === 'rack') return `${unit.datacenter}/${unit.rack}`
   return 'between' in unit ? unit.between.join('/') : unit.name
+}
+
+/** Returns the unit under the name that people read. */
+export function toShownUnit({ nodes }: Cluster, unit: FailureUnit): FailureUnit {
+  const node = unit.kind === 'node' && nodes.find(({ name }) => name === unit.name)
+  return node ? { kind: 'node', name: getShownName(node) } : unit
 }
 
 export const describeFailureUnit = (unit: FailureUnit): string => `${unit.kind} ${formatUnitName(unit)}`

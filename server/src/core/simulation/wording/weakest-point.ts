@@ -4,40 +4,67 @@ import { type FailureUnit, resolveFailureUnits } from '../../analysis/network/re
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
 import { msg } from '../../format/message-template.ts'
-import { assessRequest } from '../assessment/assess-request.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { assessRequest, type RequestAssessment } from '../assessment/assess-request.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
 import { findTightestReplicaRequirement } from '../assessment/tightest-requirement.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Assessment, RequestResult } from '../verdict/assess-failure.ts'
 import { nameTruncation } from './operation-nouns.ts'
+import { nameKeyspaces } from './request-names.ts'
 import { describeTopologyChanges } from './topology-changes.ts'
-import { describeFailureUnit } from './unit-names.ts'
-import { nameKeyspaces, selectWorstResults } from './verdict-messages.ts'
+import { describeFailureUnit, toShownUnit } from './unit-names.ts'
+import { selectWorstResults } from './verdict-messages.ts'
 
 /** Returns a noun phrase such as `RF 2 of keyspace sessions`. `assessment` is that of the failure of `unit`. */
 export function describeWeakestPoint(scenario: Scenario, unit: FailureUnit, assessment: Assessment): string {
   const results = selectWorstResults(assessment)
-  const request = results[0]!
-  const { source, unmet, hasNoCoordinator, client, failover, outcome } = request
   const down = scenario.savedState?.down ?? []
-  if (down.length > 0 && survivesAlone(scenario, unit, request))
-    return msg`[node|nodes] ${down}, which [is|are] down now`
+  return down.length > 0 && assessAlone(scenario, unit, results[0]!)?.result === 'ok'
+    ? msg`[node|nodes] ${down}, which [is|are] down now`
+    : describeCause(scenario, unit, results)
+}
+
+function describeCause(scenario: Scenario, unit: FailureUnit, results: readonly RequestResult[]): string {
+  const request = results[0]!
+  const { source, unmet, hasNoCoordinator, client, outcome } = request
   if (unit.kind === 'gateway' || unit.kind === 'tunnel') return `${describeFailureUnit(unit)}, which has no backup`
   if (request.operation === 'truncate') return nameTruncation(request)
   if (outcome.changingNodes) return `the pending replicas while ${describeTopologyChanges(outcome.changingNodes)}`
+  if (unmet?.dependency.kind === 'role' && unmet.dependency.isSuperuser && spansDatacenters(unit))
+    return 'logging in as `cassandra`, whose role is read at QUORUM'
   if (source === 'login' || unmet?.dependency.kind === 'role') return 'the replication of system_auth'
   if (unmet) return `the materialized views of ${nameKeyspaces(results)}`
   if (!hasNoCoordinator) return describeReplicaCause(scenario, unit, results)
   if (unit.kind !== 'datacenter')
     return `the only ${unit.kind} of datacenter ${client}${refusesClients(scenario, client) ? ' that accepts clients' : ''}`
-  return `clients in ${client} without a ${failover.length > 0 ? 'working ' : ''}failover`
+  return describeStrandedClients(scenario, unit, request)
 }
 
-function survivesAlone(scenario: Scenario, unit: FailureUnit, request: RequestResult): boolean {
+const spansDatacenters = ({ kind }: FailureUnit): boolean => kind === 'datacenter' || kind === 'link'
+
+/** Leaves out the nodes that are down now. */
+function assessAlone(scenario: Scenario, unit: FailureUnit, request: RequestResult): RequestAssessment | undefined {
   const { topology, network } = getClusterAnalysisInput(scenario.cluster)
   const { failure } = resolveFailureUnits(topology, network, [unit])
-  return assessRequest({ basis: scenario, failure, dependencies: 'stated' }, request)?.result === 'ok'
+  return assessRequest({ basis: scenario, failure, dependencies: 'stated' }, request)
+}
+
+/** If the clients would fail in every other datacenter too, a failover is not enough, so both causes are named. */
+function describeStrandedClients(scenario: Scenario, unit: FailureUnit, request: RequestResult): string {
+  const { unmet: _, ...sent } = request
+  const stranded = `clients in ${request.client} without a ${request.failover.length > 0 ? 'working ' : ''}failover`
+
+  const elsewhere = scenario.cluster.datacenters.flatMap(({ name }) => {
+    const moved = { ...sent, client: name, failover: [] }
+    const assessment = name === request.client ? undefined : assessAlone(scenario, unit, moved)
+    return assessment ? { ...moved, ...assessment } : []
+  })
+  const [first] = elsewhere
+  if (!first || elsewhere.some(({ result, hasNoCoordinator }) => result !== 'fails' || hasNoCoordinator))
+    return stranded
+  return `${describeCause(scenario, unit, [first])}, and ${stranded}`
 }
 
 function describeReplicaCause({ cluster }: Scenario, unit: FailureUnit, results: readonly RequestResult[]): string {
@@ -51,13 +78,32 @@ function describeReplicaCause({ cluster }: Scenario, unit: FailureUnit, results:
   if (batchlog) return `the logged batches of ${keyspaces}, which are first stored on other nodes`
   if (level === 'ALL') return `consistency level ALL on ${keyspaces}`
   if (rf === 0) return `${keyspaces} without replicas in ${datacenter}`
-  if (needed >= rf) return `RF ${rf} of ${keyspaces}`
+  if (needed >= rf) {
+    // A higher RF alone repairs nothing where no node is left to hold the new replica.
+    const isFull = !cluster.hasAssumedNodes && nodes.length <= rf
+    return msg`RF ${rf} of ${keyspaces}${isFull && msg` on only ${nodes.length} [node|nodes]`}`
+  }
+
   const shortage = msg`only ${nodes.length} [node|nodes] for RF ${rf} of ${keyspaces}`
   if (unit.kind === 'node' && needed >= cluster.nodes.length) return shortage
+  if (spansDatacenters(unit)) return describeDatacenterCause(cluster, unit, results)
   if (isSimple && (unit.kind !== 'node' || datacenter !== null)) return `SimpleStrategy in ${keyspaces}`
-  if (unit.kind === 'datacenter' || unit.kind === 'link')
-    return isLocalLevel(level) ? describeFailureUnit(unit) : `${level} across datacenters on ${keyspaces}`
   if (needed >= nodes.length) return shortage
-  if (unit.kind === 'node' || alive >= needed) return describeFailureUnit(unit)
+  if (unit.kind === 'node' || alive >= needed) return describeFailureUnit(toShownUnit(cluster, unit))
   return `${rf - alive} of the ${rf} replicas of ${keyspaces} in one ${unit.kind}`
+}
+
+function describeDatacenterCause(
+  { datacenters }: Cluster,
+  unit: FailureUnit,
+  results: readonly RequestResult[],
+): string {
+  const { level, replication } = results[0]!
+  const keyspaces = nameKeyspaces(results)
+  const across = `${level} across datacenters on ${keyspaces}`
+  if (replication.kind !== 'simple') return isLocalLevel(level) ? describeFailureUnit(unit) : across
+
+  // With two datacenters, no strategy keeps a majority in both.
+  const needsMajority = datacenters.length === 2 && (level === 'QUORUM' || level === 'SERIAL')
+  return needsMajority ? `SimpleStrategy, and ${across}` : `SimpleStrategy in ${keyspaces}`
 }

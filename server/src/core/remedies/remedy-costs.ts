@@ -1,0 +1,122 @@
+/** What a remedy costs. Hardware, time and latency are details, but a risk or a weaker guarantee is always shown. */
+
+import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { type DiskForecast, describeDiskUse } from '../changes/disk-forecast.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { unique } from '../collections/lists.ts'
+import { msg } from '../format/message-template.ts'
+import { capitalize, formatList } from '../format/text-format.ts'
+import {
+  formatDatacenters,
+  hasDatacenter,
+  isLowering,
+  isWeaker,
+  listFactorChanges,
+  listNewRacks,
+  losesCopies,
+} from './change-facts.ts'
+import { compareLevels, usesLocalLevel } from './client-candidates.ts'
+import type { Goal } from './goals.ts'
+import {
+  type AddedNode,
+  type ChangeTarget,
+  findFactors,
+  type LevelChange,
+  listLevelChanges,
+  type RemedyChange,
+} from './remedy-change.ts'
+import type { SideEffects } from './side-effects.ts'
+
+interface Cost {
+  readonly text: string
+  /** It is a risk or a weaker guarantee, which the title does not name. */
+  readonly isCaution: boolean
+}
+
+const caution = (text: string): Cost => ({ text, isCaution: true })
+
+export function listCosts(
+  goal: Goal,
+  change: RemedyChange,
+  { findings, losesRemoteWrites }: SideEffects,
+  forecasts: readonly DiskForecast[],
+): readonly Cost[] {
+  const { keyspace } = goal
+  const { addNodes = [], failover } = change
+  const factors = listFactorChanges(keyspace, change.replication)
+  const raised = factors.filter(({ from, to }) => from > 0 && to > from)
+  const filled = factors.filter(({ from }) => from === 0).map(({ datacenter }) => datacenter)
+  const levels = listLevelChanges(keyspace, change)
+  const isSpread = Object.keys(change.replication ?? {}).length > 1 || findFactors(keyspace)?.size !== 1
+  const usesRemoteLevel = goal.requests.some(({ level }) => !isLocalLevel(level))
+  const leavesDatacenter = levels.some(({ level, to }) => !isLocalLevel(to) && (isLocalLevel(level) || level === 'ONE'))
+  const warning = findings.find(({ severity }) => severity === 'warning')
+  const growth = [...groupBy(raised, ({ from, to }) => Math.round((100 * (to - from)) / from))].map(
+    ([percent, group]) =>
+      `${percent} % more data ${addNodes.length > 0 ? 'in' : 'per node in'} ${formatDatacenters(group)}`,
+  )
+  const costs = [
+    addNodes.length > 0 &&
+      msg`Needs ${addNodes.length} new [machine|machines]${needsZones(goal, addNodes) && ', and a new zone for each new rack'}.`,
+    listNewRacks(keyspace.cluster!, addNodes).length > 0 &&
+      caution('The first node of a new rack can receive a full copy of the data.'),
+    growth.length > 0 && `The keyspace has ${formatList(growth, 5)}, and needs a full repair.`,
+    filled.length > 0 &&
+      msg`[Datacenter|Datacenters] ${filled} [gets|get] a copy of the keyspace, which needs a rebuild.`,
+    change.replication &&
+      !findFactors(keyspace) &&
+      'Replicas can move to other nodes, which needs a full repair and a cleanup.',
+    losesCopies(keyspace, change) && 'The data has fewer copies.',
+    factors.some(isLowering) && 'The change needs a repair and a cleanup.',
+    change.authReplication && caution('Requests can fail until the repair of system_auth ends.'),
+    change.authRead && 'The setting needs a rolling restart. A node may miss a changed password until a repair.',
+    keyspace.cluster!.datacenters.length > 1 &&
+      isSpread &&
+      (leavesDatacenter || (filled.length > 0 && usesRemoteLevel && levels.length === 0)) &&
+      'Requests can wait for a round trip to another datacenter.',
+    ...listLevelCosts(
+      levels.filter(({ kind }) => kind !== 'serial'),
+      losesRemoteWrites,
+    ),
+    change.serial && caution('Transactions from two datacenters can both succeed, even if they conflict.'),
+    failover && describeFailoverCost(goal, change),
+    warning && caution(`A warning remains: ${warning.headline}.`),
+    ...forecasts.map(forecast => caution(describeForecast(goal, forecast))),
+  ]
+  return costs.flatMap(cost => (typeof cost === 'string' ? { text: cost, isCaution: false } : cost || []))
+}
+
+function describeFailoverCost(goal: Goal, change: RemedyChange): Cost | string {
+  return usesLocalLevel(goal, change)
+    ? caution('After a failover, reads may miss the latest local writes.')
+    : 'After a failover, requests travel further.'
+}
+
+function needsZones({ keyspace: { cluster } }: ChangeTarget, addNodes: readonly AddedNode[]): boolean {
+  const hasNewRack = listNewRacks(cluster!, addNodes).length > 0 || !hasDatacenter(cluster!, addNodes[0]!.datacenter)
+  return hasNewRack && cluster!.nodes.some(({ zone }) => zone.kind === 'known')
+}
+
+/** Reads that see the latest write from their own datacenter still do, or the change would be no remedy. */
+function listLevelCosts(levels: readonly LevelChange[], isInTitle: boolean): readonly (Cost | string | false)[] {
+  if (levels.length === 0) return []
+  const weaker = levels.filter(isWeaker)
+  const isStronger = levels.some(level => compareLevels(level) > 0)
+  if (weaker.length === 0 && !isStronger)
+    return [isLocalLevel(levels[0]!.to) ? 'Only local replicas can answer.' : 'Any datacenter can answer.']
+  const weakerKinds = unique(weaker.map(({ kind }) => `${kind}s`))
+  const isLocal = weaker.some(({ level, to }) => isLocalLevel(to) && !isLocalLevel(level))
+  return [
+    weaker.length > 0 && msg`${isLocal ? 'Only local' : 'Fewer'} replicas confirm ${weakerKinds}.`,
+    isLocal && !isInTitle && caution('Reads in another datacenter may be stale.'),
+    isStronger && `${weaker.length > 0 ? 'Other requests' : 'Requests'} need more replicas.`,
+  ]
+}
+
+/** The new nodes of a remedy have no names yet. */
+function describeForecast({ keyspace }: ChangeTarget, forecast: DiskForecast): string {
+  const { node, datacenter, verdict } = forecast
+  const subject = keyspace.cluster!.nodes.includes(node) ? `node ${node.name}` : `a new node in ${datacenter.name}`
+  const condition = verdict === 'overfull' ? 'without larger volumes, ' : ''
+  return describeDiskUse(forecast, forecast.use!, capitalize(condition + subject))
+}

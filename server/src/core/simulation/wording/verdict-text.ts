@@ -1,0 +1,151 @@
+/**
+ * The parts of a verdict. Each says one thing, and the terminal, Markdown, JSON and the panel only arrange them.
+ *
+ *     OK  With datacenter dublin down, LOCAL_QUORUM on keyspace shop works in london.     headline
+ *         Clients in dublin must switch to london.                                        conditions
+ *         Assumed: that consistency level; at least 3 nodes in london.                    assumptions
+ */
+
+import { unique } from '../../collections/lists.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { type AssessedCluster, type Assessment, canWork, countsForVerdict } from '../verdict/assess-failure.ts'
+import { losesOnlyOwnSite } from '../verdict/lost-sites.ts'
+import type { GateInput } from '../verdict/outage-gate.ts'
+import { awaitsLogin, hasOnlyLoginProblems, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
+import { findWorkingLevels } from '../verdict/working-levels.ts'
+import { describeIndexQueries, describeUnknownRoles } from './dependency-messages.ts'
+import { describeDoubts, describeSplit, describeWorkingLevels, formatDoubt } from './doubt-messages.ts'
+import { describeDriverFailover } from './gate-messages.ts'
+import { nameKeyspaces } from './request-names.ts'
+import { describeEnoughReplicas, describeScope, describeSuccess, describeSwitch } from './success-messages.ts'
+import { describeTrafficMove } from './summary-lines.ts'
+import { formatAssumptions, listVerdictAssumptions, type VerdictAssumption } from './verdict-assumptions.ts'
+import { describeWorstProblem, isOtherwiseCertain, selectWorstResults } from './verdict-messages.ts'
+
+export interface VerdictText {
+  /** The failure, the requests and the result. */
+  readonly headline: string
+  /** Why requests fail, if the replicas do not show it, and what else follows. */
+  readonly reason?: string
+  /** What leaves the result unknown, and how to supply it. */
+  readonly doubt?: string
+  readonly conditions: readonly VerdictCondition[]
+  readonly decidingAssumptions: readonly VerdictAssumption[]
+}
+
+/** A sentence on what people must do for a result, or on what it does not cover. */
+export interface VerdictCondition {
+  readonly kind: 'switch' | 'driver' | 'scope'
+  readonly text: string
+}
+
+/** Lists the lines that stand directly below the headline. */
+export function listVerdictDetails({ reason, doubt, conditions, decidingAssumptions }: VerdictText): readonly string[] {
+  return [reason, doubt, ...conditions.map(({ text }) => text), formatAssumptions(decidingAssumptions)].flatMap(
+    line => line || [],
+  )
+}
+
+/** `situation` is a phrase such as `With node db1 down`. */
+export function describeVerdict(situation: string, input: GateInput): VerdictText {
+  const { subject, assessment, failure } = input
+  const { text, reason, namesLevels = false } = describeResult(input)
+  const reasons = joinSentences(
+    reason,
+    assessment.result === 'fails' && describeSplit(assessment.doubts)?.concat('.'),
+    describeIndexQueries(assessment.results),
+  )
+  const doubt = assessment.result === 'unknown' && describeFirstDoubt(subject, assessment)
+
+  return {
+    headline: `${situation}, ${text}.`,
+    ...(reasons !== '' && { reason: reasons }),
+    ...(doubt && { doubt }),
+    conditions: canWork(assessment) || lacksOnlyLogins(assessment) ? listConditions(input) : [],
+    decidingAssumptions: listVerdictAssumptions(subject, [assessment], { failure, namesLevels }),
+  }
+}
+
+function listConditions(input: GateInput): readonly VerdictCondition[] {
+  const { subject, assessment } = input
+  const candidates = [
+    ['switch', describeSwitch(assessment)],
+    ['driver', describeDriverFailover(input)],
+    ['scope', describeScope(subject)],
+  ] as const
+  return candidates.flatMap(([kind, text]) => (text ? { kind, text } : []))
+}
+
+interface ResultClause {
+  readonly text: string
+  readonly reason?: string | false
+  readonly namesLevels?: boolean
+}
+
+function describeResult(input: GateInput): ResultClause {
+  const { subject, assessment } = input
+  if (assessment.result === 'ok') return describeSuccess(subject, assessment)
+  if (lacksOnlyLogins(assessment)) {
+    const replicas = describeEnoughReplicas(subject, assessment)
+    return { ...replicas, text: `${replicas.text}, but logins may fail` }
+  }
+
+  const [first] = selectWorstResults(assessment)
+  if (!first || (hasOnlyLoginProblems(assessment) && assessment.doubts.length > 0)) return describeKnownPart(input)
+  if (losesOnlyOwnSite(first) && first.chronic !== 'same') return describeOnlyOwnSite(subject, assessment)
+
+  const { effect, cause, namesLevels } = describeWorstProblem(subject, assessment)!
+  const reason = joinSentences(
+    cause !== undefined && !(awaitsLogin(first) && assessment.result === 'unknown') && `That is because ${cause}.`,
+    assessment.result === 'fails' && first.result === 'unknown' && 'Other requests fail in any case.',
+  )
+  const text = first.chronic === 'same' ? `nothing fails that works with all nodes up. As before, ${effect}` : effect
+  return { text, reason, namesLevels }
+}
+
+/** No request is known to have a problem, but the input is in doubt. */
+function describeKnownPart({ subject, assessment, failure }: GateInput): ResultClause {
+  const { levels, clientDatacenters } = subject.selection
+  const chosen = msg`${levels && msg` at ${levels}`}${clientDatacenters && msg` for clients in ${clientDatacenters}`}`
+  if (assessment.doubts.length === 0) return { text: `some requests${chosen} cannot be simulated` }
+
+  const working = findWorkingLevels(subject, assessment, [failure])
+  const known = describeWorkingLevels(working, nameKeyspaces(subject.expected.requests))
+  return { text: `${known ? `${known}. But the` : 'the'} result is unknown${chosen}` }
+}
+
+function describeOnlyOwnSite({ selection: { levels } }: AssessedCluster, assessment: Assessment): ResultClause {
+  const stranded = assessment.results.filter(request => losesOnlyOwnSite(request) && countsForVerdict(request))
+  const sites = unique(stranded.map(({ client }) => client))
+  const level = levels && msg` at ${levels}`
+  if (assessment.trafficMovesTo)
+    return {
+      text: msg`the application in ${sites} ${describeTrafficMove(assessment.trafficMovesTo)}${level && `,${level}`}`,
+      reason: `Until then, it has no node left for ${nameKeyspaces(stranded)}.`,
+    }
+
+  const isAdded = assessment.results.some(request => request.chronic && countsForVerdict(request))
+  const fail = `${isOtherwiseCertain(assessment) ? '' : 'are known to '}${isAdded ? 'start to ' : ''}fail`
+  return {
+    text: msg`only the clients in ${sites} ${fail}${level}`,
+    reason: `They have no node left for ${nameKeyspaces(stranded)}.`,
+  }
+}
+
+/** Checks whether the verdict says that the replication of system_auth is unknown. */
+export function statesUnknownRoles({ scenario }: AssessedCluster, assessment: Assessment): boolean {
+  const [first] = selectWorstResults(assessment)
+  return (
+    assessment.result === 'unknown' &&
+    assessment.doubts.length === 0 &&
+    !!scenario.logins?.isAssumed &&
+    !!first &&
+    awaitsLogin(first)
+  )
+}
+
+function describeFirstDoubt(subject: AssessedCluster, assessment: Assessment): string | false {
+  if (statesUnknownRoles(subject, assessment)) return describeUnknownRoles(subject.scenario, assessment.results)
+  const [first] = describeDoubts(assessment.doubts)
+  return first !== undefined && formatDoubt(first)
+}

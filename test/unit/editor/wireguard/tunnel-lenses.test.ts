@@ -1,0 +1,21 @@
+/** The lens of a peer says what the loss of its tunnel does. */
+import { expect, test } from 'vitest'
+import { buildSnapshot } from '../../../support/check.ts'
+import { getCodeLenses } from '../../../support/code-lenses.ts'
+import { parseFixture } from '../../../support/fixture.ts'
+import { readFolder } from '../../../support/read-corpus.ts'
+
+function listTitles(level: string): readonly string[] {
+  const files = readFolder('samples/two-datacenters').map(({ path, text }) => ({
+    path,
+    text: path === 'foretell.yaml' ? `workloads:\n  - { keyspace: shop, read: ${level}, write: ${level} }\n` : text,
+  }))
+  const snapshot = buildSnapshot(parseFixture(files.map(({ path, text }) => `#- ${path}\n${text}`).join('')))
+  const { path } = files.find(file => file.path.endsWith('db1/wg0.conf'))!
+  return getCodeLenses(snapshot, path).map(({ title }) => title)
+}
+
+test('a tunnel to another datacenter matters only to a level that crosses it', () => {
+  expect(listTitles('LOCAL_QUORUM')).toContain('Without the tunnel to db4: requests succeed')
+  expect(listTitles('QUORUM')).toContainEqual(expect.stringMatching(/^Without the tunnel to db4: shop partly fails/))
+})
