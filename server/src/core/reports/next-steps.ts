@@ -90,7 +90,8 @@ function toStep(
 }
 
 const describeTrafficStep = (target: string): ReportStep => ({
-  action: 'To survive a lost datacenter, move its traffic with a load balancer or DNS. This shows how to declare that:',
+  action:
+    'To survive a lost datacenter, move its traffic with a load balancer or DNS. For the lines that declare this in foretell.yaml, run:',
   command: `\`foretell simulate --lose ${target} --fail-on-outage\``,
   notes: [],
 })

@@ -10,6 +10,7 @@ import type { Failure } from '../../analysis/network/reachability.ts'
 import { getSerialReadLevel, isLocalLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
+import { unique } from '../../collections/lists.ts'
 import { hasRemoteNodes } from '../../model/client/client-routing.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import type { Dependency } from '../requests/dependencies.ts'
@@ -187,13 +188,12 @@ function findUnmetDependency(
   { clientDatacenter: datacenter, verdict: ofReplicas }: ExplainedOutcome,
 ): UnmetDependency | undefined {
   const { basis, failure, dependencies } = simulated
-  const judge = canPairViews(simulated) ? judgeViews : judgeAssumedViews
   const unmet = listDependencies(basis, request, dependencies).flatMap((dependency): UnmetDependency | [] => {
     if (dependency.kind === 'views') {
       const write = dependency.isReadRepair ? toReadRepair(request) : request
       const verdict =
         ofReplicas === 'survives' &&
-        judge(getSimulatedCluster(basis), failure, { ...write, client: datacenter }, dependency)
+        chooseViewJudge(simulated)(getSimulatedCluster(basis), failure, { ...write, client: datacenter }, dependency)
       // No input shows whether replicas differ.
       return verdict && verdict !== 'survives'
         ? { dependency, verdict: dependency.isReadRepair ? 'unknown' : verdict }
@@ -216,13 +216,14 @@ const toReadRepair = (read: ClientRequest): ClientRequest => ({
   level: isSerialLevel(read.level) ? getSerialReadLevel(read.level) : read.level,
 })
 
-/** Checks that the nodes and racks are not in doubt wherever the failure takes some of the nodes. */
-function canPairViews({ basis: { cluster }, failure }: SimulatedFailure): boolean {
+/** Partners are known only if the nodes and racks are, wherever the failure takes some of the nodes. */
+function chooseViewJudge({ basis: { cluster }, failure }: SimulatedFailure): typeof judgeViews {
   const { topology } = getClusterAnalysisInput(cluster)
   const { sites } = getKnowledge(cluster)
   const split = listSingleLostNodes(topology, failure).map(node => topology.nodes[node]!.datacenter)
-  if (cluster.hasAssumedNodes && split.length === 0) return false
-  return split.every(site => !isAssumedSite(cluster, site) && sites.get(site)?.racks !== 'some')
+  const isKnown = (site: string): boolean => !isAssumedSite(cluster, site) && sites.get(site)?.racks !== 'some'
+  const canPair = split.length === 0 ? !cluster.hasAssumedNodes : unique(split).every(isKnown)
+  return canPair ? judgeViews : judgeAssumedViews
 }
 
 /** The real nodes decide which replicas are partners. They are in one datacenter, and fail together with it. */

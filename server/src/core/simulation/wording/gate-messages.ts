@@ -177,7 +177,7 @@ export function listFailureHints({ subject, assessment }: GateInput): Sentences 
     failing.some(({ hasNoCoordinator, client }) => hasNoCoordinator && refusesClients(subject.scenario, client)) &&
       'The other nodes have their native transport off. Run `nodetool enablebinary` on them first.',
     failing.some(({ operation }) => operation === 'truncate') &&
-      'If no TRUNCATE will run meanwhile, check only the other requests with `--operation`.',
+      'If no TRUNCATE will run meanwhile, check only the other requests with `--operation`, such as `--operation read --operation write`.',
     failing.length < requests.length &&
       failing.some(({ isDeclared }) => !isDeclared) &&
       joinSentences(

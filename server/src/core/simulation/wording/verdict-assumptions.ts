@@ -133,7 +133,8 @@ function listSuccessAssumptions(
 ): readonly Candidate[] {
   const { topology, network, isNetworkKnown } = getClusterAnalysisInput(cluster)
   const lostSites = topology.datacenters.filter(name => failure && isDatacenterDown(topology, failure, name))
-  const assumedUp = savedState?.assumedUp ?? []
+  const lost = new Set([...(failure?.hosts ?? [])].map(host => topology.nodes[host]?.name))
+  const assumedUp = (savedState?.assumedUp ?? []).filter(({ name }) => !lost.has(name))
   const settings = listAssumedClientSettings(cluster)
     .filter(({ keyspace }) => expected.coversKeyspace(keyspace))
     .map(({ noun, variable }) =>

@@ -10,11 +10,12 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { type AssessedCluster, type Assessment, canWork, countsForVerdict } from '../verdict/assess-failure.ts'
 import { losesOnlyOwnSite } from '../verdict/lost-sites.ts'
+import { isSplitDoubt } from '../verdict/network-doubts.ts'
 import type { GateInput } from '../verdict/outage-gate.ts'
 import { awaitsLogin, hasOnlyLoginProblems, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
 import { findWorkingLevels } from '../verdict/working-levels.ts'
 import { describeIndexQueries, describeUnknownRoles } from './dependency-messages.ts'
-import { describeDoubts, describeSplit, describeWorkingLevels, formatDoubt } from './doubt-messages.ts'
+import { describeDoubts, describeWorkingLevels, formatDoubt } from './doubt-messages.ts'
 import { describeDriverFailover } from './gate-messages.ts'
 import { nameKeyspaces } from './request-names.ts'
 import { describeEnoughReplicas, describeScope, describeSuccess, describeSwitch } from './success-messages.ts'
@@ -50,9 +51,10 @@ export function listVerdictDetails({ reason, doubt, conditions, decidingAssumpti
 export function describeVerdict(situation: string, input: GateInput): VerdictText {
   const { subject, assessment, failure } = input
   const { text, reason, namesLevels = false } = describeResult(input)
+  const [split] = describeDoubts(assessment.doubts.filter(isSplitDoubt).slice(0, 1))
   const reasons = joinSentences(
     reason,
-    assessment.result === 'fails' && describeSplit(assessment.doubts)?.concat('.'),
+    assessment.result === 'fails' && split && formatDoubt({ ...split, help: '' }),
     describeIndexQueries(assessment.results),
   )
   const doubt = assessment.result === 'unknown' && describeFirstDoubt(subject, assessment)
