@@ -132,8 +132,11 @@ function renderOneRing(
   down: readonly string[],
   select: (position: number) => void,
 ): HTMLElement {
-  const labels = abbreviateNodeNames([[...new Set(arcs.flatMap(({ owner }) => owner ?? []))]], 8)
-  const shapes = arcs.map(({ start, share, unavailable, position, owner }) => {
+  const labels = abbreviateNodeNames(
+    [[...new Set(arcs.flatMap(({ owner, shownOwner = owner }) => shownOwner ?? []))]],
+    8,
+  )
+  const shapes = arcs.map(({ start, share, unavailable, position, owner, shownOwner = owner }) => {
     const [x, y] = locate(start + share, radius + 17)
     const isReplica = steps.some(({ replica }) => replica === owner)
     const label = {
@@ -152,7 +155,8 @@ function renderOneRing(
           class: 'token',
           d: `M${locate(start + share, radius - 8)}L${locate(start + share, radius + 10)}`,
         }),
-      owner && createSvgElement('text', label, `${down.includes(owner) ? '✕' : ''}${labels.get(owner) ?? owner}`),
+      owner &&
+        createSvgElement('text', label, `${down.includes(owner) ? '✕' : ''}${labels.get(shownOwner!) ?? shownOwner}`),
     )
   })
   const pointer = `${traceArc(selected.start, selected.share, radius - 13)}L0,0Z`

@@ -1,5 +1,6 @@
 /** What is known about one datacenter, client or host gives answers, whatever is unknown about the others. */
 import { expect, test } from 'vitest'
+import { ask, load } from '../../support/ask-panel.ts'
 import { designCluster, type Files, layouts, open, writeSettings } from '../../support/cluster-layouts.ts'
 
 const design = designCluster({ sizes: [6, 3] })
@@ -142,6 +143,17 @@ test.each([0, 1, 6])('one host shows that the single seed %i cannot serve two da
   if (index === 0) expect(listRules(part, 'replication/')).toContain('replication/unknown-datacenter')
   else expect(listRules(part, 'seeds/').sort()).toEqual(expected)
   expect(listRules({ ...part, ...counts }, 'seeds/').sort()).toEqual(expected)
+})
+
+test('the ring calls assumed nodes after their datacenter, as the map does', () => {
+  const files = { ...schema, ...layouts.folders({ ...design, hosts: design.hosts.slice(1, 2) }) }
+  const snapshot = load(Object.entries(files).map(([path, text]) => ({ path, text })))
+  const sentences = JSON.stringify(ask(snapshot, { ring: { keyspace: 'mail' } }).ring)
+    .match(/"says":"[^"]*/g)!
+    .join()
+
+  expect(sentences).toContain('gent-1')
+  expect(sentences).not.toMatch(/assumed\d/)
 })
 
 test('one host with a seed for each datacenter gets no finding about seeds', () => {

@@ -49,7 +49,7 @@ test.each([
 ])('no weaker level is suggested for %s with %s', (level, factors) => {
   expect(listMessages('failure/lost-with-one-node', workspace('2x3', factors, level))).toEqual([
     expect.stringMatching(
-      /existing data\. Raise RF to 3 with `foretell plan [^`]* --dc dc1 --to 3`\. This needs 3 nodes in dc1, [^.]+\.$/,
+      /existing data\. Raise RF to 3 with `foretell plan [^`]* --dc dc1 --to 3`\. This needs 3 nodes in dc1\. Read at a quorum[^.]+\.$/,
     ),
   ])
 })

@@ -9,6 +9,7 @@ import { findRingPosition } from '../../analysis/ring/token-ring.ts'
 import { keepBest, sumBy } from '../../collections/lists.ts'
 import type { Result } from '../../control-flow/result.ts'
 import { ok } from '../../control-flow/result.ts'
+import { getShownName } from '../../format/message-template.ts'
 import { formatPercent } from '../../format/percent.ts'
 import type { Table } from '../../model/cluster/cluster.ts'
 import { isClusterComplete } from '../../model/cluster/knowledge.ts'
@@ -63,6 +64,8 @@ export interface RingArc extends RingSpan {
   readonly unavailable: number
   /** The node of this ring whose token ends the arc. Set only if there are few. */
   readonly owner?: string
+  /** Its name for people. */
+  readonly shownOwner?: string
 }
 
 const maxArcs = 360
@@ -158,12 +161,13 @@ function listArcs(
       number,
     ]
     const hasLabel = step === 1 && part.at.length <= maxLabels && part.at.includes(first)
+    const owner = topology.nodes[owners[first]!]!
     arcs.push({
       position: lost[0] ?? first,
       start,
       share,
       unavailable,
-      ...(hasLabel && { owner: topology.nodes[owners[first]!]!.name }),
+      ...(hasLabel && { owner: owner.name, shownOwner: getShownName(owner) }),
     })
     start += share
   }
