@@ -128,7 +128,7 @@ test('the lens of a keyspace stays, shows the change, and leaves room for one mo
   expect(await listLenses('schema.cql')).toEqual(['0 LOCAL_QUORUM tolerates 1 node → 0', '0 Simulate failure…'])
   expect((await compare()).lenses.map(({ room }) => room)).toEqual([1])
   await lsp.request(compareRequest, {})
-  expect((await listLenses('schema.cql'))[0]).toBe('0 LOCAL_QUORUM fails with one node down')
+  expect((await listLenses('schema.cql'))[0]).toBe('0 LOCAL_QUORUM fails with one node down in dc1')
 })
 
 describe('unfinished text', () => {

@@ -5,6 +5,7 @@ import { text } from '../../format/text.ts'
 import { formatIpAddress, getAddressWidth, isSamePrefix, toIpPrefix } from '../../ip/ip-network.ts'
 import { peerEntity, settingEntity } from '../../model/entity.ts'
 import { findFilePublicKey } from '../../model/mesh/wireguard-keys.ts'
+import { isInTemplateBranch } from '../../validation/cassandra-yaml/template-branches.ts'
 import { defineRule } from '../rule.ts'
 import { deleteLines } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
@@ -81,8 +82,16 @@ PersistentKeepalive = 25
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const terms = getWireGuardTerms(parsed)
-    const ownKey = findFilePublicKey(parsed)
-    const addresses = parsed.interface.addresses.map(address => toIpPrefix(address, getAddressWidth(address.family)))
+
+    // A template may have a branch for each host, so such a line may be that of the peer.
+    const hasOwnKey = !parsed.interface.settings.some(
+      ({ key, valueSpan }) => key === 'PrivateKey' && isInTemplateBranch(valueSpan),
+    )
+    const ownKey = hasOwnKey ? findFilePublicKey(parsed) : undefined
+    const addresses = parsed.interface.addresses
+      .filter(({ span }) => !isInTemplateBranch(span))
+      .map(address => toIpPrefix(address, getAddressWidth(address.family)))
+
     for (const peer of parsed.peers) {
       if (ownKey !== undefined && peer.publicKey.kind === 'known' && peer.publicKey.value === ownKey) {
         yield {
