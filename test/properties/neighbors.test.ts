@@ -159,8 +159,8 @@ ${patches[patch] && `patches:\n  - target: { kind: K8ssandraCluster }\n    patch
     const { clusters } = run(two('nothing') + file).analysis.resilience()
     const verdicts = clusters.map(({ cluster, scorecard }) => {
       expect(scorecard[0]).toMatchObject({ failure: 'node', result: 'ok' })
-      const { headline } = run(two('nothing') + file).analysis.simulate({ cluster, lose: [] }).clusters[0]!
-      return headline.includes('ordinary nodes') ? 'assumed' : 'ok'
+      const { decidingAssumptions } = run(two('nothing') + file).analysis.simulate({ cluster, lose: [] }).clusters[0]!
+      return decidingAssumptions.some(({ text }) => text.includes('ordinary nodes')) ? 'assumed' : 'ok'
     })
     expect(verdicts.join(' ')).toBe(expected)
   })
