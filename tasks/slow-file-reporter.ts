@@ -5,7 +5,7 @@ import type { Reporter, TestModule } from 'vitest/node'
 /** A file is slow if it takes this share of the whole run, which holds on any machine. */
 const slowShare = 0.03
 
-/** These stay in `npm test` however long they take: the rules' examples, secrets, injection, and a module's only test. */
+/** These stay however long they take: the rules' examples, secrets, injection, and a module's only quick test. */
 const essentialPattern =
   /^(?:properties\/rules|scenarios\/secrets\/|unit\/cli\/output-injection|unit\/mcp\/tools|codebase\/architecture)/
 
