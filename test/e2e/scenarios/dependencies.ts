@@ -29,7 +29,7 @@ export async function run({ editor, step, picture, status, whatIf }: Stage): Pro
   await step('the panel gives no all-clear without the roles', async () => {
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^node db1/ }).click()
-    await whatIf.getByText('ok if roles can be read').first().waitFor()
+    await whatIf.getByText('ok if logins work').first().waitFor()
     await picture('panel')
   })
 }
