@@ -16,7 +16,7 @@ import {
 import { findInternodeAddress } from '../mesh/forwarding-tables.ts'
 import { findAllowedRoute, listHostPeers } from '../mesh/host-graph.ts'
 import type { Mesh, MeshHost, MeshPeer } from '../mesh/mesh.ts'
-import { getMeshAddressKeys, isSameAddress, toHostPrefix } from '../mesh/mesh-queries.ts'
+import { getMeshAddressKeys, isHostPrefix, isSameAddress, toHostPrefix } from '../mesh/mesh-queries.ts'
 import { enablesForwarding } from '../mesh/mesh-routes.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster } from './cluster.ts'
@@ -95,14 +95,12 @@ function viewFrom(host: MeshHost, members: readonly Member[]): HostView {
   }
 }
 
-const isOneAddress = ({ length, family }: IpPrefix): boolean => length === getAddressWidth(family)
-
 /** `Address = 10.8.1.1/32` names no network, so the addresses that share its first half count. */
 function findTunnelNetwork({ interfaces }: MeshHost, address: IpAddress): IpPrefix | undefined {
   const network = interfaces
     .flatMap(({ addresses }) => addresses)
     .find(own => isSameAddress(own.address, address))?.network
-  return network && isOneAddress(network) ? toIpPrefix(address, getAddressWidth(address.family) / 2) : network
+  return network && isHostPrefix(network) ? toIpPrefix(address, getAddressWidth(address.family) / 2) : network
 }
 
 function lacksPeers({ host, network, byPeer, unaddressed }: HostView): boolean {
@@ -140,9 +138,9 @@ function leadsToSeveral({ own, network, byPeer, unaddressed }: HostView, peer: M
   if (!own || unaddressed.length === 0) return false
 
   const prefixes = peer.prefixes.map(({ prefix }) => prefix)
-  if (!network) return forwards && !prefixes.every(isOneAddress)
+  if (!network) return forwards && !prefixes.every(isHostPrefix)
   const inside = prefixes.filter(prefix => prefixesOverlap(prefix, network))
-  return inside.length > 1 || !inside.every(isOneAddress)
+  return inside.length > 1 || !inside.every(isHostPrefix)
 }
 
 /** Lists the members that the host of a section may be, and those that may forward for it at the other end. */

@@ -61,7 +61,7 @@ export function findUncoveredAddresses(peer: MeshPeer): readonly InterfaceAddres
   )
 }
 
-const isHostPrefix = ({ length, family }: IpPrefix): boolean => length === getAddressWidth(family)
+export const isHostPrefix = ({ length, family }: IpPrefix): boolean => length === getAddressWidth(family)
 
 function listsOnlyWrongHosts(peer: MeshPeer, { family }: IpAddress): boolean {
   const { addresses, file } = peer.remote!
