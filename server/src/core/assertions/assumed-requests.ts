@@ -55,11 +55,15 @@ function listVariants(
 ): readonly KeyspaceRequest[] {
   const { operation, client, failover } = request
   const driver = workload.config?.failoverFrom?.profile
+
   switch (noun) {
     case 'keyspace':
       return []
     case 'local datacenter': {
       if (assertion.clientDatacenters.length > 0) return []
+
+      // Each other datacenter becomes the local one in turn. For a client in east that fails over to west, a driver
+      // whose local datacenter is west would fail over to east.
       const driverTargets = failover.length > 0 ? [client, ...failover] : []
       const targets = driver ? driverTargets : workload.failover
       return cluster.datacenters
@@ -73,9 +77,11 @@ function listVariants(
     case 'consistency level':
     case 'serial consistency level':
       if (assertion.level || !workload.config?.levelsFrom) return []
+      // The serial level matters only to lightweight transactions, and the ordinary level only to other requests.
       if ((operation === 'lwt') !== (noun === 'serial consistency level')) return []
       return listAllowedLevels(operation).map(level => changeRequest(request, { ...request, level }))
     case 'max-nodes-per-remote-dc':
+      // With another value of this option or the next, the driver might not fail over at all.
       return driver ? [{ ...request, failover: [] }] : []
     case 'allow-for-local-consistency-levels':
       return driver && isLocalLevel(request.level) ? [{ ...request, failover: [] }] : []

@@ -82,12 +82,17 @@ export function settleAssertion(
 
 function settle(cluster: Cluster, assertion: ValidAssertion, workspace: WorkspaceContext): AssertionResult {
   const result = evaluateAssertion(cluster, assertion)
+
+  // An assertion that holds may rest on stated facts that the files contradict. For `survives`, the assessment of the
+  // failure below finds those doubts.
   const unconfirmed = result.kind === 'holds' && assertion.kind !== 'survives' && findUnconfirmed(cluster)
   if (unconfirmed && unconfirmed.reason === 'contradicted')
     return createUndecidedResult(describeDoubts([unconfirmed])[0]!.cause)
   if (result.kind === 'holds' && assertion.kind === 'stored only in')
     return findResidencyDoubt(cluster, assertion, workspace) ?? result
   if (result.kind !== 'holds' || (assertion.kind !== 'survives' && assertion.kind !== 'stays local')) return result
+
+  // Prepare the same requests as the scorecard does, to find out what it would doubt.
   const scenario = buildScenario(cluster, { allUp: true, strict: 'other' })
   const selection = {
     ...toRequestSelection(assertion),
@@ -97,7 +102,9 @@ function settle(cluster: Cluster, assertion: ValidAssertion, workspace: Workspac
   const { simulated, topology, network } = getClusterAnalysisInput(scenario.cluster)
   if (assertion.kind === 'stays local') return settleLocality(subject)
   const { any, named } = assertion.failure
-  // Some doubts arise only with a failure of a certain kind.
+
+  // Some doubts arise only with a failure of a certain kind, so assess one example of the asserted failure. For "any 2
+  // nodes", the first two nodes are taken down.
   const units = [
     ...named.map(({ unit, name }) => toFailureUnit(unit, name.value)),
     ...any.flatMap(({ unit, count }) =>
@@ -112,6 +119,7 @@ function settle(cluster: Cluster, assertion: ValidAssertion, workspace: Workspac
     resolveFailureUnits(topology, network, units).failure,
     true,
   )
+
   // The assertion has its own proof for further nodes, and may name other clients than the files do.
   const undecided = doubts.filter(({ reason }) => reason !== 'missing-nodes' && reason !== 'unresolved-name')
   const [doubt] = describeDoubts(undecided)
@@ -172,17 +180,21 @@ function evaluateUncached(
 ): AssertionResult {
   // A cluster that lacks an allowed datacenter can still have the keyspace in another.
   if (assertion.kind === 'stored only in') return evaluateResidencyAssertion(cluster, assertion)
+
   const hasForeignEntity = listAssertedEntities(assertion).some(
     entity => checkEntityExists(cluster, entity.unit, entity.name) !== 'yes',
   )
   if (hasForeignEntity) return { kind: 'elsewhere' }
+
   if (assertion.kind === 'reaches') return evaluateReachabilityAssertion(cluster, assertion)
   if (assertion.kind === 'delivered') return evaluateHintDeliveryAssertion(cluster, assertion)
   if (assertion.kind === 'rebuilt') return evaluateRebuildAssertion(cluster, assertion)
+
   const keyspaces = assertion.keyspace
     ? cluster.keyspaces.filter(({ name }) => name === assertion.keyspace!.value)
     : cluster.keyspaces.filter(({ isSystem, replication }) => !isSystem && replication.kind !== 'local')
   if (keyspaces.length === 0) return createUndecidedResult('these files define no keyspace')
+
   const evaluate = (keyspace: Keyspace): AssertionResult =>
     assertion.kind === 'survives'
       ? evaluateKeyspace(cluster, keyspace, assertion, options)
@@ -207,6 +219,7 @@ function evaluateKeyspace(
     return createUndecidedResult(`the replication of keyspace ${code(keyspace)} is unknown`)
   const requests = listAssertedRequests(keyspace, assertion)
   if (!requests.ok) return createUndecidedResult(requests.error)
+
   const evaluate = (request: KeyspaceRequest): AssertionResult => {
     const result = evaluateSurvivalAssertion(cluster, request, assertion.failure, options)
     return result.kind === 'failed' && mayHaveNoClients(request)
@@ -215,16 +228,19 @@ function evaluateKeyspace(
         )
       : result
   }
+
   const result = findWorstResult([
     ...requests.value.map(evaluate),
     ...evaluateHintCoverage(cluster, keyspace, assertion),
   ])
   if (result.kind !== 'holds') return result
+
   const unresolved = listExpectedRequests(cluster, { keyspaces: [keyspace.name] }).unresolved.find(
     ({ kind }) => kind === 'datacenter',
   )
   if (unresolved && assertion.clientDatacenters.length === 0)
     return createUndecidedResult(`the files include no node of datacenter ${unresolved.name}`)
+
   return evaluateAssumedSettings(cluster, requests.value, assertion, request => evaluate(request).kind === 'holds')
 }
 

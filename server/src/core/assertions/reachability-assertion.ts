@@ -56,8 +56,10 @@ export function evaluateReachabilityAssertion(cluster: Cluster, assertion: Reach
       ? createUndecidedResult('no WireGuard files were found for the cluster')
       : passedAssertionResult
   }
+
   const namedUnits = named.map(({ unit, name }) => toFailureUnit(unit, name.value))
   const { failure } = resolveFailureUnits(topology, network, namedUnits)
+
   let doubt: RouteDoubt['kind'] | undefined
   for (const pair of listNodePairs(topology, assertion)) {
     if (pair.some(node => failure.hosts.has(node))) continue
@@ -67,6 +69,7 @@ export function evaluateReachabilityAssertion(cluster: Cluster, assertion: Reach
     const result = evaluatePair({ topology, network }, pair, failure, units)
     if (result) return result
   }
+
   if (doubt) return createUndecidedResult(`packets ${routeDoubtCauses[doubt]}`, fixRouteDoubt[doubt])
   if (!isClusterComplete(cluster)) return createUndecidedResult(describeMissingTopology(cluster, projection, 'node'))
   if (projection.isNetworkKnown) return passedAssertionResult

@@ -106,6 +106,7 @@ function createFailure(
     ? msg`SimpleStrategy also puts replicas in ${outside}`
     : `${count} ${count === 1 ? 'replica is' : 'replicas are'} in ${formatList(outside)}`
   const isExpanded = !isSimple && !namesItsDatacenters(keyspace)
+
   return {
     kind: 'failed',
     size: 0,

@@ -84,6 +84,7 @@ function explainDoubt(projection: ClusterAnalysisInput, request: ExpectedRequest
   const dependency = findDependency(doubt)
   const routeDoubt = (assessment?.unmet?.outcome ?? assessment?.outcome)?.routeDoubt
   if (routeDoubt) return createUndecidedResult(`requests ${routeDoubtCauses[routeDoubt]}`, fixRouteDoubt[routeDoubt])
+
   if (dependency?.kind === 'role' && dependency.isAssumed)
     return createUndecidedResult(
       'requests need their role from system_auth, whose replication is unknown',
@@ -94,6 +95,7 @@ function explainDoubt(projection: ClusterAnalysisInput, request: ExpectedRequest
       `some ${nameDependentRequests(dependency)} may fail while ${describeOutage(units)}: ${explainDependency(dependency)}`,
       adviseOnDependency(dependency),
     )
+
   if (assessment?.outcome.changingNodes)
     return createUndecidedResult(
       `writes may fail while ${describeOutage(units)}${explainPendingReplicas(assessment.outcome)}`,
@@ -108,6 +110,7 @@ function explainDoubt(projection: ClusterAnalysisInput, request: ExpectedRequest
     return createUndecidedResult(
       describeDriverDoubt(assessment.driverDoubt, assessment.outcome.clientDatacenter, request.loadBalancing),
     )
+
   return createUndecidedResult(
     assessment && hasHiddenTimeouts(assessment.outcome)
       ? `while ${describeOutage(units)}, ${describeTimeouts('writes', [assessment.outcome])}`
@@ -121,6 +124,8 @@ function describeCounterexample(request: ExpectedRequest, failure: FailureSize, 
   const site = assessment?.outcome.clientDatacenter ?? request.client
   const cause =
     dependency && msg`${site !== request.client && `after a failover to ${site}, `}${explainDependency(dependency)}`
+
+  // The simulation found the exact units that break the request, so they can be named.
   if (units && assessment) {
     const isPartitioned = units.length > 0 && units.every(unit => isMeshKind(unit.kind) || unit.kind === 'link')
     return {
@@ -128,11 +133,15 @@ function describeCounterexample(request: ExpectedRequest, failure: FailureSize, 
       reason: cause ?? describeRequestFailure(request, assessment, isPartitioned),
     }
   }
+
   if (isMeshKind(kind))
     return {
       outage: `${pluralize(size, kind)} ${size === 1 ? 'is' : 'are'} down`,
       reason: cause ?? 'some coordinators get no answer from enough replicas',
     }
+
+  // Otherwise the tokens decide which units they are, so the text describes them, as in "a rack in datacenter east that
+  // holds the data".
   const one =
     kind === 'datacenter' && counted
       ? `datacenter ${counted.datacenter}`
@@ -191,6 +200,7 @@ function createFailedResult(
   const dependency = findDependency(failure)
   const fixedHelp =
     operation === 'truncate' ? avoidTruncate : failure.assessment?.outcome.changingNodes && awaitTopologyChange
+
   const onset = dependency?.kind === 'role' ? ` ${describeRoleOnset(dependency)}` : ''
   const requests =
     operation === 'truncate'
@@ -198,6 +208,7 @@ function createFailedResult(
       : `${requestOperationNouns[operation]} of keyspace ${code(keyspace)} at ${level}`
   const condition = size === 0 ? 'even with all nodes up' : `while ${outage}`
   const effect = `${requests} will fail for clients in ${client}${onset} (${reason})`
+
   return {
     kind: 'failed',
     size,

@@ -119,6 +119,7 @@ export function evaluateLocalityAssertion(
 /** Returns a result for the request and for each read of its role, unless that stays local. */
 function evaluateLocality(cluster: PreparedCluster, request: ExpectedRequest): readonly AssertionResult[] {
   const { operation, level, client, keyspace } = request
+
   const judge = (sent: ClientRequest, description: string, role?: RoleRead): readonly AssertionResult[] => {
     if (isLocalRequest(sent)) return []
     const help =
@@ -130,9 +131,11 @@ function evaluateLocality(cluster: PreparedCluster, request: ExpectedRequest): r
           help,
         ),
       ]
+
     const failed = createFailedResult(`${description} will wait for another datacenter`, [client], keyspace)
     return [{ ...failed, ...(help && { help }), ...((role || operation === 'truncate') && { hasNoRemedy: true }) }]
   }
+
   const requests =
     operation === 'truncate' ? nameTruncation(request) : `${requestOperationNouns[operation]} at ${level}`
   const roles = listDependencies({ cluster }, request).filter(dependency => dependency.kind === 'role')

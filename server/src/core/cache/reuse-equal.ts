@@ -18,9 +18,12 @@ function isSameValue(a: unknown, b: unknown, depth: number): boolean {
   if (depth === 0 || typeof a !== 'object' || typeof b !== 'object' || !a || !b) return false
   if (Object.getPrototypeOf(a) !== Object.getPrototypeOf(b)) return false
   if (a instanceof Map || a instanceof Set) return isSameValue([...a], [...(b as typeof a)], depth - 1)
+
+  // Source files and parsed files are plain objects too, so they are recognized by their fields.
   const isPlain = Array.isArray(a) || Object.getPrototypeOf(a) === Object.prototype
   const isFile = ('path' in a && 'text' in a) || ('file' in a && 'problems' in a)
   if (!isPlain || isFile) return false
+
   const keys = Reflect.ownKeys(a)
   return (
     keys.length === Reflect.ownKeys(b).length &&

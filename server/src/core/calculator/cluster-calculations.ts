@@ -74,11 +74,13 @@ export const readLoadCalculation = defineCalculation(
       Object.entries(inputs.replication).map(([name, rf]) => [name, { total: rf, transient: 0 }]),
     )
     const replication = { kind: 'networkTopology', rfByDatacenter } as const
+
     const downNodes = new Set(nodes.flatMap(({ name }, index) => (inputs.lost.includes(name) ? [index] : [])))
     const request = { level: inputs.level, clientDatacenter: inputs.clientDatacenter }
     const before = computeReadLoad(ring, replication, { ...request, failedNodes: new Set() })!
     const after = computeReadLoad(ring, replication, { ...request, failedNodes: downNodes })!
     const data = computeOwnershipAfterRemoval(ring, replication, downNodes)!
+
     const liveNodes = nodes.flatMap(({ name }, index) => (downNodes.has(index) ? [] : [{ name, index }]))
     const compareByNode = (oldValues: Float64Array, newValues: Float64Array): CalculationValue =>
       Object.fromEntries(
@@ -86,6 +88,7 @@ export const readLoadCalculation = defineCalculation(
       )
     const localNodes = nodes.flatMap(({ datacenter }, index) => (datacenter === inputs.clientDatacenter ? [index] : []))
     const getCoordinatorShare = (count: number) => (count > 0 ? 1 / count : null)
+
     return {
       values: {
         served: after.availableShare,
@@ -125,6 +128,7 @@ export const stalenessCalculation = defineCalculation(
     const pStale = computeQuorumMissProbability(quorum)
     const staleShare = formatEstimate({ value: pStale, unit: 'share', relation: 'about' })
     const versionCounts = typeof versions === 'number' ? [versions] : versions
+
     const steps: CalculationStep[] = [
       {
         label: 'Stale reads',
@@ -141,6 +145,7 @@ export const stalenessCalculation = defineCalculation(
         text: `after ${halfRoundTrip} (half a round trip), with no known upper bound`,
       })
     }
+
     return {
       values: {
         pStale,
@@ -201,6 +206,7 @@ export const repairCalculation = defineCalculation(
       isSequential: inputs.sequential,
       primaryRange: inputs.primaryRange,
     })
+
     const formatSeconds = (value: number) => formatEstimate({ value, unit: 's', relation: 'atLeast' })
     const steps: CalculationStep[] = [
       {
@@ -211,6 +217,7 @@ export const repairCalculation = defineCalculation(
             : `${formatSeconds(cycle)}, limited by the validation rate`,
       },
     ]
+
     if (intervalS === undefined) return { values: { cycleS: cycle ?? null }, steps, assumptions: defaults.assumptions }
     const { verdict, maxWaitSeconds, marginSeconds } = computeRepairMargin(intervalS, gcGraceS, cycle)
     // Programs read this text in the JSON output, so it stays as it was released.
@@ -223,6 +230,7 @@ export const repairCalculation = defineCalculation(
         'within margin': `long enough only if a repair cycle takes at most ${marginSeconds} s`,
       }[verdict],
     })
+
     return {
       values: {
         cycleS: cycle ?? null,

@@ -46,12 +46,16 @@ export const hintsCalculation = defineCalculation(
     const coordinators = sum(writeDatacenters.map(name => Math.max(0, (nodes[name] ?? 0) - (lost[name] ?? 0))))
     const bytes = computeHintBytes(inputs.mutationBytes, gcGraceS)
     const enabled = overrides.hintsEnabled ?? true
+
     /** For each down node, the bytes of hints per second that all coordinators together store. */
     const hintRates = Object.entries(lost).flatMap(([name, count]) => {
       const nodeCount = nodes[name] ?? 0
+      // A node is a replica for this share of the writes: with RF 3 on 6 nodes, half of them.
       const share = nodeCount > 0 ? Math.min(inputs.replication[name] ?? 0, nodeCount) / nodeCount : 0
       return Array.from({ length: count }, () => inputs.writesPerS * share * bytes)
     })
+
+    // The backlog is that of one coordinator. Each live node of the writing datacenters stores an equal part.
     const backlog = estimateHintBacklog({
       version: inputs.release,
       targetRates: coordinators > 0 ? hintRates.map(rate => rate / coordinators) : [],
@@ -68,6 +72,7 @@ export const hintsCalculation = defineCalculation(
         phiConvictThreshold: defaults.getNumber(overrides.phi, 'phi_convict_threshold'),
       },
     })
+
     return {
       values: {
         hintBytes: bytes,
@@ -97,11 +102,13 @@ function describeBacklog(backlog: HintBacklog): readonly CalculationStep[] {
   const { hintedSeconds, bytes, rate, limitedBy, deliverySeconds, capReachedSeconds, needsRepair } = backlog
   const format = (value: number, unit: 's' | 'B' | 'B/s', relation: 'about' | 'atLeast') =>
     formatEstimate({ value, unit, relation })
+
   const repairStep = {
     label: 'Repair',
     text: needsRepair ? 'needed, because some writes have no hint' : 'not needed if all hints are delivered',
   }
   if (bytes === 0) return [{ label: 'Hints stored', text: 'none' }, ...(needsRepair ? [repairStep] : [])]
+
   const steps: CalculationStep[] = [
     {
       label: 'Hints stored',
@@ -113,6 +120,7 @@ function describeBacklog(backlog: HintBacklog): readonly CalculationStep[] {
       label: 'Size limit',
       text: `max_hints_size_per_host is reached after ${format(capReachedSeconds, 's', 'about')}`,
     })
+
   if (rate === undefined)
     steps.push({ label: 'Delivery time', text: 'unknown, because no throttle or round-trip time limits it' })
   else {
@@ -130,6 +138,7 @@ function describeBacklog(backlog: HintBacklog): readonly CalculationStep[] {
       text: `${format(rate, 'B/s', 'about')} from each coordinator to each node, limited by ${bottleneck}`,
     })
   }
+
   if (backlog.blackout) {
     const { from, until } = backlog.blackout
     const period = `from ${format(from, 's', 'about')} to ${format(until, 's', 'atLeast')} after the first outage began`
@@ -138,6 +147,7 @@ function describeBacklog(backlog: HintBacklog): readonly CalculationStep[] {
       text: `no hints will be stored if the same nodes go down again ${period} (hint_window_persistent_enabled)`,
     })
   }
+
   return [...steps, repairStep]
 }
 

@@ -110,6 +110,7 @@ export const latencyCalculation = defineCalculation(
     const request = toTimedRequest(inputs)
     const time = computeMinLatency(toDistances(inputs), request)
     const mismatch = time && computeDigestMismatchMillis(time.minMillis, inputs.readRepair)
+
     const steps = [describeMinLatency(time)]
     if (time?.consensusMillis)
       steps.push({
@@ -126,6 +127,7 @@ export const latencyCalculation = defineCalculation(
         label: 'Slowest leader',
         text: `${formatEstimate(atLeastMillis(time.worstLeaderMillis))}, because a random replica leads the write`,
       })
+
     return {
       values: {
         floorMs: time?.minMillis ?? null,

@@ -132,6 +132,7 @@ export const streamingCalculation = defineCalculation(
         ),
       },
     })
+
     const fits = windowS === undefined ? undefined : minSeconds <= windowS
     const duration = formatEstimate({ value: minSeconds, unit: 's', relation: 'atLeast' })
     const steps: CalculationStep[] = [
@@ -148,6 +149,7 @@ export const streamingCalculation = defineCalculation(
         label: 'Time window',
         text: fits ? 'no known limit rules it out, but streaming can take longer' : 'too short',
       })
+
     return {
       values: { atLeastS: minSeconds, limitedBy, ...omitUndefined({ fits }) },
       steps,

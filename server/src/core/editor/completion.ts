@@ -110,6 +110,7 @@ function completeInFile(
   const { path } = parsed.file
   const suppression = getSuppressionCompletions(snapshot, parsed, offset)
   if (suppression) return suppression
+
   switch (parsed.kind) {
     case 'foretell-yaml':
       return getProjectConfigCompletions(snapshot, parsed, offset)

@@ -29,25 +29,31 @@ export function renderFindingHovers(
   hover: LayeredHover | undefined,
   renderLink: LinkRenderer | undefined,
 ): readonly string[] {
+  // If no finding here says that the keyspace's requests fail, take one from elsewhere, such as a client's file.
   const keyspace = hover?.keyspace
   const isMissedGoal = ({ goal, severity }: Finding): boolean =>
     goal !== undefined && goal.keyspace === keyspace && (severity === 'error' || severity === 'warning')
   const elsewhere = keyspace && !findings.some(isMissedGoal) ? snapshot.findings.find(isMissedGoal) : undefined
-  // The way back from an edit is already in a help that has a condition on what the node has stored.
+
+  // A first finding with a brief help already says how to undo the edit, so `change/` findings would repeat it.
   const helping = findings.filter(
     (finding, index) => index === 0 || !findings[0]!.briefHelp || !finding.rule.startsWith('change/'),
   )
   const distinct = [...groupBy(helping.slice(0, maxListedFindings), finding => addRemedies(finding).help).values()]
+
   // Only VS Code has links, and only it cuts a hover off.
   const isCrowded =
     renderLink !== undefined && (findings.length > 1 || findings.some(({ related }) => related.length > 1))
+
   const own = distinct.map(([finding]) => {
     const { rule, goal, detail, consequences, obstacle = '' } = addRemedies(finding!)
+    // The detail is left out if the hover's own text explains the same numbers, or if it would not fit.
     const isExplained = hover?.explainsQuorum && (goal !== undefined || rule === 'client/default-serial-level')
     const isLong = isCrowded || consequences !== undefined || (renderLink && hover && detail.length > maxDetailLength)
     const count = finding!.occurrences.length - 1
     const others = count > 0 && !isExplained && msg`The same problem is in ${count} more [location|locations].`
     const label = distinct.length > 1 || elsewhere ? `**Help** (${rule}):` : '**Help:**'
+
     return [
       ...renderAdvice(
         snapshot,
@@ -58,6 +64,7 @@ export function renderFindingHovers(
       [renderMarkdownText(isExplained || isLong ? obstacle : detail), others].filter(Boolean).join(' '),
     ]
   })
+
   const added = elsewhere && renderAdvice(snapshot, elsewhere, { label: '**Help:**', isBrief: true }, renderLink)
   return [...(added ? [added] : []), ...own].map(lines => lines.filter(Boolean).join('  \n'))
 }

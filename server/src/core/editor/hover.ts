@@ -72,11 +72,13 @@ export function getHover(
   const hover = (known === 'file' ? findEarlyHover : findHover)(snapshot, path, offset)
   const span = hover?.span ?? findings[0]?.span
   if (!span) return undefined
+
   const renderLink: LinkRenderer | undefined =
     toUri && ((title, command) => `[${escapeMarkdownText(title)}](<${toUri(command)}>)`)
   const advice = isWhole
     ? findings.map(finding => renderWholeFinding(snapshot, finding))
     : renderFindingHovers(snapshot, findings, known === 'findings' ? hover : undefined, renderLink)
+
   const { markdown, background, links = [] } = hover ?? {}
   const brief = hover ? shortenHover(hover, snapshot.parsed.get(path)?.kind, renderLink !== undefined) : []
   const count = sumBy(findings, ({ consequences = [] }) => consequences.length)
@@ -84,6 +86,9 @@ export function getHover(
     details && findings.length > 0
       ? [{ title: msg`Details${count > 0 && ` and ${pluralize(count, 'consequence')}`}…`, command: details }]
       : []
+
+  // Without findings, the whole hover is shown. With findings, their advice comes first and the hover is shortened. It
+  // stays whole on request, and while only its own file is known.
   const paragraphs = [
     ...(findings.length === 0
       ? [markdown, background, ...advice]
@@ -159,17 +164,22 @@ function findHoverByFormat(snapshot: Snapshot, path: string, offset: number): La
 function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number): LayeredHover | undefined {
   const { path } = parsed.file
   if (parsed.kind === 'wireguard') return getWireGuardHover(snapshot, path, offset)
+
+  // A name has the same hover in every format, and wins over the hovers of the format itself. The hover of
+  // foretell.yaml gets it as an argument, because it may combine the two.
   const occurrence = findOccurrenceAtOffset(snapshot, path, offset)
   const entityHover = occurrence && getOccurrenceHover(snapshot, occurrence)
   if (parsed.kind === 'foretell-yaml') return getProjectConfigHover(snapshot, parsed, offset, entityHover)
   const nameHover = entityHover ?? getCqlNameHover(snapshot, path, offset)
   if (nameHover) return nameHover
+
   switch (parsed.kind) {
     case 'cassandra-yaml':
       return getInitialTokenHover(snapshot, parsed, offset) ?? getCassandraYamlHover(snapshot, parsed, offset)
     case 'cql':
       return getCqlHover(snapshot, parsed, offset)
     case 'unrecognised':
+      // Application code is among these files, and may contain CQL statements.
       return getCodeStatementHover(snapshot, parsed, offset)
     case 'network-config':
       return getNetdevHover(parsed.file, offset)
@@ -191,6 +201,7 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
     const keyspace = completeKeyspace(findVariant(snapshot, found, span))
     const answer = answerForKeyspace(snapshot, keyspace)
     const { markdown, ...rest } = answer ? renderKeyspaceHover(answer) : renderUnsimulatedHover(keyspace)
+
     const isShared = keyspace.cluster !== undefined && snapshot.reportingClusters.has(keyspace.nameSpan.file)
     const hasNodes = keyspace.cluster !== undefined && !isSingleNodeWithoutGoal(keyspace.cluster)
     const links = [
@@ -198,6 +209,7 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
       { title: 'All levels…', command: createKeyspaceCommand('showKeyspace', keyspace) },
       ...linkToAssumption(keyspace),
     ]
+
     // Looking for a remedy runs the rules, which the hover of a healthy keyspace should not wait for.
     return {
       span,
@@ -211,6 +223,7 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
       ...(answer?.assessment.result !== 'ok' && { keyspace }),
     }
   }
+
   const markdown = renderEntityHover(occurrence)
   const { entity } = occurrence
   const cluster = entity.kind === 'datacenter' || entity.kind === 'missing' ? entity.cluster : undefined

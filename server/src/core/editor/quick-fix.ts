@@ -64,6 +64,7 @@ export function getSuppressionAction(
   if (!parsed) return undefined
   const { file } = parsed
   const lineBreak = file.text.includes('\r\n') ? '\r\n' : '\n'
+
   // Findings about suppressions cannot be suppressed.
   const own = findings.filter(({ rule, span }) => span.file.path === path && !rule.startsWith('suppressions/'))
   const comments = [...groupBy(own, ({ rule }) => rule)].flatMap(([rule, [first]]) => {
@@ -73,11 +74,13 @@ export function getSuppressionAction(
     const slot = lineSlot ?? findCommentSlot(parsed, 0)
     const offset = slot && getLineStarts(file)[slot.line]
     if (!slot || offset === undefined) return []
+
     const text = `foretell: ${lineSlot ? 'ignore' : 'ignore-file'} ${rule} ${suppressionReasonPlaceholder}`
     const edit = { span: createSpan(file, offset, offset), newText: slot.prefix + text + slot.suffix + lineBreak }
     return { rule, scope: lineSlot ? 'line' : 'file', edit }
   })
   if (comments.length === 0) return undefined
+
   const scope = unique(comments.map(({ scope }) => scope)).join(' or ')
   return {
     title: `Suppress ${nameRules(comments.map(({ rule }) => rule))} for this ${scope}`,

@@ -31,10 +31,12 @@ export function getSuppressionCompletions(
   const text = getLineText(file, line).slice(0, column)
   const markerIndex = text.indexOf(marker)
   if (markerIndex < 0 || !/^\s*(?:#|--|\/\/|[!;]|\{#)/.test(text)) return undefined
+
   const directive = text.slice(markerIndex + marker.length)
   const prefix = directive.slice(directive.lastIndexOf(' ') + 1)
   const before = directive.slice(0, directive.length - prefix.length).trim()
   const replace = createSpan(file, offset - prefix.length, offset)
+
   if (before === '')
     return [
       { label: 'ignore', kind: 'keyword', detail: 'suppress a rule on the next line', insertText: 'ignore ', replace },
@@ -46,6 +48,7 @@ export function getSuppressionCompletions(
         replace,
       },
     ]
+
   if (before === 'ignore' || before === 'ignore-file') {
     const reportedRules = new Set(snapshot.getFileFindings(file.path).map(({ rule }) => rule))
     return listRuleTitles().map(({ id, title }) => ({
@@ -57,6 +60,7 @@ export function getSuppressionCompletions(
       rank: reportedRules.has(id) ? 0 : 1,
     }))
   }
+
   return /^ignore(?:-file)? \S+$/.test(before)
     ? [
         {

@@ -65,16 +65,19 @@ export function assignAddresses(
   hosts: readonly string[],
 ): Result<AssignedAddresses> {
   if (hosts.length === 0 && request.endpoints?.length) return err('This design has no tunnels, so it has no endpoints.')
+
   const subnets = parseAssignments(request.subnets, subnetSyntax, [...sizes.keys()], (text, name) =>
     parseSubnet(text, sizes.get(name)!),
   )
   if (!subnets.ok) return subnets
   const given = parseAssignments(request.endpoints, endpointSyntax, hosts, parseEndpoint)
   if (!given.ok) return given
+
   const examples = exampleEndpoints.filter(address => ![...given.value.values()].includes(address))
   const endpoints = new Map(hosts.map((host, index) => [host, given.value.get(host) ?? examples[index]!]))
   const problem = findOverlap(subnets.value) ?? findEndpointConflict(endpoints, subnets.value)
   if (problem !== undefined) return err(problem)
+
   const taken = [...subnets.value.values(), ...[...endpoints.values()].flatMap(text => parseIpPrefix(text) ?? [])]
   const takeSubnet = (first: number) => {
     const free = listPrivateSubnets(first).find(subnet => !taken.some(other => prefixesOverlap(subnet, other)))
@@ -82,6 +85,7 @@ export function assignAddresses(
     return free
   }
   const noSubnetLeft = err('The given subnets leave no private addresses free. Use smaller subnets.')
+
   for (const name of sizes.keys()) {
     const subnet = subnets.value.get(name) ?? takeSubnet(1)
     if (!subnet) return noSubnetLeft
@@ -89,6 +93,7 @@ export function assignAddresses(
   }
   const transit = takeSubnet(99)
   if (!transit) return noSubnetLeft
+
   return ok({
     subnets: subnets.value,
     transit,

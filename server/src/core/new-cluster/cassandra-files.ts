@@ -19,6 +19,7 @@ type SettingGroup = readonly [reason: string, ...lines: string[]]
 export function formatCassandraYaml({ cluster, series, sites }: ClusterDesign, site: Site, node: NewNode): string {
   const seeds = sites.flatMap(({ seeds }) => seeds.map(({ address }) => address))
   const syncPeriod = findSettingNameInSeries(series, 'commitlog_sync_period')!
+
   const groups: readonly (SettingGroup | false)[] = [
     [
       'Only nodes with this name can join. It cannot change after the first start.',
@@ -73,6 +74,7 @@ export function formatCassandraYaml({ cluster, series, sites }: ClusterDesign, s
       'storage_compatibility_mode: NONE',
     ],
   ]
+
   return groups
     .filter(group => group !== false)
     .map(([reason, ...lines]) => `# ${reason}\n${lines.join('\n')}\n`)
@@ -147,6 +149,7 @@ export function formatForetellYaml(design: ClusterDesign, unmet: readonly string
     ...(network === 'gateways' ? ['gateway'] : []),
   ]
   const assertions = [...units.map(unit => `every keyspace survives any 1 ${unit}`), 'every keyspace stays local']
+
   return [
     `cassandra: "${design.version}"`,
     ...(network === 'none'

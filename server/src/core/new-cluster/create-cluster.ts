@@ -39,8 +39,10 @@ export function createCluster(
   const resolved = resolveDesign(request)
   if (!resolved.ok) return resolved
   const design = resolved.value
+
   const keys = design.tunnelHosts.map(host => ({ host, ...writer.createKeyPair() }))
   const publicKeys = new Map(keys.map(({ host, publicKey }) => [host, publicKey]))
+
   const workspace = createWorkspace({ today })
   workspace.apply({ set: generateConfiguration(design, publicKeys) })
   const unmet = buildAssertionReport(workspace.snapshot()).flatMap(({ verdict, promise: assertion }) =>
@@ -48,12 +50,14 @@ export function createCluster(
   )
   const configuration = generateConfiguration(design, publicKeys, unmet)
   if (unmet.length > 0) workspace.apply({ set: configuration })
+
   const snapshot = workspace.snapshot()
   const cluster = snapshot.clusters[0]!
   const scorecard = buildClusterScorecard(cluster, snapshot)
   const lines = listScorecardLines(scorecard)
   const weaknesses = lines.filter(({ result }) => result !== 'ok').map(line => `${formatScorecardLine(line)}.`)
   const warnings = snapshot.findings.filter(({ severity }) => severity === 'error' || severity === 'warning')
+
   const files: readonly NewFile[] = [
     { path: '.gitignore', text: '# Private keys must never be committed.\n*.key\n' },
     { path: 'README.md', text: formatReadme(design, cluster, weaknesses) },
@@ -67,6 +71,7 @@ export function createCluster(
   ]
   const reason = writer.writeFolder(folder, files)
   if (reason !== undefined) return err(`Cannot create a cluster in ${folder}: ${reason}.`)
+
   const closing = joinSentences(
     `Wrote ${pluralize(files.length, 'file')} to ${folder}.`,
     design.network !== request.network &&

@@ -79,16 +79,19 @@ export function resolveDesign(request: DesignRequest): Result<ClusterDesign> {
     return err(`Cannot write files for Cassandra ${cassandra}. Use one of ${allVersionSeries.join(', ')}.`)
   const problem = validateClusterName(cluster) ?? validateKeyspaceName(keyspace)
   if (problem !== undefined) return err(problem)
+
   const sizes = parseDatacenters(request.datacenters)
   if (!sizes.ok) return sizes
   const replication = resolveReplication(request.replication, sizes.value)
   if (!replication.ok) return replication
+
   const nodeNames = Array.from({ length: sumBy(sizes.value.values(), size => size) }, (_, index) => `db${index + 1}`)
   const candidates = { mesh: nodeNames, gateways: [...sizes.value.keys()].map(getGatewayName), none: [] }
   const network = candidates[request.network].length > 1 ? request.network : 'none'
   const addresses = assignAddresses(request, sizes.value, candidates[network])
   if (!addresses.ok) return addresses
   const { subnets, transit, getEndpoint } = addresses.value
+
   const unplaced = [...nodeNames]
   const sites = [...sizes.value].map(([name, size]) => createSite(name, subnets.get(name)!, unplaced.splice(0, size)))
   const tunnelHosts = sites.flatMap(({ name, subnet, nodes }, index) => {
@@ -99,6 +102,7 @@ export function resolveDesign(request: DesignRequest): Result<ClusterDesign> {
       none: [],
     }[network].map((host): TunnelHost => ({ ...host, ...getEndpoint(host.name) }))
   })
+
   return ok({
     cluster,
     keyspace,

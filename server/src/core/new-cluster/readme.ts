@@ -113,6 +113,7 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
     const others = sites.filter(site => site.name !== name).map(({ subnet }) => formatIpPrefix(subnet))
     return `In ${name}, route ${formatList(others, others.length)} through ${getGatewayName(name)}.`
   }
+
   return [
     'Synchronize the clocks of all nodes and clients, for example with chrony. The write with the latest timestamp wins.',
     network !== 'none' &&

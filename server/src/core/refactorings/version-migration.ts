@@ -51,6 +51,7 @@ export function computeVersionMigration(
   const workspace = createWorkspace({ versionOverride: version, skipsCauses: true, ...omitUndefined({ today }) })
   const original = new Map([...snapshot.parsed.values()].map(({ file }) => [file.path, file] as const))
   workspace.apply({ set: [...original.values()] })
+
   const existingKeys = new Set(snapshot.findings.map(getFindingKey))
   /** Selects findings of the settings and migration rules, and errors that are new in the target version. */
   const isMigrationFinding = (finding: Finding) =>

@@ -27,12 +27,15 @@ export function getCassandraYamlInlayHints(snapshot: Snapshot, yaml: ParsedCassa
   const facts = getSharedMachineFacts(snapshot, yaml)
   const hints: InlayHint[] = []
   const seenSettings = new Set<string>()
+
   for (const entry of yaml.root?.entries ?? []) {
     if (entry.key.placeholder) continue
     const definition = findConfigClassProperty(series, rootConfigClass, entry.key.text)
     if (!definition) continue
     const settingName = getLatestSettingName(entry.key.text)
     seenSettings.add(settingName)
+
+    // A key without a value, such as `file_cache_size:`, leaves the setting to its computed default.
     const isEmpty =
       entry.value === undefined ||
       (entry.value.kind === 'scalar' &&
@@ -43,12 +46,16 @@ export function getCassandraYamlInlayHints(snapshot: Snapshot, yaml: ParsedCassa
       : createReadableValueHint(entry, definition, settingName)
     if (hint) hints.push(hint)
   }
+
+  // A setting that is missing here may be set in a part that could not be read, so its default may not apply.
   if (yaml.keysMayBeElsewhere || yaml.problems.length > 0) return hints
-  // The default cassandra.yaml lists unset settings as comments.
+
+  // The default cassandra.yaml lists unset settings as comments. Their hints go at the end of those lines.
   const { file } = yaml
   for (const match of file.text.matchAll(/^#[ \t]?([a-z][a-z0-9_]{2,60}):[^\n\r]{0,200}/gm)) {
     const settingName = getLatestSettingName(match[1]!)
     const value = evaluateComputedDefault(settingName, facts)
+
     // Skip a default that is the same on every machine.
     if (
       seenSettings.has(settingName) ||
@@ -57,6 +64,7 @@ export function getCassandraYamlInlayHints(snapshot: Snapshot, yaml: ParsedCassa
       evaluateComputedDefault(settingName, {}) !== undefined
     )
       continue
+
     seenSettings.add(settingName)
     const end = match.index + match[0].length
     const span = createSpan(file, end, end)

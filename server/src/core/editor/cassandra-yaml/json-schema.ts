@@ -45,6 +45,7 @@ function buildClassSchema(series: VersionSeries, name: string, shape: ClassSchem
   const properties: Record<string, JsonSchema> = {}
   for (const [key, property] of Object.entries(shape.properties))
     properties[key] = buildPropertySchema(series, property)
+
   for (const [key, renamed] of Object.entries(shape.replaced ?? {})) {
     if (Object.hasOwn(shape.properties, key)) continue
     const target = shape.properties[renamed.by]
@@ -57,12 +58,14 @@ function buildClassSchema(series: VersionSeries, name: string, shape: ClassSchem
     }
   }
   if (name === rootConfigClass) return { type: 'object', properties, additionalProperties: false }
+
   const hasConstructor = (parameter: RegExp) =>
     shape.constructors.some(parameters => parameters.length === 1 && parameter.test(parameters[0]!))
   // A class with a map constructor accepts either a map or a list that contains a map, both for its parameters and for
   // itself.
   const hasMapConstructor = hasConstructor(/Map$/)
   if (hasMapConstructor && properties.parameters) properties.parameters = { type: ['object', 'array', 'null'] }
+
   const object: JsonSchema = {
     type: 'object',
     properties,
@@ -97,13 +100,16 @@ function buildTypeSchema(
 ): JsonSchema {
   const { classes, enums } = getSettingsCatalog(series)
   if (type === 'boolean' || type === 'Boolean') return { type: 'boolean' }
+  // YAML reads the value of `cluster_name: 123` as a number, but Cassandra accepts it as a string.
   if (type === 'String') return { anyOf: [{ type: 'string' }, { type: 'number' }, { type: 'boolean' }] }
   if (integerTypes.has(type)) return { type: 'integer' }
   if (floatTypes.has(type)) return { type: 'number' }
+
   const quantity = findQuantityType(type)
   if (quantity) return { type: 'string', pattern: `^\\d+(?:${listAcceptedQuantityUnits(quantity).join('|')})$` }
   const members = Object.hasOwn(enums, type) ? enums[type]! : undefined
   if (members) return { enum: unique(members.flatMap(member => [member, member.toLowerCase(), member.toUpperCase()])) }
+
   if (listTypes.has(type) || type.endsWith('[]'))
     return { type: 'array', items: typeArguments?.[0] ? buildTypeSchema(series, typeArguments[0], undefined) : {} }
   if (type.endsWith('Map')) {
@@ -114,5 +120,7 @@ function buildTypeSchema(
         valueType && valueType !== 'Map' ? allowNull(buildTypeSchema(series, valueType, undefined)) : true,
     }
   }
+
+  // A class of the catalog has its own definition in the schema. Any other type accepts every value.
   return Object.hasOwn(classes, type) ? { $ref: `#/$defs/${type}` } : {}
 }

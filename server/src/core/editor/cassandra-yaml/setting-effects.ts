@@ -190,6 +190,7 @@ function describeTokenCount(value: number, node: Node, cluster: Cluster | undefi
   const knownRf = cluster && findMaxReplicationFactor(cluster, datacenter)
   const replicationFactor = knownRf ?? 3
   if (nodes <= replicationFactor || replicationFactor < 2) return []
+
   const formatRow = (tokens: number) => {
     const ring = { nodes, tokens, replicationFactor }
     const outages = computeOutagesPerCentury(ring, failuresPerCentury)
@@ -200,6 +201,7 @@ function describeTokenCount(value: number, node: Node, cluster: Cluster | undefi
     ]
     return `| ${cells.join(' | ')} |`
   }
+
   const tokenCounts = unique([1, 4, 16, 256, value]).sort((a, b) => a - b)
   const rf = `${knownRf === undefined ? 'assumed ' : ''}RF ${replicationFactor}`
   const header = ['| Tokens per node | Neighbors per node | Outages per century |', '|--:|--:|--:|']

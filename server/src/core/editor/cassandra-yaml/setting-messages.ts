@@ -22,18 +22,22 @@ const unitNames: { readonly [unit: string]: string } = { ms: 'milliseconds', s: 
  */
 export function describeSettingType(series: VersionSeries, definition: ResolvedSettingSchema): string {
   const { of } = definition
+
   // The setting kept its name when its format changed, so a plain number is still accepted.
   const newQuantity =
     definition.renamed?.by === definition.name && definition.type === 'String'
       ? findQuantityType(definition.property.type)
       : undefined
   if (newQuantity) return `duration (${listAcceptedQuantityUnits(newQuantity).join(', ')}), or a number of seconds`
+
   const { type } = definition
   const quantity = findQuantityType(type)
   if (quantity)
     return `${{ duration: 'duration', storage: 'size', rate: 'rate' }[quantity.kind]} (${listAcceptedQuantityUnits(quantity).join(', ')})`
   const constants = findAcceptedConstants(series, definition)
   if (constants) return `one of ${constants.join(', ')}`
+
+  // The remaining types have the names of the Java types in Cassandra's configuration classes.
   switch (type) {
     case 'boolean':
     case 'Boolean':
@@ -58,6 +62,7 @@ export function describeSettingType(series: VersionSeries, definition: ResolvedS
     case 'SubnetGroups':
       return 'list of subnets'
   }
+
   if (type.endsWith('[]') || type === 'List' || type === 'Set') {
     const items = of?.[0] ? findEnumConstants(series, of[0]) : undefined
     return items ? `list of ${items.join(', ')}` : 'list'

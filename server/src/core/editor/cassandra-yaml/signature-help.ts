@@ -25,6 +25,7 @@ export function getCassandraYamlSignatureHelp(
 ): SignatureHelp | undefined {
   const cursor = findSettingCompletionContext(yaml, offset)
   if (!cursor || cursor.target === 'item') return undefined
+
   const parentKeys = cursor.target === 'value' ? cursor.keys.slice(0, -1) : cursor.keys
   const parent = parentKeys.at(-1)
   const { series } = resolveFileCassandraVersion(snapshot, yaml)
@@ -32,9 +33,11 @@ export function getCassandraYamlSignatureHelp(
   if (!block || block.kind === 'map') return undefined
   const names = listOptions(block, series)
   if (names.length === 0 || names.length > maxOptions) return undefined
+
   const current = findActiveOption(cursor, names)
   const activeIndex =
     current === undefined ? names.findIndex(name => !cursor.siblingKeys.has(name)) : names.indexOf(current)
+
   const labelPrefix = `${parent.key}: `
   let labelOffset = labelPrefix.length
   const parameters = names.map(name => {
@@ -47,6 +50,7 @@ export function getCassandraYamlSignatureHelp(
     const parts = [definition ? describeSettingType(series, definition) : '', describeOption(block, name) ?? '']
     return { start, end: start + name.length, documentation: parts.filter(Boolean).join(' · ') }
   })
+
   return { label: labelPrefix + names.join(', '), parameters, activeParameter: Math.max(0, activeIndex) }
 }
 

@@ -72,12 +72,17 @@ interface ValueContext {
 function suggestValues(context: ValueContext): readonly Suggestion[] {
   const { series, key, definition, isItem } = context
   if (isSecretSetting(key)) return []
+
+  // A class name may stand directly after some keys. Others need a block, where it goes under `class_name`.
   const classes = listValidClasses(context)
   if (classes.length > 0) return acceptsClassName(context) ? classes.map(suggestClass) : []
   if (key === 'inherits' || !definition) return []
+
+  // A list is completed like one of its items, but no item is marked as the default.
   const isList = definition.type.endsWith('[]') || definition.type === 'List' || definition.type === 'Set'
   if (isItem && !isList) return []
   const type = isList ? (definition.of?.[0] ?? 'Object') : definition.type
+
   const defaultValue = definition.property.default
   const quantity = findQuantityType(type)
   if (quantity) return suggestQuantities(quantity, defaultValue, context.prefix)

@@ -19,6 +19,7 @@ export function getClientCompletions(
 ): readonly CompletionItem[] {
   const cursor = findClientCursorContext(parsed.file, offset)
   if (!cursor) return []
+
   const replace = cursor.word
   const createItem = (label: string, detail: string, insertText = label): CompletionItem => ({
     label,
@@ -34,6 +35,7 @@ export function getClientCompletions(
         .map(item => [item.label, item]),
     ).values(),
   ]
+
   switch (cursor.key) {
     case 'localdatacenter':
     case 'preferredremotedcs':

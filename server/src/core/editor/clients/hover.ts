@@ -29,8 +29,11 @@ export function getClientLevelHover(snapshot: Snapshot, path: string, offset: nu
   const clusters = unique([...shownClusters, ...snapshot.clusters.filter(({ keyspaces }) => keyspaces.length === 0)])
     // A client of the developers' container may also use the schema for production, which tells more.
     .sort((a, b) => Number(isDevelopmentCluster(a)) - Number(isDevelopmentCluster(b)))
+
+  // A client can be listed twice, as part of a cluster and by the snapshot. The one of the cluster is kept.
   const placed = unique(clusters.flatMap(cluster => cluster.clients))
   const clients = [...groupBy([...placed, ...snapshot.clients], ({ id }) => id).values()].map(([first]) => first!)
+
   const uses = clients.flatMap(client =>
     client.profiles.flatMap(profile =>
       [profile.consistency, profile.serialConsistency].flatMap(setting => {
@@ -42,7 +45,8 @@ export function getClientLevelHover(snapshot: Snapshot, path: string, offset: nu
   )
   const [first] = uses
   if (!first) return undefined
-  // Execution profiles inherit the level, and usually the datacenter.
+
+  // Execution profiles inherit the level, and usually the datacenter, so those with the same text are shown once.
   const distinct = new Map<string, ClientDetails>()
   for (const { client, profile, level } of uses) {
     const cluster = clusters.find(candidate => candidate.clients.includes(client))
@@ -53,6 +57,8 @@ export function getClientLevelHover(snapshot: Snapshot, path: string, offset: nu
     const key = JSON.stringify([quorum, notes])
     if (!distinct.has(key)) distinct.set(key, { quorum, keyspace, notes: `${name}: ${notes}` })
   }
+
+  // The answer for the first client leads the hover, and everything else becomes its background.
   const shown = [...distinct.values()].slice(0, maxListedClients)
   const [markdown = '', ...rest] = shown.flatMap(({ quorum, notes }) =>
     quorum ? [quorum.markdown, quorum.background ?? [], notes].flat() : notes,
@@ -61,6 +67,7 @@ export function getClientLevelHover(snapshot: Snapshot, path: string, offset: nu
   // The numbers of the cluster replace the general description of the level.
   const description = shown[0]!.quorum ? [] : [renderConsistencyLevelHover({ keyspaces: [] }, first.level)]
   const background = [...rest, ...omitted, ...description].join('\n\n')
+
   return {
     span: first.span,
     ...(shown[0]!.keyspace && { keyspace: shown[0]!.keyspace }),
@@ -93,6 +100,7 @@ function renderDetails(
     return {
       notes: `Its local datacenter is unknown, or is not in cluster ${formatBold(formatClusterName(cluster.name))}.`,
     }
+
   const answer = answerForKeyspace(snapshot, keyspace, ({ scenario, expected, selection }) => {
     const own = expected.requests.filter(
       request => request.level === level && isSentBy(scenario.cluster, request, client),
@@ -103,6 +111,7 @@ function renderDetails(
       : listExpectedRequests(scenario.cluster, { ...selection, levels: [level], clientDatacenters: datacenters })
           .requests
   })
+
   return {
     keyspace: answer?.row?.kind === 'node' ? keyspace : undefined,
     quorum: answer ? renderKeyspaceHover(answer, 1) : renderUnsimulatedHover(keyspace, level),

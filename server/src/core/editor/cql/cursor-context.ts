@@ -165,12 +165,16 @@ export interface CqlMapLiteralContext {
 
 /** Finds the map literal that contains the cursor, if any. */
 export function findMapLiteralContext(tokens: readonly CqlToken[]): CqlMapLiteralContext | undefined {
+  // The cursor is in a map if the last brace before it is the `{` of `property = {`.
   const braceIndex = tokens.findLastIndex(
     token => token.kind === 'symbol' && (token.text === '{' || token.text === '}'),
   )
   if (braceIndex < 2 || tokens[braceIndex]!.text !== '{' || tokens[braceIndex - 1]!.text !== '=') return undefined
   const property = tokens[braceIndex - 2]!
   if (property.kind !== 'word' && property.kind !== 'quoted-name') return undefined
+
+  // Read the entries so far. After `{'class': 'SimpleStrategy', 'replication_factor':`, there is one entry, and the
+  // cursor is on the value side of the key `replication_factor`.
   const entries = new Map<string, string>()
   let key: string | undefined
   let side: CqlMapLiteralContext['side'] = 'key'
@@ -182,5 +186,6 @@ export function findMapLiteralContext(tokens: readonly CqlToken[]): CqlMapLitera
     } else if (side === 'key') key = token.text
     else if (key !== undefined) entries.set(key, token.text)
   }
+
   return { property: property.text, side, key: side === 'value' ? key : undefined, entries }
 }

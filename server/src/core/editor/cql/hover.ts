@@ -48,13 +48,18 @@ export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: numbe
   const statement = findCqlStatementAtOffset(parsed, offset) ?? findCqlStatementAtOffset(parsed, offset - 1)
   const touchesOffset = ({ start, end }: { readonly start: number; readonly end: number }) =>
     start <= offset && offset <= end
+
+  // A command of cqlsh, such as `CONSISTENCY QUORUM`, has a hover only on its level.
   if (statement?.kind === 'cqlsh' && touchesOffset(statement.span)) {
     const { level } = statement
     if (!level || !touchesOffset(level.span) || !isConsistencyLevel(level.value)) return undefined
     return { span: level.span, markdown: renderConsistencyLevelHover(snapshot, level.value) }
   }
+
   const queryHover = getQueryHover(snapshot, parsed, offset)
   if (queryHover) return queryHover
+
+  // What remains is a value in the replication map of a keyspace, such as the 3 of `'dc1': 3`.
   if (statement?.kind !== 'create-keyspace' && statement?.kind !== 'alter-keyspace') return undefined
   const entries = statement.properties.flatMap(({ name, value }) =>
     name.value === 'replication' && value?.kind === 'map' ? value.entries : [],

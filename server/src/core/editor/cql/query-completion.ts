@@ -40,10 +40,14 @@ export function suggestInQuery(
   const start = placed.findOffset(word.start)!
   const [before, after] = [text.slice(0, start), text.slice(start + word.end - word.start)]
   if (before.trim().toLowerCase() === 'begin') return suggestKeywords(['BATCH', 'UNLOGGED BATCH', 'COUNTER BATCH'])
+
+  // Parse the query with a made-up name in place of the word. In `SELECT probe FROM users`, the parser takes it for a
+  // column, so columns are suggested.
   const parseWith = (probe: string) => parseCqlQuery(`${before}${probe} ${after}`, series)
   const parsed = parseWith('probe')
   if (!parsed) return undefined
   const probe = before.length
+
   const findTable = (query: CqlQuery) => listQueryTables(snapshot, query, position)[0]
   for (const query of listSingleQueries(parsed.query)) {
     const { keyspace, name } = query.table ?? {}
@@ -53,12 +57,16 @@ export function suggestInQuery(
     const clause = query.mentions.find(mention => mention.name.start === probe)?.clause
     if (clause) return suggestAtColumn({ query, clause, table: findTable(query), series }, before)
   }
+
   const fields = suggestInLiteral(before, series, findTable)
   if (fields.length > 0) return fields
+
+  // An error at the probe means that no name can stand there, which leaves keywords and values.
   if (parsed.error?.start !== probe || before.endsWith('.')) return []
   // A value can stand wherever the parser rejects a name, but accepts a call.
   const called = parseWith('probe()')!
   if (called.error && called.error.start < probe + 'probe()'.length) return suggestKeywords(parsed.error.keywords)
+
   const [type] = listSingleQueries(called.query).flatMap(query => {
     const column = findReceivingColumn(query, probe)
     return (column && findTable(query)?.columns.get(column.text)?.type) ?? []

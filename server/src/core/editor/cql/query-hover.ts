@@ -30,26 +30,31 @@ export function getQueryHover(snapshot: Snapshot, script: ParsedCql, offset: num
   const range = findQueryRange(script, offset)
   const parsed = range && parseQueryRange(script, range)
   if (!parsed || parsed.error) return undefined
+
   const { query } = parsed
   const span = [query, ...query.children]
     .flatMap(({ clauses }) => Object.values(clauses))
     .map(keywords => toQuerySpan(script, range, keywords))
     .find(({ start, end }) => start <= offset && offset <= end)
   if (!span) return undefined
+
   const position = getQueryPosition(script, range)
   const findTable = createTableLookup(getTableCatalog(snapshot), position)
   const { path, text } = script.file
   const names = unique(
     listSingleQueries(query).map(({ table }) => getQueryKeyspace(table!, position) ?? findTable(table!)?.keyspace),
   )
+
   const candidates = snapshot.keyspaces.filter(({ name }) => names.length === 1 && name === names[0])
   const isMain = ({ cluster, nameSpan }: (typeof candidates)[number]) =>
     cluster && cluster === snapshot.reportingClusters.get(nameSpan.file)?.[0]
   const found = candidates.find(isMain) ?? candidates.find(({ scripts }) => scripts.includes(script)) ?? candidates[0]
   const keyspace = found && completeKeyspace(found)
+
   // A rejected query asks nothing of the cluster.
   const version = keyspace?.version ?? snapshot.getFallbackVersion(path)
   if (findQueryRejection(text.slice(range.start, range.end), version, findTable)) return undefined
+
   const { level, serialLevel } = range.session
   const queryClass = classifyQuery(query, findTable)
   return {

@@ -67,6 +67,7 @@ export function suggestInStatement(context: StatementContext): readonly Suggesti
   const map = findMapLiteralContext(tokens)
   if (map) return suggestInMap(context, map)
 
+  // A slot is what the grammar expects at a token. After `shop.`, the qualified name began two tokens earlier.
   if (findQualifier(context) !== undefined) {
     const slot = trace.slots.get(tokens.length - 2)
     return (slot && qualifiedSuggesters[slot]?.(context)) ?? []

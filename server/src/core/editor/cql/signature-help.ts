@@ -16,6 +16,7 @@ export function getCqlSignatureHelp(snapshot: Snapshot, path: string, offset: nu
   const parsed = findCqlFile(snapshot, path)
   const mapContext = parsed && findMapLiteralContext(getCqlStatementPrefix(parsed, offset).tokens)
   if (mapContext?.property !== 'replication') return undefined
+
   const { series } = findKeyspaceAtOffset(snapshot, path, offset)?.version ?? snapshot.getFallbackVersion(path)
   const strategy = mapContext.entries.get('class')
   if (strategy?.endsWith('SimpleStrategy')) {
@@ -27,6 +28,7 @@ export function getCqlSignatureHelp(snapshot: Snapshot, path: string, offset: nu
       inFactor ? 1 : 0,
     )
   }
+
   const names = listCandidateDatacenters(snapshot, path)
   const datacenters = names.length > 0 ? names : ['dc']
   const transientNote = hasReplicationBehavior('transient-factor', series)
@@ -34,6 +36,9 @@ export function getCqlSignatureHelp(snapshot: Snapshot, path: string, offset: nu
     : ''
   const knownNote = names.length > 0 ? `Known datacenters: ${names.join(', ')}.` : ''
   const parts = ["'class': 'NetworkTopologyStrategy'", ...datacenters.map(name => `'${name}': n`)]
+
+  // Highlight the entry whose value is being typed, or else the first datacenter that the map still lacks. The class is
+  // part 0, so the datacenters count from 1.
   const currentKey = mapContext.side === 'value' ? mapContext.key : undefined
   const currentIndex = currentKey === undefined ? -1 : datacenters.indexOf(currentKey)
   const nextIndex = datacenters.findIndex(name => !mapContext.entries.has(name))
@@ -41,6 +46,7 @@ export function getCqlSignatureHelp(snapshot: Snapshot, path: string, offset: nu
     currentKey === 'class' || mapContext.entries.size === 0
       ? 0
       : 1 + (currentIndex >= 0 ? currentIndex : Math.max(0, nextIndex))
+
   return createSignatureHelp(
     parts,
     [

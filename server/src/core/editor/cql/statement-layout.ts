@@ -100,6 +100,8 @@ function printGap(
     mustBreak = isLineComment
   }
 
+  // After the last comment comes the white space that the token wants. But a token that followed a block comment on a
+  // later line stays beside it, and one that stood below a comment stays below it.
   const breaks = countLineBreaks(text, offset, between.end)
   const isOnCommentLine = comments.length > 0 && breaks === 0 && !mustBreak
   if (isOnCommentLine && result.includes(lineBreak)) return `${result} `
@@ -171,6 +173,9 @@ function findClauseLevel({ text, tokens, trace }: Statement, index: number): num
   const isCreate = isCqlWord(tokens[0], 'create')
   const isOption = (at: number) =>
     trace.slots.get(at) === 'option' || (trace.keywords.has(at) && isCqlWord(tokens[at], 'clustering', 'compact'))
+
+  // Each further option starts a line. The AND of a view's WHERE clause is indented deeper, by the table of its
+  // clauses.
   if (word === 'and' && isOption(index + 1)) return 1
   if (isCreate && trace.objectKind === 'view') return viewClauseLevels.get(word)
 
@@ -180,6 +185,7 @@ function findClauseLevel({ text, tokens, trace }: Statement, index: number): num
     if (tokens.some((token, at) => at > index && isCqlWord(token, 'and'))) return 1
   }
 
+  // Any other clause starts a line only if the author put it on one.
   const wasAtLineStart = countLineBreaks(text, tokens[index - 1]!.end, tokens[index]!.start) > 0
   return wasAtLineStart && optionalClauses.has(word) ? 1 : undefined
 }
@@ -190,6 +196,7 @@ function hasSpaceBefore({ tokens, trace }: Statement, index: number, inside: Gro
   const [previous, token] = [tokens[index - 1], tokens[index]!]
   if (!previous) return false
 
+  // Punctuation decides first, as in `map<text, int>` and `{'class': 'SimpleStrategy'}`.
   if (isAmong(token, ',;)]:') || isAmong(previous, '([')) return false
   if (inside === 'type' && (isAmong(token, '<>') || isAmong(previous, '<'))) return false
   if (inside === 'map' && (isAmong(token, '}') || isAmong(previous, '{'))) return false

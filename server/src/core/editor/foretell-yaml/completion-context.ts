@@ -98,17 +98,22 @@ function listParentKeys(file: SourceFile, line: number, current: BlockLine): rea
 /** Lists the keys of the same block, before and after the line. */
 function listSiblingKeys(file: SourceFile, line: number, { dash, column }: BlockLine): readonly string[] {
   const keys: string[] = []
+
+  // The block ends at a line with less indentation. A list item also starts at its dash, so from `- name: a` there is
+  // nothing to find above, and the next dash below starts another item.
   for (let above = line - 1; above >= 0 && dash === undefined; above--) {
     const candidate = readBlockLine(file, above)
     if (candidate && candidate.column < column) break
     if (candidate?.column === column && candidate.key) keys.push(candidate.key)
     if (candidate?.column === column && candidate.dash !== undefined) break
   }
+
   for (let below = line + 1; below < getLineStarts(file).length; below++) {
     const candidate = readBlockLine(file, below)
     if (candidate && (candidate.column < column || (candidate.dash !== undefined && candidate.dash < column))) break
     if (candidate?.column === column && candidate.key) keys.push(candidate.key)
   }
+
   return keys
 }
 

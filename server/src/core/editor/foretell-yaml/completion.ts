@@ -33,17 +33,20 @@ export function getProjectConfigCompletions(
 ): readonly CompletionItem[] {
   const cursor = findProjectConfigCursorContext(file, offset)
   if (!cursor) return []
+
   const scope = cursor.keys[0] === 'clusters' ? cursor.keys[1] : undefined
   const clusters = snapshot.clusters.filter(
     cluster => cluster.config.file?.path === file.path && (scope === undefined || isClusterName(cluster, scope)),
   )
   const schema = findProjectConfigKeySchema(cursor.keys)
   if (!schema) return []
+
   const item = getListItemSchema(schema)
   const hasKeys = item.properties !== undefined || typeof item.additionalProperties === 'object'
   if (cursor.target === 'key' && hasKeys)
     return suggestKeys(clusters, cursor, item).map(suggestion => ({ ...suggestion, replace: cursor.word }))
   if (hasKeys) return []
+
   const keyPattern = toConfigKeyPathPattern(cursor.keys)
   if (keyPattern === 'assertions') {
     const currentWord = takeSuffixWhile(cursor.prefix, char => !/[\s,]/.test(char))
@@ -54,6 +57,7 @@ export function getProjectConfigCompletions(
       replace,
     }))
   }
+
   // A complete word already precedes the cursor. In a list, the prefix covers only the current item.
   if (/\s/.test(cursor.prefix.trim())) return []
   return suggestValues(clusters, cursor, schema).map(suggestion => ({ ...suggestion, replace: cursor.word }))
@@ -69,6 +73,8 @@ function suggestKeys(
   block: ProjectConfigKeySchema,
 ): readonly Suggestion[] {
   const { keys, siblingKeys, hasColon, inFlow } = cursor
+
+  // In a block such as `nodes`, the keys are names. If a name takes a block of settings, its braces are inserted too.
   const nameKind = findProjectConfigNameKind(toConfigKeyPathPattern([...keys, '*']))
   if (nameKind && !block.properties) {
     const hasSettings = typeof block.additionalProperties === 'object' && block.additionalProperties.properties
@@ -82,8 +88,10 @@ function suggestKeys(
         snippet: suffix.includes('$0'),
       }))
   }
+
   return Object.entries(block.properties ?? {}).flatMap(([key, schema]): readonly Suggestion[] => {
     if (siblingKeys.has(key) || schema.deprecated) return []
+    // A snippet brings its own colon and may span lines, so it fits neither before a colon nor inside `{ … }`.
     const snippet = hasColon || inFlow ? undefined : getProjectConfigKeySnippet([...keys, key], clusters)
     return [
       {

@@ -37,6 +37,8 @@ export function getProjectConfigHover(
 ): LayeredHover | undefined {
   const name = getNamesInProjectConfig(parsed).find(({ span }) => span.start <= offset && offset <= span.end)
   if (name?.kind === 'rule') return getRuleHover(name)
+
+  // In an assertion, its result comes first. The hover of a keyspace or datacenter in it becomes the background.
   const clusters = snapshot.clusters.filter(({ config }) => config.file === parsed.file)
   const result =
     name?.kind === 'assertion'
@@ -56,6 +58,8 @@ export function getProjectConfigHover(
         background: ['---', entityHover.markdown, entityHover.background].filter(Boolean).join('\n\n'),
       }),
     }
+
+  // Elsewhere, the hover of the name or key is extended by what a clock skew or a link means for the clusters.
   const hover = entityHover ?? getProjectConfigKeyHover(parsed, offset)
   const skew = getProjectConfig(parsed).clockSkewMillis
   if (skew && (hover ? getSpanText(hover.span) === 'clockSkew' : skew.span.start <= offset && offset <= skew.span.end))
@@ -63,6 +67,7 @@ export function getProjectConfigHover(
       span: hover?.span ?? skew.span,
       markdown: [hover?.markdown, describeSkew(skew.value, clusters)].filter(Boolean).join('\n\n'),
     }
+
   const linkText = hover && describeLinkRequests(clusters, offset)
   return linkText ? { ...hover, markdown: `${hover.markdown}\n\n${linkText}` } : hover
 }

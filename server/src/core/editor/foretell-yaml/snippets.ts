@@ -6,6 +6,7 @@ export function getProjectConfigKeySnippet(keys: readonly string[], clusters: re
   const datacenters = clusters.flatMap(cluster => cluster.datacenters.map(({ name }) => name as string))
   const keyspace = clusters.flatMap(cluster => cluster.keyspaces).find(({ isSystem }) => !isSystem)?.name ?? 'shop'
   const [first = 'dc1', second = 'dc2'] = datacenters.map(escapeSnippet)
+
   switch (keys.join('.')) {
     case 'workloads':
       return [

@@ -52,9 +52,11 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
     seen.set(key, [...entities, entity])
     occurrences.push({ entity, name, span, isDefinition })
   }
+
   const withNodes = listClustersWithNodes(snapshot)
   for (const cluster of withNodes) addClusterOccurrences(cluster, add)
   for (const cluster of snapshot.clusters) addClientOccurrences(cluster, createNameResolver(snapshot, cluster), add)
+
   const configOccurrences = withNodes.flatMap(cluster => listConfigOccurrences(snapshot, cluster))
   const isMissing = ({ entity }: NameOccurrence) => entity.kind === 'missing'
   for (const { entity, name, span, isDefinition } of [
@@ -62,6 +64,7 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
     ...configOccurrences.filter(isMissing),
   ])
     add(entity, name, span, isDefinition)
+
   for (const parsed of [...snapshot.parsed.values(), ...snapshot.renderedFiles]) {
     if (parsed.kind !== 'cql') continue
     const datacenters = listDatacenterNames(parsed)
@@ -69,6 +72,7 @@ export const getNameOccurrences = memoize((snapshot: Snapshot): readonly NameOcc
     const resolve = createSchemaNameResolver(snapshot, parsed.file)
     for (const { value, span } of datacenters) add(resolve('datacenter', value), value, span, false)
   }
+
   return occurrences
 })
 

@@ -22,16 +22,19 @@ export function preparePublicKeyRename(
   const span = getBase64Span(parsed.file, offset)
   const name = getSpanText(span)
   if (!isWireGuardKey(name)) return undefined
+
   const interfaces = [...getInterfacesByPath(snapshot).values()].map(({ iface }) => iface)
   const keys = new Set(
     interfaces.flatMap(({ peers }) => peers.map(({ section }) => section.publicKey)).flatMap(listKnownValue),
   )
   if (!keys.has(name)) return undefined
+
   const owner = interfaces.find(iface => iface.publicKey === name)
   if (owner)
     return err(
       `This public key is derived from the PrivateKey in ${owner.file.file.path}. Change that private key first.`,
     )
+
   const rename = (newName: string) => {
     const key = newName.trim()
     if (!isWireGuardKey(key)) return err('Enter a public key in the format that `wg pubkey` prints.')
@@ -42,6 +45,7 @@ export function preparePublicKeyRename(
       ),
     )
   }
+
   return ok({ span, name, kind: 'key', scope: undefined, rename })
 }
 

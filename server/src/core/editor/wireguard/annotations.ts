@@ -67,6 +67,7 @@ export function getWireGuardSymbols(
 ): readonly DocumentSymbol[] {
   const iface = snapshot && getInterfacesByPath(snapshot).get(parsed.file.path)?.iface
   const symbols: DocumentSymbol[] = []
+
   const header = parsed.interface.headers[0]
   if (header) {
     const sectionEnd = parsed.interface.insertAt.end
@@ -82,6 +83,7 @@ export function getWireGuardSymbols(
       children: settings.map(createSettingSymbol),
     })
   }
+
   parsed.peers.forEach((peer, index) => {
     const remote = iface?.peers[index]?.remote
     symbols.push({
@@ -96,6 +98,7 @@ export function getWireGuardSymbols(
       children: peer.settings.filter(({ lineSpan }) => lineSpan.end <= peer.block.end).map(createSettingSymbol),
     })
   })
+
   return symbols
 }
 

@@ -127,6 +127,9 @@ function suggestValues(key: string, snapshot: Snapshot, context: WireGuardCursor
     labels.map((label): Suggestion => ({ label, kind: 'value', insertText: label }))
   const { iface } = context
   const { mesh, iface: remote } = findPeerInterface(snapshot, context) ?? {}
+
+  // `remote` is the interface that the [Peer] section at the cursor stands for. While that is unknown, the allowed
+  // addresses come from all interfaces that this file does not list yet.
   switch (key.toLowerCase()) {
     case 'publickey':
       return listUnlistedInterfaces(snapshot, iface).flatMap(suggestPublicKey)

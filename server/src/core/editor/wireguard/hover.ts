@@ -31,6 +31,7 @@ export function getWireGuardHover(snapshot: Snapshot, path: string, offset: numb
   const context = findWireGuardCursorContext(snapshot, path, offset)
   if (!context) return undefined
   const { parsed, mesh, iface, peer, setting } = context
+
   const header = parsed.headers.find(({ span }) => span.start <= offset && offset <= span.end)
   if (header) {
     if (header.section === 'peer' && mesh && peer) return { span: header.span, markdown: renderPeerHover(mesh, peer) }
@@ -38,11 +39,16 @@ export function getWireGuardHover(snapshot: Snapshot, path: string, offset: numb
       return { span: header.span, markdown: renderInterfaceHover(mesh, iface) }
     return undefined
   }
+
   if (!setting) return undefined
   const onKey = offset <= setting.keySpan.end
   const description = describeKey(setting)
+
+  // The values that identify a peer have the same hover as its [Peer] header.
   if (!onKey && mesh && peer && ['PublicKey', 'Endpoint', 'AllowedIPs'].includes(setting.key))
     return { span: setting.valueSpan, markdown: renderPeerHover(mesh, peer) }
+
+  // Everything else describes the key, after its effective value in this mesh if that is known.
   const details = mesh && iface && describeEffectiveValue(setting.key, mesh, iface)
   return {
     span: onKey ? setting.keySpan : setting.lineSpan,

@@ -160,18 +160,23 @@ export function readErrorFacts(quoted: string, fullText: string): ErrorFacts {
   const messages = emptyStatementStrings(quoted)
   const words = messages.split(/[^\w.-]/).flatMap(word => (word.endsWith('.') ? word.slice(0, -1) : word) || [])
   const lowerCased = words.map(word => word.toLowerCase())
+
+  // A value is found by the words around it: the context `but only *` reads 1 from "but only 1 alive".
   const read = (name: keyof typeof contexts): readonly string[] =>
     contexts[name].flatMap(context => {
       const run = context.split(' ')
       return words.flatMap((_, start) => (isRunAt(lowerCased, run, start) ? words[start + run.indexOf('*')]! : []))
     })
   const readCounts = (name: keyof typeof contexts) => read(name).map(Number).filter(Number.isSafeInteger)
+
   const addresses = unique(words.filter(word => parseIpAddress(word)))
   const [table, tableKeyspace] = read('table')[0]?.split('.').reverse() ?? []
   const writeType = read('writeType').find(word => writeTypes.has(word))
   const quotedLine = /Line unrecognized: [`'"]?([^'"`]+)/.exec(messages)?.[1]
+  // The names of the user's own objects, such as a table `user_events`, can look like settings.
   const names = [table, tableKeyspace, ...read('keyspace'), ...read('datacenter'), ...read('role')]
   const allWords = splitWords(fullText)
+
   return {
     level: read('level').flatMap(word => findLevel(word) ?? [])[0],
     required: readCounts('required')[0],

@@ -126,6 +126,7 @@ const isStackFrame = (line: string): boolean =>
 
 /** Adds a line to the messages of an entry. Returns false if the line starts another entry. */
 function continueEntry(entry: OpenEntry, line: string, previous: string): boolean {
+  // `entry.open` is the message that further lines extend. A stack frame closes it, and a cause opens the next.
   if (framePattern.test(line)) {
     entry.open = undefined
     return true
@@ -135,6 +136,7 @@ function continueEntry(entry: OpenEntry, line: string, previous: string): boolea
     entry.messages.push(entry.open)
     return true
   }
+
   // Python prints the innermost exception first.
   if (pythonChainPattern.test(line)) {
     entry.open = []
@@ -143,13 +145,19 @@ function continueEntry(entry: OpenEntry, line: string, previous: string): boolea
   }
   if (line.startsWith('Traceback')) return entry.severity === 'error' || pythonChainPattern.test(previous)
   if (pythonFramePattern.test(line)) return true
+
+  // A line with its own level starts another entry. After the stack frames, only the rest of a wrapped frame continues
+  // this one.
   if (readSeverity(line) !== undefined || toolWarningPattern.test(previous) || startsWithCqlshPrompt(line)) return false
   const isFailure = failurePattern.test(line)
   if (entry.open === undefined) return !isFailure && !namesException(line) && frameRestPattern.test(line)
+
+  // A failure without a level, such as "Killed", must not be hidden in the warning or notice before it.
   if (entry.severity === 'warning' && isFailure) return false
   // The stack trace below "INFO … failed to connect" is part of that notice.
   const isUnannounced = namesException(line.split(' ', 1)[0]!) && !announcementPattern.test(previous)
   if (entry.severity === 'info' && (isFailure || isUnannounced)) return false
+
   entry.open.push(line)
   return true
 }

@@ -39,6 +39,7 @@ export function matchLogEntry(messages: readonly string[]): RowMatch | undefined
   const words = messageWords.flat()
   const depths = messageWords.flatMap((message, depth) => message.map(() => depth))
   const present = new Set(words)
+
   const matches = [...present]
     .flatMap(word => phrasesByWord.get(word) ?? [])
     .filter(({ literals }) => literals.every(word => present.has(word)))
@@ -51,6 +52,7 @@ export function matchLogEntry(messages: readonly string[]): RowMatch | undefined
       const repeated = messageWords.findLastIndex(message => findPhraseEnd(message, candidate.phrase) !== undefined)
       return { ...candidate, end, depth: Math.max(depths[end - 1]!, repeated) }
     })
+
   // A harmless message may start with the words of a fatal one.
   const notices = matches.filter(({ row }) => row.precedence === 'notice')
   const [best] = matches
@@ -59,8 +61,10 @@ export function matchLogEntry(messages: readonly string[]): RowMatch | undefined
     )
     .sort((a, b) => a.rank - b.rank || b.depth - a.depth || b.literals.length - a.literals.length)
   if (!best) return undefined
+
   const isTruncation = ['unavailable', 'timeout'].includes(best.row.kind) && verb === 'truncate'
   if (isTruncation) return { row: truncateFailure, hasUnknownCause: false }
+
   const innerWords = new Set(words.slice(best.end))
   const exceptions = splitWords(messages.join(' ').match(exceptionNamePattern)?.join(' ') ?? '')
   const hasUnknownCause =

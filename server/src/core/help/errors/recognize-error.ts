@@ -117,12 +117,16 @@ function readHealthyRun(
   { start, shutdown }: LogRuns,
   isOwnLog: boolean,
 ): ErrorReading {
+  // The subject is the last known warning of the current run. A peer that was down but is back does not count.
   const known = entries.filter(entry => entry.match && !isNotice(entry))
   const warning = known.findLast(entry => entry.phase === 'current' && !isPeerBack(entry, entries))
+
+  // Without such a warning, it is the error of an earlier run, unless that was a failure to start.
   const earlier = entries.filter(entry => entry.phase === 'earlier-run' && isFailure(entry))
   const last = chooseEntry(earlier)
   const crash = last && !isStartupFailure(last) && last.match?.row.kind !== 'startup' ? last : undefined
   const chosen = warning ?? crash ?? noEntry
+
   // Every start logs warnings that mean nothing.
   const others = entries.filter(entry => entry.phase === 'current' || (entry.phase === 'startup' && entry.match))
   const reading = readEntry(chosen, others, isOwnLog)
@@ -132,6 +136,7 @@ function readHealthyRun(
     subject: (warning && 'warning') ?? (crash ? 'earlier-error' : 'none'),
     earlierErrors: listWarnings(earlier, chosen),
   }
+
   return chosen === noEntry
     ? { ...reading, source: 'log', quote: undefined, run }
     : { ...reading, quote: quoteEntry(chosen), run }
@@ -158,6 +163,8 @@ function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], isOwn
     run: undefined,
     isError: isFailure(chosen) || (match !== undefined && !isNotice(chosen)),
   }
+
+  // The best source of a meaning is a row of the tables that also knows the cause.
   if (isFailure(chosen) && isInShutdownHook(chosen) && !match)
     return { ...common, source: 'log', meaning: shutdownHookMeaning }
   if (match && !match.hasUnknownCause)
@@ -165,11 +172,15 @@ function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], isOwn
       ...common,
       source: 'table',
       meaning: formatMeaning(match.row, facts),
+      // A quote helps only if the user has to find the message among others.
       quote: entries.length > 1 || messages.length > 1 ? common.quote : undefined,
       causes: [...listHandshakeCauses(match.row, entries, facts), ...match.row.causes].filter(
         ({ when }) => when?.(facts) ?? true,
       ),
     }
+
+  // Otherwise say what is known: the meaning of a wrapping exception, the rules that list a similar message, or only
+  // that the error comes from Cassandra, a driver or WireGuard.
   const unknown = `${common.kind === 'query' && !match ? 'Cassandra rejected the statement. ' : ''}Foretell does not know the cause of this error.`
   if (match) return { ...common, source: 'log', meaning: `${formatMeaning(match.row, facts)} ${unknown}` }
   if (chosen.isForeign) return { ...common, source: 'none', kind: 'unknown', meaning: '' }

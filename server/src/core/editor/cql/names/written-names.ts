@@ -260,6 +260,8 @@ function readType(scan: Scan, first: number): readonly WrittenName[] {
     // A comma between two names shows that a `>` is missing, so the next column has begun.
     else if (isCqlSymbol(token, ',') && isName(tokens[index + 1]) && isName(tokens[index + 2])) break
 
+    // Skip the tokens that were read with this one: the `.address` of `shop.address`, or the `<` of `map<`. The type
+    // ends when no bracket is open.
     if (opens) depth++
     index += isQualified ? 2 : Number(opens)
     if (depth <= 0) break
