@@ -14,11 +14,13 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
   let lines: readonly ChangeLensItem[] = []
   /** The versions of the open documents when the comparison was requested. An edit is valid only for that version. */
   let versions: ReadonlyMap<string, number> = new Map()
+
   const hasUri = (document: vscode.TextDocument, uri: string) =>
     vscode.Uri.parse(uri).toString() === document.uri.toString()
   const isUnchanged = ({ uri, version }: vscode.TextDocument) => version === (versions.get(uri.toString()) ?? 1)
   const getLines = (document: vscode.TextDocument) => lines.filter(({ uri }) => hasUri(document, uri))
   const toCommand = (fix: LineFix) => ({ title: fix.title, command: applyFixCommand, arguments: [fix] })
+
   const applyFix = async (fix: LineFix) => {
     const editedUris = Object.keys(fix.edit.changes ?? {})
     const openDocuments = vscode.workspace.textDocuments.filter(document =>
@@ -28,6 +30,7 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
     if (isOffered && openDocuments.every(isUnchanged))
       await vscode.workspace.applyEdit(await client.protocol2CodeConverter.asWorkspaceEdit(fix.edit))
   }
+
   const disposables = vscode.Disposable.from(
     changed,
     vscode.commands.registerCommand(applyFixCommand, applyFix),
@@ -45,6 +48,7 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
         ),
     }),
   )
+
   return {
     show(newLines: readonly ChangeLensItem[], documentVersions: ReadonlyMap<string, number>) {
       lines = newLines

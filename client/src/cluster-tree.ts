@@ -29,6 +29,7 @@ export function createClusterTree(
 ): vscode.Disposable {
   const changed = new vscode.EventEmitter<undefined>()
   let isReady = false
+
   const roots: ViewContent<ClusterTreeNode[]> = createViewContent({
     isVisible: () => view.visible,
     async load() {
@@ -40,12 +41,14 @@ export function createClusterTree(
     },
     redraw: () => changed.fire(undefined),
   })
+
   const provider: vscode.TreeDataProvider<ClusterTreeNode> = {
     onDidChangeTreeData: changed.event,
     getChildren: parent => (parent ? [...parent.children] : roots.get()),
     getTreeItem: toTreeItem,
   }
   const view = vscode.window.createTreeView('foretell.clusters', { treeDataProvider: provider, showCollapseAll: true })
+
   return vscode.Disposable.from(
     view,
     onDidChangeState(({ kind }) => {

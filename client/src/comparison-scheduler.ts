@@ -39,23 +39,28 @@ export function createComparisonScheduler(host: ComparisonHost): ComparisonSched
   let pause = minPause
   // Requests run one at a time, so that a late response cannot restore a stopped comparison.
   let queue: Promise<unknown> = Promise.resolve()
+
   const show = (base: ComparisonBase, response: CompareResponse) => {
     shown = base
     return host.show(base, response)
   }
+
   const update = async () => {
     isQueued = false
     const base = selected ?? (host.mayCompareWithHead() ? head : {})
     if (base.base === undefined) return shown.base === undefined ? undefined : show({}, await host.request({}))
     // Without a repository or a commit, typing does not make another attempt worthwhile.
     if (shown.base === undefined && !mayHaveMoved) return
+
     const [again, start] = [!mayHaveMoved, Date.now()]
     mayHaveMoved = false
     const response = await host.request({ ...base, again, ifMoved: true })
     if (again) pause = Math.min(Math.max(2 * (Date.now() - start), minPause), maxPause)
+
     if (selected || response.problem === undefined) return show(base, response)
     if (shown.base !== undefined) await show({}, await host.request({}))
   }
+
   const startTimer = () => {
     clearTimeout(timer)
     timer = setTimeout(() => {
@@ -64,6 +69,7 @@ export function createComparisonScheduler(host: ComparisonHost): ComparisonSched
       isQueued = true
     }, pause)
   }
+
   return {
     select(base) {
       const result = queue.then(async () => {

@@ -42,6 +42,7 @@ export function createBranchComparison(
   let [hasFiles, isComparing] = [false, false]
   let versions: ReadonlyMap<string, number> = new Map()
   let previous = JSON.stringify([{}, ''])
+
   const scheduler: ComparisonScheduler = createComparisonScheduler({
     mayCompareWithHead: () =>
       hasFiles &&
@@ -62,6 +63,7 @@ export function createBranchComparison(
     },
     logError: error => client.error('The comparison could not be updated', error, false),
   })
+
   const subscriptions = [
     // The status follows the diagnostics of each analysis, so a comparison never delays them.
     server.onDidChangeState(state => {
@@ -74,6 +76,7 @@ export function createBranchComparison(
     ),
     ...listBaseEvents().map(event => event(() => hasFiles && scheduler.refresh('base'))),
   ]
+
   const clear = async () => void (await scheduler.select({}))
   return {
     onDidChange: changed.event,

@@ -14,10 +14,12 @@ export async function editFacts(
 ): Promise<StatedText['rest']> {
   const { edit: response, problem = '' } = await requestStatedFacts(client, request)
   if (!response) return void vscode.window.showWarningMessage(problem)
+
   const { text, before, selection, rest } = response
   const uri = vscode.Uri.parse(response.uri)
   const existing = before === null ? undefined : await vscode.workspace.openTextDocument(uri)
   const wasDirty = existing?.isDirty
+
   const edit = new vscode.WorkspaceEdit()
   if (!existing) edit.createFile(uri, { overwrite: false })
   edit.replace(uri, new vscode.Range(0, 0, existing?.lineCount ?? 0, 0), text)
@@ -26,6 +28,7 @@ export async function editFacts(
     return void vscode.window.showErrorMessage(
       'foretell.yaml was not edited: it has just changed, or cannot be written.',
     )
+
   const document = await vscode.workspace.openTextDocument(uri)
   if (rest && !wasDirty) await document.save()
   const range = selection && new vscode.Range(document.positionAt(selection.start), document.positionAt(selection.end))

@@ -80,16 +80,19 @@ export const languageClientOptions: LanguageClientOptions = {
 export function activateExtension(context: vscode.ExtensionContext, client: BaseLanguageClient): void {
   activeClient = client
   const reports = createReportDocuments(context.extensionUri)
+
   // The client keeps one handler per notification type and a second would replace the first, so an emitter fans it out.
   const statusEmitter = new vscode.EventEmitter<WorkspaceStatus>()
   const statusSubscription = client.onNotification(statusNotificationMethod, (status: WorkspaceStatus) =>
     statusEmitter.fire(status),
   )
+
   const server = createLanguageServerController(client, statusEmitter.event)
   const comparison = createBranchComparison(server, reports)
   const plans = createPlanPanels(server, context.extensionUri)
   const whatIf = createWhatIfPanel(server, context.extensionUri, reports, [statusEmitter.event, comparison.onDidChange])
   const paste = createPastedOutput(server, whatIf, reports)
+
   context.subscriptions.push(
     reports,
     comparison,
@@ -115,6 +118,7 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
     watchForRelevantFiles(() => void server.ensureStarted().catch(() => undefined)),
     client,
   )
+
   void detectEmptyFolder()
   void showClusterIfJustWritten(whatIf, context.globalState)
 }

@@ -109,12 +109,14 @@ export async function pickFailure(
   const { layouts } = await requestClusterMaps(client, { document })
   if (layouts) return pickLayout(layouts, targets.length > 0)
   if (targets.every(({ cluster }) => cluster === targets[0]!.cluster)) return { lose: [] }
+
   const picker = Object.assign(vscode.window.createQuickPick<Row>(), {
     title: 'What if this fails?',
     placeholder: 'Type a datacenter, rack, node or address',
     sortByLabel: false,
     items: listFirstRows(targets),
   })
+
   let request: vscode.CancellationTokenSource | undefined
   const update = async (): Promise<void> => {
     request?.cancel()
@@ -125,10 +127,12 @@ export async function pickFailure(
     Object.assign(picker, { busy: text !== '', items: text === '' ? listFirstRows(targets) : [] })
     await new Promise(resolve => setTimeout(resolve, typingPauseMillis))
     if (text === '' || token.isCancellationRequested) return
+
     const failed = [{ label: '$(error) The simulation failed. See the Foretell log for details.', alwaysShow: true }]
     const items = await answer(client, { text, document }, targets, token).catch(() => failed)
     if (!token.isCancellationRequested) Object.assign(picker, { busy: false, items })
   }
+
   return new Promise(resolve => {
     picker.onDidChangeValue(() => void update())
     picker.onDidAccept(() => {

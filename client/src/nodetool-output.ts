@@ -30,6 +30,7 @@ export function createPastedOutput(
 ): PastedOutput {
   let text: string | undefined
   const changed = new vscode.EventEmitter<vscode.Uri>()
+
   const send = (output: string) =>
     requestPaste(client, { output, uri: pasteUri.toString(), replication: whatIf.getReplication() })
   const setText = async (output: string | undefined) => {
@@ -37,6 +38,7 @@ export function createPastedOutput(
     changed.fire(pasteUri)
     await vscode.commands.executeCommand('setContext', 'foretell.pasted', output !== undefined)
   }
+
   const subscriptions = vscode.Disposable.from(
     changed,
     vscode.workspace.registerTextDocumentContentProvider(pasteScheme, {
@@ -49,6 +51,7 @@ export function createPastedOutput(
         send(text).catch(error => client.error('The pasted output could not be restored', error, false))
     }),
   )
+
   return {
     async analyze() {
       const selected = getSelectedText()
@@ -57,6 +60,7 @@ export function createPastedOutput(
       const ofLine = !isWhole && selected.trim().includes(' ') ? await send(selected) : undefined
       const output = isWhole ? selected : await vscode.env.clipboard.readText()
       const { problem, clusters, explanation } = ofLine?.explanation ? ofLine : await send(output)
+
       if (clusters.length > 0) await setText(output)
       if (explanation !== undefined) return reports.show('Diagnosis', explanation)
       if (problem !== undefined)

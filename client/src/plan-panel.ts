@@ -21,6 +21,7 @@ export function createPlanPanels(server: LanguageServerController, extensionUri:
     const post = (message: MessageToPlanPage) => void webview.postMessage(message)
     panel.iconPath = vscode.Uri.joinPath(extensionUri, 'docs/images/icon.png')
     webview.options = { enableScripts: true, localResourceRoots: [vscode.Uri.joinPath(extensionUri, 'dist/panel')] }
+
     webview.onDidReceiveMessage(async (message: MessageFromPlanPage) => {
       if (message.kind === 'ready') post({ kind: 'plan', plan })
       else if (message.kind === 'copy') await vscode.env.clipboard.writeText(message.text)
@@ -32,14 +33,17 @@ export function createPlanPanels(server: LanguageServerController, extensionUri:
         post({ kind: 'outcome', step: message.step, outcome })
       }
     })
+
     webview.html = renderPlanHtml(webview, extensionUri)
   }
+
   const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
     async deserializeWebviewPanel(panel, state: { readonly plan?: SavedPlan } | undefined) {
       if (state?.plan) attachPanel(panel, state.plan)
       else panel.dispose()
     },
   })
+
   return {
     show({ params, response: { page, markdown } }) {
       const options = { enableFindWidget: true, retainContextWhenHidden: true }

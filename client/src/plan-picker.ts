@@ -39,6 +39,7 @@ export async function runPlanChangeCommand(
       isDismissed ||= input === next
     })
   }
+
   const host: WizardHost = {
     request: params => requestPlan(client, params),
     ask: async prompt => (isDismissed ? undefined : new Promise(resolve => setInput(showPrompt(prompt, resolve)))),
@@ -53,6 +54,7 @@ export async function runPlanChangeCommand(
       await vscode.commands.executeCommand('foretell.migrateToRelease')
     },
   }
+
   const progress = { location: vscode.ProgressLocation.Window, title: 'Planning a change' }
   const result = await vscode.window.withProgress(progress, () =>
     runPlanWizard(host, preset).finally(() => setInput(undefined)),

@@ -31,6 +31,7 @@ export async function showKeyspace(
     params = picked
   }
   if (!params?.keyspace) return
+
   const { keyspace, cluster, document } = params
   await showReportOrWarning(
     reports,

@@ -15,17 +15,21 @@ export async function saveWhatIfPage(
     ...(folder ? { defaultUri: vscode.Uri.joinPath(folder, 'what-if.html') } : {}),
   })
   if (!target) return
+
   const readAsset = async (name: string) =>
     new TextDecoder().decode(await vscode.workspace.fs.readFile(vscode.Uri.joinPath(extensionUri, 'dist/panel', name)))
   const [style, script] = [await readAsset('what-if.css'), await readAsset('what-if.js')]
+
   const today = new Date().toISOString().slice(0, 10)
   const clusters = maps.filter(({ cluster }) => cluster === now.cluster)
   // The page is for others, and a URI shows the folders of this machine.
   const statements = now.answer?.statements?.map(({ uri: _, ...statement }) => statement)
   const answer = now.answer && { ...now.answer, ...(statements && { statements }) }
   const saved: SavedWhatIfPage = { clusters, now: { ...now, answer, savedOn: today }, answers: answer ? [answer] : [] }
+
   const data = packJson(saved)
   await vscode.workspace.fs.writeFile(target, new TextEncoder().encode(renderStandaloneHtml(style, script, data)))
+
   const openAction = 'Open'
   const action = await vscode.window.showInformationMessage(
     'The simulation was saved. You can open the file in any browser.',

@@ -75,6 +75,7 @@ function buildTooltip(status: WorkspaceStatus): vscode.MarkdownString {
     countNodes(status),
     pluralize(status.keyspaces, 'keyspace'),
   ]
+
   const tooltip = new vscode.MarkdownString(
     [
       `**Foretell**: ${counts.join(', ')}`,
@@ -84,8 +85,10 @@ function buildTooltip(status: WorkspaceStatus): vscode.MarkdownString {
       .filter(Boolean)
       .join('\n\n'),
   )
+
   for (const { file, line } of status.staleFiles ?? [])
     tooltip.appendMarkdown('\n\n').appendText(`All results are from before the syntax error in ${file}:${line}.`)
+
   const { complete, notAnalyzed } = status.coverage
   if (complete) return tooltip
   tooltip.appendMarkdown('\n\n**Not analyzed**')

@@ -47,15 +47,18 @@ export async function migrateToVersion(client: BaseLanguageClient, reports: Mark
     placeHolder: 'You can review the changes before they are applied',
   })
   if (!picked) return
+
   const preview = await requestVersionMigration(client, picked.version)
   if (preview.problem !== undefined) {
     void vscode.window.showWarningMessage(preview.problem)
     return
   }
+
   const { left: remaining, release: version } = preview
   const action = await promptForAction(preview)
   if (action === detailsAction) await reports.show(`Migrate to ${version}`, preview.markdown)
   if (action === undefined || action === detailsAction) return
+
   // Request the migration again, because a file may have changed while the prompt was open.
   const { edit, problem, markdown } = preview.edit ? await requestVersionMigration(client, version) : preview
   const changes = edit && (await client.protocol2CodeConverter.asWorkspaceEdit(edit))
@@ -67,6 +70,7 @@ export async function migrateToVersion(client: BaseLanguageClient, reports: Mark
     )
     return
   }
+
   await saveVersionSetting(version)
   if (remaining.count > 0) await reports.show(`Migrate to ${version}`, markdown)
 }

@@ -47,6 +47,7 @@ export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable
     for (const subscription of subscriptions.splice(0)) subscription.dispose()
     onDetected()
   }
+
   const checkDocument = (document: vscode.TextDocument) => {
     const path = toPath(document.uri)
     const isCandidate = /^(?:file|untitled|vscode-.*)$/.test(document.uri.scheme) && shouldReadFile(path)
@@ -61,6 +62,8 @@ export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable
     for (const path of selectEvidenceCandidates([...urisByPath.keys()]))
       for (const uri of urisByPath.get(path)!) await checkFile(uri)
   }
+
+  // Start watching before the first scan, so that a file that appears during the scan is not missed.
   const watcher = vscode.workspace.createFileSystemWatcher(allFilesGlob, false, false, true)
   subscriptions.push(
     watcher,
@@ -74,9 +77,11 @@ export function watchForRelevantFiles(onDetected: () => void): vscode.Disposable
     vscode.workspace.onDidOpenTextDocument(checkDocument),
     vscode.workspace.onDidChangeTextDocument(({ document }) => checkDocument(document)),
   )
+
   vscode.workspace.textDocuments.forEach(checkDocument)
   // Typical names come first, because the list of all files is cut in a large repository.
   void scanFiles(documentNamesGlob).then(() => scanFiles(allFilesGlob))
+
   return new vscode.Disposable(() => {
     isDone = true
     for (const subscription of subscriptions.splice(0)) subscription.dispose()

@@ -38,6 +38,7 @@ export interface CheckRequest {
 export function parseCheckRequest(argv: readonly string[]): CheckRequest {
   const { values, positionals } = parseCliArguments('check', argv)
   const { stdin, isolated, fix, diff, 'stdin-filename': stdinFilename } = values
+
   if (stdin && stdinFilename === undefined)
     throw new UsageError('Option --stdin requires --stdin-filename NAME, which determines the type of the file.')
   if (!stdin && stdinFilename !== undefined) throw new UsageError('Option --stdin-filename requires --stdin.')
@@ -47,6 +48,7 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
   if (diff && !fix) throw new UsageError('Option --diff requires --fix.')
   if (isolated && values.cluster !== undefined)
     throw new UsageError('Option --cluster cannot be used with --isolated, because an isolated file has no cluster.')
+
   return {
     paths: positionals,
     cassandra: values.cassandra,

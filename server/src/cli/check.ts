@@ -37,22 +37,27 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
   const request = parseCheckRequest(argv)
   const workspace = await loadCheckWorkspace(request, host)
   rejectLogFile(request, workspace, host)
+
   const baselineId = request.baseline === undefined ? undefined : host.getFileId('', request.baseline)
   requireSafeOutput(
     request.outputFile,
     () => [...listInputFileIds(workspace, host), ...(baselineId ? [baselineId] : [])],
     host,
   )
+
   const isSelected = createFindingFilter(request, workspace)
   runWithProgress(workspace.workspace.check(), 'Running rules', host)
   const fixResult: FixResult = request.fix
     ? applySafeFixes(workspace, isSelected, host, !request.diff)
     : { snapshot: workspace.snapshot, fixCount: 0, failedWrites: 0, changes: [] }
+
   const formatPath = (path: string) => host.formatPath(workspace.root, path)
+  // With --diff, the fixes were made only in memory, so the findings are those of the files as they are.
   const snapshot = request.diff ? workspace.snapshot : fixResult.snapshot
   const run: CheckRun = { request, workspace, snapshot, fixCount: fixResult.fixCount, host, formatPath }
   const findings = selectFindings(run, isSelected)
   const emptyError = checkForEmptyRun(run)
+
   // On a terminal, the error says all that the report would.
   const isRepeated =
     emptyError !== undefined &&
@@ -62,11 +67,15 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
     request.outputFile === undefined
   const report = () => (isRepeated ? '' : printFindings(findings, run))
   const text = request.diff ? escapeCiCommands(printFixesAsUnifiedDiff(fixResult.changes, formatPath)) : report()
+  // The pretty report counts the fixes itself. Other formats and an empty diff do not, so standard error does.
   if (request.fix && (request.diff ? text === '' : request.format !== 'pretty') && !request.quiet)
     host.writeStderr(`${summarizeFixes(fixResult.fixCount, findings).join('\n')}\n`)
   const failedWrites = fixResult.failedWrites + (writeReport(text, request.outputFile, host) ? 1 : 0)
+
   if (emptyError !== undefined) host.writeStderr(`foretell: ${emptyError}\n`)
   const hasInternalErrors = reportInternalErrors(findings, run)
+
+  // A run that could not do its job ends with 2, whatever it found. Findings come next, and coverage last.
   if (workspace.incomplete || failedWrites > 0 || emptyError !== undefined || hasInternalErrors) return 2
   if (findings.some(({ severity }) => meetsSeverityThreshold(severity, request.failOn))) return 1
   return getCoverageStatus(addUnexplainedErrors(snapshot, snapshot.coverage), request.requireComplete)

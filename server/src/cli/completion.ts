@@ -35,6 +35,7 @@ function generateBash(entries: CommandEntries): string {
       '    ;;',
     ]
   })
+
   return `# foretell completion bash > ~/.local/share/bash-completion/completions/foretell
 _foretell() {
   local current=\${COMP_WORDS[COMP_CWORD]} previous=\${COMP_WORDS[COMP_CWORD-1]} words=

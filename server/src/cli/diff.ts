@@ -29,6 +29,7 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
   const { format, verbose, 'fail-on': failOn } = values
   if (values.cluster !== undefined)
     host.writeStderr('foretell: Option --cluster is ignored, because diff always compares all clusters.\n')
+
   const { base, report, formatPath, missing, incomplete, listInputIds } = compareDirectoryWithBase(
     values.base,
     positionals[0],
@@ -36,6 +37,7 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
     host,
   )
   requireSafeOutput(values['output-file'], listInputIds, host)
+
   // Empty output means no pull request comment, so the summary goes to standard error, which programs do not read.
   const isSilent =
     isEmptyChangeReport(report) && report.coverage.complete && (format === 'pretty' || format === 'markdown')
@@ -48,12 +50,14 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
   // In a fresh checkout, a job without --base would otherwise pass without a sign that it compared nothing.
   if (values.base === undefined && isEmptyChangeReport(report))
     host.writeStderr('Only the edits since HEAD were compared. To review commits, use --base.\n')
+
   const failsRun = ({ severity }: Finding) => meetsSeverityThreshold(severity, failOn)
   const shown = { ...report, added: revealFindings(report.added, failsRun) }
   const text = isSilent ? '' : printInFormat({ report: shown, base, missing, format, verbose }, formatPath, host)
   // The github format consists of workflow commands, and escapes the text inside them.
   const safeText = format === 'github' ? text : escapeCiCommands(text)
   const writeFailed = writeReport(safeText, values['output-file'], host)
+
   if (incomplete || writeFailed) return 2
   if (report.added.some(failsRun)) return 1
   return getCoverageStatus(report.coverage, values['require-complete'])

@@ -50,6 +50,7 @@ export function applySafeFixes(
 ): FixResult {
   const failures = new Map<string, string>()
   const canEdit = ({ path }: SourceFile) => workspace.isRequested(path) && !failures.has(path)
+
   let attempt = fixInMemory(workspace, isSelected, canEdit)
   for (;;) {
     const obstacles = findObstacles(attempt.changes, workspace, write ? host : undefined)
@@ -58,11 +59,13 @@ export function applySafeFixes(
     workspace.updateFiles(attempt.changes.map(({ before }) => before))
     attempt = fixInMemory(workspace, isSelected, canEdit)
   }
+
   if (write) for (const [path, reason] of writeChanges(attempt.changes, workspace, host)) failures.set(path, reason)
   for (const [path, reason] of failures)
     host.writeStderr(
       `foretell: Cannot fix ${escapeControlCharacters(host.formatPath(workspace.root, path))}: ${reason}\n`,
     )
+
   const unwritten = attempt.changes.filter(({ before }) => failures.has(before.path))
   return {
     snapshot:

@@ -17,6 +17,7 @@ interface SketchOptions extends Omit<SketchRequest, 'sketch'> {
 export function loadSketchOrClusters(paths: readonly string[], values: SketchOptions, host: CliHost): LoadedWorkspace {
   const { sketch, cassandra, config, base } = values
   if (sketch === undefined) return loadClusters({ paths, cassandra, config }, host)
+
   const conflict = [
     paths.length > 0 && `the path "${paths[0]}"`,
     config !== undefined && '--config',
@@ -24,12 +25,14 @@ export function loadSketchOrClusters(paths: readonly string[], values: SketchOpt
   ].find(Boolean)
   if (conflict) throw new UsageError(`Option --sketch reads no files, so it cannot be used with ${conflict}.`)
   parseCassandraVersionOption(cassandra)
+
   const options = { today: host.today() }
   const workspace = createWorkspace(options)
   const updateFiles: LoadedWorkspace['updateFiles'] = changed => {
     workspace.apply({ set: changed })
     return workspace.snapshot()
   }
+
   const files = requireOk(sketchCluster({ ...values, sketch }))
   const snapshot = updateFiles(files)
   return {

@@ -80,12 +80,14 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
   const pipedPaths = host.pipedInput ? [host.pipedInput.file.path] : []
   const readsOnlyGivenPaths = request.overlay && (isolated || host.pipedInput)
   const paths = readsOnlyGivenPaths ? request.paths : listPathsToRead(requestedPaths, request, host)
+
   const resolved = resolveConfig(request, [...paths, ...pipedPaths], host)
   const { root, config } = resolved
   const found = host.readPaths(root, paths, path => {
     host.showProgress?.('Reading files', path)
     return config !== undefined && isExcludedByConfig(config, path, resolved.baseDirectory)
   })
+
   const scope = [...requestedPaths, ...pipedPaths].map(path => host.toRootRelativePath(root, path))
   const readResult = skipContainerData(found, scope, host)
   const isInScope = (path: string) => scope.some(scopePath => isInFolder(path, scopePath))
@@ -95,10 +97,12 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
   )
   const isRequested = (path: string) => isInScope(path) || requestedLinks.has(path)
   const incomplete = reportReadErrors(readResult, request.paths, isRequested, host)
+
   const foundFiles = collectFiles(readResult, resolved, request, host)
   const files = isolated
     ? foundFiles
     : [...foundFiles, ...readNamedFiles(foundFiles, [...paths, ...pipedPaths], root, host)]
+
   let options: WorkspaceOptions = {
     today: host.today(),
     isolated,
@@ -110,14 +114,17 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
     ...(resolved.explicitFile ? { configFile: resolved.explicitFile } : {}),
     ...(readResult.explicitFiles.size > 0 ? { neverExcluded: readResult.explicitFiles } : {}),
   }
+
   host.showProgress?.(`Analyzing ${pluralize(files.length, 'file')}`)
   const workspace = request.previous?.workspace ?? createWorkspace(options)
   workspace.apply({ ...computeChange(request.previous, files), options })
+
   const unreadCaptures = isolated ? [] : findUnreadCaptures(workspace.snapshot(), readResult, resolved, host)
   if (unreadCaptures.length > 0) {
     options = { ...options, unreadCaptures }
     workspace.apply({ options })
   }
+
   const snapshot = workspace.snapshot()
   const errors = listAnalysisErrors(snapshot, path => host.formatPath(root, path))
   for (const message of errors) host.writeStderr(`foretell: ${message}\n`)

@@ -66,6 +66,7 @@ export async function runCommandLine(argv: readonly string[], baseHost: CliHost)
     ...baseHost,
     writeStderr: text => baseHost.writeStderr(replaceControlCharacters(escapeCiCommands(text))),
   }
+
   const [first, ...rest] = argv
   try {
     if (first === undefined || first === '--help' || first === '-h' || first === 'help') {
@@ -78,6 +79,7 @@ export async function runCommandLine(argv: readonly string[], baseHost: CliHost)
       host.write(`foretell ${host.version}\n`)
       return 0
     }
+
     if (!isCliCommandName(first))
       throw first.startsWith('-')
         ? new UsageError(`Unknown option "${first}". Run "foretell --help" to list the commands.`)
@@ -86,6 +88,7 @@ export async function runCommandLine(argv: readonly string[], baseHost: CliHost)
       host.write(`${formatCommandHelp(first)}\n`)
       return 0
     }
+
     // Only `check` and `diff` emit workflow commands for a CI runner, and they escape their own output.
     const write = (text: string) => baseHost.write(escapeCiCommands(text))
     const commandHost = first === 'check' || first === 'diff' ? host : { ...host, write }

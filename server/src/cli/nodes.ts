@@ -27,17 +27,20 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )
+
   const meshes = selectMeshes(snapshot, { cluster: values.cluster })
   const clusters =
     values.cluster !== undefined && meshes.length > 0
       ? []
       : selectClusters(listClustersWithNodes(snapshot), values.cluster)
+
   const baseReport = buildNodesReport(snapshot, clusters, settings, meshes)
   const unreadFiles = skipped.map(({ path, reason }) => ({ file: path, why: reason }))
   const report = prepareNodesReportForOutput(
     { ...baseReport, skipped: [...baseReport.skipped, ...unreadFiles] },
     path => host.formatPath(root, path),
   )
+
   if (format === 'json') host.write(`${stringifyCiSafeJson(report)}\n`)
   else {
     const wireguardFileCount = [...snapshot.parsed.values()].filter(({ kind }) => kind === 'wireguard').length
@@ -49,6 +52,7 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
         : renderTerminalDocument(document, createTerminalLayout(host.terminal)),
     )
   }
+
   return incomplete ? 2 : getCoverageStatus(snapshot.coverage, values['require-complete'])
 }
 

@@ -26,10 +26,12 @@ export async function runPlanCommand(argv: readonly string[], host: CliHost): Pr
   const names = allProcedures.map(candidate => candidate.name)
   const procedure = allProcedures.find(candidate => candidate.name === name)
   if (!procedure) throw createUnknownNameUsageError('procedure', name, names)
+
   const { snapshot, incomplete, root } = loadClusters(
     { paths, cassandra: values.cassandra, config: values.config },
     host,
   )
+
   const request = requireOk(toPlanRequest(values))
   const named = selectClusters(snapshot.clusters, values.cluster)
   const [cluster, ...otherClusters] = selectPlanClusters(procedure, request, named)
@@ -45,9 +47,11 @@ export async function runPlanCommand(argv: readonly string[], host: CliHost): Pr
     const clusterNames = [cluster, ...otherClusters].map(match => match.name).join(', ')
     throw new UsageError(`The files describe several clusters. Choose one with --cluster: ${clusterNames}`)
   }
+
   const result = generatePlan(procedure, request, { snapshot, cluster })
   if (!result.ok) throw new UsageError(describePlanError(result.error, 'flags'))
   const plan = result.value
+
   const buildPage = () => buildPlanPage(plan, { isVerbose: values.verbose === true })
   const formatPath = (path: string) => host.formatPath(root, path)
   const coverage = mapCoveragePaths(snapshot.coverage, formatPath)
@@ -56,5 +60,6 @@ export async function runPlanCommand(argv: readonly string[], host: CliHost): Pr
     host.write(`${printReportJson({ ...buildPlanReport(plan), coverage: snapshot.coverage }, formatPath)}\n`)
   else if (format === 'markdown') host.write(renderPlanMarkdown(buildPage()) + renderCoverageMarkdown(coverage))
   else host.write(printPlan(buildPage(), layout) + printCoverage(coverage, layout))
+
   return incomplete ? 2 : getCoverageStatus(snapshot.coverage, values['require-complete'])
 }

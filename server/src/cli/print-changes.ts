@@ -38,6 +38,7 @@ export function printChanges(
     paint.bold(title),
     ...rows.flatMap(row => printRow(row, formatLocation(row.span), rowLayout, verbose)).map(line => `  ${line}`),
   ]
+
   const hidesDetails = !verbose && report.added.some(({ detail }) => detail !== '')
   const lines = [
     paint.bold(replaceControlCharacters(escapeControlCharacters(summarizeChangeReport(report)))),

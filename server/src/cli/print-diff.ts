@@ -31,6 +31,7 @@ function buildHunks(file: SourceFile, after: readonly string[]): string[] {
   const before = splitLinesWithBreaks(file.text)
   const hasSecret = (line: number) =>
     redactLineInContext(index => before[index]?.trimEnd() ?? '', line) !== before[line]!.trimEnd()
+
   /** Counts the lines that may serve as context, from one line in one direction. */
   const countContext = (first: number, step: 1 | -1, max: number): number => {
     const isSafe = (line: number) => line in before && !hasSecret(line) && !mayHoldUnrecognizedSecret(file, line)
@@ -38,6 +39,7 @@ function buildHunks(file: SourceFile, after: readonly string[]): string[] {
     while (count < max && isSafe(first + count * step)) count++
     return count
   }
+
   const groups: LineDiffHunk[][] = []
   for (const replacement of findLineReplacements(before, after)) {
     const lastGroup = groups.at(-1)
@@ -46,10 +48,12 @@ function buildHunks(file: SourceFile, after: readonly string[]): string[] {
       lastGroup.push(replacement)
     else groups.push([replacement])
   }
+
   return groups.map(group => {
     const changed = group.flatMap(({ from, to, start, end }) => [...before.slice(from, to), ...after.slice(start, end)])
     if (changed.some(containsSecret))
       return `# line ${group[0]!.from + 1}: a change of a line with a secret is not shown\n`
+
     const hunkStart = group[0]!.from - countContext(group[0]!.from - 1, -1, contextLines)
     const hunkEnd = group.at(-1)!.to + countContext(group.at(-1)!.to, 1, contextLines)
     const lines: string[] = []
@@ -60,6 +64,7 @@ function buildHunks(file: SourceFile, after: readonly string[]): string[] {
       cursor = to
     }
     lines.push(...before.slice(cursor, hunkEnd).map(line => ` ${line}`))
+
     const shift = group[0]!.start - group[0]!.from
     const lengthDelta = group.reduce((sum, { from, to, start, end }) => sum + end - start - (to - from), 0)
     const oldRange = formatHunkRange(hunkStart, hunkEnd - hunkStart)

@@ -50,6 +50,7 @@ export function wrapText(text: string, width: number, maxUnbroken = maxUnbrokenL
 function printBlock(block: ReportBlock, layout: TerminalLayout): readonly string[] {
   const { paint, width } = layout
   const printHeading = (text: string) => wrapText(text, width).map(paint.bold)
+
   switch (block.kind) {
     case 'title':
       return [...printHeading(block.text), ...(block.note ? wrapText(block.note, width) : [])]
@@ -70,6 +71,7 @@ function printBlock(block: ReportBlock, layout: TerminalLayout): readonly string
       return [...printHeading(block.heading), ...printItems(items, width)]
     }
     case 'yaml':
+      // These lines are meant to be copied into foretell.yaml, so they are not wrapped.
       return [...wrapText(block.text, width), '', ...block.lines.map(line => `  ${line}`)]
     case 'footnote':
       return wrapText(block.text, width).map(paint.faint)
@@ -132,6 +134,7 @@ function printTable(
     ? body.map(row => row.map(cell => (typeof cell === 'string' ? cell : { ...cell, text: cell.ascii ?? cell.text })))
     : body
   const rows = header ? [header, ...shown] : shown
+
   const widths = (rows[0] ?? [])
     .slice(0, -1)
     .map((_, column) =>
@@ -139,6 +142,7 @@ function printTable(
     )
   const lastColumnStart = widths.reduce((sum, columnWidth) => sum + columnWidth + columnGap, indent.length)
   const lastWidth = width - lastColumnStart < minWrappedWidth ? Number.POSITIVE_INFINITY : width - lastColumnStart
+
   return rows.flatMap(row => {
     const colorCell = (cell: ReportTableCell, text: string) => {
       if (row === header) return paint.faint(text)
@@ -148,6 +152,7 @@ function printTable(
       const text = sanitizeLine(getCellText(row[column]!))
       return colorCell(row[column]!, text) + ' '.repeat(columnWidth - getTextWidth(text) + columnGap)
     })
+
     const last = row.at(-1)!
     return wrapText(getCellText(last), lastWidth).map((line, index) =>
       `${index === 0 ? indent + cells.join('') : ' '.repeat(lastColumnStart)}${colorCell(last, line)}`.trimEnd(),

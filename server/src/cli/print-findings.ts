@@ -37,6 +37,7 @@ export function printFindings(findings: readonly Finding[], run: CheckRun): stri
 function printInFormat(findings: readonly Finding[], run: CheckRun): string {
   const { request, snapshot, fixCount, host, formatPath, workspace } = run
   const summary = buildSummary(run)
+
   switch (request.format) {
     case 'json':
       return printJsonFindings(findings, summary, host.version, formatPath)

@@ -70,16 +70,19 @@ export function printMarkdownFindings(
   const notes = formatSavedOutputNotes(summary.savedOutputs, formatPath).map(note => `\n${renderMarkdownText(note)}\n`)
   if (summary.queries?.unchecked.length) notes.unshift(`\n${describeQueryCount(summary.queries)}\n`)
   const coverageSection = notes.join('') + renderCoverageMarkdown(mapCoveragePaths(coverage, formatPath))
+
   if (findings.length === 0) {
     const result =
       requestedFiles === 0 ? describeEmptyCheck(coverage) : formatAllClear({ kind: 'no-findings', scope }, coverage)
     return `### Foretell\n\n${result}\n${coverageSection}`
   }
+
   const severities: readonly Severity[] = ['error', 'warning', 'info', 'hint']
   const counts = severities.map(
     severity => [severity, findings.filter(finding => finding.severity === severity).length] as const,
   )
   const total = counts.flatMap(([severity, number]) => (number > 0 ? [pluralize(number, severity)] : [])).join(', ')
+
   const rows = severities.flatMap(severity => findings.filter(finding => finding.severity === severity))
   const maxRows = 200
   const table = rows.slice(0, maxRows).map(finding => {
@@ -88,6 +91,7 @@ export function printMarkdownFindings(
     const rule = formatRuleReference(finding.rule)
     return `| ${finding.severity} | ${location} | ${replaceControlCharacters(renderFindingMarkdown(finding))} | ${rule} |`
   })
+
   const omittedNote = rows.length > maxRows ? `\n… and ${pluralize(rows.length - maxRows, 'more finding')}.\n` : ''
   const header = `### Foretell\n\n${total} in ${scope}.\n\n| Severity | Location | Problem | Rule |\n|---|---|---|---|`
   return `${header}\n${table.join('\n')}\n${omittedNote}${coverageSection}`

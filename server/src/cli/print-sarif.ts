@@ -46,11 +46,13 @@ export function printSarif(report: SarifReport): string {
   const findings = keepMostSevere(places)
   const suppressed = report.suppressed.slice(0, maxResults - findings.length)
   const ruleIds = unique([...findings, ...suppressed.map(({ finding }) => finding)].map(({ rule }) => rule)).sort()
+
   const findCause = createCauseLookup(findings)
   const toIndexedResult = (finding: Finding): Result => ({
     ruleIndex: ruleIds.indexOf(finding.rule),
     ...toSarifResult(finding, findCause(finding), report),
   })
+
   const informationUri = getOnlineUrl('docs')
   const driver = {
     name: 'foretell',
@@ -58,6 +60,7 @@ export function printSarif(report: SarifReport): string {
     ...(informationUri === undefined ? {} : { informationUri }),
     rules: ruleIds.map(toSarifRule),
   }
+
   const log: Log = {
     $schema: 'https://json.schemastore.org/sarif-2.1.0.json',
     version: '2.1.0',

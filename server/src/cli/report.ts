@@ -45,12 +45,14 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
   const { values, positionals } = parseCliArguments('report', argv)
   if (values.replication !== undefined && values.sketch === undefined)
     throw new UsageError('In a report, option --replication needs --sketch.')
+
   const workspace = loadSketchOrClusters(positionals, values, host)
   const { snapshot, incomplete, root } = workspace
   runWithProgress(workspace.workspace.check(), 'Running rules', host)
   const check = buildCheckReport(snapshot.findings, summarizeCheckScope(snapshot), host.version, path =>
     host.formatPath(root, path),
   )
+
   const comparison =
     values.base === undefined ? undefined : compareDirectoryWithBase(values.base, positionals[0], values, host)
   requireSafeOutput(
@@ -58,6 +60,7 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
     () => [...listInputFileIds(workspace, host), ...(comparison?.listInputIds() ?? [])],
     host,
   )
+
   host.showProgress?.('Checking assertions')
   const assertions = buildAssertionReport(snapshot)
   const resilienceTask = buildResilienceReportTask(snapshot, {})
@@ -67,6 +70,7 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
   const scorecards = new Map<string, WhatIfScorecard>(
     pages.map((page, i) => [page.scenario.cluster.name, buildWhatIfScorecard(page, page.scorecard, remedies[i])]),
   )
+
   const simulationTask = precomputeSimulations(snapshot, maxFailureTargets, scorecards)
   const { answers, overviews } = runWithProgress(simulationTask, 'Simulating failures', host)
   const maps = buildClusterMaps(snapshot)
@@ -74,6 +78,7 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
   const cluster = pages[0]?.scenario.cluster.name ?? maps[0]?.cluster ?? ''
   const answer = answers.find(candidate => candidate.cluster === cluster)
   const [scorecard = '', ...otherScorecards] = pages.map((page, i) => printScorecard(page, remedies[i]!))
+
   const assets = host.readPageAssets()
   const page = renderReportPage(assets, {
     title: `Foretell: ${maps.map(({ cluster }) => formatClusterName(cluster)).join(', ') || 'no cluster'}`,
@@ -97,9 +102,11 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
       diff: comparison && changeReportToJson(comparison.report, comparison),
     },
   })
+
   const writeError = host.writeFile('', values.output, page)
   if (writeError) throw new UsageError(`Cannot write ${values.output}: ${writeError.reason}`)
   host.writeStderr(`Wrote ${values.output} (${Math.round(page.length / 1024)} kB).\n`)
+
   if (incomplete || comparison?.incomplete) return 2
   const coverages = comparison ? [snapshot.coverage, comparison.report.coverage] : [snapshot.coverage]
   return Math.max(...coverages.map(coverage => getCoverageStatus(coverage, values['require-complete'])))
@@ -162,6 +169,7 @@ function renderChangesSection({ base, report, formatPath }: ReturnType<typeof co
     items.length > 0 ? `<h3>${title}</h3><ol>${items.join('')}</ol>` : ''
   const renderItem = (kind: string, text: string, locationHtml = '') =>
     `<li class="${kind}">${locationHtml}<p>${renderHtmlText(text)}</p></li>`
+
   const groups = groupChanges(report).map(({ title, rows }) =>
     renderSubsection(
       title,
@@ -173,6 +181,7 @@ function renderChangesSection({ base, report, formatPath }: ReturnType<typeof co
       }),
     ),
   )
+
   return [
     '<section aria-labelledby="changes" class="findings">',
     `<h2 id="changes">Changes since ${escapeHtml(base)}: ${escapeHtml(summarizeChangeReport(report))}</h2>`,

@@ -31,12 +31,14 @@ export async function runSimulateCommand(argv: readonly string[], host: CliHost)
       'truncate',
       `one of ${scenarioOptions.operation.suggestions.join(', ')}`,
     )
+
   // In `--lose node:db1 rack:dc1/r1`, an argument with a prefix is another target rather than a path.
   const targetPrefix = /^(?:node|rack|zone|dc|link|tunnel|gateway|host):/
   const moreTargets = values.lose.length > 0 ? positionals.filter(argument => targetPrefix.test(argument)) : []
   const lose = [...values.lose, ...moreTargets]
   const paths = positionals.filter(argument => !moreTargets.includes(argument))
   rejectExtraPositionals('simulate', paths, 1)
+
   const { snapshot, incomplete, root } = loadSketchOrClusters(paths, values, host)
   const result = requireOk(
     buildFailureReport(snapshot, {
@@ -47,6 +49,7 @@ export async function runSimulateCommand(argv: readonly string[], host: CliHost)
       requireComplete: values['require-complete'] || incomplete,
     }),
   )
+
   const formatPath = (path: string) => host.formatPath(root, path)
   if (format === 'json') host.write(`${printReportJson(result.report, formatPath)}\n`)
   else {
@@ -61,6 +64,7 @@ export async function runSimulateCommand(argv: readonly string[], host: CliHost)
         : renderTerminalDocument(document, createTerminalLayout(host.terminal)),
     )
   }
+
   if (incomplete) return 2
   return result.report.gate?.passed === false ? 1 : getCoverageStatus(snapshot.coverage, values['require-complete'])
 }

@@ -27,6 +27,7 @@ export function printSourceExcerpt(
   const text = getLineText(span.file, line)
   const gutterWidth = Math.max(4, String(line + 1).length + 2)
   const maxWidth = Math.max(20, width - gutterWidth - 3)
+
   const end = Math.max(column + 1, Math.min(span.end - getLineStarts(span.file)[line]!, text.length))
   const subject = isSyntaxError ? undefined : { start: column, end }
   const { visibleText, caretOffset, caretWidth } = cropLine(
@@ -35,6 +36,7 @@ export function printSourceExcerpt(
     maxWidth,
     text.length > maxLineLength ? undefined : redactQuotedLine(span.file, line, subject),
   )
+
   const lines: string[] = []
   const previousLine = showsContext && line > 0 ? getLineText(span.file, line - 1) : ''
   const isQuotable = previousLine.trim() !== '' && previousLine.length <= maxLineLength
@@ -47,6 +49,7 @@ export function printSourceExcerpt(
       ),
     )
   }
+
   lines.push(addGutter(String(line + 1), visibleText))
   lines.push(addGutter('', ' '.repeat(caretOffset) + highlight('^'.repeat(Math.max(1, caretWidth)))))
   return lines
@@ -75,18 +78,21 @@ function cropLine(
   const redacted = redactedLine ?? redactLine(text.slice(scanStart, offset + 400)).slice(offset - scanStart)
   const expanded = expandTabs(redacted, start - offset, end - offset)
   const line = replaceControlCharacters(expanded.line)
+
   if (getTextWidth(line) <= maxWidth && !isVeryLong)
     return {
       visibleText: line,
       caretOffset: getTextWidth(line.slice(0, expanded.start)),
       caretWidth: getTextWidth(line.slice(expanded.start, expanded.end)),
     }
+
   const cropStart = expanded.start <= maxWidth / 2 ? 0 : Math.max(0, expanded.start - Math.floor(maxWidth / 3))
   const ellipsis = cropStart > 0 || offset > 0 ? '…' : ''
   let visibleText = ellipsis
   let index = cropStart
   while (index < line.length && getTextWidth(visibleText + line[index]!) < maxWidth) visibleText += line[index++]!
   if (index < line.length || isVeryLong) visibleText += '…'
+
   const indent = getTextWidth(ellipsis + line.slice(cropStart, expanded.start))
   // The carets extend only under the visible text, including the ellipsis.
   return {

@@ -96,6 +96,7 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
       `Unknown Cassandra version "${options.cassandra}". ` +
         `Expected one of ${allVersionSeries.join(', ')}, with an optional patch number.`,
     )
+
   const createSnapshot = (set: readonly File[]) => {
     const workspace = createWorkspace({
       today: options.today ?? today(),
@@ -105,6 +106,7 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
     return workspace.snapshot()
   }
   const snapshot = createSnapshot([...files].map(removeByteOrderMark))
+
   const selectInput = <R extends ResilienceRequest & SketchOption>(given: R): readonly [Snapshot, R] => {
     const request = { ...given, strict: given.promise }
     const { sketch } = request
@@ -112,6 +114,7 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
     const sketched = unwrap(sketchCluster({ ...request, sketch, cassandra: options.cassandra }))
     return [createSnapshot(sketched), { ...request, ...sketchScenario }]
   }
+
   const { clusters, findings } = snapshot
   const getCheck = lazy(() => buildCheckReport(findings, summarizeCheckScope(snapshot), toolVersion, path => path))
   return {

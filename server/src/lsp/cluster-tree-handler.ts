@@ -70,6 +70,7 @@ function buildScorecardItem(
     children: [],
   })
   const children = [...(now ? [{ ...buildRow(now), isCurrent: true }] : []), ...lines.map(buildRow)]
+
   const names = {
     ok: 'Tolerates any single failure',
     unknown: 'Failure tolerance unknown',
@@ -140,15 +141,18 @@ function buildClusterItem(
   const mapNodes = sites.flatMap(({ racks }) => racks.flatMap(rack => rack.nodes))
   const gatewayNodes = new Set(mapNodes.flatMap(({ name, isGateway }) => (isGateway ? name : [])))
   const context = { ...common, cluster, gatewayNodes, down: new Set(getSavedState(running, false)?.down) }
+
   const buildGatewayItems = (site: string) =>
     (sites.find(({ name }) => name === site)?.gateways ?? []).map(name => buildGatewayItem(name, declared, context))
   const listMissing = <T extends { readonly name: string }>(all: readonly T[], present: readonly T[]) => {
     const names = new Set(present.map(({ name }) => name))
     return all.filter(({ name }) => !names.has(name))
   }
+
   const judge = createKeyspaceJudge(declared, snapshot)
   const buildKeyspaceItems = (items: readonly Keyspace[], getVerdict: (name: string) => KeyspaceVerdict) =>
     items.filter(({ isSystem }) => !isSystem).map(item => buildKeyspaceItem(item, getVerdict(item.name), context))
+
   const isPasted = listSavedOutputPaths([declared]).some(path => baseName(path) === pastedFileName)
   return {
     kind: 'cluster',
@@ -222,6 +226,7 @@ function buildDatacenterItem(
       children: rack.nodes.map(node => buildNodeItem(node, context)),
     }),
   )
+
   return {
     kind: 'datacenter',
     name,

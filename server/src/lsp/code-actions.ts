@@ -37,14 +37,17 @@ export function getCodeActions(
   const { listFindings, snapshot, toUri, toDiagnostic, isEditable } = request
   const isRequested = (kind: string) =>
     !context.only || context.only.some(only => only === '' || kind === only || kind.startsWith(`${only}.`))
+
   const findings = listFindings()
   // A finding on one value says more about the cursor than one on the whole statement.
   const getLength = ({ span }: FindingAtOccurrence) => span.end - span.start
   const findingsInRange = listFindingsInRange(findings, range).toSorted((a, b) => getLength(a) - getLength(b))
+
   const actions: CodeAction[] = []
   const addAction = (action: CodeAction | undefined) => {
     if (action) actions.push(action)
   }
+
   if (isRequested(CodeActionKind.QuickFix)) {
     const diagnosticByRule = new Map<string, Diagnostic>()
     for (const finding of findingsInRange) diagnosticByRule.set(finding.rule, toDiagnostic(finding))
@@ -52,6 +55,7 @@ export function getCodeActions(
       const diagnostic = rule === undefined ? undefined : diagnosticByRule.get(rule)
       return diagnostic ? [diagnostic] : []
     }
+
     if (canRenameFiles) actions.push(...findingsInRange.flatMap(finding => toRename(finding, request)))
     const remedies = getRemedyActions(snapshot, findingsInRange)
     // A remedy says what it gives up, so it replaces a fix that makes the same edits.
@@ -61,6 +65,7 @@ export function getCodeActions(
     // The plan of a finding stands beside its fixes.
     const order = unique([...fixes, ...remedies].map(({ rule }) => rule))
     const others = [...fixes, ...remedies].sort((a, b) => order.indexOf(a.rule) - order.indexOf(b.rule))
+
     for (const fix of unique([...first, ...others])) {
       const { title, rule } = fix
       if ('edits' in fix) addAction(toCodeAction(fix, getDiagnostics(rule), toUri))
@@ -69,8 +74,10 @@ export function getCodeActions(
         actions.push({ title, kind: CodeActionKind.QuickFix, diagnostics: getDiagnostics(rule), command })
       }
     }
+
     const offered = others.filter(fix => 'edits' in fix)
     for (const fix of listReverts(request, range, offered)) addAction(toCodeAction(fix, context.diagnostics, toUri))
+
     // VS Code lists the actions that name a diagnostic first, so these two name none.
     const rules = [...diagnosticByRule.keys()]
     if (canExplain && rules.length > 0) {
@@ -80,6 +87,7 @@ export function getCodeActions(
     }
     actions.push(...listSuppressions(request, findingsInRange, canCreateFiles))
   }
+
   if (isRequested(`${CodeActionKind.SourceFixAll}.foretell`) && context.only) {
     const edits = collectSafeFixEdits(findings)
     const edit = edits.length ? toWorkspaceEdit(edits, toUri) : undefined
@@ -90,6 +98,7 @@ export function getCodeActions(
         edit,
       })
   }
+
   return actions.filter(({ edit }) => Object.keys(edit?.changes ?? {}).every(isEditable))
 }
 

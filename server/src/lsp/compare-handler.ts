@@ -151,15 +151,18 @@ function listChangeDiagnostics(session: LanguageServerSession, { leading }: Fold
 export function* compareWithBaseRevision(session: LanguageServerSession): Task<CompareResponse> {
   const { host, base, main } = session
   if (!base) return emptyCompareResponse
+
   const snapshot = getFilesSnapshot(session)
   const report = yield* getChangeReport(base.workspace.snapshot(), host.today())(snapshot)
   const groups = groupChanges({ ...report, added: foldConsequences(report.added) })
+
   // A span in the base's text of a file does not match the current lines.
   const findLocation = (span: Span) => (hasFileText(snapshot, span.file) ? toLspLocation(span, main.toUri) : undefined)
   const changes = foldChanges(report.added, snapshot)
   if (session.base === base) setChanges(session, changes)
   const countLenses = ({ file, start }: Span) =>
     listLensLines(snapshot, file.path).filter(line => line === offsetToPosition(file, start).line).length
+
   return {
     markdown: renderChangeMarkdown(report, path => path),
     verdict: summarizeChangeReport(report),

@@ -26,6 +26,7 @@ export function toCompletionList(
   const support = capabilities?.textDocument?.completion
   const canShareRange = support?.completionList?.itemDefaults?.includes('editRange') === true
   const maxItems = canShareRange ? maxItemsWithSharedRange : maxItemsWithOwnRange
+
   const isOwnLanguage = parsed.kind === 'cql' || parsed.kind === 'wireguard'
   const candidates = isOwnLanguage ? all : omitAfterCompleteValue(all, offset)
   const isLong = candidates.length > maxItems
@@ -33,6 +34,7 @@ export function toCompletionList(
   const dependsOnWord = parsed.kind === 'cql' && all.length > 0
   const isIncomplete =
     isLong || dependsOnWord || (!isOwnLanguage && all.some(({ kind }) => kind !== 'key' && kind !== 'snippet'))
+
   const matching = candidates.filter(
     ({ label, replace }) =>
       !isLong || matchesSubsequence(label, getSpanText({ file, start: replace.start, end: offset })),
@@ -46,6 +48,8 @@ export function toCompletionList(
       ...toCompletionItem(item, support?.completionItem),
       sortText: String(index).padStart(3, '0'),
     }))
+
+  // The range can be sent once, as a default of the list, only if every item replaces the same text.
   if (!canShareRange) return { isIncomplete, items }
   const range = items[0]?.textEdit && 'range' in items[0].textEdit ? items[0].textEdit.range : undefined
   const isShared = items.every(({ textEdit }) => textEdit && 'range' in textEdit && isSameJson(textEdit.range, range))

@@ -80,6 +80,7 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
     withWorkspace('failure targets', params, [], session => listFailureTargetItems(getCurrentSnapshot(session))),
   )
   registerWhatIfHandlers(connection, runner)
+
   connection.onRequest(
     clusterTreeRequest,
     (): ClusterTreeResponse =>
@@ -90,6 +91,7 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
         return shiftLspPositions(analysis, toUri, buildClusterTree(analysis.snapshot, toUri, changes))
       }),
   )
+
   connection.onRequest(
     restartPlanRequest,
     (): RestartPlanResponse =>
@@ -97,22 +99,27 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
         markdown: renderRestartPlans(getAnalysis(session)),
       })),
   )
+
   connection.onRequest(pasteRequest, (params: unknown) =>
     withSession('paste', failedPasteResponse, session => handlePaste(session, params)),
   )
+
   connection.onRequest(explainRuleRequest, (params: unknown): ExplainRuleResponse => {
     const rule = findRuleById(findJsonStringProperty(params, 'rule') ?? '')
     return { markdown: rule ? renderRulePage(rule) : '', rules: listRuleTitles() }
   })
+
   connection.onRequest(
     migrateToVersionRequest,
     (params: unknown): MigrateResponse => runMigrateRequest(runner, findJsonStringProperty(params, 'release') ?? ''),
   )
+
   connection.onRequest(newClusterRequest, (params: unknown) =>
     withSession<NewClusterResponse>('new cluster', failedNewClusterResponse, ({ host }) =>
       handleNewCluster(host, params),
     ),
   )
+
   registerPlanHandler(connection, runner)
   registerCompareHandler(connection, runner)
   registerInitialConfigHandler(connection, runner)
@@ -144,6 +151,7 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
         const snapshot = getRequestedSnapshot(session, params)
         if (!snapshot.ok) return { problem: snapshot.error, markdown: '' }
         if (findJsonStringProperty(params, 'sketch') !== undefined) return yield* run(snapshot.value, undefined)
+
         // The base revision lacks the pasted output, so a comparison would blame the edits for the down nodes.
         const base = session.paste || findJsonStringProperty(params, 'output') !== undefined ? undefined : session.base
         const revision = base && { name: base.name, snapshot: base.workspace.snapshot() }
@@ -153,12 +161,14 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
         )
       },
     })
+
   connection.onRequest(simulateRequest, (params: unknown, token: CancellationToken) =>
     simulate(params, token, (snapshot, base) => handleSimulate(snapshot, parseSimulateParams(params), base)),
   )
   connection.onRequest(whatIfRequest, (params: unknown, token: CancellationToken) =>
     simulate(params, token, (snapshot, base) => askWhatIf(snapshot, parseWhatIfParams(params), base)),
   )
+
   connection.onRequest(
     clusterMapsRequest,
     (params: unknown): ClusterMapsResponse =>
@@ -167,6 +177,7 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
         return snapshot.ok ? handleClusterMaps(snapshot.value, params) : { clusters: [], problem: snapshot.error }
       }),
   )
+
   connection.onRequest(
     smallestFailureRequest,
     (params: unknown): SmallestFailureResponse =>

@@ -24,6 +24,7 @@ export function createDiagnosticsPublisher(
 ): DiagnosticsPublisher {
   let lastSent = new Map<string, string>()
   let lists = new Map<string, readonly Diagnostic[]>()
+
   return {
     update(diagnostics) {
       lists = new Map(diagnostics)
@@ -34,9 +35,11 @@ export function createDiagnosticsPublisher(
         current.set(uri, text)
         if (lastSent.get(uri) !== text) send(uri, list)
       }
+
       for (const uri of lastSent.keys()) if (!current.has(uri)) send(uri, [])
       lastSent = current
     },
+
     updateFile(uri, diagnostics) {
       lists.set(uri, diagnostics)
       const text = diagnostics.length > 0 ? JSON.stringify(diagnostics) : undefined
@@ -45,9 +48,11 @@ export function createDiagnosticsPublisher(
       else lastSent.set(uri, text)
       send(uri, diagnostics)
     },
+
     invalidate(uri) {
       if (lastSent.has(uri)) lastSent.set(uri, 'to be repeated')
     },
+
     getShown: uri => lists.get(uri),
     hasDiagnosticOnLine: (uri, line) =>
       lists.get(uri)?.some(({ range }) => range.start.line <= line && line <= range.end.line) ?? false,

@@ -67,6 +67,7 @@ function registerStructureHandlers(connection: Connection, { withDocument, getCa
       ),
     ),
   )
+
   connection.onFoldingRanges(params =>
     withDocument(
       'folding',
@@ -75,6 +76,7 @@ function registerStructureHandlers(connection: Connection, { withDocument, getCa
       ({ snapshot, path }) => getFoldingRanges(snapshot, path)?.map(toFoldingRange) ?? null,
     ),
   )
+
   connection.onSelectionRanges(({ textDocument, positions }) =>
     positions.flatMap(position =>
       withDocument<SelectionRange[]>(
@@ -85,11 +87,13 @@ function registerStructureHandlers(connection: Connection, { withDocument, getCa
       ),
     ),
   )
+
   connection.onDocumentLinks(params =>
     withDocument('links', params, [], ({ snapshot, path, toUri, getDocsUrl }) =>
       getDocumentLinks(snapshot, path, getDocsUrl).flatMap(link => toDocumentLink(link, toUri) ?? []),
     ),
   )
+
   connection.languages.onLinkedEditingRange(params =>
     withDocument('linked editing', params, null, ({ snapshot, path, offset }) => {
       const names = getLinkedEditingRanges(snapshot, path, offset)

@@ -75,10 +75,12 @@ export function createDocumentRegistrar(capabilities: ServerCapabilities): Docum
     references: capabilities.referencesProvider,
     inlayHint: capabilities.inlayHintProvider,
   })
+
   const exclusive = exclusiveFeatures.map(([method, capability, appliesTo]) => ({
     appliesTo,
     register: createFeatureRegistrar({ [method]: capabilities[capability] }),
   }))
+
   const seen = new WeakSet<ParsedFile>()
   return {
     capabilities: Object.fromEntries(
@@ -90,6 +92,7 @@ export function createDocumentRegistrar(capabilities: ServerCapabilities): Docum
         seen.add(parsed)
         return uri === undefined ? [] : { parsed, uri, filter: toExclusiveFilter(parsed, uri) }
       })
+
       const unselected = added.filter(({ parsed, uri }) => !isSelectedByClient(parsed.file) && !isUntitled(uri))
       return [
         ...registerMerged(unselected.map(({ uri }) => toPathFilter(uri))),

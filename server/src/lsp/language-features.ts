@@ -46,6 +46,7 @@ function registerCursorHandlers(
   { withDocument, withAnalysis, getCapabilities, withFallback, hasClientCommands }: LspRequestRunner,
 ): void {
   const completions = createLspResolveCache<CompletionItem>()
+
   connection.onHover(params =>
     withAnalysis('hover', params, null, ({ snapshot, path, offset, known, listShownFindings, bindCommand }) => {
       const isWhole = 'isWhole' in params
@@ -62,6 +63,7 @@ function registerCursorHandlers(
       return hover ? toLspHover(hover, getCapabilities()?.textDocument?.hover?.contentFormat) : null
     }),
   )
+
   connection.onCompletion(params => {
     const list = withDocument('completion', params, { isIncomplete: false, items: [] }, context =>
       toCompletionList(
@@ -70,11 +72,13 @@ function registerCursorHandlers(
         getCapabilities(),
       ),
     )
+
     const resolvable = getCapabilities()?.textDocument?.completion?.completionItem?.resolveSupport?.properties ?? []
     const deferred = (['documentation', 'detail'] as const).filter(name => resolvable.includes(name))
     return { ...list, items: completions.defer(list.items, deferred) }
   })
   connection.onCompletionResolve(item => withFallback('completion', item, () => completions.resolve(item)))
+
   connection.onSignatureHelp(params =>
     withDocument('signature help', params, null, ({ snapshot, path, offset }) => {
       const help = getSignatureHelp(snapshot, path, offset)
@@ -94,6 +98,7 @@ function registerNavigationHandlers(
     )
   connection.onDefinition(findDefinitions)
   connection.onDeclaration(findDefinitions)
+
   connection.onReferences((params: ReferenceParams, _, __, partialResults) =>
     sendPartialResults(
       withAnalysis('references', params, [], ({ snapshot, path, offset, toUri }) =>
@@ -102,11 +107,13 @@ function registerNavigationHandlers(
       partialResults,
     ),
   )
+
   connection.onDocumentHighlight(params =>
     withAnalysis('highlights', params, [], ({ snapshot, path, offset }) =>
       getDocumentHighlights(snapshot, path, offset).map(span => ({ range: toLspRange(span) })),
     ),
   )
+
   const symbols = createLspResolveCache<WorkspaceSymbol>()
   connection.onWorkspaceSymbol(({ query }, _, __, partialResults) => {
     const support = getCapabilities()?.workspace?.symbol
@@ -117,6 +124,7 @@ function registerNavigationHandlers(
         .map(symbol => ({ ...symbol, kind: toSupportedSymbolKind(symbol.kind, support?.symbolKind?.valueSet) }))
       return shiftLspPositions(analysis, session.main.toUri, found)
     })
+
     const resolvable = support?.resolveSupport?.properties
     if (!resolvable?.includes('location.range')) return sendPartialResults(matches, partialResults)
     return symbols

@@ -32,6 +32,7 @@ export function handleMigrate(
       ...failedMigrateResponse,
       problem: `Unknown Cassandra version "${requestedVersion}". Choose from: ${allVersionSeries.join(', ')}`,
     }
+
   const migration = computeVersionMigration(snapshot, version, today)
   const edit = migration.edits.length > 0 ? toWorkspaceEdit(migration.edits, toUri) : undefined
   return {

@@ -69,6 +69,7 @@ export function handlePlanRequest(
   const clusters = keepBest(snapshot.clusters.filter(canSimulate), hasKnownNodes)
   const named = snapshot.clusters.filter(other => other.name === (clusterName ?? clusters[0]?.name))
   const [cluster] = procedure ? selectPlanClusters(procedure, {}, named) : named
+
   const listing = {
     procedures: allProcedures.map(procedure => toProcedureItem(procedure, cluster)),
     clusters: clusters.map(cluster => cluster.name),
@@ -77,20 +78,28 @@ export function handlePlanRequest(
   const problem = findStaleProblem(analysis)
   if (problem) return { ...listing, problem }
   if (name === undefined) return listing
+
+  // A step of a plan that is under way gets its edit from the remembered plan, because a new one may lack the step.
   const key = JSON.stringify([name, clusterName, answers])
   const next = step === undefined ? undefined : findStepEdit(recentPlans.get(key) ?? [], step, snapshot, toUri)
   if (next) return { ...listing, next }
+
   if (!procedure) return { ...listing, problem: `Unknown procedure "${name}".` }
   if (!cluster) return { ...listing, problem: 'No Cassandra cluster was found.' }
+
+  // Without the wizard's answers, the options come in the syntax of the command line.
   if (!answers) {
     const request = parsePlanRequest(options)
     const result = request.ok ? generatePlan(procedure, request.value, { snapshot, cluster }) : request
     if (!result.ok) return { ...listing, problem: describePlanError(result.error, 'flags') }
     return { ...listing, ...describePlan(result.value, snapshot, toUri) }
   }
+
+  // The wizard sends all its answers each time, and gets the next question until none is left.
   const state = findNextQuestion(procedure, cluster, answers)
   if (!state.ok) return { ...listing, problem: state.error }
   if ('question' in state.value) return { ...listing, question: state.value.question }
+
   const result = generatePlan(procedure, state.value.request, { snapshot, cluster })
   if (result.ok && step === undefined)
     recentPlans.set(
@@ -98,6 +107,8 @@ export function handlePlanRequest(
       result.value.steps.map(({ title, files, pendingEdits }) => ({ title, files, isManual: pendingEdits.length > 0 })),
     )
   if (result.ok) return { ...listing, ...describePlan(result.value, snapshot, toUri) }
+
+  // If the plan was rejected because it would lose data, one more question lets the user accept that.
   const question = findDataLossQuestion(result.error)
   return { ...listing, problem: describePlanError(result.error, 'answers'), ...(question ? { question } : {}) }
 }

@@ -68,6 +68,7 @@ function createContext(
 ): LspRequestContext | undefined {
   const parsed = snapshot.parsed.get(path)
   if (!parsed) return undefined
+
   const { file } = parsed
   const { getDocsUrl } = session.options
   const {
@@ -76,12 +77,14 @@ function createContext(
     main: { toUri },
   } = session
   const uri = toUri(path) ?? ''
+
   const stale = analysis?.staleFiles.get(path)
   const lineMap = stale && getStaleLineMap(stale)
   const lockedUris = [session.paste?.uri, ...[...(analysis?.staleFiles.keys() ?? [])].map(toUri)]
   const listFindings = () => (firstPass ? getEarlyFindings(firstPass, file) : snapshot.getFileFindings(path))
   const withChanges = (finding: FindingAtOccurrence) => addChanges(session, finding)
   const isInFile = ({ span }: FindingAtOccurrence) => span.file.path === path && span.file.text === file.text
+
   return {
     snapshot,
     getBase: () => session.base?.workspace.snapshot(),

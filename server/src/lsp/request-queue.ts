@@ -49,6 +49,7 @@ export function createRequestQueue(
       },
     },
   })
+
   connection.onRequest(refusalMethod, ({ code }: { code: number }) => new ResponseError(code, 'cancelled'))
   return {
     connection,

@@ -103,6 +103,7 @@ export function createLspRequestRunner(connection: Connection, getClient: () => 
       return fallback
     }
   }
+
   return {
     withDocument: (label, params, fallback, handler) =>
       runSafely(
@@ -114,6 +115,7 @@ export function createLspRequestRunner(connection: Connection, getClient: () => 
         },
         getDocumentUri(params),
       ),
+
     withAnalysis: (label, params, fallback, handler) =>
       runSafely(
         label,
@@ -126,6 +128,7 @@ export function createLspRequestRunner(connection: Connection, getClient: () => 
         },
         getDocumentUri(params),
       ),
+
     withFallback(label, fallback, handler) {
       requireSession(getClient())
       try {
@@ -135,9 +138,11 @@ export function createLspRequestRunner(connection: Connection, getClient: () => 
         return fallback
       }
     },
+
     withSession: (label, fallback, handler) => runSafely(label, fallback, handler),
     withWorkspace: (label, params, fallback, handler) =>
       runSafely(label, fallback, session => handler(viewWorkspace(session, params))),
+
     withProgress: async (label, fallback, request) => {
       const session = requireSession(getClient())
       try {
@@ -152,6 +157,7 @@ export function createLspRequestRunner(connection: Connection, getClient: () => 
         return fallback
       }
     },
+
     getCapabilities: () => getClient().capabilities,
     getEncoding: () => getClient().encoding,
     hasClientCommands: () => getClient().hasCommands,

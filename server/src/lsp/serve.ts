@@ -106,17 +106,20 @@ export function serveLsp(
     folders: [],
     registrar: undefined,
   }
+
   const runner = createLspRequestRunner(connection, () => ({
     session: server.session,
     capabilities: server.initializeParams?.capabilities,
     hasCommands: server.client.clientCommands === true,
     encoding: server.encoding,
   }))
+
   registerLifecycleHandlers(server)
   registerChangeHandlers(server)
   registerLanguageFeatures(connection, runner)
   registerDiagnosticHandlers(connection, runner)
   registerCustomHandlers(connection, runner)
+
   const documents = new TextDocuments(createTextDocumentsConfig(() => server.encoding))
   documents.onDidChangeContent(({ document: { uri, languageId }, document }) => {
     if (server.session) handleDocumentChange(server.session, { uri, text: document.getText(), languageId })
@@ -127,6 +130,7 @@ export function serveLsp(
   documents.onDidSave(() => {
     if (server.session) endTyping(server.session)
   })
+
   documents.listen(connection)
   connection.listen()
 }
@@ -172,6 +176,7 @@ function registerChangeHandlers(server: Server): void {
         folderSettings: new Map(),
       })
   })
+
   // Handle renames before the file watcher reports them, so that a moved host is not mistaken for a removed one.
   connection.workspace.onDidRenameFiles(({ files }) => {
     runInBackground(server, 'reading files', async () => {
@@ -182,6 +187,7 @@ function registerChangeHandlers(server: Server): void {
       if (server.session) await handleDiskChanges(server.session, changes)
     })
   })
+
   connection.onDidChangeWatchedFiles(({ changes }) => {
     runInBackground(server, 'reading files', async () => {
       const { session } = server
