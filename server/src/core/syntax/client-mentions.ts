@@ -62,8 +62,11 @@ export const listClientMentions: (file: SourceFile) => readonly Span[] = memoize
   const { path } = file
   const isScript = mayBeImageScript(baseName(path))
   if (!(isScript || configPathPattern.test(path)) || !/cassandra|datastax/i.test(file.text)) return []
+
+  // Comments become spaces, so that the offsets still fit the file.
   const text = file.text.replace(/^[ \t]*(?:#|\/\/).*/gm, comment => ' '.repeat(comment.length))
   if (/^kind: CustomResourceDefinition/m.test(text)) return []
+
   const find = (pattern: RegExp) => [...text.matchAll(pattern)].map(({ index }) => index)
   const isAboutCassandra = (offset: number) => /cassandra/i.test(path + text.slice(Math.max(0, offset - 300), offset))
   const isTool = operatorToolPattern.test(path) || /reaper/i.test(text)
@@ -71,13 +74,18 @@ export const listClientMentions: (file: SourceFile) => readonly Span[] = memoize
     /\.service$|(?:docker|container)file/i.test(baseName(path)) ||
     isHelmFileName(path) ||
     /(?:^|\/)templates\/[^/]{1,99}\.ya?ml$/.test(path)
+
+  // In an operator's tool such as Reaper, contact points and variables are not those of an application. A variable such
+  // as `CASSANDRA_HOST` counts only in a file that starts a program, such as a Dockerfile.
   const offsets = [
     ...find(frameworkPattern),
     ...find(sinkPattern),
     ...(isTool || isScript ? [] : find(contactPointsPattern).filter(isAboutCassandra)),
     ...(isTool || !startsProgram ? [] : find(variablePattern).filter(offset => text.startsWith('CASSANDRA', offset))),
   ]
+
   const isNamePart = (offset: number) => /[\w.-]/.test(text.charAt(offset))
+  // Each match is widened to the whole name, such as `spring.cassandra.contact-points`.
   return offsets
     .sort((a, b) => a - b)
     .flatMap(offset => {

@@ -149,16 +149,22 @@ export function isSearchedToEnd(path: string, start: string): boolean {
 /** Returns whether a schema candidate has a schema, a driver or requests, or reads the keys of a client. */
 export function isRelevantSource(path: string, text: string): boolean {
   if (isMinified({ path, text })) return false
-  // A longer one is kept only for its statements, because it is more likely to be a dump.
+
+  // A numbered SQL file may be a migration, which only its neighbors can show. A very long one is more likely to be a
+  // dump, so it must pass the tests below.
   if (isNumberedSql(path) && text.length < candidateStartLength && !isOtherDatabaseDump(text)) return true
+
   const language = detectProgrammingLanguage(path)
   if (!language && findDemandingStatements({ path, text }).length > 0) return true
   if (!language) return isDependencyList(path) ? !!findDriverDependency({ path, text }) : mentionsCqlSchema(path, text)
+
+  // The rest is for source code. A long file is searched past its start unless it is generated.
   const start = text.slice(0, candidateStartLength)
   const searched = start.length < text.length && isSearchedToEnd(path, start) ? text : start
   const hasKeyword = hasSourceKeyword(searched, language)
   if (mentionsRequests({ path, text: searched }, hasKeyword)) return true
   if (!hasKeyword) return false
+
   const namesClientKeys = /\.(?:java|kt|scala)$/.test(path) && listKeysInCode({ text }).length > 0
   return (
     namesClientKeys ||
@@ -274,6 +280,7 @@ function parseUnavailable(file: SourceFile, cause: { readonly encryption?: FileE
   const emptyFile = { path: file.path, text: '' }
   const isNameUnambiguous =
     kind === 'foretell-yaml' || kind === 'network-config' || isFileKindCertainFromName(stripTemplateSuffix(file.path))
+
   switch (isNameUnambiguous ? kind : undefined) {
     case 'cassandra-yaml':
       return { ...parseCassandraYaml(emptyFile), file, keysMayBeElsewhere: true, ...cause }
@@ -311,6 +318,8 @@ function parsePlainText(file: SourceFile, blockCache: YamlBlockCache | undefined
 }
 
 function parseByName(file: SourceFile, blockCache: YamlBlockCache | undefined): ParsedFile {
+  // The name only suggests a kind. Elasticsearch has a jvm.options too, and Cypher also uses `.cql`, so the content
+  // must confirm such names.
   switch (detectFileKind(file)) {
     case 'foretell-yaml':
       return parseForetellYaml(file)
@@ -340,6 +349,7 @@ function parseByName(file: SourceFile, blockCache: YamlBlockCache | undefined): 
       if (script) return script
     }
   }
+
   if (detectNetworkTool(file)) return parseNetworkConfig(file)
   return { kind: 'unrecognised', file, problems: [] }
 }

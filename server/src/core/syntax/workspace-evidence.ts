@@ -44,13 +44,19 @@ const outputPatterns = [...outputMarkers.map(({ pattern }) => pattern), /\| (?:d
 
 /** `path` is relative to the workspace folder. */
 export function isEvidenceOfClusterOrMesh({ path, text }: SourceFile): boolean {
+  // Some files only mention the products, or are read only to complete a cluster that other files show.
   if (!shouldReadFile(path) || incidentalPathPattern.test(path)) return false
   if (mayHaveStartCommand(path) || isReadOnlyForClients(path) || isDependencyList(path)) return false
+
+  // A name such as cassandra.yaml or wg0.conf is enough. Other known formats need their typical content.
   if (conclusiveNamePattern.test(baseName(path))) return true
   if (isSpringConfigName(path)) return /^\W{0,2}(?:spring|quarkus)\b/im.test(text) && springSettingPattern.test(text)
   if (/^(?:application|reference)[\w.-]{0,99}\.conf$/.test(baseName(path))) return driverSettingPattern.test(text)
   if (isSavedOutputCandidate(path) && outputPatterns.some(pattern => text.search(pattern) >= 0)) return true
   if (detectFileKindByName(path) === 'cql') return cqlStatementPattern.test(text)
+
+  // Any other configuration file counts if it names a product outside its comments. Source code, SQL and plain text
+  // need CQL that defines a keyspace or a table.
   if (!isContentCandidate(path)) return productPattern.test(text.replace(/^[ \t]{0,99}#.*/gm, ''))
   return isSchemaCandidate(path) && (mentionsKeyspaceStatement(text) || (isSqlOrText(path) && hasCqlTableOption(text)))
 }

@@ -209,26 +209,33 @@ function findSimpleStrategyCutSets(query: FailureUnitQuery, thresholds: readonly
   const { topology, replication, kind } = query
   const nodeCount = topology.ownersByDatacenter.flat().length
   const replicaCount = Math.min(getDatacenterRf(replication, ''), nodeCount)
+
   let minSize = Number.POSITIVE_INFINITY
   let isExact = true
   for (const threshold of thresholds) {
     if (threshold.fullOnly) continue
+
     const scope = threshold.datacenter === null ? undefined : topology.datacenters.indexOf(threshold.datacenter)
-    // A range may have no replica in the datacenter, unless the other datacenters have too few nodes.
+    // Counts the replicas that every range has in the scope. With RF 3 and two nodes in other datacenters, a range may
+    // have only one replica in this one.
     const replicasInScope =
       scope === undefined
         ? replicaCount
         : Math.max(0, replicaCount - (nodeCount - (topology.ownersByDatacenter[scope]?.length ?? 0)))
     const replicasToFail = Math.max(0, replicasInScope - countNeededReplicas(threshold.needed, replicasInScope) + 1)
     if (replicasToFail > replicasInScope) continue
+
     const unitCount = countUnitsContaining(query, scope, replicasToFail)
     if (unitCount < minSize) {
       minSize = unitCount
+      // Without tokens, the size is a bound if it depends on which datacenters or racks the replicas of a range fall
+      // into.
       isExact =
         (scope === undefined || topology.ownersByDatacenter[scope]?.length === nodeCount) &&
         (kind === 'nodes' || replicaCount === nodeCount)
     }
   }
+
   if (minSize === Number.POSITIVE_INFINITY) return { size: null, count: 0, sets: [], basis: 'exact' }
   const isAlreadyUnavailable = minSize === 0 && isExact
   return {

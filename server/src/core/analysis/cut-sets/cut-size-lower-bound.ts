@@ -39,10 +39,12 @@ export function computeCutSizeLowerBound(
   const isSupported =
     replication.kind === 'networkTopology' && requirements.every(requirement => requirement.kind === 'replicas')
   if (!network || network.chains.length > 0 || !isSupported || operation === 'counter') return 0
+
   const groups = getLiveCoordinators(cluster, noFailure, clientDatacenter)
   if (groups.length === 0) return 0
   const unreachable = countUnreachableOwners(topology, groups)
   const forwarderMisses = isForwardedWrite(requirements) ? countForwarderMisses(topology, groups) : undefined
+
   /** Returns how many of the replicas that a group reaches must fail, at least, before the threshold is missed. */
   const getMargin = (threshold: ReplicaThreshold, group: number) => {
     if (threshold.fullOnly) return 0
@@ -54,11 +56,14 @@ export function computeCutSizeLowerBound(
       placed += replicaCount
       reached += Math.max(0, replicaCount - unreachable[group]![datacenter]! - (forwarderMisses?.[datacenter] ?? 0))
     }
+    // With RF 3 at QUORUM, a coordinator that misses one node may reach only 2 replicas. The margin is 2 - 2 + 1 = 1.
     return Math.max(0, reached - countNeededReplicas(threshold.needed, placed) + 1)
   }
+
   const thresholds = listReplicaThresholds(requirements)
   return findMin(
     thresholds.map(threshold => {
+      // The coordinators with the smallest margin decide. The margin counts replicas, and is then converted to units.
       const margin = findMin(groups.map((_, group) => getMargin(threshold, group)))
       // One tunnel can make a forwarded write miss a whole datacenter.
       if (kind === 'tunnels') return isForwardedWrite(requirements) ? Math.min(1, margin) : margin

@@ -75,11 +75,13 @@ export function findDegradedCutSets(
   healthy: CutSetsByKind,
 ): CutSetsByKind {
   if (healthy.nodes.size === 0 || healthy.nodes.atLeast === 0 || !isAffected(degraded, request)) return healthy
+
   const verdict = findDegradedVerdict(degraded, request)
   if (verdict !== 'survives') {
     const sets: MinimalCutSets = { size: 0, count: 1, sets: [[]], basis: verdict === 'unknown' ? 'bounds' : 'exact' }
     return { nodes: sets, racks: sets, datacenters: sets, tunnels: sets, gateways: sets }
   }
+
   const { cluster } = degraded
   const query = { topology: cluster.topology, replication: request.replication, clientDatacenter: request.datacenter }
   const ranges = listDegradedRanges(degraded, request)
@@ -91,6 +93,7 @@ export function findDegradedCutSets(
     needsNetworkPathAnalysis(summarizeClusterNetwork(cluster), kind) && healthy[kind].size !== 1
       ? { size: null, atLeast: 1, count: null, sets: [], basis: 'bounds' }
       : healthy[kind]
+
   return {
     nodes: find('nodes'),
     racks: find('racks'),
@@ -115,6 +118,7 @@ function listDegradedRanges(
 ): readonly DegradedRanges[] | undefined {
   const { topology, ring } = cluster
   if (!ring || dependsOnPaths(cluster)) return undefined
+
   const ignoresNarrowRanges = cluster.ignoresNarrowRanges && operation !== 'scan'
   const query = {
     topology,
@@ -128,6 +132,7 @@ function listDegradedRanges(
     ...listReplicaThresholds(requirements).map(threshold => buildCutCondition(query, threshold)),
     buildNonReplicaCutCondition(query, requirements) ?? [],
   ].flat()
+
   const isDown = Uint8Array.from(topology.nodes, (_, node) => Number(down.has(node)))
   const groups = new Map<string, DegradedRanges>()
   for (const condition of conditions)
@@ -203,6 +208,7 @@ function findBySingleUnits(
   const { names, unitByNode } = getFailureUnits(cluster.topology, kind, request.datacenter)
   const liveNodes = names.map((): number[] => [])
   for (const [node, unit] of unitByNode.entries()) if (!down.has(node)) liveNodes[unit]?.push(node)
+
   const isCriticalNode = createSingleNodeTest(degraded, request)
   const critical = [...names.keys()].filter(unit => {
     const nodes = liveNodes[unit]!
@@ -215,6 +221,7 @@ function findBySingleUnits(
     const sets = certain.map(unit => [names[unit]!])
     return { size: 1, count: null, sets, basis: certain.length > 0 ? 'exact' : 'bounds' }
   }
+
   if (names.length < 2) return { size: null, count: 0, sets: [], basis: 'exact' }
   const downUnits = new Set([...down].map(node => (unitByNode[node]! < 0 ? names.length : unitByNode[node]!)))
   // A failure in the client's own datacenter is not a unit, so it gives no bound.

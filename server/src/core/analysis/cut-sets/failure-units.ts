@@ -239,15 +239,18 @@ function buildRows(
     ...(rowIndex ? { rowIndex } : {}),
     ...(fullOnly && part.fullCount < part.replicaCount ? { columnLimit: part.fullCount } : {}),
   })
+
   if (kind === 'nodes') {
     if (parts.length === 1) return { rowCount: parts[0]!.at.length, blocks: [toBlock(parts[0]!)] }
     return { rowCount: rangeCount, blocks: parts.map(part => toBlock(part, part.indexOf)) }
   }
+
   if (parts.length === 0) return { rowCount: 0, blocks: [] }
   // With NetworkTopologyStrategy, all ranges have the same number of replicas in a datacenter, so one row is enough.
   if (kind === 'datacenters' && parts.every(part => part.datacenter !== undefined)) {
     return { rowCount: Math.min(1, rangeCount), blocks: parts.map(part => toBlock(part, new Int32Array(1))) }
   }
+
   const positions = findDistinctPositions(rangeCount, parts, kind, units)
   return {
     rowCount: positions.length,

@@ -139,12 +139,14 @@ const countBlockSubsets = memoizeWithKey(
 /** Counts the distinct subsets of `size` nodes in all rows, and stops above the limit. */
 function countDistinctSubsets(matrices: readonly ReplicaMatrix[], size: number): number {
   if (size === 1) return countDistinctNodes(matrices)
+
   const unitCount = Math.max(1, ...matrices.map(matrix => matrix.unitCount))
   const encoder = createCutSetEncoder(unitCount, size)
   const add = createDistinctCutSetCounter(encoder.keyCount)
   let count = 0
   const subset = new Int32Array(size)
   const indexes = new Int32Array(size - 1)
+
   /**
    * Adds all subsets of a row. Encodes each choice of all but the last unit once, then tries every possible last unit.
    */
@@ -157,6 +159,7 @@ function countDistinctSubsets(matrices: readonly ReplicaMatrix[], size: number):
         count = add(prefix + rowUnits[last]!)
     } while (count <= maxCountedSets && nextCombination(indexes, rowUnits.length - 1))
   }
+
   for (const matrix of matrices) {
     const rowUnits = new Int32Array(sumBy(matrix.blocks, block => countColumns(block)))
     if (rowUnits.length < size || matrix.rowCount === 0) continue
@@ -168,6 +171,7 @@ function countDistinctSubsets(matrices: readonly ReplicaMatrix[], size: number):
       ) > maxCountedSets
     )
       return maxCountedSets + 1
+
     for (let row = 0; row < matrix.rowCount; row++) {
       readSortedRow(matrix, row, rowUnits)
       addSubsets(rowUnits)

@@ -136,6 +136,7 @@ function enumeratePatterns(
       toPattern,
     )
   }
+
   if ([...replication.rfByDatacenter.values()].some(rf => rf.transient > 0)) return undefined
   let replicaSets: readonly (readonly number[])[] = [[]]
   for (const [datacenter, name] of topology.datacenters.entries()) {
@@ -145,6 +146,7 @@ function enumeratePatterns(
       rf,
       racks.map(owners => owners.length),
     )
+
     const replicaCount = Math.min(rf, topology.ownersByDatacenter[datacenter]!.length)
     const localChoices = enumerateChoices(
       racks.map((owners, rack) => ({ owners, ...bounds[rack]! })),
@@ -154,6 +156,7 @@ function enumeratePatterns(
     if (!localChoices || replicaSets.length * localChoices.length > maxPossiblePatterns) return undefined
     replicaSets = replicaSets.flatMap(prefix => localChoices.map(suffix => [...prefix, ...suffix]))
   }
+
   return replicaSets.map(toPattern)
 }
 

@@ -73,11 +73,13 @@ export function* computeResilienceRowsTask(
   const rows: ResilienceRow[] = []
   const cache = getCutSetCache(cluster)
   const paths = summarizeClusterNetwork(cluster)
+
   for (const { name, replication } of keyspaces) {
     if (filter.keyspaces && !filter.keyspaces.includes(name)) continue
     if (replication.kind !== 'networkTopology' && replication.kind !== 'simple') continue
     for (const clientDatacenter of cluster.topology.datacenters) {
       if (filter.clientDatacenters && !filter.clientDatacenters.includes(clientDatacenter)) continue
+
       for (const request of resolveRequestRequirements(cluster, replication, clientDatacenter, filter)) {
         const { operation, level, commitLevel, requirements, replication } = request
         yield `keyspace ${name}, ${level} in ${clientDatacenter}`
@@ -194,6 +196,7 @@ function findAllCutSets(query: PathCutSetQuery, cache: CutSetCache): ResilienceR
   const key = `${clientDatacenter} ${paths.classes && isForwardedWrite(requirements) ? 'passed on ' : ''}${requestKey}`
   const cached = cache.byRequest.get(key)
   if (cached) return cached
+
   const findForKind = (kind: FailureUnitKind): MinimalCutSets => {
     if (otherKinds.length > 0 || needsNetworkPathAnalysis(paths, kind) || kind === 'datacenters')
       return findCutSetsOfKind(query, kind)
@@ -202,6 +205,7 @@ function findAllCutSets(query: PathCutSetQuery, cache: CutSetCache): ResilienceR
     cache.clientIndependent.set(sharedKey, sets)
     return sets
   }
+
   const cutSets = {
     nodes: findForKind('nodes'),
     racks: findForKind('racks'),

@@ -97,6 +97,7 @@ export function planRestartBatches(
   const guards = collectGuards(cluster, keyspaces, workloads)
   if (guards.length === 0)
     return { batches: listSingleNodeBatches(topology), interruptedWorkloads: [], hasNoWorkloads: true }
+
   // Only drop requests that are certain to fail already, not those that depend on unknown tokens.
   const alreadyFailing = new Set(createRestartChecker(cluster, guards).listInterrupted([]))
   const active = guards.filter(guard => !alreadyFailing.has(guard))
@@ -107,6 +108,7 @@ export function planRestartBatches(
       interruptedWorkloads: guards.flatMap(guard => guard.workloads),
       hasNoWorkloads: false,
     }
+
   const batches = isUndecidable(cluster, active)
     ? buildSingleNodeBatches(cluster, active)
     : buildBatches(cluster, active)
@@ -178,7 +180,9 @@ function createRestartChecker(original: SimulatedCluster, guards: readonly Reque
     : 0
   // Ignoring the tokens is safe: a result for every token assignment also holds for the actual one.
   const cluster: SimulatedCluster = classCount > maxRouteClasses ? withoutTokens : original
+
   const evaluate = createRequestEvaluator(cluster)
+
   // Without tokens, only the number of failed nodes of each class matters.
   const classByNode = cluster.ring ? undefined : classifyNodes(cluster)
   const memoizeByClasses = (list: RestartChecker['listAtRisk']) =>
@@ -189,6 +193,7 @@ function createRestartChecker(original: SimulatedCluster, guards: readonly Reque
         .sort((a, b) => a - b)
         .join(),
     ])
+
   const listAtRisk = memoizeByClasses(nodes => {
     const failure = { ...noFailure, hosts: new Set(nodes) }
     return guards.filter(({ request }) => !isCertainlyAvailable(cluster, request, failure, evaluate))
@@ -197,6 +202,7 @@ function createRestartChecker(original: SimulatedCluster, guards: readonly Reque
     const failure = { ...noFailure, hosts: new Set(nodes) }
     return listAtRisk(nodes).filter(({ request }) => isCertainlyUnavailable(cluster, request, failure, evaluate))
   })
+
   // Move-to-front heuristic: the request that was interrupted last is the most likely to be interrupted again.
   const checkOrder = [...guards]
   const isUnsafe = (nodes: readonly number[]) => {
@@ -208,6 +214,7 @@ function createRestartChecker(original: SimulatedCluster, guards: readonly Reque
     if (index > 0) checkOrder.unshift(...checkOrder.splice(index, 1))
     return index >= 0
   }
+
   return { listAtRisk, listInterrupted, isUnsafe }
 }
 

@@ -46,6 +46,7 @@ export function createRestartConflicts(
   batches: readonly (readonly number[])[],
 ): RestartConflicts {
   const strictest = removeImplied(conditions.map(toBatchCondition))
+
   const batchByNode = new Int32Array(topology.nodes.length).fill(-1)
   const sizes: number[] = []
   const add = (node: number, batch: number) => {
@@ -55,17 +56,20 @@ export function createRestartConflicts(
   batches.forEach((batch, index) => {
     for (const node of batch) add(node, index)
   })
+
   /** Returns the batch that contains all other coordinators in the node's datacenter, or -1 if there is none. */
   const findBatchOfPeers = (node: number): number => {
     const peers = topology.nodesByDatacenter[topology.datacenterByNode[node]!]!.filter(peer => peer !== node)
     const peerBatches = new Set(peers.map(peer => batchByNode[peer]!))
     return peerBatches.size === 1 ? [...peerBatches][0]! : -1
   }
+
   const rowBatches = new Int32Array(Math.max(1, ...strictest.map(condition => condition.width)))
   const findFirstFit = (node: number, batchCount: number): number => {
     const candidates: CandidateBatches = { isRuledOut: new Uint8Array(batchCount), remaining: batchCount }
     const peerBatch = clientDatacenters.has(topology.datacenterByNode[node]!) ? findBatchOfPeers(node) : -1
     if (peerBatch >= 0) ruleOut(candidates, peerBatch)
+
     for (const condition of strictest) {
       const { tolerance } = condition
       if (
@@ -80,6 +84,7 @@ export function createRestartConflicts(
     }
     return candidates.isRuledOut.indexOf(0)
   }
+
   return { findFirstFit, add }
 }
 

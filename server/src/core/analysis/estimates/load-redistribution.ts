@@ -31,6 +31,7 @@ export function computeReadLoad(
 ): ReadLoad | undefined {
   const { shares, topology } = ring
   if (!shares) return undefined
+
   const parts = getPlacementParts(ring, replication)
   const clauses = getLiveReplicaConditions(level, replication, clientDatacenter).map(({ datacenter, needed }) => {
     const placed = datacenter === null ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
@@ -39,6 +40,7 @@ export function computeReadLoad(
       datacenter: datacenter === null ? undefined : topology.datacenters.indexOf(datacenter),
     }
   })
+
   /** Lists the live replicas of the range that ends at a position, in one datacenter or in all. */
   const listLiveReplicas = (position: number, datacenter: number | undefined): readonly number[] =>
     parts.flatMap(part => {
@@ -48,6 +50,7 @@ export function computeReadLoad(
         node => !failedNodes.has(node) && (datacenter === undefined || topology.datacenterByNode[node] === datacenter),
       )
     })
+
   const reads = new Float64Array(topology.nodes.length)
   let availableShare = 0
   shares.forEach((share, position) => {

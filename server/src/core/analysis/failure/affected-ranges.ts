@@ -77,15 +77,18 @@ function createLocator(
   const getWorstFirst = memoize((groups: readonly CoordinatorClass[]) =>
     getStates(ring, parts, groups).states.toSorted((a, b) => countUnreachable(b) - countUnreachable(a)),
   )
+
   return outcome => {
     const { operation, level, commitLevel } = outcome
     const request = resolveClientRequest(cluster, replication, { operation, level, commitLevel, datacenter })
     if (!request) return undefined
+
     const groups = selectCoordinators(live, request)
     const state = getWorstFirst(groups).find(candidate =>
       areCountsEqual(findWorstRange(topology, [candidate], groups, request).required, outcome.required),
     )
     if (!state) return undefined
+
     const replicas = state.replicas.filter(node =>
       outcome.required.some(
         count => count.datacenter === null || count.datacenter === topology.nodes[node]!.datacenter,

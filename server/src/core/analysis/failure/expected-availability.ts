@@ -64,6 +64,7 @@ function computeViewDistribution(
     for (const node of nodes) counts[classByNode[node]!]!++
     return counts
   }
+
   const walks =
     replication.kind === 'simple'
       ? [{ rf: replication.rf.total, racks: [topology.ownersByDatacenter.flat()] }]
@@ -71,6 +72,7 @@ function computeViewDistribution(
           rf: getDatacenterRf(replication, name),
           racks: topology.racksByDatacenter[datacenter]!,
         }))
+
   let placements: readonly Placement[] = [{ replicas: classes.map(() => 0), probability: 1 }]
   for (const { rf, racks } of walks) {
     const added = walkRing(classes, racks.filter(rack => rack.length > 0).map(countByClass), rf)
@@ -82,6 +84,7 @@ function computeViewDistribution(
       })),
     )
   }
+
   return placements.map(({ replicas, probability }) => ({
     view: createCoordinatorView(topology, group, classes, replicas),
     probability,

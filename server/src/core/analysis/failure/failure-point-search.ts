@@ -82,14 +82,17 @@ function findRackImpact(
     rack.datacenter === index && topology.ownersByRack[i]!.length > 0 ? [i] : [],
   )
   if (!isComplete || datacentersWithUnknownRacks.has(datacenter) || racks.length < 2) return undefined
+
   let replicasToFail = 1
   while (replicasToFail <= placed && !afterFailure(replicasToFail)) replicasToFail++
   if (replicasToFail > placed) return undefined
+
   const bounds = boundReplicasPerRack(
     getDatacenterRf(replication, datacenter),
     racks.map(rack => topology.ownersByRack[rack]!.length),
   )
   if (bounds.every(bound => bound.max < replicasToFail)) return undefined
+
   const part = ring && getPlacementParts(ring, replication).find(candidate => candidate.datacenter === index)
   if (ring && part) {
     const worst = findCriticalFailureUnits(
@@ -108,6 +111,7 @@ function findRackImpact(
       share: worst.share,
     }
   }
+
   const namedBounds = racks.map((rack, i) => ({ name: topology.racks[rack]!.name, ...bounds[i]! }))
   return findRackImpactWithoutTokens(namedBounds, replicasToFail, { datacenter, placed, afterFailure })
 }

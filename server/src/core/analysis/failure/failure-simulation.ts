@@ -137,11 +137,13 @@ export function* computeFailureOutcomes(
     .filter(datacenter => !filter.clientDatacenters || filter.clientDatacenters.includes(datacenter))
     .map(datacenter => ({ datacenter, groups: getLiveCoordinators(cluster, failure, datacenter) }))
   const sampled = (requests: readonly ResolvedRequest[]) => (filter.onlyCertain ? [] : requests)
+
   const byReplication = new Map<string, readonly FailureOutcome[]>()
   const results: FailureOutcome[] = []
   for (const { name, replication } of keyspaces) {
     if (filter.keyspaces && !filter.keyspaces.includes(name)) continue
     if (replication.kind !== 'networkTopology' && replication.kind !== 'simple') continue
+
     const key = getReplicationKey(replication)
     const shared = byReplication.get(key)
     const outcomes = shared?.map(outcome => ({ ...outcome, keyspace: name })) ?? []
@@ -153,6 +155,7 @@ export function* computeFailureOutcomes(
         yield `${label}, ${step}`
       outcomes.push(...requests.map(request => computeOutcome(context, client, name, request)))
     }
+
     byReplication.set(key, outcomes)
     results.push(...outcomes)
   }
@@ -172,9 +175,11 @@ function computeOutcome(
     groups.length > 0
       ? findRequestErrors({ cluster, failure, onlyCertain, request }, outcome)
       : { failsWith: 'unavailable' }
+
   const final = addPendingReplicas({ cluster, failure, request }, { ...outcome, ...errors })
   const { verdict, freshness, ring, required, dependsOnCoordinator, reason, failsWith, timeouts, timesOutBriefly } =
     final
+
   return {
     keyspace,
     operation,

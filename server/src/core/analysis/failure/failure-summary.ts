@@ -49,18 +49,21 @@ function buildSummary(topology: ClusterTopology, network: NetworkModel | undefin
     for (const node of members) covered.add(node)
     list.push(name)
   }
+
   topology.datacenters.forEach((name, datacenter) => {
     if (name !== unknownDatacenter && isDatacenterDown(topology, failure, name)) {
       for (const node of listMembers(topology, datacenter)) covered.add(node)
       datacenters.push(name)
     }
   })
+
   const affectedRacks = new Set([...failure.hosts].map(host => topology.rackByNode[host]))
   topology.racks.forEach((rack, rackIndex) => {
     if (rack.name === '' || !affectedRacks.has(rackIndex)) return
     const members = [...topology.nodes.keys()].filter(node => topology.rackByNode[node] === rackIndex)
     coverIfDown(members, racks, `rack ${topology.datacenters[rack.datacenter]}/${rack.name}`)
   })
+
   const names = getNetworkHostNames(topology, network)
   const nodes: string[] = []
   const links: string[] = []
@@ -70,6 +73,7 @@ function buildSummary(topology: ClusterTopology, network: NetworkModel | undefin
     else links.push(`gateway ${names[host]}`)
   }
   links.push(...nameFailedConnections(topology, network, failure))
+
   return {
     kind: classifyExtent(datacenters.length, racks.length * 2 + nodes.length),
     names: [datacenters.map(name => `datacenter ${name}`), racks, nodes, links].flatMap(list =>

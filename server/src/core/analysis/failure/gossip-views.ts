@@ -69,8 +69,10 @@ export const getGossipViews = memoizeWithKey((cluster: Network, failure: Failure
       })),
     )
   })
+
   const classByNode = datacenterByNode.map(datacenter => classes.length + datacenter)
   for (const [index, { nodes }] of classes.entries()) for (const node of nodes) classByNode[node] = index
+
   const sides = findSides(classes)
   const views = classes.map(({ reached, ...view }, index): GossipView => {
     const side = sides[index]!
@@ -83,6 +85,7 @@ export const getGossipViews = memoizeWithKey((cluster: Network, failure: Failure
     }
     return { ...view, side, seesUp, silent }
   })
+
   return { views, classByNode, classCount: classes.length + datacenters.length }
 }, getKey)
 

@@ -67,13 +67,17 @@ export function addPendingReplicas(query: PendingQuery, outcome: WriteOutcome): 
   if (outcome.verdict === 'fails' || !(cluster.topologyChanges ?? failure.replacements)) return outcome
   const changes = listAwaitedChanges(cluster, failure, request)
   if (changes.length === 0) return outcome
+
+  // With known tokens, each range is checked. Otherwise the result is a bound from the numbers of replicas.
   const ranges = cluster.ring && listPendingRanges(cluster.ring, request.replication, changes)
   const shortage = ranges ? evaluateRanges(query, ranges, outcome) : boundShortage(query, changes)
   if (!shortage) return outcome
+
   const { verdict, ring, requirement, count } = shortage
   // If the replicas alone fall short, they remain the explanation.
   if (outcome.verdict === 'partial') return ranges ? { ...outcome, verdict, ring } : outcome
   if (verdict === 'unknown' && (outcome.verdict === 'unknown' || outcome.failsWith)) return outcome
+
   // EACH_QUORUM counts pending replicas only while it waits.
   const error = requirement.level === 'EACH_QUORUM' && count.datacenter !== null ? 'timeout' : requirement.errorKind
   return {
@@ -140,8 +144,10 @@ function evaluateRanges(
   const { topology } = cluster
   const groups = getLiveCoordinators(cluster, failure, request.datacenter)
   const reaches = groups.map(group => findPendingReach(query, group))
+
   let first: Shortage | undefined
   let lostShare = 0
+
   for (const range of ranges) {
     if (range.pending.length === 1 && reaches.every(row => row[range.pending[0]!] === 1)) continue
     const shortages = groups.flatMap((group, index) => {
@@ -162,6 +168,7 @@ function evaluateRanges(
     first ??= shortages.find(Boolean)
     if (shortages.length > 0 && shortages.every(Boolean)) lostShare += range.share
   }
+
   if (!first) return undefined
   if (lostShare === 0) return { ...first, verdict: ring.lower === 1 ? 'survives' : 'partial', ring }
   if (ring.fraction === null || !cluster.ring!.shares) return { ...first, verdict: 'partial', ring: unknownShare }

@@ -21,6 +21,7 @@ export function findCriticalFailureUnits(
 ): { readonly units: readonly number[]; readonly failedReplicas: number; readonly share: number | undefined } {
   const shares = getPlacementRingShares(ring, part)
   const byUnit = new Map<number, { share: number; failedReplicas: number }>()
+
   for (let position = 0; position < part.at.length; position++) {
     const offset = position * part.replicaCount
     const units = part.replicas.subarray(offset, offset + part.replicaCount).map(node => unitByNode[node]!)
@@ -36,6 +37,7 @@ export function findCriticalFailureUnits(
       })
     }
   }
+
   const sorted = [...byUnit].sort(([, a], [, b]) => b.share - a.share)
   const worst = sorted[0]?.[1]
   return {

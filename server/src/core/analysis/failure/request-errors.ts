@@ -71,6 +71,7 @@ function evaluatePatterns(
   const isCertain =
     isShort ||
     affected.some(({ errors }) => cluster.ring !== undefined || occursOnEveryRing(patterns, errors, gossip.classByNode))
+
   if (affected.some(({ errors }) => errors.includes('unavailable')))
     return { failsWith: outcome.verdict !== 'unknown' && isCertain ? 'unavailable' : null }
   if (affected.length > 0) {
@@ -78,10 +79,12 @@ function evaluatePatterns(
     return { failsWith: isCertain ? 'timeout' : null, timeouts }
   }
   if (isShort) return { failsWith: 'unavailable' }
+
   // The batchlog goes to some local nodes that look up, and which ones is not modeled.
   const hasBatchlog = request.requirements.some(({ kind }) => kind === 'batchlog')
   const batchlogViews = hasBatchlog ? views.filter(view => hasSilentNeighbor(cluster, view)) : []
   if (batchlogViews.length > 0) return { failsWith: null, timeouts: toUncertainTimeouts(cluster, batchlogViews) }
+
   const isBrief = views.some(
     view =>
       view.silent.length > 0 &&

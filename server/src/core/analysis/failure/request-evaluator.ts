@@ -117,6 +117,7 @@ function createCountEvaluator(cluster: SimulatedCluster, seed: number): RequestE
         { groups, healthyGroups: getHealthyCoordinators(cluster, groups) },
         request,
       )
+
       const evaluation = condensed
         ? evaluateRequestOnRanges(topology, condensed.states, condensed.groups, toPlainWrite(request))
         : evaluateRequestOnRanges(
@@ -125,6 +126,7 @@ function createCountEvaluator(cluster: SimulatedCluster, seed: number): RequestE
             groups,
             request,
           )
+
       const hasShare = ring.shares !== undefined || evaluation.verdict !== 'partial'
       return toOutcome(
         evaluation,
@@ -132,6 +134,7 @@ function createCountEvaluator(cluster: SimulatedCluster, seed: number): RequestE
       )
     }
   }
+
   return (groups, request) => {
     const canonical = canonicalizeCoordinators(topology, groups)
     return canonical
@@ -283,11 +286,13 @@ function summarizeSamples(
     lower: Math.min(mean, fractions[tailSize]!),
     upper: Math.max(mean, fractions[fractions.length - 1 - tailSize]!),
   }
+
   const getSlack = (required: readonly RequirementCount[]) =>
     Math.min(...required.map(({ alive, needed }) => alive - needed))
   const required = unique(evaluations.map(({ evaluation }) => evaluation))
     .map(getWorstReplicaCounts)
     .reduce((a, b) => (getSlack(b) < getSlack(a) ? b : a))
+
   const ring = hasWidth ? share : unknownAvailability
   // With few tokens, some rings serve no data at all. The tokens then decide only how much is unavailable.
   const verdicts = new Set(evaluations.map(({ evaluation }) => evaluation.verdict).filter(kind => kind !== 'fails'))

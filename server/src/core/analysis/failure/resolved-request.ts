@@ -144,6 +144,7 @@ function buildEmptyReplicaReads(
       names.filter(name => scope === null || name === scope),
       name => countPlacedReplicas(topology, replication, name),
     )
+
   const reads = requirements.filter(isReadRequirement)
   const clauses = reads
     .flatMap(read => read.clauses)
@@ -151,18 +152,21 @@ function buildEmptyReplicaReads(
       datacenter,
       needed: countNeededReplicas(needed, countPlaced([...populated, ...emptyDatacenters], datacenter)),
     }))
+
   const restrict = (read: ReplicaRequirement): ReplicaRequirement => ({ ...read, ignoredDatacenters: populated })
   const toRead = (checks: readonly RequestRequirement[]): EmptyReplicaRead => ({
     operation: 'read',
     requirements: checks,
     replication,
   })
+
   const canBeEmpty = clauses.every(({ datacenter, needed }) => needed <= countPlaced(emptyDatacenters, datacenter))
   const populatedCount = countPlaced(populated)
   // A read that includes at most this many replicas with data can avoid a quorum of them.
   const maxWithoutOverlap = populatedCount - computeQuorum(populatedCount)
   const needed = Math.max(1, ...clauses.map(clause => clause.needed - maxWithoutOverlap))
   const canBeStale = clauses.every(({ datacenter }) => datacenter === null) && needed <= countPlaced(emptyDatacenters)
+
   return {
     ...(canBeEmpty && {
       emptyRead: toRead(requirements.map(check => (isReadRequirement(check) ? restrict(check) : check))),

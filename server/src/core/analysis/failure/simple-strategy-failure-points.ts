@@ -27,16 +27,22 @@ export function findSimpleStrategyFailurePoints(
 ): readonly SinglePointOfFailure[] {
   const { topology, ring, replication, requirements, isComplete, clientDatacenter } = query
   if (!ring || !isComplete) return kind === 'node' ? findNodeFailureWithoutTokens(query, counts) : []
+
   const local = clientDatacenter === undefined ? -1 : topology.datacenters.indexOf(clientDatacenter)
   if (hasPerDatacenterRequirement(requirements) && local < 0) return []
   const part = getPlacementParts(ring, replication)[0]
   if (!part) return []
+
   const shares = getPlacementRingShares(ring, part)
   const shortages = createShortageLookup(query, counts.total)
   const impacts = new Map<number, UnitImpact>()
+
+  // For each range, counts the replicas that each unit holds. If the loss of that many breaks the request, the share of
+  // the range is added to the impact of the unit.
   for (let position = 0; position < part.at.length; position++) {
     const replicas = part.replicas.subarray(position * part.replicaCount, (position + 1) * part.replicaCount)
     const localCount = sumBy(replicas, node => (topology.datacenterByNode[node] === local ? 1 : 0))
+    // A request that fails with every node up has no single point of failure.
     if (shortages.whenHealthy(localCount)) return []
     for (const [unit, { failedReplicas, node }] of groupReplicasByUnit(topology, replicas, kind)) {
       // The client's own datacenter is not a failure unit.
@@ -54,6 +60,7 @@ export function findSimpleStrategyFailurePoints(
         )
     }
   }
+
   return groupByDatacenter(query, kind, impacts).map(point => ({
     ...point,
     placed: counts.total,
@@ -72,11 +79,13 @@ function findNodeFailureWithoutTokens(
     findReplicaShortage(requirements, createReplicaCounter(counts), createReplicaCounter(counts))
   )
     return []
+
   const short = findReplicaShortage(
     requirements,
     scope => createReplicaCounter(counts)(scope) - 1,
     createReplicaCounter(counts),
   )
+
   const datacenter = topology.datacenters[0] ?? ''
   return short
     ? [
@@ -163,6 +172,7 @@ function groupByDatacenter(
       if (impact.share > entry.worst.share) entry.worst = impact
     }
   }
+
   const getUnitName = (unit: number) => (kind === 'rack' ? topology.racks[unit]!.name : topology.datacenters[unit]!)
   return [...grouped].flatMap(([index, { units, worst }]) => {
     const datacenter = topology.datacenters[index]!

@@ -118,10 +118,12 @@ export function evaluateTokenFreeBounds(
     const views = viewsByGroup[index]!
     return { group, views, ok: views.map(view => evaluateRequirements(requirements, view).kind === 'ok') }
   })
+
   const hasUnknownLeader = isLeaderUnknown(topology, groups, request)
   const alwaysServes = ({ ok }: (typeof results)[number]) => ok.every(Boolean)
   const serving = hasUnknownLeader && !results.every(alwaysServes) ? undefined : results.find(alwaysServes)
   if (!serving && results.some(result => result.ok.some(Boolean))) return undefined
+
   const reported = serving ?? results[0]
   if (!reported) return undefined
   const worst = reported.views[0]!
@@ -131,6 +133,7 @@ export function evaluateTokenFreeBounds(
   const observer = { group: reported.group, datacenter: topology.nodes[reported.group.coordinators[0]!]!.datacenter }
   const required = getRequirementCounts(requirement, worst, observer)
   const verdict = serving ? 'survives' : 'fails'
+
   // Find another coordinator that some token assignment leaves with too few replicas of a range.
   const failing = serving && results.find(result => !result.ok.every(Boolean))
   return {
@@ -192,6 +195,7 @@ function listPossibleViews(
   group: CoordinatorClass,
 ): readonly CoordinatorView[] {
   if (replication.kind === 'simple') return listSimpleStrategyViews(topology, replication.rf, group)
+
   const boundDatacenter = (datacenter: number): DatacenterBounds => {
     const rf = replication.rfByDatacenter.get(topology.datacenters[datacenter]!) ?? { total: 0, transient: 0 }
     const placed = Math.min(rf.total, topology.ownersByDatacenter[datacenter]!.length)
@@ -199,6 +203,7 @@ function listPossibleViews(
     const receiving = boundForwardedWrite(topology, datacenter, group, { live, placed })
     return { live, receiving, placed, transient: countTransient(rf, placed) }
   }
+
   // A local level asks about only one datacenter.
   const bounds = new Array<DatacenterBounds | undefined>(topology.datacenters.length)
   const getBounds = (datacenter: number): DatacenterBounds => (bounds[datacenter] ??= boundDatacenter(datacenter))
@@ -207,6 +212,7 @@ function listPossibleViews(
     const datacenter = topology.indexByDatacenter.get(name)
     return datacenter === undefined ? 0 : count(getBounds(datacenter))
   }
+
   const local = { localNodes: group.localNodes, localAlive: group.localAlive, reachesAllNodes: group.reachesAllNodes }
   const placed = createCounter(entry => entry.placed)
   return [
@@ -272,6 +278,7 @@ function listSimpleStrategyViews(
   const alive = { local: group.localAlive, remote: sumBy(remoteOwners, node => group.reaches[node]!) }
   const replicaCount = Math.min(rf.total, nodes.local + nodes.remote)
   const transient = countTransient(rf, replicaCount)
+
   const listLiveCounts = (held: number, side: 'local' | 'remote') =>
     listIntegers(Math.max(0, held - (nodes[side] - alive[side])), Math.min(held, alive[side]))
   const splits = listIntegers(Math.max(0, replicaCount - nodes.remote), Math.min(replicaCount, nodes.local)).flatMap(
@@ -284,6 +291,7 @@ function listSimpleStrategyViews(
       )
     },
   )
+
   const pick = (datacenter: string | null, localCount: number, remoteCount: number) => {
     if (datacenter === null) return localCount + remoteCount
     return datacenter === topology.datacenters[local] ? localCount : remoteCount
@@ -292,6 +300,7 @@ function listSimpleStrategyViews(
   const failedAreFull = transient === 0 ? [true] : [true, false]
   const listReceiverCounts = (live: number) =>
     group.forwarderReach ? [countMinWriteReceivers(topology, group, live), live] : [live]
+
   return splits
     .sort((a, b) => a.liveLocal + a.liveRemote - (b.liveLocal + b.liveRemote))
     .flatMap(({ localCount, remoteCount, liveLocal, liveRemote }) =>

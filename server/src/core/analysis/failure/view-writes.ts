@@ -60,15 +60,21 @@ export function judgeViewWrites(
   const groups = listPairingGroups(topology, replication)
   const isShort = (count: (group: PairingGroup) => number): boolean =>
     lacksAcknowledgments(topology, request, groups, count)
+
+  // A bound that needs no tokens comes first. If no coordinator can be short even for an update, the write is safe.
   const risky = getLiveCoordinators(cluster, failure, request.datacenter).find(({ reaches }) =>
     isShort(group => boundAcknowledgments(group, reaches, perUpdate)),
   )
+
   const mixesDatacenters = replication.kind === 'simple' && topology.datacenters.length > 1
   // A local level counts only some of the replicas of such a group.
   if (mixesDatacenters && hasPerDatacenterRequirement(request.requirements))
     return isAnythingDown(failure) && replication.rf.total < topology.nodes.length ? 'unknown' : 'survives'
+
   if (!risky) return 'survives'
   if (hasPartition(cluster, failure)) return 'unknown'
+
+  // Otherwise the replicas are paired on the known ring, or on sampled ones.
   const failsOn = (layout: RingLayout, partitions: number): boolean =>
     isShort(({ datacenter }) => {
       const part = getPlacementParts(layout, replication).find(other => other.datacenter === datacenter)
@@ -80,6 +86,8 @@ export function judgeViewWrites(
   const isProvable = isOneGroup || hasPerDatacenterRequirement(request.requirements)
   const mayInsertsFail = isShort(group => boundAcknowledgments(group, risky.reaches, perInsert))
   if (isProvable && mayInsertsFail && rings.every(layout => failsOn(layout, perInsert))) return 'partial'
+
+  // Only a known ring that is small enough to be checked in full can prove that the write survives.
   const isExhaustive = ring && getPlacementParts(ring, replication).every(({ at }) => at.length <= maxReplicaLists)
   return isExhaustive && !failsOn(ring, perUpdate) ? 'survives' : 'unknown'
 }

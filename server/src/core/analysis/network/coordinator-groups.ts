@@ -28,12 +28,14 @@ export function groupCoordinatorsByReach(
 ): readonly CoordinatorGroup[] {
   const live = topology.nodesByDatacenter[datacenter]!.filter(node => !failure.hosts.has(node))
   if (live.length === 0) return []
+
   const nodeCount = topology.nodes.length
   const cutOff = listCutDatacenters(failure, datacenter)
   const clearCutOff = (row: Uint8Array): Uint8Array =>
     cutOff.length === 0 ? row : row.map((bit, node) => (cutOff.includes(topology.datacenterByNode[node]!) ? 0 : bit))
   if (!network)
     return [{ coordinators: live, reaches: clearCutOff(clearFailedHosts(new Uint8Array(nodeCount).fill(1), failure)) }]
+
   const matrix = createReachabilityMatrix(network, nodeCount, failure)
   const groups = new Map<number, { readonly coordinators: number[]; readonly reaches: Uint8Array }[]>()
   const groupByClass = new Map<number, { readonly coordinators: number[] }>()
@@ -44,6 +46,7 @@ export function groupCoordinatorsByReach(
       existing.coordinators.push(from)
       continue
     }
+
     const reaches = clearCutOff(matrix.getRow(from))
     const hash = hashRow(reaches)
     const candidates = groups.get(hash) ?? []
@@ -56,6 +59,7 @@ export function groupCoordinatorsByReach(
     }
     if (classId !== undefined) groupByClass.set(classId, group)
   }
+
   return [...groups.values()].flat()
 }
 
@@ -80,6 +84,8 @@ interface ReachabilityMatrix {
 function createReachabilityMatrix(network: NetworkModel, nodeCount: number, failure: Failure): ReachabilityMatrix {
   const { groupByNode, groups } = network.routes
   const cutPeers = findCutPeers(network, failure)
+
+  // If no route through a gateway is affected, a row is the healthy one without the failed hosts and tunnels.
   if (cutPeers) {
     const { connected, classByGroup } = getHealthyConnectivity(network)
     return {
@@ -94,6 +100,8 @@ function createReachabilityMatrix(network: NetworkModel, nodeCount: number, fail
       },
     }
   }
+
+  // Otherwise the routes are tested. The nodes of a route group have the same routes, so few tests are needed.
   const isConnected = createConnectivityTest(network, failure)
   const tunnelHosts = new Set([...failure.tunnels].flatMap(key => getTunnelEnds(network.hosts.length, key)))
   const isUnaffected = (node: number) => !tunnelHosts.has(node) && !failure.hosts.has(node)
@@ -103,6 +111,7 @@ function createReachabilityMatrix(network: NetworkModel, nodeCount: number, fail
     const b = nodes.find(node => node !== a && isUnaffected(node))
     return a === undefined || b === undefined || isConnected(a, b) ? group : undefined
   })
+
   return {
     getClass: node => (tunnelHosts.has(node) ? undefined : classes[groupByNode[node]!]),
     getRow(node) {

@@ -128,6 +128,7 @@ export function resolveFailureUnits(
   const unknownUnits: FailureUnit[] = []
   const idleTunnels: number[] = []
   const links = new Map<string, DatacenterPair>()
+
   for (const unit of units) {
     const pairs = unit.kind === 'link' ? listLinkPairs(topology, unit.between) : []
     for (const pair of pairs) links.set(pair.join(), pair)
@@ -138,6 +139,7 @@ export function resolveFailureUnits(
     else if (unitHosts.length + pairs.length === 0) unknownUnits.push(unit)
     for (const host of unitHosts) hosts.add(host)
   }
+
   for (const key of listLinkTunnels(topology, network, [...links.values()])) tunnels.add(key)
   const failure = {
     hosts,

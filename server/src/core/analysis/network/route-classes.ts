@@ -57,10 +57,12 @@ function computeRouteClasses(
   const { routes } = network
   const gateways = listGateways(network)
   const gatewaySet = new Set(gateways)
+
   const classByNode = new Int32Array(nodeCount)
   const members: number[][] = []
   const representatives = new Map<string, number[]>()
   const areSymmetric = createSymmetryTest(routes)
+
   for (let node = 0; node < nodeCount; node++) {
     const { datacenter, rack, coordinates = true } = topology.nodes[node]!
     const key = JSON.stringify([datacenter, coordinates, byRack ? rack : ''])
@@ -76,6 +78,7 @@ function computeRouteClasses(
       if (!gatewaySet.has(node)) candidates.push(node)
     }
   }
+
   const owners = new Set(topology.ownersByDatacenter.flat())
   for (const nodes of members) nodes.sort((a, b) => Number(owners.has(b)) - Number(owners.has(a)) || a - b)
   return {

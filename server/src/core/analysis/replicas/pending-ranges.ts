@@ -35,12 +35,14 @@ export const listPendingRanges = memoizeWithKey(
     changes: readonly TopologyChange[],
   ): readonly PendingRange[] | undefined => {
     if (changes.some(({ kind, tokens }) => kind === 'moving' || (kind === 'joining' && !tokens))) return undefined
+
     const select = (kind: TopologyChange['kind']) => changes.filter(change => change.kind === kind)
     const [joining, leaving, replacing] = [select('joining'), select('leaving'), select('replacing')]
     const current = placeReplicas(ring, replication)
     const place = (joiner?: TopologyChange) => placeReplicas(buildFutureRing(ring, leaving, joiner), replication)
     const afterLeaving = leaving.length > 0 ? place() : undefined
     const afterJoining = joining.map(joiner => ({ node: joiner.node, placement: place(joiner) }))
+
     const { tokens, shares } = addBoundaries(ring, joining)
     const ranges = new Map<string, PendingRange>()
     for (const [index, token] of tokens.entries()) {
@@ -54,11 +56,13 @@ export const listPendingRanges = memoizeWithKey(
         ...replacing.flatMap(({ node }) => (replicas.includes(node) ? node : [])),
       ]
       if (pending.length === 0) continue
+
       const key = `${replicas} ${pending}`
       const share = (ranges.get(key)?.share ?? 0) + (shares?.[index] ?? 1 / tokens.length)
       const isFull = replicas.map((_, slot) => !current.transient?.[position * current.replicaCount + slot])
       ranges.set(key, { share, position, replicas, isFull, pending })
     }
+
     return [...ranges.values()]
   },
   (ring, replication, changes) => [

@@ -166,11 +166,13 @@ function computePartStates(
     codes = next.codes
     count = next.count
   }
+
   const wholeRing = part.datacenter === undefined
   const scopes = wholeRing ? topology.datacenters.map((_, index) => index) : [part.datacenter]
   const relevantViews = wholeRing
     ? views
     : findDistinguishingViews(topology.ownersByDatacenter[part.datacenter!]!, views)
+
   for (const scope of scopes) {
     const addLiveCounts = (view: CoordinatorReach | undefined, limit: number) => {
       const isCounted = Uint8Array.from(topology.datacenterByNode, (datacenter, node) =>
@@ -186,6 +188,7 @@ function computePartStates(
       if (fullCount < replicaCount) addLiveCounts(view, fullCount)
     }
   }
+
   return { stateByPosition: codes ?? new Int32Array(size), count }
 }
 
@@ -256,6 +259,7 @@ export function refinePartition(
   const size = values.length
   const next = new Int32Array(size)
   let nextCount = 0
+
   if (count * bound <= 1 << 20) {
     const table = new Int32Array(count * bound).fill(-1)
     for (let i = 0; i < size; i++) {
@@ -275,5 +279,6 @@ export function refinePartition(
       next[i] = code
     }
   }
+
   return { codes: next, count: nextCount }
 }

@@ -120,6 +120,7 @@ function walkRing(
   const nodeCount = datacenter === undefined ? countOwners(topology) : topology.ownersByDatacenter[datacenter]!.length
   const replicaCount = Math.min(rf.total, nodeCount)
   if (at.length === 0 || replicaCount <= 0) return undefined
+
   // If every node is a replica or racks are ignored, each node is its own group, so nothing counts as a repeat.
   const byNode = datacenter === undefined || rf.total >= nodeCount
   const racks = topology.racks.filter(
@@ -133,6 +134,7 @@ function walkRing(
     replicaCount,
     repeats: byNode ? 0 : Math.max(0, replicaCount - racks.length),
   }
+
   const foundAt = findReplicaPositions(part, byNode ? topology.nodes.length : topology.racks.length)
   return {
     datacenter,

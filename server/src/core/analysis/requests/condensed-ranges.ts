@@ -110,12 +110,14 @@ function buildCondensedRanges(
 ): CondensedTokenRanges | undefined {
   const encoder = createCountEncoder(ring, parts)
   if (!encoder) return undefined
+
   const views = getReachabilityDeviations(ring.topology.nodes.length, groups)
   const table = createStateTable()
   const representatives = new Set<number>()
   const observe = createObserver(views, groups, forwarderReach && createMissedWeight(ring.topology, forwarderReach))
   const getKind = createTokenRangeClassifier(ring.topology, views, forwarderReach !== undefined)
   const stateByKind = new Map<number, number>()
+
   const getState = (replicas: Int32Array, position: number) => {
     const kind = getKind(replicas)
     const cached = stateByKind.get(kind)
@@ -127,9 +129,11 @@ function buildCondensedRanges(
     if (kind >= 0) stateByKind.set(kind, state)
     return state
   }
+
   const stateByPosition = assignStates(encoder.getReplicas, getState, previous, ring.owners.length)
   for (let position = 0; position < stateByPosition.length; position++)
     table.states[stateByPosition[position]!]!.share += ring.shares ? ring.shares[position]! : 1 / ring.owners.length
+
   const states = table.states.map(({ share, position }): RangeState => {
     const replicas = [...encoder.getReplicas(position)]
     return { share, position, replicas, isFull: replicas.map((_, i) => encoder.isFull[i]!) }
@@ -219,11 +223,13 @@ function createCountEncoder(
   const isFull = parts.flatMap(part =>
     Array.from({ length: part.replicaCount }, (_, replica) => replica < part.fullCount),
   )
+
   const hasTransient = isFull.includes(false)
   const digits = hasTransient ? 2 * topology.datacenters.length : topology.datacenters.length
   if ((replicaCount + 1) ** digits > 2 ** 50) return undefined
   const powers = Array.from({ length: digits }, (_, digit) => (replicaCount + 1) ** digit)
   const replicas = new Int32Array(replicaCount)
+
   return {
     isFull,
     getReplicas(position) {
@@ -272,6 +278,10 @@ function createMissedWeight(
   }
 }
 
+/**
+ * Returns a function that lists the distinct counts of live replicas that the coordinator groups see for one range. It
+ * visits only the groups that differ from the majority on one of the replicas, and allocates nothing.
+ */
 function createObserver(
   views: ReachabilityDeviations,
   groups: readonly CoordinatorClass[],
@@ -281,6 +291,7 @@ function createObserver(
   const batchlogGroups = sum(hasBatchlog)
   const counter = createDeviationCounter(views, groups.length)
   const { deviating, delta, hits } = counter
+
   /** A group that sees each count. -1 and -2 mean any group with the majority view, without and with a batchlog. */
   const example = new Int32Array(groups.length + 2)
   const observation: Observation = {
@@ -295,6 +306,8 @@ function createObserver(
     },
   }
   const { counts } = observation
+
+  // Inserts a count into the sorted array unless it is there already, and notes the group as its example.
   const record = (count: number, group: number) => {
     let slot = observation.length
     while (slot > 0 && counts[slot - 1]! > count) slot--
@@ -308,11 +321,13 @@ function createObserver(
     } else slot--
     example[slot] = group
   }
+
   return (replicas, encoder) => {
     counter.count(replicas, encoder)
     const { base, length } = counter
     observation.placed = counter.placed
     observation.length = 0
+
     let deviatingWithBatchlog = 0
     for (let i = 0; i < length; i++) {
       const group = deviating[i]!
@@ -322,6 +337,7 @@ function createObserver(
         getMissed && (base > 0 || hits[group]! > 1) ? getMissed(replicas, groups[group]!.reaches, encoder) : 0
       record((base + delta[group]! - misses) * 2 + hasBatchlog[group]!, group)
     }
+
     // All other groups have the majority view.
     const majorityCount = base - (getMissed && base > 0 ? getMissed(replicas, majority, encoder) : 0)
     if (groups.length - batchlogGroups > length - deviatingWithBatchlog) record(majorityCount * 2, -1)
@@ -363,6 +379,7 @@ function createDeviationCounter(
       let placed = 0
       let base = 0
       let length = 0
+
       for (let index = 0; index < replicas.length; index++) {
         const node = replicas[index]!
         const weight = encoder.getWeight(index, node)
@@ -379,6 +396,7 @@ function createDeviationCounter(
           delta[group]! += difference
         }
       }
+
       counter.placed = placed
       counter.base = base
       counter.length = length

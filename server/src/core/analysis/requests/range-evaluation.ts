@@ -86,6 +86,7 @@ export function evaluateRequestOnRanges(
     operation === 'counter' && groups.length > 1 ? evaluateCounterLeaders(states, groups, succeeds) : succeeds
   // These operations need one coordinator to serve the whole ring.
   if (operation === 'scan' || operation === 'truncate') for (const row of canServe) row.fill(row.every(Boolean))
+
   const isAvailable = states.map((_, s) => canServe.some(row => row[s]))
   let fraction = 0
   let disagreement: TokenRangeEvaluation['disagreement']
@@ -96,9 +97,11 @@ export function evaluateRequestOnRanges(
     if (failingIndex >= 0)
       disagreement ??= { serving: groups[canServe.findIndex(row => row[s])]!, failing: groups[failingIndex]!, state }
   })
+
   // A cluster without tokens has no ranges, but the request must still be evaluated.
   const succeedsWithoutRanges =
     states.length === 0 && evaluateRequirements(requirements, createEmptyView(groups[0]!)).kind === 'ok'
+
   let worst: WorstRange | undefined
   return {
     ...toVerdict(
@@ -165,6 +168,7 @@ export function createRangeCoordinatorView(
     }
     return sum
   }
+
   const receiving = (datacenter: string | null) => {
     let sum = count(datacenter, node => group.reaches[node] === 1)
     for (let i = 0; group.forwarderReach && sum > 1 && i < topology.datacenters.length; i++)
@@ -172,6 +176,7 @@ export function createRangeCoordinatorView(
         sum -= countReplicasMissingWrite(i, state.replicas, group, topology.datacenterByNode)
     return sum
   }
+
   return {
     receiving,
     alive: datacenter => count(datacenter, node => group.reaches[node] === 1),

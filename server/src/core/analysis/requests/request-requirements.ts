@@ -125,9 +125,11 @@ export function getRequestRequirements(
   const { operation, level } = request
   if (!listAllowedLevels(operation).includes(level))
     return { kind: 'refused', reason: describeUnsupportedLevel(operation, level) }
+
   const behavior = getRequestBehavior(series)!
   const context: RequirementContext = { request, replication, behavior }
   const needsFull = behavior.readsNeedFull && hasTransient(replication)
+
   switch (operation) {
     case 'read':
     case 'scan':

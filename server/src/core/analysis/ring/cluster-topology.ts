@@ -106,6 +106,7 @@ export function ownsTokens(node: RingNode): boolean {
 export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
   const datacenters = unique(nodes.map(node => node.datacenter)).sort(compareAscending)
   const indexByDatacenter = new Map(datacenters.map((name, index) => [name, index]))
+
   const rackIndex = new Map<string, number>()
   const racks: { datacenter: number; name: string }[] = []
   const datacenterByNode = new Int32Array(nodes.length)
@@ -114,6 +115,7 @@ export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
   const nodesByDatacenter: number[][] = datacenters.map(() => [])
   const ownersByRack: number[][] = []
   const racksByDatacenter: number[][][] = datacenters.map(() => [])
+
   nodes.forEach((node, index) => {
     const datacenter = indexByDatacenter.get(node.datacenter)!
     const key = `${datacenter}/${node.rack}`
@@ -125,6 +127,7 @@ export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
       ownersByRack.push([])
       racksByDatacenter[datacenter]!.push(ownersByRack[rack]!)
     }
+
     datacenterByNode[index] = datacenter
     rackByNode[index] = rack
     if (node.coordinates !== false) nodesByDatacenter[datacenter]!.push(index)
@@ -132,11 +135,13 @@ export function createTopology(nodes: readonly RingNode[]): ClusterTopology {
     ownersByDatacenter[datacenter]!.push(index)
     ownersByRack[rack]!.push(index)
   })
+
   const order = nodes.map((_, index) => index).sort((a, b) => compareAscending(nodes[a]!.name, nodes[b]!.name))
   const nameRank = new Int32Array(nodes.length)
   order.forEach((node, rank) => {
     nameRank[node] = rank
   })
+
   return {
     nodes,
     datacenters,

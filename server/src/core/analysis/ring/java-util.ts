@@ -43,10 +43,12 @@ export function createJavaMaxHeap<T>(): JavaPriorityQueue<T> {
       }
       heap[k] = item
     },
+
     poll() {
       const first = heap[0]
       const last = heap.pop()
       if (!first || !last || heap.length === 0) return first
+
       const size = heap.length
       let k = 0
       while (k < size >>> 1) {

@@ -33,6 +33,7 @@ function hashMurmur3(key: Uint8Array): bigint {
   const blocks = key.length >>> 4
   let h1 = 0n
   let h2 = 0n
+
   for (let block = 0; block < blocks; block++) {
     let k1 = view.getBigUint64(block * 16, true)
     let k2 = view.getBigUint64(block * 16 + 8, true)
@@ -43,6 +44,7 @@ function hashMurmur3(key: Uint8Array): bigint {
     h2 ^= k2
     h2 = (((rotateLeft(h2, 31n) + h1) & mask) * 5n + 0x38495ab5n) & mask
   }
+
   const tail = blocks * 16
   let k1 = 0n
   let k2 = 0n
@@ -54,6 +56,7 @@ function hashMurmur3(key: Uint8Array): bigint {
   }
   h2 ^= (rotateLeft((k2 * c2) & mask, 33n) * c1) & mask
   h1 ^= (rotateLeft((k1 * c1) & mask, 31n) * c2) & mask
+
   const length = BigInt(key.length)
   h1 ^= length
   h2 ^= length

@@ -173,19 +173,25 @@ const specialFloats: { readonly [text: string]: number } = {
 
 const millisecondsPerDay = 86_400_000n
 
+/** Serializes a timestamp as 8 bytes of milliseconds since 1970. A date without a time zone is taken as UTC. */
 function serializeTimestamp(text: string): Uint8Array | undefined {
   if (/^[+-]?\d{5,}$/.test(text) || /^[+-]?\d{1,3}$/.test(text)) return serializeInteger(text, 8)
+
+  // A date is `2024-05-01`, with an optional time and zone as in `2024-05-01 12:30:00.5+02:00`.
   const match =
     /^([+-]?\d{4,})-(\d\d)-(\d\d)(?:[T ](\d\d):(\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?)?(?:\s*(Z|[+-]\d\d(?::?\d\d)?))?$/.exec(
       text,
     )
   if (!match) return serializeInteger(text, 8)
+
   const days = toEpochDays(match[1]!, match[2]!, match[3]!)
   if (days === undefined) return undefined
   const [hours, minutes, seconds] = [Number(match[4] ?? 0), Number(match[5] ?? 0), Number(match[6] ?? 0)]
   if (hours > 23 || minutes > 59 || seconds > 59) return undefined
+
   const zone = match[8] && match[8] !== 'Z' ? match[8].replace(':', '') : '+0000'
   const offset = (Number(zone.slice(1, 3)) * 60 + Number(zone.slice(3, 5) || 0)) * (zone[0] === '-' ? -1 : 1)
+  // The fraction `.5` is 500 milliseconds. Digits after the third are dropped.
   const milliseconds =
     ((hours * 60 + minutes - offset) * 60 + seconds) * 1000 + Number((match[7] ?? '').padEnd(3, '0').slice(0, 3))
   return toBigEndian(BigInt(days) * millisecondsPerDay + BigInt(milliseconds), 8)

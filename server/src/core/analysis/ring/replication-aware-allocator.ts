@@ -61,6 +61,7 @@ export function allocateReplicationAwareTokens(
   { newNode, getGroupName, replicas, numTokens }: NewNodeTokenOptions,
 ): readonly bigint[] | undefined {
   if (new Set(ring.map(entry => entry.node)).size < replicas || numTokens > ring.length) return undefined
+
   const optimal = (1.0 * replicas) / (ring.length + numTokens)
   const groups = new Map<string, Group>()
   const getGroup = (node: string): Group => {
@@ -69,6 +70,7 @@ export function allocateReplicationAwareTokens(
     groups.set(name, group)
     return group
   }
+
   const units = new Map<string, Unit>()
   const createUnit = (node: string, ownership: number): Unit => ({
     group: getGroup(node),
@@ -83,6 +85,7 @@ export function allocateReplicationAwareTokens(
     unit.tokenCount++
   }
   if (groups.size < replicas) return undefined
+
   const newUnit = createUnit(newNode, numTokens * optimal)
   const first = createVnodeList(ring, units)
   for (let vnode = first; ; ) {
@@ -91,6 +94,7 @@ export function allocateReplicationAwareTokens(
     if (vnode === first) break
   }
   newUnit.tokenCount = numTokens
+
   const candidates = createCandidates(first, newUnit, optimal, replicas)
   const improvements = createJavaMaxHeap<Candidate>()
   for (let candidate = candidates; ; ) {
@@ -98,6 +102,7 @@ export function allocateReplicationAwareTokens(
     candidate = candidate.next
     if (candidate === candidates) break
   }
+
   const tokens: bigint[] = []
   let best = improvements.poll()!.value
   for (let count = 1; ; count++) {
@@ -106,7 +111,10 @@ export function allocateReplicationAwareTokens(
     confirmCandidate(best, newUnit, replicas)
     tokens.push(best.token)
     if (count === numTokens) return tokens
+
     for (;;) {
+      // Taking a token changes what the others gain, so the best one is evaluated again, and put back if it falls
+      // behind.
       best = improvements.poll()!.value
       const improvement = evaluateImprovement(best, optimal, (count + 1.0) / numTokens, replicas)
       const next = improvements.peek()
@@ -234,6 +242,7 @@ function evaluateImprovement(
     } else unit.adjustedOwnership += difference
     return (square(ownership - optimal) - square(oldOwnership - optimal)) / square(unit.tokenCount)
   }
+
   let tokenChange = adjust(candidate, candidate.start)
   const visited: Group[] = []
   for (let vnode = candidate.split; visited.length < replicas; vnode = vnode.next) {
@@ -244,6 +253,7 @@ function evaluateImprovement(
     tokenChange += adjust(vnode, pickFurthest(vnode.threshold, candidate.token, vnode.token))
   }
   for (const group of visited) group.seen = false
+
   let unitChange = 0
   for (;;) {
     const change =

@@ -70,16 +70,19 @@ function createAllocatorSampler(
   const joinOrderCount = 4
   const { nodes } = topology
   const rackGroups = groupInterchangeableRacks(topology)
+
   return () => {
     if (allocations.length < joinOrderCount)
       allocations.push(allocateInRandomOrder(topology, localReplicationFactor, next).map(({ tokens = [] }) => tokens))
     const tokens = [...allocations[randomBelow(next, allocations.length)]!]
+
     for (const owners of topology.ownersByRack) {
       for (let i = owners.length - 1; i > 0; i--) {
         const [a, b] = [owners[i]!, owners[randomBelow(next, i + 1)]!]
         if (nodes[a]!.tokenCount === nodes[b]!.tokenCount) [tokens[a], tokens[b]] = [tokens[b]!, tokens[a]!]
       }
     }
+
     for (const racks of rackGroups)
       for (let i = racks.length - 1; i > 0; i--) {
         const otherRack = racks[randomBelow(next, i + 1)]!
@@ -88,6 +91,7 @@ function createAllocatorSampler(
           ;[tokens[a], tokens[b]] = [tokens[b]!, tokens[a]!]
         }
       }
+
     return { claimed: BigInt64Array.from(tokens.flat()), claimants: listClaimants(tokens.map(({ length }) => length)) }
   }
 }
@@ -121,6 +125,7 @@ function allocateInRandomOrder(
     const j = randomBelow(next, i + 1)
     ;[order[i], order[j]] = [order[j]!, order[i]!]
   }
+
   // Join the racks in round-robin order, which is how balanced rings are built.
   const joinedByRack = new Map<number, number>()
   const roundByNode = new Map(
@@ -131,6 +136,7 @@ function allocateInRandomOrder(
     }),
   )
   order.sort((a, b) => roundByNode.get(a)! - roundByNode.get(b)!)
+
   const nodes: RingNode[] = topology.nodes.map(node => ({ ...node }))
   const existing: RingNode[] = []
   for (const index of order) {

@@ -68,6 +68,7 @@ export function allocateTokens(joining: readonly JoiningNode[], options: TokenAl
   const strategies = new Map<string, AllocationStrategy>()
   let startsUsed = 0
   const nextStart = () => options.starts[startsUsed++ % options.starts.length]!
+
   const nodes = joining.map((node): AllocatedNode => {
     const key = JSON.stringify([node.datacenter, node.rack])
     const previous = options.mode === 'generatetokens' ? strategies.get(key) : undefined
@@ -75,6 +76,7 @@ export function allocateTokens(joining: readonly JoiningNode[], options: TokenAl
     if (!chosen.ok) return { ...node, kind: 'refused', reason: chosen.error }
     const strategy = chosen.value
     strategies.set(key, strategy)
+
     const allocationRing = sortByToken(ring.filter(entry => strategy.inRing(entry.node)))
     const proposed =
       strategy.replicas === 1
@@ -88,6 +90,7 @@ export function allocateTokens(joining: readonly JoiningNode[], options: TokenAl
               numTokens: options.numTokens,
             },
           ) ?? splitWidestRanges(allocationRing, options.numTokens, nextStart))
+
     const ownerByToken = new Map(ring.map(entry => [entry.token, entry.node]))
     const tokens: bigint[] = []
     for (let token of proposed) {
@@ -102,6 +105,7 @@ export function allocateTokens(joining: readonly JoiningNode[], options: TokenAl
       }
       tokens.push(token)
     }
+
     sortTokens(tokens)
     for (const token of tokens) ring.push({ token, node })
     return { ...node, kind: 'allocated', tokens }
@@ -158,6 +162,7 @@ function splitWidestRanges(ring: readonly OwnedToken[], numTokens: number, nextS
     tokens.push(token)
     allTokens.push(token)
   }
+
   while (tokens.length < numTokens) {
     let widest = 0
     let widestIndex = 0
@@ -168,6 +173,7 @@ function splitWidestRanges(ring: readonly OwnedToken[], numTokens: number, nextS
         widestIndex = i
       }
     }
+
     const token = splitTokenRange(
       allTokens[widestIndex === 0 ? allTokens.length - 1 : widestIndex - 1]!,
       allTokens[widestIndex]!,
@@ -203,6 +209,7 @@ function allocateUnreplicatedTokens(
   nextStart: () => bigint,
 ): readonly bigint[] {
   if (ring.length === 0 || numTokens > ring.length) return splitWidestRanges(ring, numTokens, nextStart)
+
   const units = new Map<string, UnreplicatedUnit>()
   ring.forEach(({ token, node: owner }, i) => {
     const unit = units.get(owner.name) ?? { ownership: 0, tokens: createJavaMaxHeap<UnreplicatedVnode>() }
@@ -212,6 +219,7 @@ function allocateUnreplicatedTokens(
     unit.ownership += size
     unit.tokens.add(size, { token, previous })
   })
+
   const byOwnership = createJavaMaxHeap<UnreplicatedUnit>()
   for (const unit of units.values()) byOwnership.add(unit.ownership, unit)
   let targetAverage = 0
@@ -227,10 +235,12 @@ function allocateUnreplicatedTokens(
     donors.push(unit)
     targetAverage = average
   }
+
   const correction = Math.min(1.0, (numTokens + 1.0) / (units.size + 1.0))
   const spread = (targetAverage * correction * 2.0) / (2 * numTokens + 1)
   let target = targetAverage + spread / 2
   const step = spread / donors.length
+
   const tokens: bigint[] = []
   donors.forEach(({ weight, value: unit }, index) => {
     const count = Math.trunc(numTokens / donors.length) + (index < numTokens % donors.length ? 1 : 0)
@@ -243,6 +253,7 @@ function allocateUnreplicatedTokens(
       widestTotal += vnode.weight
       unit.ownership -= vnode.weight
     }
+
     const takeOver = weight - target
     for (const { value: vnode } of widest) {
       const slice =

@@ -81,6 +81,7 @@ export function buildTokenRing(
     claimed instanceof BigInt64Array
       ? sortIndexes(claimed)
       : Uint32Array.from(claimed.keys()).sort((a, b) => compareAscending(claimed[a]!, claimed[b]!) || a - b)
+
   const isSame = createEqualityTest(claimed)
   const owners = new Int32Array(size)
   const collisions: { token: bigint; nodes: readonly [number, number] }[] = []
@@ -96,6 +97,7 @@ export function buildTokenRing(
     order[count] = claim
     owners[count++] = owner
   }
+
   const distinct = selectTokens(claimed, order.subarray(0, count))
   return {
     topology,

@@ -23,24 +23,31 @@ const collectionNames: ReadonlySet<string> = new Set(['list', 'set', 'map'])
 export function parseCqlType(cursor: CqlCursor, isFrozen = false, depth = 0): CqlType {
   const token = cursor.tokens[cursor.index++]
   if (depth > inputLimits.cqlDepth.max || (token?.kind !== 'word' && token?.kind !== 'quoted-name')) return otherType
+
   const name = token.text
+  // A name with a keyspace, such as `shop.address`, can only be a user-defined type.
   if (consumeCqlSymbol(cursor, '.'))
     return { kind: 'user', name: cursor.tokens[cursor.index++]?.text ?? '', isFrozen, parameters: [] }
+
   if (!consumeCqlSymbol(cursor, '<')) {
     const isNative = token.kind === 'word' && classifyCqlWord(name, latestSeries) === 'native-type'
     return { kind: isNative ? 'native' : 'user', name, isFrozen, parameters: [] }
   }
+
+  // Only a list, set or map leaves its parameters unfrozen. `frozen<list<int>>` becomes a list with `isFrozen`.
   const isCollection = collectionNames.has(name)
   const parameters: CqlType[] = []
   do parameters.push(parseCqlType(cursor, isFrozen || !isCollection, depth + 1))
   while (consumeCqlSymbol(cursor, ','))
   if (!consumeCqlSymbol(cursor, '>')) return otherType
+
   if (isCollection) return { kind: 'collection', name, isFrozen, parameters }
   if (name === 'vector')
     return {
       ...otherType,
       name,
       parameters: parameters.slice(0, 1),
+      // In `vector<float, 3>`, the dimensions are the token before the `>`.
       dimensions: Number(cursor.tokens[cursor.index - 2]!.text),
     }
   if (name === 'tuple') return { kind: 'tuple', name, isFrozen: true, parameters }

@@ -97,14 +97,17 @@ const writePattern = /insert\s{1,99}into\s{1,99}|update\s{1,99}|delete\s[^;]{0,3
 export const listWrites = memoize((parsed: ParsedCql): readonly SchemaOperation[] => {
   const { file } = parsed
   const writes = new Map<string, SchemaOperation>()
+
   for (const { start, end, session } of listQueryRanges(parsed)) {
     writePattern.lastIndex = start
     if (!writePattern.test(file.text)) continue
+
     const nameSpan = createSpan(file, writePattern.lastIndex, Math.min(end, writePattern.lastIndex + 200))
     const isDelete = file.text[start]!.toLowerCase() === 'd'
     const key = isDelete ? `${start}` : `${session.keyspace} ${getSpanText(nameSpan).split(/[\s(]/, 1)[0]}`
     const { keyspace, name } = writes.has(key) ? {} : parseCqlQualifiedName(createParser(nameSpan))
     if (!name || name.placeholder) continue
+
     const span = createSpan(file, start, end)
     writes.set(key, {
       ...emptyFields,
@@ -126,6 +129,7 @@ export const listWrites = memoize((parsed: ParsedCql): readonly SchemaOperation[
       span,
     })
   }
+
   return [...writes.values()]
 })
 

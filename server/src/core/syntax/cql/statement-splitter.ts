@@ -266,6 +266,7 @@ export function splitCqlStatements(
   const { length } = text
   const unclosedTags = new Set<string>()
   let from = offset
+
   while (from < length) {
     const start = skipTrivia(text, from)
     if (start >= length) break
@@ -273,17 +274,20 @@ export function splitCqlStatements(
       from = start + 1
       continue
     }
+
     const dataEnd = startsInsert(text, start) ? findInsertEnd(text, start) : findDataStatementEnd(text, start)
     if (dataEnd >= 0) {
       dataExtents.push(from, start, dataEnd)
       from = dataEnd
       continue
     }
+
     const range = scanLeadingTag(text, from, start, unclosedTags) ?? scanStatement(text, from, start)
     statements.push(range)
     from = Math.max(range.kind === 'cqlsh' ? skipCopiedRows(text, range) : range.end, from + 1)
     if (visit && !visit(range)) break
   }
+
   return { statements, dataExtents }
 }
 

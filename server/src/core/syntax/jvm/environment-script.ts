@@ -121,6 +121,7 @@ function handleWord(script: ScriptState, token: ShellWord): void {
 function handleFirstWord(script: ScriptState, token: ShellWord, keyword: string): void {
   switch (keyword) {
     case 'if':
+      // The words up to `then` are collected as the condition, which decides whether the branch runs.
       script.blocks.push({ kind: 'if', runs: getExecution(script), outer: getExecution(script), branchTaken: 'never' })
       script.condition = []
       break
@@ -144,12 +145,14 @@ function handleFirstWord(script: ScriptState, token: ShellWord, keyword: string)
       openConditional(script, 'other')
       break
     case 'for':
+    // These blocks are not evaluated, so what they contain may or may not run.
     case 'while':
     case 'until':
     case 'case':
       openConditional(script, 'other')
       script.command.push(token)
       break
+    // These words are skipped, so that the next word is handled as the first one.
     case 'do':
     case '!':
     case 'function':

@@ -81,6 +81,7 @@ export function parseJvmOptions(file: SourceFile): ParsedJvmOptions {
   const name = baseName(stripTemplateSuffix(file.path))
   const version = /^jvm(\d+)/.exec(name)?.[1]
   const conflict = findMergeConflict(file)
+
   const lines: JvmOptionLine[] = []
   const masked = maskTemplateTags(file)
   for (const [start, end] of conflict ? [] : splitLineRanges(masked.text)) {
@@ -88,6 +89,7 @@ export function parseJvmOptions(file: SourceFile): ParsedJvmOptions {
     const text = raw.trim()
     if (text === '' || text.startsWith('#') || findMarkerEnd(file.text, start) !== undefined) continue
     if (masked.listTags(start, end).some(({ kind }) => kind === 'statement')) continue
+
     const indent = raw.length - raw.trimStart().length
     lines.push({
       text,
@@ -97,6 +99,7 @@ export function parseJvmOptions(file: SourceFile): ParsedJvmOptions {
       unconditional: !masked.isConditional(start),
     })
   }
+
   return {
     kind: 'jvm-options',
     file,

@@ -175,6 +175,7 @@ export function finishManagedInterface(draft: ManagedInterfaceDraft, hasNamesake
   const { tool, name, files, routes, issues, notAnalyzed, hasUnknownRoutes, linesMayBeElsewhere } = draft
   const iface = finishWireGuardInterface(draft.iface)
   const peers = draft.peers.map(finishPeer)
+
   return {
     kind: 'wireguard',
     file: files[0]!,

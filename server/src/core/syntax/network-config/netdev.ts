@@ -191,6 +191,7 @@ function addPeer(draft: ManagedInterfaceDraft, section: UnitSection, defaultTabl
 function applyPeerEntry(draft: ManagedInterfaceDraft, peer: PeerBuilder, entry: UnitEntry): void {
   const read = <T>(parse: () => Fact<T> | undefined, ignores: ManagedIssue['ignores']) =>
     isCredential(entry) ? onHost(entry) : acceptValue(draft, entry, parse(), ignores)
+
   switch (entry.key) {
     case 'PublicKey':
       addSetting(peer, 'PublicKey', entry)

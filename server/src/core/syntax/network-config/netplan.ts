@@ -150,6 +150,10 @@ function checkTunnel(draft: ManagedInterfaceDraft, body: YamlMapping): void {
   if (nameservers?.value?.kind === 'sequence') reject(draft, 'value', nameservers.key.span, 'nameservers')
 }
 
+/**
+ * Applies one key of a tunnel. A port above 65535 passes netplan's own check, and systemd-networkd then ignores it. A
+ * list that cannot be read in full is noted as incomplete, so that no rule reports an address or a peer as missing.
+ */
 function applyTunnelEntry(draft: ManagedInterfaceDraft, entry: YamlEntry): void {
   const { iface } = draft
   const { key, value } = entry
@@ -161,6 +165,7 @@ function applyTunnelEntry(draft: ManagedInterfaceDraft, entry: YamlEntry): void 
       const number = readValue(assignment, text => parseUnsigned(text, 2 ** 32 - 1))
       return number?.kind === 'known' && number.value === 0 ? absent : number
     })
+
   switch (key.text) {
     case 'key':
     case 'keys':
@@ -326,6 +331,7 @@ function findPeerName({ file: { text }, start }: Span): string | undefined {
 
 function applyPeerEntry(draft: ManagedInterfaceDraft, peer: PeerBuilder, entry: YamlEntry): void {
   const { key, value } = entry
+
   switch (key.text) {
     case 'keys':
       for (const keyEntry of value?.kind === 'mapping' ? value.entries : []) applyPeerKey(draft, peer, keyEntry)

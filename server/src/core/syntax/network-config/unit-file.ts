@@ -50,16 +50,19 @@ export const parseUnitFile: (file: SourceFile) => UnitFile = memoize(file => {
   const comments: Span[] = []
   let [invalidHeader, pendingLabel]: [Span | undefined, string | undefined] = [undefined, undefined]
   let hasTemplateLines = false
+
   let parts: Span[] = []
   const addEntry = () => {
     if (parts.length > 0) addLine(sections.at(-1), parts)
     parts = []
   }
+
   const masked = maskTemplateTags(file)
   for (const { 0: line, index } of masked.text.matchAll(/[^\s][^\n]*|\n(?=[ \t\r]{0,99}\n)/g)) {
     const text = line.trimEnd()
     const span = createSpan(file, index, index + text.length)
     const section = sections.at(-1)
+
     if (text === '') addEntry()
     else if (text.startsWith('#') || text.startsWith(';')) {
       comments.push(span)
@@ -78,6 +81,7 @@ export const parseUnitFile: (file: SourceFile) => UnitFile = memoize(file => {
       if (!text.endsWith('\\')) addEntry()
     }
   }
+
   addEntry()
   return { file, sections, comments, invalidHeader, hasTemplateLines }
 })

@@ -64,11 +64,13 @@ export function parseSnitchProperties(file: SourceFile, kind: 'rackdc' | 'topolo
   const masked = maskTemplateTags(file)
   let keysMayBeElsewhere = conflict !== undefined
   const isUndecided = isInUnresolvedBranch(file)
+
   for (const line of conflict ? [] : readLogicalLines(blankLeftoverMarkers(file, 'lines', masked.text))) {
     if (masked.findTag(line.start)?.kind === 'statement') continue
     const raw = file.text.slice(line.start, line.end)
     const placeholder =
       containsPlaceholder(raw) || masked.listTags(line.start, line.end).length > 0 || isUndecided(line.start)
+
     const split = splitKeyAndValue(line.text)
     const key = decodeEscapes(line.text.slice(0, split.keyEnd))
     const value = decodeEscapes(line.text.slice(split.valueStart))
@@ -79,6 +81,8 @@ export function parseSnitchProperties(file: SourceFile, kind: 'rackdc' | 'topolo
       })
       break
     }
+
+    // A placeholder in the place of a key, as in the line `{{ extra_settings }}`, may stand for any settings.
     if (
       placeholder &&
       (containsPlaceholder(line.text.slice(0, split.keyEnd)) ||
@@ -86,6 +90,7 @@ export function parseSnitchProperties(file: SourceFile, kind: 'rackdc' | 'topolo
         '%$'.includes(line.text[0]!))
     )
       keysMayBeElsewhere = true
+
     entries.push({
       key,
       value,
@@ -95,6 +100,7 @@ export function parseSnitchProperties(file: SourceFile, kind: 'rackdc' | 'topolo
       placeholder,
     })
   }
+
   const hasControlStructure = !conflict && masked.hasStatements
   return {
     kind,

@@ -15,9 +15,12 @@ const keyspaceSeparator = ' -> Replication class: '
 export function readDescribeCluster(reader: LineReader): ClusterOutput | undefined {
   const first = reader.line!
   if (first.text !== 'Cluster Information:') return undefined
+
   const properties = new Map<string, Text>()
   const sections = new Map<string, Text[]>()
   let section: Text[] = []
+  // The lines are first sorted into properties (`Name: shop`) and the rows under a heading (`Keyspaces:`). A line of
+  // any other form ends the output.
   for (reader.advance(); reader.skipBlankLines(); reader.advance()) {
     const line = reader.line!
     if (sectionPattern.test(line.text)) {
@@ -33,10 +36,13 @@ export function readDescribeCluster(reader: LineReader): ClusterOutput | undefin
     // Cassandra 4.0 and 4.1 print an error about ownership in the middle of a good output.
     else if (!line.text.startsWith('Error: ')) break
   }
+
   const getLines = (name: string) => sections.get(`${name}:`) ?? []
   const nodes = parseNodes(reader, getLines('Schema versions'), getLines('Database versions'))
   const keyspaces = getLines('Keyspaces').flatMap(line => parseKeyspace(reader, line) ?? [])
-  // The local keyspaces come last, or late in the versions that sort by name.
+
+  // A list that is cut off lacks some of the system keyspaces, because they come last, or late in the versions that
+  // sort by name.
   const hasAllKeyspaces =
     keyspaces.length === getLines('Keyspaces').length &&
     ['system', 'system_schema', 'system_traces'].every(system => keyspaces.some(({ name }) => name.value === system))
@@ -46,6 +52,7 @@ export function readDescribeCluster(reader: LineReader): ClusterOutput | undefin
     (sections.has('Stats for all nodes:') && !hasAllKeyspaces)
   if (isIncomplete)
     reader.skip(first, 'The output of `nodetool describecluster` is cut off, so it may lack nodes or keyspaces.')
+
   const [name, snitch, partitioner] = ['Name', 'Snitch', 'Partitioner'].map(key => properties.get(key))
   return {
     kind: 'describecluster',

@@ -52,7 +52,9 @@ export const parseSavedOutput: (file: SourceFile) => ParsedSavedOutput | undefin
   const skipped: SkippedOutput[] = []
   const schemaStatements: Span[] = []
   let consumedEnd = 0
+
   const checkGap = (end: number) => {
+    // `consumedEnd` is the end of the last output. The text from there to `end` was accepted by no parser.
     const unread = findUnreadOutput(file, text, consumedEnd, end)
     // Rows that follow an output without belonging to it were separated from it by some other text.
     const previous = outputs.at(-1)
@@ -60,29 +62,36 @@ export const parseSavedOutput: (file: SourceFile) => ParsedSavedOutput | undefin
       outputs[outputs.length - 1] = { ...previous, isIncomplete: true }
     skipped.push(...unread.map(({ span, reason }) => ({ span, reason })))
   }
+
+  // A landmark is text that is typical of some output. The parsers are tried from where that output would start.
   for (let offset = 0; ; ) {
     landmarkPattern.lastIndex = offset
     const landmark = landmarkPattern.exec(text)
     if (!landmark) break
+
     const start = Math.max(consumedEnd, findOutputStart(text, landmark))
     const reader = new LineReader(file, text, start)
     const output = readOutput(reader, schemaStatements)
     offset = Math.max(reader.end, text.indexOf('\n', landmark.index) + 1 || text.length)
     if (!output && reader.skipped.length === 0) continue
+
     checkGap(start)
     const textAbove = text.slice(Math.max(consumedEnd, start - 4000), start)
     if (output && !isEmpty(output)) outputs.push(addCommandLine(output, findCommandLine(textAbove)))
     for (const entry of reader.skipped) skipped.push(entry)
     consumedEnd = reader.end
   }
+
   checkGap(text.length)
   if (outputs.length === 0 && skipped.length === 0) return undefined
+
   // An error after the last output may be a newer capture that was appended to it.
   const error = outputs.some(output => 'nodes' in output) && findCommandError(text.slice(consumedEnd))
   if (error && !skipped.some(({ span }) => span.start >= consumedEnd)) {
     const offset = consumedEnd + error.offset
     skipped.push({ span: createSpan(file, offset, offset), reason: commandErrorReason })
   }
+
   const product = detectOtherProduct(file, text)
   return {
     kind: 'saved-output',

@@ -36,8 +36,10 @@ export function readRing(reader: LineReader): ClusterOutput | undefined {
     nodes.push(...block.nodes)
     isIncomplete ||= !block.isWhole
   }
+
   const [first] = headings
   if (!first) return undefined
+
   if (nodes.some(({ address }) => isMaskedAddress(address!.value))) {
     reader.skip(
       first.columns,
@@ -45,6 +47,7 @@ export function readRing(reader: LineReader): ClusterOutput | undefined {
     )
     return undefined
   }
+
   isIncomplete ||= !first.datacenter || endsInHeading(reader, headings)
   // nodetool ends with a warning if a node has several tokens, and with a note if it prints `?` for the ownership.
   const hasClosingLines = nodes.some(node => (node.tokenCount?.value ?? 0) > 1) || nodes.every(node => !node.ownership)
@@ -54,6 +57,7 @@ export function readRing(reader: LineReader): ClusterOutput | undefined {
     reader.skip(first.columns, 'The tokens in `nodetool ring` are not numbers, so only their count is used.')
   else if (mayBeIncomplete)
     reader.skip(first.columns, 'The output of `nodetool ring` lacks its closing lines, so it may lack a datacenter.')
+
   const hasMixedReplication = hasMixedReplicationNote(reader)
   return {
     kind: 'ring',
@@ -73,6 +77,7 @@ function readBlock(reader: LineReader, heading: BlockHeading): { nodes: readonly
   const firstLine = reader.skipBlankLines()
   const closingToken = firstLine && /^[^\s:]{1,200}$/.test(firstLine.text) ? firstLine.text : undefined
   if (closingToken !== undefined) reader.advance()
+
   const nodesByAddress = new Map<string, RingNode>()
   let lastToken: string | undefined
   let rowCount = 0
@@ -88,6 +93,7 @@ function readBlock(reader: LineReader, heading: BlockHeading): { nodes: readonly
     } else if (isEllipsis(line) || statePattern.test(line.text)) hasGap = true
     else if (!isLogNoise(line)) break
   }
+
   const isWhole = !hasGap && (closingToken === undefined ? rowCount === 1 : closingToken === lastToken)
   const nodes = Array.from(nodesByAddress.values(), ({ record, tokens, rowCount }) =>
     isWhole
@@ -112,11 +118,13 @@ function findOrAddNode(
   const rowStart = line.text.slice(0, line.text.lastIndexOf(' '))
   const known = nodesByAddress.get(address)
   if (known?.rowStart === rowStart) return known
+
   const match = statePattern.exec(line.text)
   if (!match || match.index <= address.length) return undefined
   const [owns, ...load] = [...splitWords(sliceText(line, match.index + match[0].length, rowStart.length))].reverse()
   if (!owns || load.length === 0 || !/[?%]$/.test(owns.text)) return undefined
   if (known) return known
+
   const status = sliceText(line, match.index, match.index + match[1]!.length)
   const record: NodeRecord = {
     span: reader.toSpan(line),

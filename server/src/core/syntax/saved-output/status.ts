@@ -35,19 +35,23 @@ export function readStatus(reader: LineReader): ClusterOutput | undefined {
     headings.push(heading)
     nodes.push(...readRows(reader, heading))
   }
+
   const [first] = headings
   if (!first) return undefined
+
   const members = nodes.filter(({ mode }) => mode !== 'joining')
   if (!first.datacenter)
     reader.skip(first.columns, 'The output of `nodetool status` lacks its `Datacenter:` line, so it may lack nodes.')
   else if (endsInHeading(reader, headings) || (members.length === nodes.length && lacksOwners(nodes)))
     reader.skip(first.columns, 'The output of `nodetool status` is cut off, so it lacks nodes.')
   const isIncomplete = reader.skipped.length > 0
+
   // Whenever nodetool prints `?` for the ownership, it ends with a note that says why.
   const mayBeIncomplete =
     members.every(({ ownership }) => !ownership) && !reader.skipBlankLines()?.text.startsWith('Note:')
   if (mayBeIncomplete && !isIncomplete)
     reader.skip(first.columns, 'The output of `nodetool status` lacks its closing `Note:` line, so it may be cut off.')
+
   return {
     kind: 'status',
     span: reader.getSpan(),
@@ -117,13 +121,17 @@ function parseRow(
   hasTokenColumn: boolean,
   datacenter: Located<string> | undefined,
 ): NodeRecord | undefined {
+  // A row is `UN  10.0.0.1  1.2 GiB  16  33.3%  <host ID>  rack1`. The load may be `?`, which has no unit.
   const [code, address, load, ...rest] = splitWords(line)
   const unit = /^[A-Za-z]{1,5}$/.test(rest[0]?.text ?? '') ? rest.shift() : undefined
+  // With one token per node, nodetool prints that token after the host ID, and no count of tokens.
   const [tokens, owns, hostId] = hasTokenColumn ? [rest[2], rest[0], rest[1]] : rest
   const rackStart = rest[3]?.start
   if (!code || !address || !load || !tokens || !owns || rackStart === undefined) return undefined
+
   const ownership = parseOwnership(reader, owns)
   if ((!ownership && owns.text !== '?') || (!hasTokenColumn && !/^\d{1,6}$/.test(tokens.text))) return undefined
+
   const token = hasTokenColumn ? parseToken(tokens.text) : undefined
   return {
     span: reader.toSpan(line),

@@ -120,6 +120,7 @@ export function readWgDump(reader: LineReader): WireGuardOutput | undefined {
   const words = splitWords(first)
   const [, publicKey, port] = matchDumpInterface(words) ?? []
   if (!publicKey) return undefined
+
   const rows: { readonly line: Text; readonly fields: readonly Text[] }[] = []
   let isIncomplete = false
   for (reader.advance(); reader.line; reader.advance()) {
@@ -130,11 +131,13 @@ export function readWgDump(reader: LineReader): WireGuardOutput | undefined {
       isIncomplete = true
     else break
   }
+
   const handshakes = rows.map(({ fields }) => Number(fields[4]!.text))
   if (handshakes.some(time => time > 0 && time < implausibleAgeSeconds)) {
     reader.skip(first, wrongClockReason)
     return undefined
   }
+
   if (isIncomplete) reader.skip(first, 'The output of `wg show dump` is cut off or damaged, so it may lack peers.')
   const newestHandshake = handshakes.reduce((a, b) => Math.max(a, b), 0)
   return {

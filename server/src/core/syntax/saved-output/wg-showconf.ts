@@ -8,6 +8,7 @@ import type { WireGuardOutput, WireGuardPeerRecord } from './saved-output.ts'
 export function readWgShowconf(reader: LineReader): WireGuardOutput | undefined {
   const { text, start } = reader.line!
   if (text !== '[Interface]') return undefined
+
   const lineAbove = reader.file.text
     .slice(Math.max(0, start - 300), start)
     .trimEnd()
@@ -15,6 +16,7 @@ export function readWgShowconf(reader: LineReader): WireGuardOutput | undefined 
     .at(-1)!
   const [, interfaceName] = lineAbove.split('wg showconf ')
   if (interfaceName === undefined && !baseName(reader.file.path).includes('showconf')) return undefined
+
   const settings = readSection(reader)
   const peers: WireGuardPeerRecord[] = []
   let isIncomplete = false
@@ -23,6 +25,7 @@ export function readWgShowconf(reader: LineReader): WireGuardOutput | undefined 
     if (peer) peers.push(peer)
     else isIncomplete = true
   }
+
   const span = reader.getSpan()
   const publicKey = derivePublicKey(settings.get('PrivateKey')?.text ?? '')
   return {

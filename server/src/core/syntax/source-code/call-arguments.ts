@@ -100,9 +100,12 @@ export function listItems(code: Code, open: number): readonly TokenRange[] {
   return items
 }
 
+/** Lists the values at the given places, in the notation of the table above. */
 export function listCodeArguments(code: Code, places: ReadonlySet<string>): readonly CodeArgument[] {
   const found: CodeArgument[] = []
   const text = (index: number): string => getText(code, index)
+
+  // These sets grow as the code is read: after `c = Cluster(…)`, the name `c` counts as a cluster.
   const clusters = new Set([')'])
   const queryOptions = new Set(['QueryOptions', 'getQueryOptions'])
   /** The closing brackets of the calls that return such an object. */
@@ -115,15 +118,18 @@ export function listCodeArguments(code: Code, places: ReadonlySet<string>): read
     const owner = clusters.has(receiver) || /cluster/i.test(receiver) ? 'cluster' : receiver
     return [`${isOnOptions(index) ? 'QueryOptions' : owner}.`, ''].map(prefix => prefix + name + suffix)
   }
+
   const add = (candidates: readonly string[], first: number): void => {
     const place = candidates.find(candidate => places.has(candidate))
     if (place !== undefined) found.push({ place, ...readValue(code, first) })
   }
+
   const addCall = (index: number): void => {
     if (queryOptions.has(text(index)) || isOnOptions(index)) optionCalls.add(code.closing.get(index + 1))
     add(qualify(index, '()'), index)
     const items = listItems(code, index + 1)
     for (const [position, { first }] of items.entries()) {
+      // An argument has several places. In `f(Option.key, x)`, `x` is at `f(1)`, `f(*)` and `f(key)`.
       const keys = [position, '*', ...(position === 1 ? [text(items[0]!.end - 1)] : [])]
       const candidates = keys.flatMap(key => qualify(index, `(${key})`))
       if (text(first + 1) !== '=') add(candidates, first)
@@ -131,11 +137,13 @@ export function listCodeArguments(code: Code, places: ReadonlySet<string>): read
     const returned = items.length === 0 ? findReturnedValue(code, index + 3) : undefined
     if (returned !== undefined) add([`${text(index)}()=`], returned)
   }
+
   for (const [index, token] of code.tokens.entries()) {
     if (token.kind === 'symbol') continue
     if (text(index + 1) === '(') addCall(index)
     // Java's `builder::addContactPoint` passes a value that the code does not show.
     if (text(index - 1) + text(index - 2) === '::') add([`${token.text}(0)`], index)
+
     const first = findAssignedValue(code, index)
     if (first === undefined) continue
     const key = readString(code, index) ?? token.text

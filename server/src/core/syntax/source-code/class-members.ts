@@ -27,22 +27,28 @@ export function readAnnotation(code: Code, start: number): { readonly annotation
 const startPattern =
   /^(?:@|(?:va[lr]|fun|def|private|protected|internal|public|override|open|lateinit|suspend|companion|init|constructor|class|data|enum)$)/
 
+/** Lists the members between the bracket at `open` and its closing one. */
 export function listMembers(code: Code, open: number, isJava: boolean): readonly Member[] {
   const members = [{ annotations: [] as Annotation[], indexes: [] as number[] }]
   const separator = getText(code, open) === '(' ? ',' : ';'
   let typeDepth = 0
+
   for (let index = open + 1; index < (code.closing.get(open) ?? 0); ) {
     const { text, startsLine } = code.tokens[index]!
     const last = members.at(-1)!.indexes.at(-1)
+    // The comma in `Map<String, Int>` separates no parameters, so the depth of `<` is counted.
     const isSeparator = text === separator && (separator === ';' || typeDepth <= 0)
+    // A member can also end without a separator: in Java after its body, in Kotlin and Scala at the next declaration.
     const isAfterEnd =
       last !== undefined && (isJava ? getText(code, last) === '{' : startsLine && startPattern.test(text))
     if (isSeparator || isAfterEnd) members.push({ annotations: [], indexes: [] })
     typeDepth = Math.max(0, typeDepth + Number(text === '<') - Number(text === '>'))
+
     const read = text.startsWith('@') ? readAnnotation(code, index) : undefined
     if (read) members.at(-1)!.annotations.push(read.annotation)
     else if (!isSeparator) members.at(-1)!.indexes.push(index)
     index = read?.next ?? (code.closing.get(index) ?? index) + 1
   }
+
   return members.filter(({ indexes }) => indexes.length > 0)
 }

@@ -256,10 +256,16 @@ function findStatementsIn(
     (_, i) => range.first + i,
   )
   const { seen, depth, isStrict } = search
+
+  // In `a ? first : second`, either statement may be meant, so a strict search gives up.
   if (isStrict && indexes.slice(1).some(index => /^(?:\?|\||else|or)$/.test(getText(code, index)))) return []
+
   const direct = indexes.flatMap(index => places.get(index) ?? [])
   // A name that holds several statements does not show which one is meant.
   if (direct.length > 0 || depth === maxNames) return depth > 0 && direct.length > 1 ? [] : direct
+
+  // Names are followed to their values: `bound` leads to `prepared.bind()`, and `prepared` leads to the string. A
+  // strict search follows a name only if it is assigned once, or directly before the range.
   for (const index of indexes) {
     const value =
       seen.has(getText(code, index)) || seen.size > maxExpressionTokens ? undefined : findValueOfName(code, index)

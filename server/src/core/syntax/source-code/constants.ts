@@ -67,14 +67,22 @@ export function findAssignment(code: Code, index: number): TokenRange | undefine
 function mayGetOtherValue(code: Code, index: number): boolean {
   const before = readLineBefore(code, index)
   const after = joinTokens(code, { first: index + 1, end: index + 3 })
+
+  // The name is edited (`hosts += x`, `hosts.append(x)`), or is the parameter of a lambda (`hosts => …`).
   if (/^(?:[+%]=|=>|->|\.(?:append|extend|push|add|addAll|update)$)/.test(after)) return true
+
+  // A loop or an import binds the name, or Go passes its address (`&hosts`). `for h in hosts.split()` only reads it.
   if (after.startsWith('.') && /\bfor\b/.test(before)) return false
   if (/\b(?:for|as|lambda|for \( \w{1,30})$|\bimport\b|&$/.test(before)) return true
   if (/\bfor /.test(before) && !/[=:.]| (?:in|of)\b/.test(before)) return true
+
+  // `a, hosts = f()` does not show the value, and a framework may inject a private field that is not final.
   if (findAssignment(code, index))
     return (
       before.endsWith(',') || (/\b(?:private|protected)\b/.test(before) && !/\b(?:final|val|readonly)\b/.test(before))
     )
+
+  // What remains is a parameter: a name in the parentheses of a definition, as opposed to those of a call.
   const inner = code.enclosing[index]!
   const open = getText(code, inner - 1) === '(' ? inner - 1 : inner
   if (getText(code, open) !== '(' || getText(code, index - 1) === '=') return false
@@ -127,11 +135,15 @@ function resolveCall(code: Code, range: TokenRange, steps: number): ResolvedValu
   const open = findLastGroup(code, range)
   const [argument, second] = open === undefined ? [] : listItems(code, open)
   if (open === undefined || !argument) return undefined
+
+  // `int(port)`, `(port)` and `hosts.split(",")` stand for the value inside them.
   const callee = joinTokens(code, { first: range.first, end: open })
   if (conversionPattern.test(callee) || (callee === '' && getText(code, open) === '(' && !second))
     return resolveValue(code, argument, steps)
   const string = argument.end === argument.first + 1 ? readString(code, argument.first) : undefined
   if (callee.endsWith('.split') && string === ',') return resolveValue(code, { ...range, end: open - 2 }, steps)
+
+  // `os.getenv("DC", "east")` gives the variable DC with the default "east", and so does `default="east"`.
   if (!isEnvironmentReader(callee) || !/^[A-Za-z_]\w{0,99}$/.test(string ?? '')) return undefined
   if (!second) return { ...range, variable: string }
   const first = second.first + (getText(code, second.first + 1) === '=' ? 2 : 0)

@@ -202,6 +202,7 @@ function followArgument(search: Search, range: TokenRange, stage: Stage): void {
     const argument = findArgument(code, open, position, queryKeyPattern)
     return argument?.first === range.first && argument.end === range.end
   }
+
   if (getText(code, open) === '{') {
     // An entry of a batch in Node.js. Without `params`, it may be an object of the application.
     const values =
@@ -218,6 +219,7 @@ function followArgument(search: Search, range: TokenRange, stage: Stage): void {
       )
     return
   }
+
   const call = findEnclosingCall(code, range.first)
   if (call?.open !== open) return
   const close = code.closing.get(open) ?? open

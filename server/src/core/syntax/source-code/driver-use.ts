@@ -136,11 +136,18 @@ const splitPlaces = (places: string): readonly string[] => places.split(/\s+/)
 /** The key of the Python driver's default execution profile. */
 const defaultProfilePlace = 'EXEC_PROFILE_DEFAULT='
 
+/**
+ * Reads the settings and statements of a file. Without `driver`, it reads only the statements that are strings. Without
+ * `importsDriver`, the only settings that count are levels that are written out. A level that is not the default of the
+ * session, such as one under an `if`, becomes a level of single statements (`narrow`). A failover option of that kind
+ * is listed without its value, because it may not apply.
+ */
 function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boolean): CodeContents {
   if (!driver) {
     const { statements, namedFiles: _, ...others } = readRequests(code, [], importsDriver)
     return { ...nothingRead, statements: statements.filter(({ string }) => string), ...others }
   }
+
   const { places, policies = [], baseClasses = [] } = driver
   const settings = new Map(
     Object.entries(places).flatMap(([setting, list]) =>
@@ -152,10 +159,12 @@ function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boo
     ...policies.flatMap(([, list]) => splitPlaces(list)),
     defaultProfilePlace,
   ])
+
   const isSet = (range: CodeArgument): boolean =>
     settings.get(range.place) === 'remoteNodes' ||
     !/^(?:None|null|nil|undefined|0|""|'')$/.test(getSpanText(toSpan(code, range)))
   const found = listCodeArguments(code, requested).filter(range => range.end > range.first && isSet(range))
+
   const session = found.find(({ place }) => settings.get(place) === 'session')
   const profile = found.find(({ place }) => place === defaultProfilePlace)
   const placed = found.flatMap(range => {
@@ -173,18 +182,22 @@ function readCode(code: CodeFile, driver: Driver | undefined, importsDriver: boo
       .filter(value => importsDriver || (isLevelSetting(value) && value.literal))
       .map(value => ({ value, range }))
   })
+
   const all = [...placed, ...readLooseLevels(code, placed, importsDriver)]
   const values = all.map(({ value }) => value)
+
   const used = new Set(found.map(({ place }) => place))
   const isWrapped = all.some(({ value, range }) => value.setting === 'policy' && wrapsPolicy(code, range, driver))
   const named = policies.find(([, list]) => !isWrapped && splitPlaces(list).some(place => used.has(place)))?.[0]
   const base = code.tokens.find(
     ({ text }, index) => baseClasses.includes(text) && /(?:extends|:)$/.test(readLineBefore(code, index)),
   )
+
   const setters = driver.hasImmutableStatements ? listDiscardedSetters(code) : []
   const requests = readRequests(code, all, importsDriver, setters)
   const hasLevel = ({ levels, span }: CodeStatement): boolean =>
     levels.some(({ start }) => !isConditional(code.source, start, span.start))
+
   return {
     ...requests,
     setsEveryLevel: sendsOnly(code, requests.statements.filter(hasLevel).length),
@@ -252,16 +265,19 @@ function readRequests(
   const strings = listFilledStrings(code)
   const places = findStatements(code, strings, importsDriver)
   const levels = new Map<StatementPlace, Span[]>()
+
   const values = placed.flatMap(({ value, range }): readonly CodeValue[] => {
     if (!Object.values(statementSettings).includes(value.setting)) return [value]
     const setter = setters.find(({ first, end }) => first < range.first && range.first < end)
     // A level that may be lost replaces that of no statement.
     if (setter) return setter.statement === undefined ? [value] : []
+
     const { statements, onlyFor } = bindLevel(code, places, range.first)
     if (onlyFor === 'nothing') return []
     for (const place of statements) addToGroup(levels, place, value.span)
     return [{ ...value, ...(onlyFor && { onlyFor }) }]
   })
+
   const all = [...places.values()].map(place => ({
     ...describeStatement(code, place, importsDriver),
     levels: levels.get(place) ?? [],

@@ -155,6 +155,7 @@ function listFields(code: Code, file: SourceFile, mapper: Mapper, brackets: read
   const members = brackets.flatMap(open => listMembers(code, open, isJava))
   const has = ({ annotations }: Member, names: readonly string[]) =>
     annotations.some(({ name }) => names.includes(name))
+
   // An annotation on a getter applies to its field.
   const annotatedGetters = members
     .filter(
@@ -168,6 +169,7 @@ function listFields(code: Code, file: SourceFile, mapper: Mapper, brackets: read
           .toLowerCase(),
       ),
     )
+
   return members.flatMap((member): EntityField | [] => {
     const words = member.indexes.map(index => getText(code, index)).join(' ')
     if (
@@ -175,14 +177,19 @@ function listFields(code: Code, file: SourceFile, mapper: Mapper, brackets: read
       /(?<!\. |: )\b(?:class|record|enum|interface|transient|static) /.test(words)
     )
       return []
+
     const { index = -1, type = '' } = findField(code, member, isJava) ?? {}
     const name = getText(code, index)
     const naming = member.annotations.find(
       annotation => mapper.columns.includes(annotation.name) && hasName(code, annotation),
     )
+
+    // An embedded object or a key class stands for several columns, so such a field gets no column name.
     const mayBeKey = has(member, ['PrimaryKey']) || (!naming && (has(member, ['Id']) || /(?:Key|Id|P[kK])$/.test(type)))
     if (has(member, ['Embedded']) || (mayBeKey && !simpleTypePattern.test(type || words)))
       return { name, type, isStated: false }
+
+    // The name in an annotation wins. Otherwise the column is named after the field, unless its getter is annotated.
     if (naming) return { name, type, column: readName(code, file, naming, ['value', 'name']), isStated: true }
     if (
       index < 0 ||

@@ -128,20 +128,26 @@ export interface StringExtension {
 }
 
 export function findExtension(code: CodeFile, string: FilledString, calls: readonly ReceivingCall[]): StringExtension {
+  // A string in a list (`[a, b]`, or `[]string{a, b}` in Go) may be joined with the others, so the list is followed.
   const own = includeFormatting(code, findStringRange(code, string))
   const open = code.enclosing[own.first]!
   const isInList = getText(code, open) === '[' || getText(code, open - 1) === 'string'
   const whole = isInList
     ? { first: open - (getText(code, open) === '[' ? 0 : 3), end: (code.closing.get(open) ?? open) + 1 }
     : own
+
+  // The holder is the token under which other code gets the string: the function that returns it, the name that it is
+  // assigned to, or its key in an object.
   const before = getText(code, whole.first - 1)
   const name = findAssignedName(code, whole.first)
   const holder =
     before === 'return' ? findFunctionAround(code, whole.first) : (name ?? (before === ':' ? whole.first - 2 : -1))
   const isLocal = name !== undefined && calls.length > 0 && !/^[A-Z]/.test(getText(code, name))
+
   const isFollowed = name !== undefined || (before === '(' && getText(code, own.end) === ')' && calls.length > 0)
   // A string in a conditional expression or an object goes ways that are not followed, so any clause nearby counts.
   const clause = isFollowed ? undefined : listClauses(code).find(({ start }) => start > string.start)
+
   return {
     isExtended:
       isEdited(code, whole) ||

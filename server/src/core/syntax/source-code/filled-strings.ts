@@ -44,12 +44,16 @@ function skipWrappers(code: Code, { first, end }: TokenRange): number {
 function startsWithConstant(code: Code, first: number, depth = 0): boolean {
   const text = (index: number) => getText(code, index)
   const isFormatMethod = (index: number) => text(index) === '.' && text(index + 1).startsWith('format')
+
+  // The name is one token, or three as in `Queries.FIND`.
   const end = text(first + 1) === '.' && !isFormatMethod(first + 1) ? first + 3 : first + 1
   const isOperand =
     ((text(end) === '+' || text(end) === '%') && text(end + 1) !== '=') ||
     isFormatMethod(end) ||
     (text(end) === ',' && text(first - 1) === '(' && formatFunctionPattern.test(text(first - 2)))
   if (!isOperand || text(first - 1) === '.' || depth > maxDepth) return false
+
+  // The name must stand for a string, whose token has an empty text, or for another expression of this kind.
   const value = resolveConstant(code, code.source.slice(code.tokens[first]!.start, code.tokens[end - 1]!.end), first)
   const operand = value ? skipWrappers(code, value) : -1
   return code.tokens[operand] !== undefined && (text(operand) === '' || startsWithConstant(code, operand, depth + 1))
@@ -69,6 +73,7 @@ export const listFilledStrings = memoize(
     const byStart = new Map(strings.map(string => [string.start, string]))
     const filled = new Map<SourceCodeString, FilledString>()
 
+    /** Returns the filled string that a name stands for, if that string is the whole value of the name. */
     function findConstant({ start, end }: SourceCodeRange, depth: number): FilledString | undefined {
       const name = depth < maxDepth ? namePattern.exec(source.slice(start, end))?.[1] : undefined
       const value = name === undefined ? undefined : resolveConstant(code, name, findTokenAt(code, start))
@@ -77,10 +82,12 @@ export const listFilledStrings = memoize(
       return isWholeValue ? fill(string, depth + 1) : undefined
     }
 
+    /** Replaces the parts of a string that name a constant, and notes which constants it used. */
     function fill(string: SourceCodeString, depth: number): FilledString {
       if (filled.has(string)) return filled.get(string)!
       // A string that names itself finds this empty one.
       filled.set(string, { ...string, parts: [], constants: [] })
+
       const constants: FilledString['constants'][number][] = []
       let size = 0
       const expand = (part: StringLiteralPart, use: SourceCodeRange = part): readonly StringLiteralPart[] => {
@@ -89,12 +96,14 @@ export const listFilledStrings = memoize(
         const value = constant && constant.parts.length < maxParts ? readStringValue(source, constant) : ''
         // An empty string is a default, which a subclass or a setting replaces.
         if (!constant || value === '') return [part]
+
         size += constant.parts.length + constant.constants.length
         constants.push({ start: constant.start, use }, ...constant.constants.slice(0, maxParts))
         // Many queries share the name of a table or column, so a finding about it belongs in the query.
         const isName = /^[\w.]{1,99}$/.test(value) && constant.parts.every(({ kind }) => kind !== 'expression')
         return isName ? [{ ...part, kind: 'escape', value }] : constant.parts
       }
+
       const parts = splitFormatFields(code, string, expand).flatMap(({ part, argument }) =>
         argument ? expand(part, argument) : part,
       )

@@ -77,6 +77,7 @@ export function splitFormatFields(
 ): readonly FormattedPart[] {
   const formattings = listFormattings(code, string)
   let [current, position] = [0, 0]
+
   const split = (part: StringLiteralPart, { pattern, values }: Formatting): readonly FormattedPart[] => {
     const parts: FormattedPart[] = []
     let { start } = part
@@ -93,6 +94,7 @@ export function splitFormatFields(
     }
     return [...parts, { part: { ...part, start } }]
   }
+
   return string.parts.flatMap(written => {
     for (; current < formattings.length && formattings[current]!.end <= written.start; current++) position = 0
     const formatting = formattings[current]

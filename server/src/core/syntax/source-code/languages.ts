@@ -48,6 +48,7 @@ export function detectStringLiteralSyntax(
   if (character === '`') return getBacktickSyntax(language)
   const hasSingleQuotedStrings = language === 'python' || language === 'javascript'
   if (character !== '"' && !(character === "'" && hasSingleQuotedStrings)) return undefined
+
   const isTriple = language !== 'go' && language !== 'javascript' && text.startsWith(character.repeat(3), offset)
   const base: StringLiteralSyntax = {
     quote: isTriple ? character.repeat(3) : character,
@@ -55,6 +56,7 @@ export function detectStringLiteralSyntax(
     escapes: 'backslash',
     interpolation: undefined,
   }
+
   switch (language) {
     case 'python':
       return getPythonSyntax(base, prefix)

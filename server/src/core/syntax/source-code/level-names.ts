@@ -43,7 +43,7 @@ function isBesideConsistency(code: Code, index: number): boolean {
       break
     const name = getName(code, other)
     if (/consistenc/i.test(name) && !name.includes(' ')) return true
-    // The word belongs to that level.
+    // In `f(consistency=ONE, ALL)`, the word `consistency` describes ONE, and says nothing about ALL.
     if (toLevelName(name) && getText(code, other + 1) === ',') break
   }
   return false
@@ -56,13 +56,18 @@ function judgeName(code: Code, index: number, importsDriver: boolean): 'level' |
   const name = getName(code, index)
   const isString = code.tokens[index]!.kind === 'string'
   if (getText(code, index + 1) === '(' || findAssignment(code, index) || isImported(code, index)) return undefined
+
+  // `ConsistencyLevel.ONE` is certain. A bare name is certain if its first use has such a receiver, as in an import.
   const receiver = getReceiver(code, index)
   const places = isString || receiver !== undefined ? [index] : listUses(code, index).slice(0, 1)
   if (places.some(place => levelOwnerPattern.test(getReceiver(code, place) ?? ''))) return 'level'
+
+  // `one` and `all` are common names of variables, whereas `localQuorum` means a level in any spelling.
   const isCompound = /^(?:local|each)/i.test(name)
   if (!isString && !isCompound && name !== name.toUpperCase()) return undefined
   const isArgument = !isString && driverCallPattern.test(getText(code, code.enclosing[index]! - 1))
   if (isCompound || isArgument || isBesideConsistency(code, index)) return 'level'
+
   // Other systems have quorums too, and SERIAL is a type of SQL.
   if (name === 'QUORUM') return importsDriver ? 'level' : 'possible'
   return importsDriver && /^(?:quorum|SERIAL)$/.test(name) ? 'possible' : undefined

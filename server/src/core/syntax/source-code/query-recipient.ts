@@ -117,16 +117,23 @@ interface SourceQuery {
   readonly calls: readonly ReceivingCall[]
 }
 
+/** Decides by the signs in the file, for a query whose call and text do not show its database. */
 function findByFile(code: CodeFile, { text, calls }: SourceQuery, importsDriver: boolean): QueryRecipient {
   const { namesCassandra, hasSql, hasOtherSession } = readFileSigns(code)
   const isOnSession = calls.some(({ name }) => sessionCallPattern.test(name))
   if (isOnSession && importsDriver && !hasOtherSession) return { kind: 'cassandra' }
   if (importsDriver && !hasSql && calls.some(({ name }) => name === '@Query')) return { kind: 'cassandra' }
+
+  // The called object may be imported, as in `from db import session`. Unless the name of the module settles it, the
+  // modules are returned, so that the caller can check whether one of them uses a driver.
   const modules = calls.flatMap(call => listModules(code, call, isOnSession))
   if (modules.some(module => cassandraNamePattern.test(module))) return { kind: 'cassandra' }
+  // `id = :id` is how SQLAlchemy's sessions mark a value. The Python driver takes `%s`.
   const hasSqlMarker = code.language === 'python' && isOnSession && /= ?:\w/.test(text)
   const isDoubted = hasOtherSession || hasSqlMarker || sqlTextPattern.test(text)
   if (modules.length > 0) return { kind: hasSql || isDoubted ? 'either' : 'unstated', modules }
+
+  // Only weak signs are left: a receiver named `session`, and the imports and the name of the file.
   const cassandra: QueryRecipient = {
     kind: 'cassandra',
     ...(!isNamedAfterCassandra(code.file.path) && { isWeak: true }),

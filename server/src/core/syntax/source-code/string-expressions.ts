@@ -259,10 +259,14 @@ interface Append {
 
 function findNextAppend(parser: Parser, target: string | undefined, callee: string): Append | undefined {
   const text = (index: number): string => getTokenText(parser, index)
+
+  // Skips the rest of the current call or line of code, such as the `);` of `query.append("a");`.
   let i = parser.index
   if (text(i) === ',' && /appendFormat$/i.test(callee)) i = parser.closing.get(parser.enclosing[i]!) ?? i
   if (text(i) === ')') i++
   if (text(i) === ';') i++
+
+  // The text continues with `.append(b)`, `query.append(b)`, `query += b` or `query = query + b`.
   const isTarget = target !== undefined && text(i) === target
   if (isTarget) i++
   if (text(i) === '.' && appendMethodPattern.test(text(i + 1)) && text(i + 2) === '(')

@@ -81,10 +81,12 @@ export function parseWireGuard(file: SourceFile): ParsedWireGuard {
     amneziaKeys: [],
     pendingName: undefined,
   }
+
   const conflict = findMergeConflict(file)
   const isTemplate = hasTemplateSuffix(file.path) || hasTemplateControl(file)
   if (conflict) parser.errors.push({ kind: 'merge-conflict', span: conflict.span, tool: 'wg', word: '' })
   else parseLines(parser, isTemplate)
+
   const isIncomplete = conflict !== undefined || hasTemplateControl(file)
   const peers = parser.peers.map(finishPeer)
   const iface = finishWireGuardInterface(parser.interface)
@@ -92,6 +94,7 @@ export function parseWireGuard(file: SourceFile): ParsedWireGuard {
     for (const peer of peers)
       if (lacksPublicKey(peer))
         parser.errors.push({ kind: 'peer-without-public-key', span: peer.header, tool: 'wg', word: '[Peer]' })
+
   return {
     kind: 'wireguard',
     file,

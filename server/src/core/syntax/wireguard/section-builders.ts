@@ -169,6 +169,8 @@ function applyInterfaceSetting(
   builder: WireGuardInterfaceBuilder,
   diagnostics: WireGuardDiagnostics,
 ): void {
+  // wg checks PrivateKey, ListenPort and FwMark, so a bad value is an error. wg-quick passes Address, DNS, MTU and
+  // Table on to other programs without checking them.
   switch (setting.key) {
     case 'PrivateKey':
       builder.privateKey = parseSecret(setting, diagnostics)
@@ -183,6 +185,7 @@ function applyInterfaceSetting(
       applyAddresses(setting, builder)
       break
     case 'DNS':
+      // wg-quick takes an entry that does not look like an address for a search domain.
       for (const { text, span } of splitList(setting, /[^\s,]+/g))
         builder.dns.push({ value: text, isAddress: /^[0-9.]+$/.test(text) || text.includes(':'), span })
       break
@@ -331,6 +334,7 @@ function applyAllowedIp(
     if (!setting.placeholder) peer.allowedIps.push(...listEntriesWithoutCommas(span))
     return
   }
+
   const prefix: WireGuardPrefix = {
     family: parsed.value.family,
     bits: parsed.value.bits,
@@ -340,6 +344,7 @@ function applyAllowedIp(
     text,
     span,
   }
+
   if (parsed.value.sign)
     diagnostics.errors.push({ ...createError(setting, 'allowed-sign', { text, span }), acceptedFrom: '1.0.20250521' })
   else peer.allowedIps.push(prefix)

@@ -120,12 +120,15 @@ export function parseWireGuardEndpoint(text: string): Result<WireGuardHostAndPor
     host = text.slice(0, colon)
     portStart = colon + 1
   }
+
   const portText = text.slice(portStart)
   const service = portText === '*' ? { port: 0, kind: 'any' as const } : parsePortOrServiceName(portText)
   if (!service) return err('endpoint-port')
+
   const parsedHost = parseHost(host, bracketed)
   if (!parsedHost) return err('endpoint-host')
   const { address, form } = parsedHost
+
   return ok({
     host,
     hostStart: bracketed ? 1 : 0,

@@ -67,17 +67,23 @@ function parseUncached(file: SourceFile): ParsedCassandraYaml {
     ...masked,
     text: conflict ? blankConflicts(masked.text) : blankLeftoverMarkers(file, 'yaml', masked.text),
   })
+
   const marked = root?.kind === 'mapping' ? markUppercasePlaceholders(root, file) : undefined
   const mapping = marked && removeSopsMetadata(marked)
   const template = masked.isTemplate || hasTemplatedIdentity(mapping)
+
+  // A syntax error on a line with a placeholder may be gone once the template is rendered, so it is not reported. The
+  // line may then hold any key.
   const hasTemplateSyntax = masked.text !== file.text || masked.isTemplate
   const reportedProblems = hasTemplateSyntax
     ? problems.filter(problem => !isOnTemplateLine(problem, masked.overlapsPlaceholder))
     : problems
+
   const rootProblems = checkRootIsMapping(file, root, problems)
   const isFragment = isFragmentFile(file, mapping)
   // Even when rendered, the template would lack required settings, so the rest of the configuration must be elsewhere.
   const isPartial = template && !isWholeFile(file) && requiredSettings.some(key => !findYamlEntry(mapping, key))
+
   return {
     kind: 'cassandra-yaml',
     file,

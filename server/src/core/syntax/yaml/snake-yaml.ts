@@ -29,6 +29,8 @@ const timestampPattern =
 export function resolveImplicitType(text: string, version: SnakeYamlVersion): YamlScalarType {
   if (text === '') return 'null'
   if (text.length > 1024) return 'str'
+
+  // As in SnakeYAML, the first character selects the patterns to try. In YAML 1.1, `no` and `off` are booleans.
   const first = text[0]!
   if ('yYnNtTfFoO'.includes(first) && boolPattern.test(text)) return 'bool'
   if ('-+0123456789'.includes(first) && (version === 'snake-1' ? intPatternV1 : intPatternV2).test(text)) return 'int'

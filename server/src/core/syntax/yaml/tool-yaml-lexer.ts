@@ -111,13 +111,16 @@ function isQuoteClosed(source: string): boolean {
 function createTabCheck({ text, dialect, problems }: ToolYamlScan): (lexeme: Lexeme) => string {
   let [depth, canStartKey] = [0, true]
   let previous: Lexeme['type'] = null
+
   const isTabAllowed = ({ source, end }: Lexeme): boolean => {
     if (depth > 0 || !canStartKey) return true
+    // Where a key could start, a tab before content would be indentation. It can only pass on a line without content.
     const next = text[end] ?? '\n'
     if (!'#\r\n'.includes(next)) return false
     // The blank lines after a plain scalar are scanned with it, and tabs may follow their indentation.
     return previous === 'comment' ? dialect.allowsTabsAfterComments : previous === 'text' && source[0] !== '\t'
   }
+
   return lexeme => {
     const { type, source, start } = lexeme
     if (type === 'space') {
@@ -127,9 +130,11 @@ function createTabCheck({ text, dialect, problems }: ToolYamlScan): (lexeme: Lex
         problems.push({ detail: { kind: 'tab-as-blank' }, start: start + tab, end: start + tab + 1 })
       return ' '.repeat(source.length)
     }
+
     if (isFlowStart(lexeme)) depth++
     else if (isFlowEnd(lexeme)) depth = Math.max(0, depth - 1)
     if (type === 'doc-mode' || type === 'byte-order-mark') return source
+    // A key can start at the beginning of a line, and after `-` or `?`.
     canStartKey = type === 'newline' || type === 'seq-item-ind' || type === 'explicit-key-ind'
     if (type !== 'newline') previous = type
     return source

@@ -105,6 +105,8 @@ function skipToToken(lexer: YamlLexer): void {
 /** Scans a structural indicator. Returns false if there is none here. */
 function scanIndicator(lexer: YamlLexer, code: number): boolean {
   const isBeforeSpace = isWhitespaceOrEnd(lexer.text.charCodeAt(lexer.offset + 1))
+
+  // Outside brackets, `-`, `?` and `:` are indicators only before whitespace: `-Xmx4G` and `::1` are plain scalars.
   switch (code) {
     case 37: // %
       if (getYamlCursorColumn(lexer) !== 0) return false
@@ -175,6 +177,7 @@ function scanContent(lexer: YamlLexer, code: number): boolean {
       addQuotedScalar(lexer, true)
       return true
   }
+
   if (!canStartPlainScalar(lexer, code)) return false
   addPlainScalar(lexer)
   return true

@@ -63,6 +63,8 @@ function parseContent(parser: YamlParserState, context: YamlNodeContext): YamlNo
   const { tag } = properties
   const kind = tag === undefined ? undefined : findTagMismatch(parser, tag)
   if (kind) addYamlProblem(parser, { kind }, { start: properties.start, end: peekYamlToken(parser).start })
+
+  // The items of a list may stand at the same indentation as its key. The lexer then opens no block for them.
   if (context === 'value-of-key' && isNextYamlToken(parser, '-')) return parseBlockSequence(parser, properties, true)
   switch (peekYamlToken(parser).kind) {
     case 'scalar':
@@ -79,6 +81,8 @@ function parseContent(parser: YamlParserState, context: YamlNodeContext): YamlNo
       if (context === 'flow') break
       return parser.rootColumn < 0 ? parseRootMapping(parser, properties) : parseBlockMapping(parser, properties)
   }
+
+  // A tag or an anchor may stand without content, as in `key: !!str`. The value is then an empty scalar.
   if (tag === undefined && properties.anchor === undefined) return throwYamlSyntaxError(parser, 'value-expected')
   const empty = createEmptyYamlScalar(createYamlSpan(parser, properties.start, getLastYamlTokenEnd(parser)))
   return registerAnchor(parser, properties, tag !== undefined && tag !== '!' ? { ...empty, tag } : empty)

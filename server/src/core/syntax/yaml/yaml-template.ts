@@ -67,6 +67,7 @@ export function maskYamlTemplate(file: SourceFile): MaskedYaml {
   const hasSuffix = hasTemplateSuffix(file.path)
   if (!templateHintPattern.test(file.text))
     return { text: file.text, overlapsPlaceholder: () => false, isTemplate: hasSuffix, keysMayBeElsewhere: false }
+
   const { text } = maskTemplateTags(file)
   const state: MaskState = {
     file,
@@ -81,8 +82,10 @@ export function maskYamlTemplate(file: SourceFile): MaskedYaml {
     comments: { text, lineStart: -1, offset: 0, quote: '', isComment: false },
     nextClosing: {},
   }
+
   let next = 0
   for (let match = findOpening(text, next); match; match = findOpening(text, next)) next = maskPlaceholder(state, match)
+
   const { parts, from, starts, ends, isTemplate, keysMayBeElsewhere } = state
   const isUndecided = isInUnresolvedBranch(file)
   return {
@@ -109,19 +112,26 @@ function maskPlaceholder(state: MaskState, { index: start, 0: delimiter }: RegEx
   const tag = isTag ? maskTemplateTags(file).findTag(start) : undefined
   const end = isTag ? tag?.end : findPlaceholderEnd(text, start, delimiter, state.nextClosing)
   if (end === undefined) return start + delimiter.length
+
   if (start > state.line.end)
     state.line = { start: text.lastIndexOf('\n', start - 1) + 1, end: findLineEnd(text, start) }
   if (isInComment(state.comments, state.line.start, start)) return Math.max(start + 1, state.line.end)
+
+  // A placeholder that has its line to itself, such as `{{ extra_settings }}`, may produce any keys.
   const placeholder = file.text.slice(start, end)
   const isControl = tag !== undefined && tag.kind !== 'expression'
   const standalone = isStandalone(state, start, end)
   if (tag?.kind === 'statement') state.isTemplate = true
   if ((standalone && !isControl) || canGenerateKeys(placeholder)) state.keysMayBeElsewhere = true
+
+  // The mask has the same length, so offsets stay valid: `port: {{ p }}` becomes `port: xxxxxxx`. A bare name such as
+  // `$PORT` is valid YAML already.
   const isBareName = /^[$_]/.test(placeholder) && !placeholder.includes('{')
   if (standalone || !isBareName) {
     state.parts.push(text.slice(state.from, start), standalone ? toSpaces(placeholder) : 'x'.repeat(placeholder.length))
     state.from = end
   }
+
   if (!standalone) {
     state.starts.push(start)
     state.ends.push(end)
