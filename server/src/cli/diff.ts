@@ -80,6 +80,7 @@ export function compareDirectoryWithBase(
         : `--base ${path}: ${reason}`,
     )
   }
+
   const hosts = comparison.value
   const folder = host.toRootRelativePath('', directory ?? '.') || '.'
   const request = { paths: ['.'], cassandra, config }

@@ -73,6 +73,11 @@ export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): Loa
   return loadFiles({ ...request, paths, overlay: file, includeWorkspace: false }, host)
 }
 
+/**
+ * More may be read than was requested: `check hosts/db1` also reads the other hosts, because rules compare them, and
+ * `isRequested` then tells whose findings to show. Saved output that was left unread is looked for last, because that
+ * search needs a first analysis.
+ */
 function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspace {
   const version: CassandraVersion | undefined = parseCassandraVersionOption(request.cassandra)
   const isolated = request.isolated === true

@@ -85,6 +85,7 @@ function printFooter(
 ): string[] {
   const column = { width, labelWidth: 11, paint: paint.faint }
   const toleranceChanges = summarizeToleranceChanges(resilience)
+
   const lines = [
     ...procedures.flatMap(({ title, explanation }) =>
       formatLabeledLines('Procedure', replaceControlCharacters(`"${title}": ${explanation}`), column),

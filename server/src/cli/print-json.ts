@@ -76,6 +76,7 @@ export function findingsToJson(findings: readonly Finding[], formatPath: PathFor
 function findingToJson(reported: Finding, causedBy: string | undefined, formatPath: PathFormatter) {
   const finding = addRemedies(reported)
   const toLocation = (span: Span) => ({ file: formatPath(span.file.path), range: toOneBasedRange(span) })
+
   return {
     rule: finding.rule,
     severity: finding.severity,

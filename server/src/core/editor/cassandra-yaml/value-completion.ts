@@ -149,6 +149,7 @@ function listClassesForKey(series: VersionSeries, key: string): readonly string[
 /** Suggests names from the workspace. Returns undefined for keys that do not take such names. */
 function suggestWorkspaceNames(snapshot: Snapshot, path: string, key: string): readonly Suggestion[] | undefined {
   const owners = findNodesUsingFile(snapshot, path)
+
   switch (key) {
     case 'hinted_handoff_disabled_datacenters':
     case 'ignore_dcs':
