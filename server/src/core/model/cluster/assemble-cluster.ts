@@ -4,12 +4,7 @@
  */
 
 import { GenerationalCache } from '../../cache/generational-cache.ts'
-import { memoizeByKey } from '../../cache/memoize.ts'
-import { knownValue } from '../../source/fact.ts'
-import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
-import { getCommonFolder } from '../../source/source-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
-import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Client } from '../client/client.ts'
 import { gatherKeyspaces, sortSchemasByExecutionOrder } from '../keyspace/gather-keyspaces.ts'
 import { gatherKeyspaceContents } from '../keyspace/keyspace-contents.ts'
@@ -25,9 +20,7 @@ import type { RepairJob } from '../repair/repair-job.ts'
 import { buildDatacenters } from './build-datacenters.ts'
 import type { Cluster, Datacenter, Keyspace, KeyspaceContents } from './cluster.ts'
 import { hasShownNodes } from './cluster.ts'
-import { defaultClusterName, unknownClusterName } from './cluster-name.ts'
 import { mayHaveExternalNodes, weighMissingReplicas } from './further-nodes.ts'
-import { countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
 import { takesStatements } from './single-node.ts'
 
 export interface ClusterAssemblyInput extends Pick<Cluster, 'unplacedClients' | 'mayHaveOtherClients' | 'stated'> {
@@ -136,56 +129,3 @@ function listKeyspaces(
     getContents: name => contents.get(name),
   })
 }
-
-/**
- * Names each cluster after the `cluster_name` of its first node, unless foretell.yaml names it. Duplicates get their
- * folder, or the name of their first node, in parentheses. Baselines store these names, so they must not change.
- */
-export function nameClusters(groups: readonly (readonly Node[])[]): readonly string[] {
-  const plainNames = groups
-    .map(
-      group =>
-        group.find(node => node.config.cluster)?.config.cluster ??
-        knownValue(group[0]!.clusterName) ??
-        defaultClusterName,
-    )
-    .map(redactWireGuardKeysInName)
-  const withFirstNode = (i: number) => `${plainNames[i]} (${groups[i]![0]!.name})`
-  const withFolder = replaceDuplicates(plainNames, i => {
-    const folder = getCommonFolder(groups[i]!.map(getNodeCassandraYamlPath))
-    return folder === '' ? withFirstNode(i) : `${plainNames[i]} (${folder})`
-  })
-  const isUnknown = (group: readonly Node[]) =>
-    group[0]!.clusterName.kind === 'unknown' && !group.some(node => node.config.cluster)
-  return replaceDuplicates(withFolder, withFirstNode).map((name, i) =>
-    isUnknown(groups[i]!) ? name.replace(defaultClusterName, unknownClusterName) : name,
-  )
-}
-
-function replaceDuplicates(names: readonly string[], rename: (index: number) => string): readonly string[] {
-  const counts = new Map<string, number>()
-  for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1)
-  return names.map((name, i) => (counts.get(name) === 1 ? name : rename(i)))
-}
-
-/**
- * Returns the index of the cluster that shares the most leading folders with the file. The result is empty if several
- * clusters tie.
- */
-export function findNearestClusterIndexes(
-  file: ParsedFile | undefined,
-  groups: readonly (readonly Node[])[],
-): readonly number[] {
-  if (!file || groups.length === 0) return []
-  const indexes = groups.map((_, i) => i)
-  if (groups.length === 1) return indexes
-  const depths = groups.map(group => getProximity(group, file.file.path))
-  const maxDepth = Math.max(...depths)
-  const nearest = indexes.filter(i => depths[i] === maxDepth)
-  return nearest.length === 1 ? nearest : []
-}
-
-/** Counts the leading folders that a path shares with the nearest node. */
-export const getProximity = memoizeByKey((nodes: readonly Node[], path: string): number =>
-  nodes.reduce((max, node) => Math.max(max, countCommonFolders(path, getNodeCassandraYamlPath(node))), 0),
-)
