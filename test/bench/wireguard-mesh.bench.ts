@@ -5,7 +5,7 @@
  */
 
 import { buildMeshes } from '../../server/src/core/model/mesh/build-mesh.ts'
-import type { ProjectConfig } from '../../server/src/core/model/project-config/project-config.ts'
+import type { ProjectConfig } from '../../server/src/core/project-config/project-config.ts'
 import { derivePublicKey } from '../../server/src/core/syntax/wireguard/keys.ts'
 import { parseWireGuard } from '../../server/src/core/syntax/wireguard/parser.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'

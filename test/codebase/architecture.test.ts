@@ -5,6 +5,7 @@
 import { posix } from 'node:path'
 import { expect, test } from 'vitest'
 import { listSourceFiles, productFiles, readSource } from '../support/source-files.ts'
+import { upwardImports } from './upward-imports.ts'
 
 /** A row of the import table. */
 interface Boundary {
@@ -22,6 +23,7 @@ interface Import {
 const baseModules = ['cache', 'collections', 'control-flow', 'format', 'ip', 'source', 'strings']
 const boundaries = parseImportTable()
 const evaluators = parseTable('| Evaluators | Imported only by |').map(row => row.map(parseCell))
+const modelParts = parseTable('| Part of `model` | Job |').map(([name]) => name!.trim().replaceAll('`', ''))
 const scripts = listSourceFiles('tasks', /\.(?:mjs|ts)$/)
 const allFiles = [...productFiles, ...listSourceFiles('test', /\.ts$/), ...scripts]
 const dataFile =
@@ -103,6 +105,23 @@ function crossesRuleGroups(path: string, target: string): boolean {
   return targetGroup !== undefined && targetGroup !== getRuleGroup(path)
 }
 
+/** Lists the files of `model/`, as `folder/file`. */
+const modelFiles = productFiles.flatMap(path => /^model\/(.+)/.exec(toModulePath(path))?.[1] ?? [])
+
+/** A file outside the listed parts, such as `build-model`, is above all of them. */
+function getModelLevel(file: string): number {
+  const index = modelParts.indexOf(file.split('/')[0]!)
+  return index === -1 ? modelParts.length : index
+}
+
+function listUpwardImports(file: string): readonly string[] {
+  const targets = parseImports(readSource(`server/src/core/model/${file}.ts`))
+    .filter(({ specifier, isTypeOnly }) => specifier.startsWith('.') && !isTypeOnly)
+    .map(({ specifier }) => posix.join(posix.dirname(file), specifier).replace(/\.ts$/, ''))
+
+  return modelFiles.filter(other => targets.includes(other) && getModelLevel(other) > getModelLevel(file)).sort()
+}
+
 const readCode = (path: string) =>
   readSource(path)
     .replace(/\/\*[\s\S]*?\*\//g, '')
@@ -135,6 +154,17 @@ test('imports stay within the module boundaries', () => {
     }),
   )
   expect(violations).toEqual([])
+})
+
+test('every folder of the model has a place in its order', () => {
+  const folders = modelFiles.filter(file => file.includes('/')).map(file => file.split('/')[0])
+  expect(new Set(['names', ...folders])).toEqual(new Set(modelParts))
+})
+
+// Equality also fails for a listed import that is gone, so it cannot come back unnoticed.
+test('the model imports upward only where that is listed', () => {
+  const found = modelFiles.map(file => [file, listUpwardImports(file)] as const)
+  expect(Object.fromEntries(found.filter(([, targets]) => targets.length > 0))).toEqual(upwardImports)
 })
 
 // Code that uses isSince, isBefore, isBetween or a table treats a new version like the newest known one.

@@ -3,7 +3,7 @@
 import { randomBytes } from 'node:crypto'
 import { forecastDiskUse, matchNodesByName } from '../../server/src/core/changes/disk-forecast.ts'
 import { formatBytes } from '../../server/src/core/format/text-format.ts'
-import { parseConfigSize } from '../../server/src/core/model/project-config/foretell-yaml-values.ts'
+import { parseConfigSize } from '../../server/src/core/project-config/foretell-yaml-values.ts'
 import { executeCql } from './native-protocol.ts'
 import {
   getNode,

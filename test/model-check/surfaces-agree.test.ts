@@ -1,7 +1,7 @@
 /** On random clusters, every surface agrees with the brute-force model, and a hidden fact never flips a verdict. */
 import { expect, test } from 'vitest'
 import { evaluateAssertion } from '../../server/src/core/assertions/evaluate-assertion.ts'
-import { parseAssertion } from '../../server/src/core/model/project-config/assertion.ts'
+import { parseAssertion } from '../../server/src/core/project-config/assertion.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { findKeyspaceLens } from '../support/keyspace-lens.ts'

@@ -7,7 +7,7 @@ import { settleAssertion } from '../../server/src/core/assertions/evaluate-asser
 import type { ResilienceChange } from '../../server/src/core/changes/resilience-changes.ts'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { completeKeyspace } from '../../server/src/core/model/cluster/complete-cluster.ts'
-import { parseAssertion } from '../../server/src/core/model/project-config/assertion.ts'
+import { parseAssertion } from '../../server/src/core/project-config/assertion.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
 import { computeSingleFailureTolerance } from '../../server/src/core/simulation/tolerance/keyspace-survival.ts'

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { getRingReplication } from '../../server/src/core/model/keyspace/workload.ts'
+import { getRingReplication } from '../../server/src/core/model/client/workload.ts'
 import { getRunningCluster } from '../../server/src/core/model/observed/running-cluster.ts'
 import { formatReplication } from '../../server/src/core/simulation/scenario/replication-option.ts'
 import '../support/properties.ts'

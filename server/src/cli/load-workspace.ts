@@ -5,7 +5,7 @@ import { unique } from '../core/collections/lists.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
-import type { ProjectConfig } from '../core/model/project-config/project-config.ts'
+import type { ProjectConfig } from '../core/project-config/project-config.ts'
 import type { NotAnalyzed } from '../core/source/not-analyzed.ts'
 import {
   baseName,

@@ -16,7 +16,7 @@ import { listSimulatedClusters } from '../core/model/cluster/complete-cluster.ts
 import type { StandaloneMesh } from '../core/model/mesh/standalone-meshes.ts'
 import type { Node } from '../core/model/node/node.ts'
 import { getRunningCluster } from '../core/model/observed/running-cluster.ts'
-import type { WorkloadConfig } from '../core/model/project-config/project-config.ts'
+import type { WorkloadConfig } from '../core/project-config/project-config.ts'
 import { buildClusterMap } from '../core/reports/cluster-map.ts'
 import { describeNodeLocation } from '../core/reports/failure-target-list.ts'
 import { createKeyspaceJudge, type KeyspaceVerdict } from '../core/reports/keyspace-verdict.ts'

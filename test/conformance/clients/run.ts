@@ -9,7 +9,10 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import type { ClientSetting } from '../../../server/src/core/model/client/client.ts'
-import { springPropertyNames, suggestDriverOption } from '../../../server/src/core/model/client/ignored-settings.ts'
+import {
+  springPropertyNames,
+  suggestDriverOption,
+} from '../../../server/src/core/model/client-config/ignored-settings.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { bootVersions, getAutoConfigurationClass, installClientJars } from './client-jars.ts'
 import { checkCodeDrivers } from './code-drivers.ts'

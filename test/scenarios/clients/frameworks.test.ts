@@ -1,7 +1,7 @@
 /** Tests the frameworks around the Java driver, settings without effect, and clients that are not read. */
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
-import { findBootVersion } from '../../../server/src/core/model/client/boot-version.ts'
+import { findBootVersion } from '../../../server/src/core/model/client-config/boot-version.ts'
 import {
   driverFile,
   listClientFindings,

@@ -1,6 +1,6 @@
 /** Spring applications that build their own session, or create their keyspace with Spring Data's builder. */
 import { describe, expect, test } from 'vitest'
-import { getRingReplication } from '../../../server/src/core/model/keyspace/workload.ts'
+import { getRingReplication } from '../../../server/src/core/model/client/workload.ts'
 import { formatReplication } from '../../../server/src/core/simulation/scenario/replication-option.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { getFindings } from '../../support/check.ts'

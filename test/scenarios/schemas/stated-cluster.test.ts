@@ -1,4 +1,4 @@
-/** What foretell.yaml can say about a cluster, and where a statement is not enough. */
+/** What foretell.yaml can say about a cluster, and where a stated fact is not enough. */
 import { expect, test } from 'vitest'
 import { designCluster, type Files, layouts, open, summarize } from '../../support/cluster-layouts.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'

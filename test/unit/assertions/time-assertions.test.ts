@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import { evaluateAssertion } from '../../../server/src/core/assertions/evaluate-assertion.ts'
 import { suggestAssertionWords } from '../../../server/src/core/editor/foretell-yaml/assertion-completion.ts'
-import { parseAssertion } from '../../../server/src/core/model/project-config/assertion.ts'
+import { parseAssertion } from '../../../server/src/core/project-config/assertion.ts'
 import { createSpan, located } from '../../../server/src/core/source/span.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'

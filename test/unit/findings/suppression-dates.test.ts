@@ -1,6 +1,6 @@
 /** Tests that the date of a suppression is either read correctly or reported. */
 import { expect, test } from 'vitest'
-import { getSuppressionComments } from '../../../server/src/core/model/project-config/suppression-comment.ts'
+import { getSuppressionComments } from '../../../server/src/core/project-config/suppression-comment.ts'
 import { runCommand } from '../cli/run-command.ts'
 
 const parse = (text: string) => getSuppressionComments({ path: 'a', text: `# foretell: ignore a/b ${text}\n` })[0]!

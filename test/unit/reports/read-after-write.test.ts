@@ -1,4 +1,4 @@
-/** Tests the read-after-write statements of the keyspace hover against a search over all replica sets. */
+/** Tests the read-after-write claims of the keyspace hover against a search over all replica sets. */
 
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
@@ -26,7 +26,7 @@ function listSets(replicas: Replicas, level: string, client: string): readonly (
     })
 }
 
-const statements = [
+const claims = [
   ['LOCAL_QUORUM', 'LOCAL_QUORUM', (reader: string, writer: string) => reader === writer],
   ['LOCAL_QUORUM', 'LOCAL_ONE', (reader: string, writer: string) => reader === writer],
   ['LOCAL_QUORUM', 'LOCAL_QUORUM', (reader: string, writer: string) => reader !== writer],
@@ -47,18 +47,18 @@ ${config}
   )
 }
 
-function listStatements({ keyspaces }: ReturnType<typeof analyze>): readonly string[] {
+function listClaims({ keyspaces }: ReturnType<typeof analyze>): readonly string[] {
   const hover = renderKeyspaceDetails(keyspaces.find(({ name }) => name === 'shop')!)
   return hover.split('\n').filter(line => line.includes(' write, a '))
 }
 
-test('a statement that holds only in some datacenters names them', () => {
-  expect(listStatements(analyze([3, 2], 'workloads: []'))[1]).toBe(
+test('a claim that holds only in some datacenters names them', () => {
+  expect(listClaims(analyze([3, 2], 'workloads: []'))[1]).toBe(
     '- ◐ After a LOCAL_QUORUM write, a LOCAL_ONE read in the same datacenter may miss it in dc1, but sees it in dc2',
   )
 })
 
-test('each statement agrees with all replica sets, and with `check`', () => {
+test('each claim agrees with all replica sets, and with `check`', () => {
   const anyFactors = fc.array(fc.integer({ min: 1, max: 3 }), { minLength: 2, maxLength: 3 })
   fc.assert(
     fc.property(anyFactors, fc.boolean(), fc.nat(2), (factors, isJoining, clientIndex) => {
@@ -76,12 +76,12 @@ test('each statement agrees with all replica sets, and with `check`', () => {
       }
       const state = joining ? `datacenters: { ${joining}: { state: joining } }\n` : ''
       const client = names[clientIndex % names.length]!
-      for (const [index, [write, read, isPair]] of statements.entries()) {
+      for (const [index, [write, read, isPair]] of claims.entries()) {
         const snapshot = analyze(
           factors,
           `${state}workloads: [{ keyspace: shop, read: ${read}, write: ${write}, strong: true, clients: [${client}] }]`,
         )
-        const line = listStatements(snapshot)[index]!
+        const line = listClaims(snapshot)[index]!
         const promised = line.endsWith('sees it') ? names : (line.split('but sees it in ')[1]?.match(/dc\d/g) ?? [])
         expect(promised).toEqual(
           names.filter(reader => names.every(writer => !isPair(reader, writer) || sees(read, reader, write, writer))),

@@ -5,9 +5,9 @@
 
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { code } from '../format/message-template.ts'
+import { getWorkloads } from '../model/client/workload.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { getWorkloads } from '../model/keyspace/workload.ts'
-import type { LocalityAssertion, SurvivalAssertion } from '../model/project-config/assertion.ts'
+import type { LocalityAssertion, SurvivalAssertion } from '../project-config/assertion.ts'
 import type { RequestSelection } from '../simulation/requests/select-requests.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
 import type { KeyspaceRequest } from '../simulation/requests/workload-requests.ts'

@@ -10,7 +10,7 @@ import { listPossibleKeyspaces } from '../model/keyspace/competing-definitions.t
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { adviseOnSimpleResidency, coversKeyspace, isAllowedBy } from '../model/keyspace/residency.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
-import type { ResidencyAssertion } from '../model/project-config/assertion.ts'
+import type { ResidencyAssertion } from '../project-config/assertion.ts'
 import { listClusterGaps, type WorkspaceContext } from '../simulation/verdict/cluster-gaps.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import { knownValue } from '../source/fact.ts'

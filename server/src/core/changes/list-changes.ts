@@ -9,7 +9,7 @@ import { getSettingActivation, type SettingActivation } from '../catalog/setting
 import { groupBy } from '../collections/group-by.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
-import { listStatedValues } from '../model/project-config/read-statements.ts'
+import { listStatedValues } from '../project-config/read-stated-facts.ts'
 import type { Span } from '../source/span.ts'
 import type { ChangeEffect, RevisionChange } from './change.ts'
 import { changeEffects } from './change.ts'

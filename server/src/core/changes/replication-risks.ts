@@ -1,7 +1,7 @@
 /** Runs the data-safety check of plans on a replication change that no repair or rebuild accompanies. */
 
+import { getRingReplication } from '../model/client/workload.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { DataRisk } from './data-risks.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
 import { getReplicaLayout, type ReplicaLayout } from './replica-layout.ts'

@@ -5,7 +5,7 @@ import type { VersionSeries } from '../catalog/versions/version-series.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
-import type { ProjectConfig } from '../model/project-config/project-config.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
 import { createSpan, type Span } from '../source/span.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
 

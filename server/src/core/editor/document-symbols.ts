@@ -1,6 +1,6 @@
 /** Document symbols (the outline) entry point: dispatches to the provider for each kind of file. */
 
-import { isQuotable } from '../model/project-config/config-secrets.ts'
+import { isQuotable } from '../project-config/config-secrets.ts'
 import { isSecretValue, redactMessage, redactSetting } from '../source/redact-secrets.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'

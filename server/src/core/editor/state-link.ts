@@ -1,7 +1,7 @@
 /** The link from a hover that rests on an assumption to the lines of foretell.yaml that replace it. */
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
-import { takesStatements } from '../model/cluster/single-node.ts'
+import { takesStatedFacts } from '../model/cluster/single-node.ts'
 import type { StateRequest } from '../reports/what-if/state-facts.ts'
 import { listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
 import type { LayeredHover } from './editor-types.ts'
@@ -23,7 +23,7 @@ export const linkToFacts = (
 /** Links to the nodes while they are assumed, and then to the levels. */
 export function linkToAssumption(keyspace: Keyspace): NonNullable<LayeredHover['links']> {
   const { cluster, name } = keyspace
-  if (!cluster || !takesStatements(cluster)) return []
+  if (!cluster || !takesStatedFacts(cluster)) return []
   if (needsAssumedNodes(cluster)) return [linkToFacts(cluster, 'missing')]
   return listKeyspaceRequests(keyspace).some(({ source }) => source === 'default')
     ? [linkToFacts(cluster, 'levels', name)]

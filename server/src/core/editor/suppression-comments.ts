@@ -1,7 +1,7 @@
 /** Completion in suppression comments, and hover for the rule that they name. */
 
 import { findRuleById, getDefaultSeverity, listRuleTitles } from '../help/rule-page.ts'
-import { getSuppressionComments } from '../model/project-config/suppression-comment.ts'
+import { getSuppressionComments } from '../project-config/suppression-comment.ts'
 import { getLineText, offsetToPosition } from '../source/line-index.ts'
 import { createSpan } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'

@@ -5,12 +5,12 @@
 
 import { lazy } from '../cache/memoize.ts'
 import { fileEntity } from '../model/entity.ts'
-import type { ProjectConfig, SuppressionConfig } from '../model/project-config/project-config.ts'
+import type { ProjectConfig, SuppressionConfig } from '../project-config/project-config.ts'
 import {
   getSuppressionComments,
   isSpanCovered,
   type SuppressionComment,
-} from '../model/project-config/suppression-comment.ts'
+} from '../project-config/suppression-comment.ts'
 import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Severity, Violation } from '../rules/rule.ts'
 import expired, { reportExpiredSuppression } from '../rules/suppressions/expired.ts'

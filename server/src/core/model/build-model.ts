@@ -10,29 +10,30 @@ import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { sumBy } from '../collections/lists.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import type { SkippedInput } from '../deployments/skipped-input.ts'
+import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import type { Basis } from '../source/basis.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { ProvisionalPart } from './build-part.ts'
-import { buildPartModel, buildProvisionalPart } from './build-part.ts'
+import type { ProvisionalPart } from './assembly/build-part.ts'
+import { buildPartModel, buildProvisionalPart } from './assembly/build-part.ts'
+import { nameDrafts } from './assembly/draft-nodes.ts'
+import {
+  definesKeyspace,
+  mergeSchemaAssignments,
+  type SchemaClusterAssignment,
+  type UnassignedKeyspace,
+} from './assembly/schema-assignment.ts'
+import { buildSchemaClusters, dropSimulatedScripts, listKeyspacesOutside } from './assembly/schema-clusters.ts'
 import { markClientsOnNodes, toAssumedClient } from './client/assumed-cluster.ts'
 import type { Client } from './client/client.ts'
 import { assignClients } from './client/contact-nodes.ts'
 import { type ClientSources, gatherClients } from './client/gather-clients.ts'
 import type { Cluster, Keyspace } from './cluster/cluster.ts'
 import { nameClusters } from './cluster/name-clusters.ts'
-import { buildSchemaClusters, dropSimulatedScripts, listKeyspacesOutside } from './cluster/schema-clusters.ts'
-import { nameDrafts } from './draft-nodes.ts'
 import { separateForeignClients } from './joins/databases.ts'
 import { mergePurposes, type PurposeLookup } from './joins/file-purpose.ts'
 import type { BaseScripts } from './joins/stated-histories.ts'
-import {
-  definesKeyspace,
-  mergeSchemaAssignments,
-  type SchemaClusterAssignment,
-  type UnassignedKeyspace,
-} from './keyspace/schema-assignment.ts'
 import type { SelectedKeyspaces } from './keyspace/scripted-operations.ts'
 import type { BaseMembers } from './members/base-members.ts'
 import type { Mesh } from './mesh/mesh.ts'
@@ -40,7 +41,6 @@ import type { ModelCaches } from './model-caches.ts'
 import { unspecifiedVersion, type VersionOverride } from './node/draft-version.ts'
 import type { Node } from './node/node.ts'
 import type { UnusedFile } from './node/unused-files.ts'
-import type { ProjectConfigIndex } from './project-config/project-config-index.ts'
 import { joinScripts, splitIntoParts } from './project-parts.ts'
 import type { ProjectSubject } from './project-subject.ts'
 

@@ -3,10 +3,10 @@
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { UndefinedVariable } from '../deployments/deployment.ts'
 import type { UnreadableDeploymentFile } from '../deployments/unreadable/unreadable-file.ts'
+import type { ProjectConfigFileReference } from '../project-config/project-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Client } from './client/client.ts'
 import type { TableCatalog } from './keyspace/table-catalog.ts'
-import type { ProjectConfigFileReference } from './project-config/project-config.ts'
 import type { SetupProblem } from './setup/setup-problem.ts'
 
 export interface FileSubject {

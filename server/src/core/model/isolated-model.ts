@@ -3,6 +3,8 @@
  * meshes, and facts from other files are unknown.
  */
 
+import type { ProjectConfig } from '../project-config/project-config.ts'
+import { createSingleProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { certain, isUsable } from '../source/basis.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
@@ -11,8 +13,6 @@ import { createPurposeLookup } from './joins/file-purpose.ts'
 import { gatherKeyspaces } from './keyspace/gather-keyspaces.ts'
 import { createModelCaches } from './model-caches.ts'
 import { unspecifiedVersion } from './node/draft-version.ts'
-import type { ProjectConfig } from './project-config/project-config.ts'
-import { createSingleProjectConfigIndex } from './project-config/project-config-index.ts'
 
 export function buildIsolatedModel(
   files: readonly ParsedFile[],

@@ -1,6 +1,7 @@
 /** The subject of a project config rule: a foretell.yaml and every cluster that it applies to. */
+
+import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { Cluster } from './cluster/cluster.ts'
-import type { ProjectConfig } from './project-config/project-config.ts'
 
 export interface ProjectSubject {
   readonly config: ProjectConfig

@@ -2,9 +2,9 @@
 
 import { isSince } from '../catalog/cassandra-version.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
+import { getRingReplication } from '../model/client/workload.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { findLoginWorkload } from '../model/keyspace/logins.ts'
-import { getRingReplication } from '../model/keyspace/workload.ts'
 import type { Node } from '../model/node/node.ts'
 import type { DownNodeAdvice } from '../simulation/recovery/down-node-advice.ts'
 import { adviseOnNodes } from '../simulation/recovery/down-node-advice.ts'

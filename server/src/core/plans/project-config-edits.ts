@@ -4,7 +4,7 @@
  */
 
 import { formatYamlScalar } from '../format/escape.ts'
-import type { WorkloadConfig } from '../model/project-config/project-config.ts'
+import type { WorkloadConfig } from '../project-config/project-config.ts'
 import { deleteLines } from '../rules/shared/line-edits.ts'
 import { applyEdits } from '../source/text-edit.ts'
 import { removeYamlKey } from '../syntax/yaml/yaml-edits.ts'

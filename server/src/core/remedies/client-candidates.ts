@@ -3,7 +3,7 @@
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { unique } from '../collections/lists.ts'
-import type { WorkloadOperation } from '../model/keyspace/workload.ts'
+import type { WorkloadOperation } from '../model/client/workload.ts'
 import { recommendedRf } from '../rules/shared/replica-advice.ts'
 import { useKindByOperation } from '../simulation/requests/workload-requests.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'

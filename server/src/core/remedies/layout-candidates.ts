@@ -4,11 +4,11 @@
  */
 
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
+import { getRingReplication } from '../model/client/workload.ts'
 import type { Datacenter } from '../model/cluster/cluster.ts'
 import { countAllRacks } from '../model/cluster/exact-counts.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import { getPreparation } from '../model/cluster/prepared-cluster.ts'
-import { getRingReplication } from '../model/keyspace/workload.ts'
 import { listKeyspacesKeptOut } from '../rules/shared/replication-maps.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
 import { type ChangeTarget, dropsReplicas, findFactors, type RemedyChange } from './remedy-change.ts'

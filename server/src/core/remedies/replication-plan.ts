@@ -3,8 +3,8 @@
 import { getDatacenterRf } from '../analysis/ring/cluster-topology.ts'
 import { unique } from '../collections/lists.ts'
 import type { PlanLink } from '../format/plan-link.ts'
+import { getRingReplication } from '../model/client/workload.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { getRingReplication } from '../model/keyspace/workload.ts'
 import { linkFactorPlan, linkSimplePlan } from '../rules/shared/factor-plan.ts'
 
 /** A new datacenter comes first, and then any higher RF, so that no step has fewer copies than both ends. */

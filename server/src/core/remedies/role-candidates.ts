@@ -2,10 +2,10 @@
 
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { isVersionCertainlySince } from '../catalog/cassandra-version.ts'
+import { getRingReplication } from '../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import { findLoginWorkload } from '../model/keyspace/logins.ts'
-import { getRingReplication } from '../model/keyspace/workload.ts'
 import { canChangeReplicas, commonRfs } from './layout-candidates.ts'
 import { type Factors, findFactors, isSetByOperator, type RemedyChange } from './remedy-change.ts'
 

@@ -3,7 +3,7 @@
 import { settleAssertion } from '../assertions/evaluate-assertion.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { canSimulate } from '../model/cluster/complete-cluster.ts'
-import { parseAssertion } from '../model/project-config/assertion.ts'
+import { parseAssertion } from '../project-config/assertion.ts'
 import type { Located } from '../source/span.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 

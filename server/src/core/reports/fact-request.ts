@@ -7,11 +7,11 @@ import { formatList } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { hasKnownNodes } from '../model/cluster/cluster.ts'
 import { canSimulate } from '../model/cluster/complete-cluster.ts'
-import { takesStatements } from '../model/cluster/single-node.ts'
+import { takesStatedFacts } from '../model/cluster/single-node.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { isOtherEnvironment } from '../model/members/distribute-facts.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
-import { findClusterKey } from '../model/project-config/cluster-config.ts'
+import { findClusterKey } from '../project-config/cluster-config.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
@@ -34,7 +34,7 @@ export function requestFacts(
   subject?: AssessedCluster,
   isOneFailure = false,
 ): FactRequest {
-  if (!takesStatements(cluster) && listRealClusters(snapshot, cluster).length > 0)
+  if (!takesStatedFacts(cluster) && listRealClusters(snapshot, cluster).length > 0)
     return { facts: [], scope: undefined }
   return {
     facts: listMissingFacts(cluster, listStandaloneMeshes(snapshot), subject, isOneFailure),
@@ -43,7 +43,7 @@ export function requestFacts(
 }
 
 const listRealClusters = ({ clusters }: Snapshot, { config }: Cluster): readonly Cluster[] =>
-  clusters.filter(other => takesStatements(other) && other.config.file === config.file)
+  clusters.filter(other => takesStatedFacts(other) && other.config.file === config.file)
 
 /** `path` is that of the foretell.yaml, which need not exist yet. */
 export function findScope(
@@ -53,7 +53,7 @@ export function findScope(
 ): FactRequest['scope'] {
   // The top level is never about the nodes of another environment, such as staging.
   const isElsewhere =
-    hasKnownNodes(cluster) && takesStatements(cluster) && isOtherEnvironment(cluster.name, cluster.nodes, path)
+    hasKnownNodes(cluster) && takesStatedFacts(cluster) && isOtherEnvironment(cluster.name, cluster.nodes, path)
   if (listRealClusters(snapshot, cluster).length < 2 && !cluster.config.own && !isElsewhere) return undefined
 
   const folder = dirName(path)
@@ -159,7 +159,7 @@ export interface FactBlock {
 const aboutOutages = (requests: readonly FactRequest[]): readonly FactRequest[] =>
   requests.map(({ facts, scope }) => ({ scope, facts: facts.filter(({ fact }) => fact !== 'memory') }))
 
-/** Returns undefined if no statement would decide anything. */
+/** Returns undefined if no stated fact would decide anything. */
 export function askForFacts(requests: readonly FactRequest[], needsNames = false): FactBlock | undefined {
   const deciding = requests.flatMap(({ facts }) => facts).filter(({ assumed }) => !assumed)
   if (deciding.length === 0) return undefined

@@ -1,6 +1,6 @@
 /** What to offer an application whose files show only what its developers run. */
 
-import { isForDevelopment } from '../model/cluster/assumed-production.ts'
+import { isForDevelopment } from '../model/assembly/assumed-production.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ProductionLayout {

@@ -22,8 +22,8 @@ import { listUncomparedFiles } from '../model/mesh/leftover-peers.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { listHeapGaps } from '../model/node/heap.ts'
 import { listUnidentifiedHosts } from '../model/node/missed-files.ts'
-import { listOmittedConfigParts } from '../model/project-config/omitted-config-parts.ts'
 import { listUnreadRepairJobs } from '../model/repair/repair-schedule.ts'
+import { listOmittedConfigParts } from '../project-config/omitted-config-parts.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
 import {
   type Aspect,

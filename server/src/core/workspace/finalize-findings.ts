@@ -24,9 +24,9 @@ import { applyConfiguredBaseline, applySuppressions, type SuppressedFinding } fr
 import type { WeighingContext } from '../findings/weigh-findings.ts'
 import { attachAssumptions, findAssumedSeverity, stateAssumptions } from '../findings/weigh-findings.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
-import type { ProjectConfig } from '../model/project-config/project-config.ts'
-import type { ProjectConfigIndex } from '../model/project-config/project-config-index.ts'
-import { listStatedValues } from '../model/project-config/read-statements.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
+import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
+import { listStatedValues } from '../project-config/read-stated-facts.ts'
 import { allRules } from '../rules/all-rules.ts'
 import { type Fix, type Severity, severityByEffect } from '../rules/rule.ts'
 import type { Span } from '../source/span.ts'
@@ -264,7 +264,7 @@ function dropFindingsInUnreadableFiles(findings: readonly RawFinding[]): readonl
 }
 
 /**
- * Saved output and the statements of foretell.yaml describe the cluster, so editing them fixes nothing. Only a secret
+ * Saved output and the stated facts of foretell.yaml describe the cluster, so editing them fixes nothing. Only a secret
  * can be removed.
  */
 function dropFixesOfRecords(

@@ -4,9 +4,9 @@
  */
 
 import { unique } from '../collections/lists.ts'
-import { getProjectConfig } from '../model/project-config/foretell-yaml.ts'
-import { matchesAnyPathPattern } from '../model/project-config/path-pattern.ts'
-import type { ProjectConfig } from '../model/project-config/project-config.ts'
+import { getProjectConfig } from '../project-config/foretell-yaml.ts'
+import { matchesAnyPathPattern } from '../project-config/path-pattern.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
 import { dirName, type SourceFile } from '../source/source-file.ts'
 import { parseForetellYaml } from '../syntax/yaml/foretell-yaml.ts'
 

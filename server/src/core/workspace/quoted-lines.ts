@@ -7,7 +7,7 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
-import { redactConfigLine } from '../model/project-config/config-secrets.ts'
+import { redactConfigLine } from '../project-config/config-secrets.ts'
 import { getLineStarts, getLineText } from '../source/line-index.ts'
 import { maskSecret, redactLine, redactLineInContext, redactSetting } from '../source/redact-secrets.ts'
 import type { SourceFile } from '../source/source-file.ts'

@@ -1,7 +1,7 @@
 /** Hides the values in the lines of queries. Any row may hold a password, and no pattern recognizes it in VALUES. */
 
 import { memoize } from '../cache/memoize.ts'
-import { getSuppressionComments } from '../model/project-config/suppression-comment.ts'
+import { getSuppressionComments } from '../project-config/suppression-comment.ts'
 import { getLineStarts } from '../source/line-index.ts'
 import { maskSecret } from '../source/redact-secrets.ts'
 import type { SourceFile } from '../source/source-file.ts'

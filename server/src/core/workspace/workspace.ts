@@ -18,13 +18,13 @@ import { buildIsolatedModel } from '../model/isolated-model.ts'
 import { createFileJoins } from '../model/joins/file-joins.ts'
 import { createModelCaches, forkModelCaches, type ModelCaches } from '../model/model-caches.ts'
 import { markExcerpts } from '../model/node/excerpts.ts'
-import { createEmptyProjectConfig, getProjectConfig } from '../model/project-config/foretell-yaml.ts'
-import type { ProjectConfig } from '../model/project-config/project-config.ts'
+import { createEmptyProjectConfig, getProjectConfig } from '../project-config/foretell-yaml.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
 import {
   createProjectConfigIndex,
   createSingleProjectConfigIndex,
   type ProjectConfigIndex,
-} from '../model/project-config/project-config-index.ts'
+} from '../project-config/project-config-index.ts'
 import { certain, isUsable } from '../source/basis.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { compareAscending } from '../strings/compare-strings.ts'

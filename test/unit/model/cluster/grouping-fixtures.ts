@@ -1,6 +1,6 @@
 /** Fixtures and summaries for the tests of how files become nodes and clusters. */
 import { expect } from 'vitest'
-import { getNodeCassandraYamlPath } from '../../../../server/src/core/model/cluster/node-layout.ts'
+import { getNodeCassandraYamlPath } from '../../../../server/src/core/model/node/node-layout.ts'
 import type { SourceFile } from '../../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../../server/src/core/workspace/workspace.ts'

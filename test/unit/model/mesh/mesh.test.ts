@@ -3,7 +3,7 @@ import { x25519 } from '@noble/curves/ed25519.js'
 import { describe, expect, test } from 'vitest'
 import { buildMeshes } from '../../../../server/src/core/model/mesh/build-mesh.ts'
 import { listStandaloneMeshes } from '../../../../server/src/core/model/mesh/standalone-meshes.ts'
-import type { ProjectConfig } from '../../../../server/src/core/model/project-config/project-config.ts'
+import type { ProjectConfig } from '../../../../server/src/core/project-config/project-config.ts'
 import { derivePublicKey } from '../../../../server/src/core/syntax/wireguard/keys.ts'
 import { parseWireGuard } from '../../../../server/src/core/syntax/wireguard/parser.ts'
 

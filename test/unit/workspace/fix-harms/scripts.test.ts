@@ -1,7 +1,7 @@
 /** Tests the fixes of CQL scripts that may have run, that move replicas, or that would start to delete data. */
 
 import { describe, expect, test } from 'vitest'
-import { createEmptyProjectConfig } from '../../../../server/src/core/model/project-config/foretell-yaml.ts'
+import { createEmptyProjectConfig } from '../../../../server/src/core/project-config/foretell-yaml.ts'
 import { createSpan } from '../../../../server/src/core/source/span.ts'
 import { listScriptHarms } from '../../../../server/src/core/workspace/fix-harms/script-harms.ts'
 import { getFindings } from '../../../support/check.ts'

@@ -2,7 +2,7 @@
 
 import { isConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { pluralize } from '../../format/text-format.ts'
-import { driverLevels } from '../../model/client/driver-settings.ts'
+import { driverLevels } from '../../model/client-config/driver-settings.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Span } from '../../source/span.ts'

@@ -4,7 +4,7 @@
  */
 
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
+import { getSuppressionComments } from '../../project-config/suppression-comment.ts'
 import { getLineStarts } from '../../source/line-index.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'

@@ -7,13 +7,9 @@ import { listAssertableNames } from '../../assertions/assertion-result.ts'
 import { unique } from '../../collections/lists.ts'
 import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { completeCluster } from '../../model/cluster/complete-cluster.ts'
-import {
-  canContinueAssertion,
-  type PartialAssertion,
-  parsePartialAssertion,
-} from '../../model/project-config/assertion.ts'
-import { assertionGrammar } from '../../model/project-config/assertion-grammar.ts'
-import type { AssertionTransition } from '../../model/project-config/assertion-transitions.ts'
+import { canContinueAssertion, type PartialAssertion, parsePartialAssertion } from '../../project-config/assertion.ts'
+import { assertionGrammar } from '../../project-config/assertion-grammar.ts'
+import type { AssertionTransition } from '../../project-config/assertion-transitions.ts'
 import type { CompletionItem } from '../editor-types.ts'
 
 type Suggestion = Pick<CompletionItem, 'label' | 'kind' | 'detail' | 'insertText' | 'rank'>

@@ -1,8 +1,8 @@
 /** Descriptions and types of the keys of foretell.yaml, read from the same schema that validates the file. */
 
 import { lazy } from '../../cache/memoize.ts'
-import { createForetellJsonSchema } from '../../model/project-config/foretell-yaml-schema.ts'
-import { dataRatePattern, dataSizePattern, durationPattern } from '../../model/project-config/foretell-yaml-values.ts'
+import { createForetellJsonSchema } from '../../project-config/foretell-yaml-schema.ts'
+import { dataRatePattern, dataSizePattern, durationPattern } from '../../project-config/foretell-yaml-values.ts'
 import { toConfigKeyPathPattern } from './config-names.ts'
 
 /** The subset of JSON Schema that the foretell.yaml schema uses. */

@@ -18,9 +18,9 @@ import { isBuildFile, listKeysInCode } from '../../syntax/client-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
-import { countCommonFolders } from '../cluster/node-layout.ts'
-import { type BootVersion, findBootVersion } from './boot-version.ts'
-import { listJsonProperties } from './spring-environment.ts'
+import { type BootVersion, findBootVersion } from '../client-config/boot-version.ts'
+import { listJsonProperties } from '../client-config/spring-environment.ts'
+import { countCommonFolders } from '../node/node-layout.ts'
 
 export interface Application {
   /** The root of the classpath, such as `shop/src/main/resources`. */

@@ -6,12 +6,12 @@ import { getBasis, type Joined, likely, onBasis } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { listStatedAssumptions } from '../joins/describe-basis.ts'
-import type { Workload } from '../keyspace/workload.ts'
 import { type ClientSetting, describeClient, describeOverride, isVariable } from './client.ts'
 import { hasUndecidedDatacenter } from './client-routing.ts'
 import { leavesDefaultUnused, leavesSerialUnused } from './client-statements.ts'
 import { type ClientProfile, toWorkloadConfig } from './client-workloads.ts'
 import { hasLevels } from './described-clients.ts'
+import type { Workload } from './workload.ts'
 
 export interface AssumedClientSetting extends Joined {
   readonly noun:

@@ -20,6 +20,7 @@ import {
 } from '../../validation/cql/grammar/parse-query.ts'
 import type { TableLookup } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection, type QueryRejection } from '../../validation/cql/query/validate-query.ts'
+import { toStoredName } from '../client-config/driver-settings.ts'
 import type { FileSubject } from '../file-subject.ts'
 import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import { findStatementRecipient, hasSqlDatabase, isOnlyForSql, type Recipient } from '../joins/query-recipients.ts'
@@ -30,7 +31,6 @@ import { createVariantLookups, type QueryPosition, type ResolvedTable, resolveTa
 import { type CallMismatch, listCallMismatches } from './checked-calls.ts'
 import { listEntityTables } from './checked-entities.ts'
 import { findEntityClass, translateMethod } from './derived-queries.ts'
-import { toStoredName } from './driver-settings.ts'
 import { classifySyntaxError, hasAttachedField, hasMainClause, isProse } from './statement-gaps.ts'
 import { getStatementText } from './statement-text.ts'
 

@@ -3,12 +3,12 @@
 import { isConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
+import type { WorkloadConfig } from '../../project-config/project-config.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { getClientSource } from '../cluster/prepared-cluster.ts'
-import type { WorkloadConfig } from '../project-config/project-config.ts'
 import { type Client, type ExecutionProfile, isStated } from './client.ts'
 import {
   canFailOverAt,

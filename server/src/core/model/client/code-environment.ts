@@ -10,10 +10,10 @@ import { containsPlaceholder } from '../../source/placeholder.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import type { CodeValue } from '../../syntax/source-code/code-values.ts'
 import type { DriverUse } from '../../syntax/source-code/driver-use.ts'
+import { isEnvironmentComplete } from '../client-config/config-value.ts'
+import { toKnownSetting } from '../client-config/driver-settings.ts'
+import { resolveInjected, type SpringEnvironment } from '../client-config/spring-environment.ts'
 import type { ClientSetting } from './client.ts'
-import { isEnvironmentComplete } from './config-value.ts'
-import { toKnownSetting } from './driver-settings.ts'
-import { resolveInjected, type SpringEnvironment } from './spring-environment.ts'
 
 export interface CodeEnvironment {
   readonly container?: ApplicationContainer | undefined

@@ -7,9 +7,9 @@ import { getSpanText } from '../../source/span.ts'
 import type { CodeValue } from '../../syntax/source-code/code-values.ts'
 import type { DriverSetting } from '../../syntax/source-code/driver-table.ts'
 import type { DriverUse } from '../../syntax/source-code/driver-use.ts'
+import { classifyRetryPolicy, policiesByClass, skipRetryPolicy } from '../client-config/driver-settings.ts'
 import type { Client, ClientSetting, ExecutionProfile, LoadBalancing } from './client.ts'
 import { toSetting } from './code-environment.ts'
-import { classifyRetryPolicy, policiesByClass, skipRetryPolicy } from './driver-settings.ts'
 import { toLevel } from './stated-client.ts'
 
 const select = (values: readonly CodeValue[], setting: DriverSetting): readonly CodeValue[] =>

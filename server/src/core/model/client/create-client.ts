@@ -9,23 +9,28 @@ import {
   toImportPath,
 } from '../../syntax/client-config.ts'
 import { parseHocon } from '../../syntax/hocon/parse-hocon.ts'
-import type { Client } from './client.ts'
-import { type ConfigValue, markOverridable, readLaunchValue } from './config-value.ts'
+import { type ConfigValue, markOverridable, readLaunchValue } from '../client-config/config-value.ts'
 import {
   driverDefaults,
   driverOptions,
   listOptionSpans,
   readDriverSettings,
   type SettingProblems,
-} from './driver-settings.ts'
-import { flattenHocon, type HoconAssignment } from './hocon-assignments.ts'
-import { listIgnoredDriverOptions } from './ignored-settings.ts'
-import { readMicronautCassandra, readQuarkusCassandra } from './other-frameworks.ts'
+} from '../client-config/driver-settings.ts'
+import { flattenHocon, type HoconAssignment } from '../client-config/hocon-assignments.ts'
+import { listIgnoredDriverOptions } from '../client-config/ignored-settings.ts'
+import { readMicronautCassandra, readQuarkusCassandra } from '../client-config/other-frameworks.ts'
+import { resolveHoconPath } from '../client-config/resolve-hocon.ts'
+import { readSpringCassandra } from '../client-config/spring-cassandra.ts'
+import type { ActiveSpringConfig, SpringOrigin } from '../client-config/spring-config-data.ts'
+import {
+  jsonVariable,
+  listProperties,
+  readJsonProperties,
+  type SpringValue,
+} from '../client-config/spring-environment.ts'
+import type { Client } from './client.ts'
 import { assignStoreDefaults, type ConfigLookup, listPersistenceStores, splitByStore } from './persistence-plugins.ts'
-import { resolveHoconPath } from './resolve-hocon.ts'
-import { readSpringCassandra } from './spring-cassandra.ts'
-import type { ActiveSpringConfig, SpringOrigin } from './spring-config-data.ts'
-import { jsonVariable, listProperties, readJsonProperties, type SpringValue } from './spring-environment.ts'
 
 export interface ClientOrigin extends SpringOrigin {
   readonly variant: string | undefined

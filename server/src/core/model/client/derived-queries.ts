@@ -5,8 +5,8 @@ import { getSpanText } from '../../source/span.ts'
 import { findMappedEntities, type MappedEntity } from '../../syntax/source-code/entities.ts'
 import type { DerivedMethod } from '../../syntax/source-code/repositories.ts'
 import type { QueryTable } from '../../validation/cql/query/query-table.ts'
-import { countCommonFolders } from '../cluster/node-layout.ts'
 import type { TableCatalog } from '../keyspace/table-catalog.ts'
+import { countCommonFolders } from '../node/node-layout.ts'
 import { findColumn, toComparableName } from './checked-entities.ts'
 
 /** If several services have a class of one name, a file means the nearest. */

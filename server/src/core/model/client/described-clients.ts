@@ -2,9 +2,9 @@
 
 import { memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
+import type { WorkloadConfig } from '../../project-config/project-config.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { WorkloadConfig } from '../project-config/project-config.ts'
 import { type Client, getApplicationKey, isStated } from './client.ts'
 import { listStatementKeyspaces } from './client-statements.ts'
 import { isProbe } from './table-clients.ts'

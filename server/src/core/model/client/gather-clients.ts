@@ -12,6 +12,7 @@ import { createDeploymentSources } from '../../deployments/collect-deployments.t
 import { cacheWithFileReads } from '../../deployments/compose/tracked-sources.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { keepReadable, type SkippedInput } from '../../deployments/skipped-input.ts'
+import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
 import { isForDevelopers } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { describeLimit, LimitExceededError } from '../../source/limits.ts'
@@ -24,10 +25,17 @@ import { parseHocon } from '../../syntax/hocon/parse-hocon.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
+import { flattenHocon } from '../client-config/hocon-assignments.ts'
+import {
+  activateProfiles,
+  activateSpringConfig,
+  listSpringDocuments,
+  type SpringDocument,
+  type SpringOrigin,
+} from '../client-config/spring-config-data.ts'
 import { joinValuesToApplications, markClientsOfValues } from '../joins/application-values.ts'
 import type { PurposeLookup } from '../joins/file-purpose.ts'
 import { isForTests } from '../joins/file-purpose.ts'
-import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type Application, listApplications, matchContainers, setsCassandraOptions } from './applications.ts'
 import type { Client } from './client.ts'
 import { addCodeClients } from './code-clients.ts'
@@ -39,18 +47,10 @@ import {
   listMainFiles,
   mainFileNames,
 } from './create-client.ts'
-import { flattenHocon } from './hocon-assignments.ts'
 import type { QueryFiles } from './loaded-statements.ts'
 import { selectQueryFiles } from './loaded-statements.ts'
 import { locateInContainer, locateOnHost } from './local-contact-points.ts'
 import { findPackagedApplication, mentionsPackagedApplication, readPackagedClients } from './packaged-clients.ts'
-import {
-  activateProfiles,
-  activateSpringConfig,
-  listSpringDocuments,
-  type SpringDocument,
-  type SpringOrigin,
-} from './spring-config-data.ts'
 import { listOwnSessions } from './spring-sessions.ts'
 import { listUnreadClients, mayHaveUnlistedClients } from './unread-clients.ts'
 

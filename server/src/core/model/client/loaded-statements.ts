@@ -14,7 +14,7 @@ import type { CodeStatement, DriverUse } from '../../syntax/source-code/driver-u
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import type { NamedFile } from '../../syntax/source-code/query-files.ts'
 import { findDemandingStatements } from '../../syntax/source-code/query-files.ts'
-import { countCommonFolders } from '../cluster/node-layout.ts'
+import { countCommonFolders } from '../node/node-layout.ts'
 import { skipTransactions } from './skip-client.ts'
 
 interface LoadedStatements {

@@ -3,10 +3,15 @@
  * execution profiles of their own, so each counts as a client.
  */
 import { known } from '../../source/fact.ts'
+import type { ConfigValue } from '../client-config/config-value.ts'
+import {
+  assignDriverOption,
+  driverOptions,
+  type SettingProblems,
+  toKnownSetting,
+} from '../client-config/driver-settings.ts'
+import type { HoconAssignment } from '../client-config/hocon-assignments.ts'
 import type { Client, ClientSetting, ExecutionProfile } from './client.ts'
-import type { ConfigValue } from './config-value.ts'
-import { assignDriverOption, driverOptions, type SettingProblems, toKnownSetting } from './driver-settings.ts'
-import type { HoconAssignment } from './hocon-assignments.ts'
 
 /** Resolves a path of the whole configuration, such as `akka.persistence.journal.plugin`. */
 export type ConfigLookup = (path: string) => ConfigValue | undefined

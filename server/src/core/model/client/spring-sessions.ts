@@ -13,20 +13,20 @@ import { type DriverUse, findDriverUse } from '../../syntax/source-code/driver-u
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { declaresSessionBean, usesBootSettings } from '../../syntax/source-code/spring-beans.ts'
 import { getPropertyKey } from '../../syntax/source-code/spring-values.ts'
-import type { Client, ExecutionProfile, IgnoredSetting } from './client.ts'
-import { type CodeEnvironment, listEnvironments, toSetting } from './code-environment.ts'
-import { isEnvironmentComplete } from './config-value.ts'
-import { createHoconClient, findUnreadOverride, listMainFiles, mainFileNames } from './create-client.ts'
-import { isReadBy } from './ignored-settings.ts'
+import { isEnvironmentComplete } from '../client-config/config-value.ts'
+import { isReadBy } from '../client-config/ignored-settings.ts'
 import {
   type ActiveSpringConfig,
   activateProfiles,
   activateSpringConfig,
   listSpringDocuments,
   type SpringOrigin,
-} from './spring-config-data.ts'
-import { getSpringValue, listProperties, toVariableKey } from './spring-environment.ts'
-import { listReferencedKeys } from './spring-prefix.ts'
+} from '../client-config/spring-config-data.ts'
+import { getSpringValue, listProperties, toVariableKey } from '../client-config/spring-environment.ts'
+import { listReferencedKeys } from '../client-config/spring-prefix.ts'
+import type { Client, ExecutionProfile, IgnoredSetting } from './client.ts'
+import { type CodeEnvironment, listEnvironments, toSetting } from './code-environment.ts'
+import { createHoconClient, findUnreadOverride, listMainFiles, mainFileNames } from './create-client.ts'
 
 export interface OwnSession {
   readonly file: SourceFile

@@ -3,6 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
+import type { DatacenterProjectConfig, ProjectConfig } from '../../project-config/project-config.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { CqlKeyspaceStatement, CqlTableStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -17,7 +18,6 @@ import type { FormerGateways, Mesh } from '../mesh/mesh.ts'
 import type { DatacenterName, KeyspaceName, RackName } from '../names.ts'
 import type { Node } from '../node/node.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
-import type { DatacenterProjectConfig, ProjectConfig } from '../project-config/project-config.ts'
 import type { RepairJob } from '../repair/repair-job.ts'
 
 /** What the files and the user state. `PreparedCluster` has what a simulation adds. */

@@ -4,7 +4,6 @@ import { sumBy, unique } from '../../collections/lists.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { listMapFactors } from '../keyspace/map-replicas.ts'
-import { standsForSeveral } from '../members/shared-settings.ts'
 import type { Node } from '../node/node.ts'
 import {
   areAllStated,
@@ -15,6 +14,7 @@ import {
   unnamedDatacenter,
 } from './cluster.ts'
 import { copyCluster } from './copy-cluster.ts'
+import { standsForSeveral } from './shared-settings.ts'
 import { isIsolated, listUnmatchedSeeds } from './unmatched-seeds.ts'
 
 /** Checks for a deployment that is scaled elsewhere, or for a seed that may be a node without files. */

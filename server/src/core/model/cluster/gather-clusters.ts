@@ -9,10 +9,10 @@ import { detectEnvironment } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { dirName } from '../../source/source-file.ts'
 import type { Node } from '../node/node.ts'
+import { countCommonFolders, createPositionLookup, getNodeCassandraYamlPath } from '../node/node-layout.ts'
 import { mergeNodesByClusterName } from './merge-by-name.ts'
 import { mergeBySeeds, type NodeClusteringState } from './merge-by-seeds.ts'
 import { createNodeUnionFind } from './node-groups.ts'
-import { countCommonFolders, createPositionLookup, getNodeCassandraYamlPath } from './node-layout.ts'
 
 export { countCommonFolders, getNodeCassandraYamlPath }
 

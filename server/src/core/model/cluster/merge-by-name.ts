@@ -8,11 +8,11 @@ import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { hasOnlyLoopbackSeeds, hasReachableAddress, isLoopbackOnlyNode } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
+import { isNamedAfterDatacenter } from '../node/node-layout.ts'
 import { defaultClusterName, findCustomClusterName } from './cluster-name.ts'
 import { findAnnouncedAddress, findListenName } from './duplicate-endpoints.ts'
 import type { NodeClusteringState } from './merge-by-seeds.ts'
 import type { ExclusiveClaimKind } from './node-groups.ts'
-import { isNamedAfterDatacenter } from './node-layout.ts'
 
 export function mergeNodesByClusterName(
   grouping: NodeClusteringState,

@@ -6,9 +6,14 @@ import { knownValue } from '../../source/fact.ts'
 import { listAncestorFolders } from '../../source/source-file.ts'
 import { broadcastsLoopback, getSeedHost } from '../node/loopback-seeds.ts'
 import type { Node } from '../node/node.ts'
+import {
+  countCommonFolders,
+  getDeclaringPath,
+  type NodeFolderPosition,
+  splitNameIntoWords,
+} from '../node/node-layout.ts'
 import { findCustomClusterName } from './cluster-name.ts'
 import { findServiceOrPodIdentity, type NodeUnionFind, setsIntersect } from './node-groups.ts'
-import { countCommonFolders, getDeclaringPath, type NodeFolderPosition, splitNameIntoWords } from './node-layout.ts'
 import { createEndpointLookup, listNodeHostNames } from './seed-targets.ts'
 
 export interface NodeClusteringState {

@@ -4,8 +4,8 @@ import { knownValue } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getCommonFolder } from '../../source/source-file.ts'
 import type { Node } from '../node/node.ts'
+import { getNodeCassandraYamlPath } from '../node/node-layout.ts'
 import { defaultClusterName, unknownClusterName } from './cluster-name.ts'
-import { getNodeCassandraYamlPath } from './node-layout.ts'
 
 /**
  * Names each cluster after the `cluster_name` of its first node, unless foretell.yaml names it. Duplicates get their

@@ -3,7 +3,7 @@
 import { memoizeByKey } from '../../cache/memoize.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Node } from '../node/node.ts'
-import { countCommonFolders, getNodeCassandraYamlPath } from './node-layout.ts'
+import { countCommonFolders, getNodeCassandraYamlPath } from '../node/node-layout.ts'
 
 /**
  * Returns the index of the cluster that shares the most leading folders with the file. The result is empty if several

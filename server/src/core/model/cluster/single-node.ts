@@ -92,5 +92,5 @@ export const isSetupForDevelopers = (nodes: readonly Node[]): boolean =>
   (nodes[0]!.seeds.kind === 'unknown' || !mayHaveExternalNodes(nodes))
 
 /** foretell.yaml describes production, unless it states the one node itself. */
-export const takesStatements = ({ nodes, stated }: Pick<Cluster, 'nodes' | 'stated'>): boolean =>
+export const takesStatedFacts = ({ nodes, stated }: Pick<Cluster, 'nodes' | 'stated'>): boolean =>
   stated !== undefined || !isSetupForDevelopers(nodes)

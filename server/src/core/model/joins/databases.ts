@@ -3,14 +3,14 @@
 import { unique } from '../../collections/lists.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { identifyOtherDatabase } from '../../deployments/image/image-name.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { foreign, onBasis } from '../../source/basis.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Client } from '../client/client.ts'
 import { isLocalHost } from '../client/contact-nodes.ts'
-import { countCommonFolders, getDeclaringPath } from '../cluster/node-layout.ts'
 import type { Node } from '../node/node.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
+import { countCommonFolders, getDeclaringPath } from '../node/node-layout.ts'
 
 export const cassandra = 'Apache Cassandra'
 

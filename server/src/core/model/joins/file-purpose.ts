@@ -5,6 +5,10 @@ import { lazy } from '../../cache/memoize.ts'
 import type { BuiltService } from '../../deployments/applications/list-containers.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { listDeploymentPaths, listHostPaths } from '../../deployments/deployment-paths.ts'
+import { isSchemaOfAnyCluster } from '../../project-config/cluster-config.ts'
+import { matchesAnyPathPattern } from '../../project-config/path-pattern.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
+import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
 import { listEnvironmentNames } from '../../source/environments.ts'
 import {
   baseName,
@@ -18,10 +22,6 @@ import { listPathWords } from '../../syntax/cql/script-mentions.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { classifySourcePath, isGeneratedCode, isInTestFolder } from '../../syntax/source-code/source-role.ts'
-import { isSchemaOfAnyCluster } from '../project-config/cluster-config.ts'
-import { matchesAnyPathPattern } from '../project-config/path-pattern.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
-import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { listPossibleUsers } from './script-use.ts'
 
 /**

@@ -2,6 +2,8 @@
 
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
+import { isStatedSchema } from '../../project-config/cluster-config.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { detectEnvironment, type Environment } from '../../source/environments.ts'
 import { dirName } from '../../source/source-file.ts'
 import { getSpanKey } from '../../source/span.ts'
@@ -15,8 +17,6 @@ import { compareStrength } from '../keyspace/possible-replication.ts'
 import { getCqlSchemaPath } from '../keyspace/schema-precedence.ts'
 import { isNumberedScript } from '../keyspace/schema-scripts.ts'
 import { getSeries } from '../keyspace/script-series.ts'
-import { isStatedSchema } from '../project-config/cluster-config.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 
 /** The keyspaces whose replication one script or history sets, and what ties them to others. */
 interface Unit {

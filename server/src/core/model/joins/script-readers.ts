@@ -2,6 +2,7 @@
 
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { type Basis, certain, type ForeignEvidence, foreign, likely, undecided } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
@@ -14,7 +15,6 @@ import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
 import { getCqlSchemaPath, listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
 import type { VersionOverride } from '../node/draft-version.ts'
 import type { Node } from '../node/node.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 import {
   cassandra,
   type DeclaredDatabase,

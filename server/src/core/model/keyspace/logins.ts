@@ -10,7 +10,7 @@ import { systemKeyspaces } from '../../catalog/cql-replication.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { getPreparation } from '../cluster/prepared-cluster.ts'
-import { takesStatements } from '../cluster/single-node.ts'
+import { takesStatedFacts } from '../cluster/single-node.ts'
 import { getJvmFacts } from '../node/jvm-facts.ts'
 import type { Node } from '../node/node.ts'
 import { getClassSetting, getNumberSetting, getStringSetting } from '../node/setting.ts'
@@ -70,7 +70,7 @@ export function findShownAuthentication(cluster: Cluster): boolean | undefined {
 }
 
 const findStatedAuthentication = (cluster: Cluster): boolean | undefined =>
-  cluster.config.authentication && cluster.nodes.length > 0 && takesStatements(cluster)
+  cluster.config.authentication && cluster.nodes.length > 0 && takesStatedFacts(cluster)
     ? cluster.config.authentication.value
     : undefined
 const listConfiguredNodes = ({ nodes, unpairedNodes = [], stated, templates }: Cluster): readonly Node[] =>

@@ -2,10 +2,10 @@
 import { extractEmbeddedCql } from '../../deployments/embedded-cql/embedded-schemas.ts'
 import { isSqlOrText, mentionsKeyspaceStatement } from '../../syntax/cql/schema-candidates.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import type { SchemaClusterAssignment } from '../assembly/schema-assignment.ts'
 import type { Model } from '../build-model.ts'
 import { isApplicationFile, isForTests } from '../joins/file-purpose.ts'
 import { listRivalFiles } from './competing-definitions.ts'
-import type { SchemaClusterAssignment } from './schema-assignment.ts'
 
 export function listOmittedSchemas(
   { omittedSchemas, keyspaces, getPurpose }: Pick<Model, 'omittedSchemas' | 'keyspaces' | 'getPurpose'>,

@@ -3,10 +3,10 @@
 import { memoize } from '../../cache/memoize.ts'
 import { findSystemKeyspace } from '../../catalog/cql-replication.ts'
 import { msg } from '../../format/message-template.ts'
+import { parseAssertion, type ResidencyAssertion } from '../../project-config/assertion.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
 import { isDevelopmentCluster } from '../cluster/single-node.ts'
-import { parseAssertion, type ResidencyAssertion } from '../project-config/assertion.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 import { isDevelopmentKeyspace } from './map-replicas.ts'
 
 /** A keyspace by its name. Without a cluster, it needs the foretell.yaml that applies to its script. */

@@ -5,6 +5,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { sumBy } from '../../collections/lists.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { detectEnvironment, type Environment } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
@@ -15,7 +16,6 @@ import type { Client } from '../client/client.ts'
 import { getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import type { Node } from '../node/node.ts'
 import { isOnlyObserved } from '../observed/cluster-membership.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 import { listSchemaDatacenters } from './gather-keyspaces.ts'
 import { detectClusterEnvironment } from './possible-replication.ts'
 

@@ -8,7 +8,7 @@ import { isStatedNode } from '../cluster/cluster.ts'
 import type { Node } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
 import { isOnlyListed } from '../node/node-draft.ts'
-import { getNodeDatacenter } from './match-statement.ts'
+import { getNodeDatacenter } from './match-stated-hosts.ts'
 
 export interface BaseMembers {
   /** The stated members that would take the place of a removed host, by `getMemberKey`. */

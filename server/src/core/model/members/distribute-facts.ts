@@ -2,18 +2,18 @@
 
 import { keepBest, sumBy, unique } from '../../collections/lists.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import { findClusterKey, getClusterConfig } from '../../project-config/cluster-config.ts'
+import type { NodeConfig, ProjectConfig } from '../../project-config/project-config.ts'
 import { detectEnvironment, isStageWord, listOtherEnvironments } from '../../source/environments.ts'
 import { baseName } from '../../source/source-file.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
 import { statedClusterName } from '../cluster/cluster-name.ts'
 import { nameClusters } from '../cluster/name-clusters.ts'
-import { getDeclaringPath } from '../cluster/node-layout.ts'
 import { isSetupForDevelopers } from '../cluster/single-node.ts'
 import type { Node } from '../node/node.ts'
-import { findClusterKey, getClusterConfig } from '../project-config/cluster-config.ts'
-import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
+import { getDeclaringPath } from '../node/node-layout.ts'
 import { createHostLookup } from './host-lookup.ts'
-import { getNodeDatacenter } from './match-statement.ts'
+import { getNodeDatacenter } from './match-stated-hosts.ts'
 
 /** What foretell.yaml states about the members of one cluster. Each of the datacenters has `members`. */
 export interface StatedFacts extends Pick<ProjectConfig, 'datacenters' | 'nodes' | 'keyspaces'> {

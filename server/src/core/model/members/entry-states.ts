@@ -1,14 +1,14 @@
 /** Says what became of each entry of a foretell.yaml that describes a cluster. */
 
 import { memoize } from '../../cache/memoize.ts'
+import type { ClusterConfig, ProjectConfig } from '../../project-config/project-config.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { listDistinctDatacenters } from '../cluster/cluster-extent.ts'
-import { takesStatements } from '../cluster/single-node.ts'
+import { takesStatedFacts } from '../cluster/single-node.ts'
 import type { InputState } from '../input-state.ts'
-import { findStatedKeyspace } from '../keyspace/stated-keyspaces.ts'
-import type { ClusterConfig, ProjectConfig } from '../project-config/project-config.ts'
 import { listStatedConflicts } from './stated-conflicts.ts'
+import { findStatedKeyspace } from './stated-keyspaces.ts'
 
 interface Entry {
   readonly key: string
@@ -67,7 +67,7 @@ function listScopeEntries(scope: ProjectConfig | ClusterConfig, prefix: string):
       key: `keyspaces.${name}`,
       spans: [entry.span, entry.replication.span],
       isUsedBy: (cluster: Cluster) =>
-        takesStatements(cluster) &&
+        takesStatedFacts(cluster) &&
         cluster.keyspaces.some(keyspace => findStatedKeyspace(cluster.config, keyspace.name) === entry),
       why: notTaken,
     })),
@@ -88,7 +88,7 @@ function listScopeEntries(scope: ProjectConfig | ClusterConfig, prefix: string):
     entries.push({
       key: 'authentication',
       spans: [authentication.span],
-      isUsedBy: cluster => takesStatements(cluster) && cluster.config.authentication === authentication,
+      isUsedBy: cluster => takesStatedFacts(cluster) && cluster.config.authentication === authentication,
       why: notTaken,
     })
 

@@ -2,11 +2,11 @@
 
 import { unique } from '../../collections/lists.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { baseName } from '../../source/source-file.ts'
 import { indexNodesByAddress, listNodeHostNames } from '../cluster/seed-targets.ts'
 import type { Node } from '../node/node.ts'
 import { indexByUniqueKey } from '../observed/identity-keys.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 
 /** Finds a host by its address, and then by its name. */
 export type HostLookup = (host: string) => Node | undefined

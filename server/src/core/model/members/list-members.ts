@@ -3,8 +3,17 @@
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoizeByKey } from '../../cache/memoize.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import type { NodeConfig } from '../../project-config/project-config.ts'
 import { getSpanKey } from '../../source/span.ts'
 import { groupNodesIntoClusters } from '../cluster/gather-clusters.ts'
+import type { MemberFiles } from '../cluster/shared-settings.ts'
+import {
+  createListedDrafts,
+  listMemberDatacenters,
+  listServedDatacenters,
+  listSettingsNodes,
+  listSupersededSettings,
+} from '../cluster/shared-settings.ts'
 import type { Node } from '../node/node.ts'
 import type { ListedMember, NodeDraft } from '../node/node-draft.ts'
 import { getNodeDraftPath } from '../node/node-draft.ts'
@@ -15,19 +24,10 @@ import { joinOutputs } from '../observed/join-outputs.ts'
 import type { JoinedCluster } from '../observed/joined-cluster.ts'
 import type { ObservedNode } from '../observed/observed.ts'
 import { createObservedDrafts } from '../observed/observed-nodes.ts'
-import type { NodeConfig } from '../project-config/project-config.ts'
 import type { StatedFacts } from './distribute-facts.ts'
 import { distributeStatedFacts } from './distribute-facts.ts'
-import { getNodeDatacenter } from './match-statement.ts'
+import { getNodeDatacenter } from './match-stated-hosts.ts'
 import { listMappedDatacenters } from './place-names.ts'
-import type { MemberFiles } from './shared-settings.ts'
-import {
-  createListedDrafts,
-  listMemberDatacenters,
-  listServedDatacenters,
-  listSettingsNodes,
-  listSupersededSettings,
-} from './shared-settings.ts'
 import type { StatedGroup } from './stated-members.ts'
 import { matchStatedMembers } from './stated-members.ts'
 import type { StatedOutcome } from './stated-outcome.ts'

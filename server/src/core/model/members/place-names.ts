@@ -1,9 +1,9 @@
 /** Lists the names of datacenters that sources other than the nodes' own files give. */
 
 import { unique } from '../../collections/lists.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 
 /** Returns one list for each script, and for each keyspace of foretell.yaml. */
 export const listMappedDatacenters = (

@@ -2,22 +2,22 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import type { StatedKeyspace } from '../../project-config/project-config.ts'
 import { getSpanKey } from '../../source/span.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
-import { takesStatements } from '../cluster/single-node.ts'
+import { takesStatedFacts } from '../cluster/single-node.ts'
 import { findShownAuthentication } from '../keyspace/logins.ts'
-import { agreesWithStatement, findStatedKeyspace } from '../keyspace/stated-keyspaces.ts'
 import { locationSourceBySnitch } from '../node/location.ts'
 import { findPlaceDifference } from '../node/rack-files.ts'
 import { listObservedKeyspaces } from '../observed/observed-keyspaces.ts'
-import type { StatedKeyspace } from '../project-config/project-config.ts'
+import { agreesWithStatedMap, findStatedKeyspace } from './stated-keyspaces.ts'
 import type { StatedConflict } from './stated-outcome.ts'
 
 export const listStatedConflicts = memoize((cluster: Cluster): readonly StatedConflict[] => {
   const { config, stated } = cluster
   const ofRackFiles = listRackFileConflicts(cluster)
-  if (!config.file || !takesStatements(cluster)) return ofRackFiles
+  if (!config.file || !takesStatedFacts(cluster)) return ofRackFiles
 
   const { authentication } = config
   const isEnabled = authentication && findShownAuthentication(cluster)
@@ -57,7 +57,7 @@ function checkKeyspace(cluster: Cluster, name: string, entry: StatedKeyspace): S
   const { keyspaces, config, observed, isOnlyCluster } = cluster
   const isMeant = (keyspace: Keyspace): boolean => findStatedKeyspace(config, keyspace.name) === entry
   const shown = [...listObservedKeyspaces(cluster), ...keyspaces].filter(isMeant)
-  const other = shown.find(keyspace => !keyspace.stated && !agreesWithStatement(keyspace, entry.replication.value))
+  const other = shown.find(keyspace => !keyspace.stated && !agreesWithStatedMap(keyspace, entry.replication.value))
   if (other)
     return { kind: 'replication', keyspace: other.name, source: other.replication.span, span: entry.replication.span }
   const unstated = keyspaces.flatMap(keyspace => (findStatedKeyspace(config, keyspace.name) ? [] : keyspace.name))

@@ -2,23 +2,23 @@
 
 import { err } from '../../control-flow/result.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import type { StatedMembers } from '../../project-config/project-config.ts'
 import { knownValue } from '../../source/fact.ts'
 import { type Located, located } from '../../source/span.ts'
 import { findPropertyEntry, type ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import { areIsolated, mayHaveExternalNodes } from '../cluster/further-nodes.ts'
+import type { MemberFiles } from '../cluster/shared-settings.ts'
 import type { Node, NodeLocation } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
 import { getLabel, namesPlace, readPlace } from '../node/path-labels.ts'
 import { isForAllNodes, namesOwnPlace } from '../node/rack-files.ts'
 import { isBackupPath } from '../node/unused-files.ts'
-import type { StatedMembers } from '../project-config/project-config.ts'
 import { type BaseMembers, getMemberKey } from './base-members.ts'
 import type { StatedFacts } from './distribute-facts.ts'
 import { createHostLookup } from './host-lookup.ts'
-import type { ShownHosts } from './match-statement.ts'
-import { getNodeDatacenter, matchStatement, mayBe } from './match-statement.ts'
+import type { ShownHosts } from './match-stated-hosts.ts'
+import { getNodeDatacenter, matchStatedHosts, mayBe } from './match-stated-hosts.ts'
 import { listMappedDatacenters } from './place-names.ts'
-import type { MemberFiles } from './shared-settings.ts'
 import type { StatedConflict, StatedOutcome } from './stated-outcome.ts'
 
 export interface StatedGroup {
@@ -128,7 +128,7 @@ function matchDatacenters(
     }
 
     const snitchConflict = survey.simpleLocation && checkSimpleSnitch(site, survey.simpleLocation)
-    const match = snitchConflict ? err(snitchConflict) : matchStatement(name, members, hosts, facts)
+    const match = snitchConflict ? err(snitchConflict) : matchStatedHosts(name, members, hosts, facts)
     if (!match.ok) {
       conflicts.push(match.error)
       continue

@@ -11,7 +11,7 @@ import { hasShownNodes } from '../cluster/cluster.ts'
 import { isSetupForDevelopers } from '../cluster/single-node.ts'
 import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
 import type { Node } from '../node/node.ts'
-import { getNodeDatacenter } from './match-statement.ts'
+import { getNodeDatacenter } from './match-stated-hosts.ts'
 
 /** Returns the index of that cluster, if every other one is for developers, and otherwise -1. */
 export function findStatedProduction(groups: readonly (readonly Node[])[]): number {

@@ -7,10 +7,10 @@ import { located } from '../../source/span.ts'
 import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import { mayHaveExternalNodes } from '../cluster/further-nodes.ts'
 import { indexNodesByAddress } from '../cluster/seed-targets.ts'
+import { listSettingsNodes } from '../cluster/shared-settings.ts'
 import { indexTopologyFile, locationSourceBySnitch, parseTopologyLocation } from '../node/location.ts'
 import type { Node } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
-import { listSettingsNodes } from './shared-settings.ts'
 
 /** The example that comes with Cassandra has these addresses. People often add their own below it. */
 const examplePattern =

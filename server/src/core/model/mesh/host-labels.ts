@@ -3,8 +3,8 @@
 import { keepBest, unique } from '../../collections/lists.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, getCommonFolder } from '../../source/source-file.ts'
-import { countCommonFolders } from '../cluster/node-layout.ts'
 import type { Node } from '../node/node.ts'
+import { countCommonFolders } from '../node/node-layout.ts'
 import type { MeshInterface } from './mesh.ts'
 import { getInterfaceHostAlias, getInventoryHost, isInHostFolder } from './mesh-interfaces.ts'
 

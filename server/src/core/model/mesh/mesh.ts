@@ -4,6 +4,7 @@
  */
 
 import type { IpAddress, IpPrefix } from '../../ip/ip-network.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import type { Span } from '../../source/span.ts'
 import type { WireGuardOutput } from '../../syntax/saved-output/saved-output.ts'
 import type {
@@ -13,7 +14,6 @@ import type {
   WireGuardPrefix,
 } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 
 /** A machine: a Cassandra node, or a host that has only WireGuard files, such as a gateway or a laptop. */
 export interface MeshHost {

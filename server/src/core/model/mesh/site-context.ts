@@ -5,8 +5,8 @@ import { keepBest, unique } from '../../collections/lists.ts'
 import type { IpAddress } from '../../ip/ip-network.ts'
 import { getAddressWidth, prefixContains } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { countCommonFolders } from '../cluster/node-layout.ts'
 import type { Node } from '../node/node.ts'
+import { countCommonFolders } from '../node/node-layout.ts'
 import { findInternodeAddress } from './forwarding-tables.ts'
 import {
   type AllowedRoute,

@@ -3,10 +3,10 @@
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { type CassandraVersion, parseImageVersion } from '../../catalog/cassandra-version.ts'
 import { allVersionSeries, latestStableSeries } from '../../catalog/versions/version-series.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import { inferVersion } from '../../validation/cassandra-yaml/infer-version.ts'
 import { findObservedVersion } from '../observed/observed-nodes.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { NodeDraft } from './node-draft.ts'
 
 /** Returns the version that the user has set for a path, if any. It takes precedence over all other evidence. */

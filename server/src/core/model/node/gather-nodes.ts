@@ -5,12 +5,12 @@
 
 import { memoizeByKey } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
+import { matchConfigGlobPattern, matchesAnyPathPattern, parsePathPattern } from '../../project-config/path-pattern.ts'
+import type { NodeConfig, ProjectConfig } from '../../project-config/project-config.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, getCommonFolder, isInFolder, joinPath } from '../../source/source-file.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
-import { matchConfigGlobPattern, matchesAnyPathPattern, parsePathPattern } from '../project-config/path-pattern.ts'
-import type { NodeConfig, ProjectConfig } from '../project-config/project-config.ts'
 import { assignCompanionFiles } from './companion-owners.ts'
 import { type HostContext, listHostDrafts, markPlaces } from './host-drafts.ts'
 import {

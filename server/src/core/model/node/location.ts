@@ -2,6 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
+import type { NodeConfig } from '../../project-config/project-config.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { trimLikeJava } from '../../strings/trim.ts'
@@ -11,7 +12,6 @@ import {
   type PropertiesFileEntry,
 } from '../../syntax/properties/properties.ts'
 import { type DatacenterName, type RackName, toDatacenterName, toRackName } from '../names.ts'
-import type { NodeConfig } from '../project-config/project-config.ts'
 import type { NodeLocation } from './node.ts'
 import type { ListedMember } from './node-draft.ts'
 import { parseTopologyKey } from './topology-hosts.ts'

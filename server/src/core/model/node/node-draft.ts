@@ -1,6 +1,7 @@
 /** A node draft: the files of one node, collected but not yet interpreted. */
 
 import type { DeployedNode } from '../../deployments/deployment.ts'
+import type { NodeConfig } from '../../project-config/project-config.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import { trimChars } from '../../strings/trim.ts'
@@ -10,7 +11,6 @@ import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.t
 import type { ParsedSnitchProperties } from '../../syntax/properties/properties.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import type { ObservedCluster, ObservedNode } from '../observed/observed.ts'
-import type { NodeConfig } from '../project-config/project-config.ts'
 import type { DeploymentSummary } from './deployment-summary.ts'
 import type { NodeConfigRole } from './node-role.ts'
 

@@ -5,11 +5,11 @@
 
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import { dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Located } from '../../source/span.ts'
 import { parseTokenFile } from '../../syntax/token-file.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { NodeDraft } from './node-draft.ts'
 import { getRawNodeSetting, type NodeSettings } from './setting.ts'
 

@@ -4,9 +4,9 @@
  */
 
 import { addToGroup } from '../../collections/group-by.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { dirName } from '../../source/source-file.ts'
 import type { ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { CompanionFile, NodeDraft } from './node-draft.ts'
 import { createDraft } from './node-draft.ts'
 

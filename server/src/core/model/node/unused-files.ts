@@ -9,18 +9,13 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { detectOtherProduct } from '../../validation/cassandra-yaml/other-products.ts'
 import { findCustomClusterName } from '../cluster/cluster-name.ts'
-import {
-  createPositionLookup,
-  getDeclaringPath,
-  getNodeCassandraYamlPath,
-  splitNameIntoWords,
-} from '../cluster/node-layout.ts'
 import { listNodeHostNames } from '../cluster/seed-targets.ts'
 import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
 import { listMapDatacenters } from '../keyspace/map-replicas.ts'
 import { getSeedHost, hasReachableAddress, isLoopbackOnlyNode } from './loopback-seeds.ts'
 import type { Node } from './node.ts'
 import { findHostInFileName, getHostFolder, isGenericFolder } from './node-draft.ts'
+import { createPositionLookup, getDeclaringPath, getNodeCassandraYamlPath, splitNameIntoWords } from './node-layout.ts'
 
 /** A file that is not a node, as `foretell nodes` lists it. */
 export interface UnusedFile {

@@ -3,8 +3,8 @@
 import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { sumBy } from '../../collections/lists.ts'
 import type { ClusterOutput } from '../../syntax/saved-output/saved-output.ts'
+import { getRingReplication } from '../client/workload.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { getRingReplication } from '../keyspace/workload.ts'
 import { isSettingsOutput } from './identity-keys.ts'
 import { listsAllKeyspaces } from './merge-outputs.ts'
 

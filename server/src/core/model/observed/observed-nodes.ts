@@ -3,6 +3,7 @@
 import { type CassandraVersion, parseImageVersion } from '../../catalog/cassandra-version.ts'
 import { unique } from '../../collections/lists.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { Located } from '../../source/span.ts'
@@ -10,7 +11,6 @@ import { toDatacenterName, toRackName } from '../names.ts'
 import type { Node, NodeLocation } from '../node/node.ts'
 import type { NodeDraft } from '../node/node-draft.ts'
 import { createDraft, emptyNodeConfig } from '../node/node-draft.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { JoinedCluster } from './joined-cluster.ts'
 
 /** Creates drafts for the nodes that no file declares. Each is named after its address. */

@@ -4,9 +4,9 @@ import { addToGroup } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { dirName } from '../../source/source-file.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import { getNodeCassandraYamlPath } from '../cluster/node-layout.ts'
 import { listNodeHostNames } from '../cluster/seed-targets.ts'
 import type { Node } from '../node/node.ts'
+import { getNodeCassandraYamlPath } from '../node/node-layout.ts'
 import type { RepairJob } from './repair-job.ts'
 
 const indexNodes = memoize(({ nodes }: Cluster) => {

@@ -6,21 +6,21 @@ import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { msg } from '../../format/message-template.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
 import { useKindByOperation } from '../../simulation/requests/workload-requests.ts'
 import type { KeyspaceSurvival } from '../../simulation/tolerance/keyspace-survival.ts'
 import { countOverlap, findStaleCause } from '../../simulation/verdict/stale-reads.ts'
 
-interface Statement {
+interface Claim {
   readonly write: ConsistencyLevel
   readonly read: ConsistencyLevel
   /** Where the reader is, seen from the writer. */
   readonly place: 'the same' | 'another' | 'any'
 }
 
-const statements: readonly Statement[] = [
+const claims: readonly Claim[] = [
   { write: 'LOCAL_QUORUM', read: 'LOCAL_QUORUM', place: 'the same' },
   { write: 'LOCAL_QUORUM', read: 'LOCAL_ONE', place: 'the same' },
   { write: 'LOCAL_QUORUM', read: 'LOCAL_QUORUM', place: 'another' },
@@ -30,12 +30,12 @@ const statements: readonly Statement[] = [
 
 /**
  * Renders whether a read is guaranteed to see an acknowledged write, for the commonly used pairs of consistency levels.
- * A statement that holds only in some datacenters names them.
+ * A claim that holds only in some datacenters names them.
  */
 export function renderReadAfterWrite({ replication, datacenters, joining }: KeyspaceSurvival): string {
   const clients = datacenters.filter(({ rf }) => replication.kind === 'simple' || rf > 0).map(({ name }) => name)
   if (clients.length === 0) return ''
-  const renderStatement = ({ write, read, place }: Statement) => {
+  const renderClaim = ({ write, read, place }: Claim) => {
     const seesEveryWrite = (reader: string) =>
       clients
         .filter(writer => place === 'any' || (writer === reader) === (place === 'the same'))
@@ -58,9 +58,9 @@ export function renderReadAfterWrite({ replication, datacenters, joining }: Keys
   const empty = clients.filter(name => joining.has(name)).map(escapeMarkdownText)
   return [
     '**Read-after-write consistency** (R + W > RF)',
-    statements
+    claims
       .filter(({ place }) => place === 'the same' || clients.length > 1)
-      .map(renderStatement)
+      .map(renderClaim)
       .join('\n'),
     ...(empty.length > 0 ? [msg`${empty} [lacks|lack] earlier writes until \`nodetool rebuild\` has finished.`] : []),
   ].join('\n\n')

@@ -6,7 +6,7 @@ import { err, ok } from '../../control-flow/result.ts'
 import { listLevelWorkloads } from '../../model/client/described-clients.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listUserKeyspaceNames } from '../../model/cluster/cluster.ts'
-import { takesStatements } from '../../model/cluster/single-node.ts'
+import { takesStatedFacts } from '../../model/cluster/single-node.ts'
 import { assumedKeyspaceName, buildScenario } from '../../simulation/scenario/scenario.ts'
 import type { UnstatedFact } from '../../simulation/verdict/missing-facts.ts'
 import { mergeYaml } from '../../syntax/yaml/yaml-edits.ts'
@@ -89,7 +89,7 @@ function saveValues(snapshot: Snapshot, cluster: Cluster, path: string, request:
   const refused = keyspaces.find(({ name }) => !saved.includes(name))
   if (refused)
     return err(
-      takesStatements(getTriedCluster(stated.value))
+      takesStatedFacts(getTriedCluster(stated.value))
         ? `Your files show another replication for keyspace ${refused.name}, so nothing was saved.`
         : 'Your files have only a node for developers. Set the nodes of each datacenter too.',
     )

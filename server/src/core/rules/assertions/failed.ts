@@ -6,7 +6,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, keyspaceEntity, workloadEntity } from '../../model/entity.ts'
-import { parseAssertion } from '../../model/project-config/assertion.ts'
+import { parseAssertion } from '../../project-config/assertion.ts'
 import { defineRule, type MissedGoal } from '../rule.ts'
 
 export default defineRule({

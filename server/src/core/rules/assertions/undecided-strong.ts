@@ -1,10 +1,10 @@
 /** The findings for workloads whose `strong` cannot be decided. */
 import { checkEntityExists } from '../../assertions/assertion-result.ts'
 import { describeClient } from '../../model/client/client.ts'
+import { getWorkloads } from '../../model/client/workload.ts'
 import { workloadEntity } from '../../model/entity.ts'
-import { getWorkloads } from '../../model/keyspace/workload.ts'
-import type { WorkloadConfig } from '../../model/project-config/project-config.ts'
 import type { ProjectSubject } from '../../model/project-subject.ts'
+import type { WorkloadConfig } from '../../project-config/project-config.ts'
 import { findStrongReadGap, type StrongReadGap } from '../../simulation/verdict/stale-reads.ts'
 import type { Violation } from '../rule.ts'
 

@@ -7,8 +7,8 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listSimulatedClusters } from '../../model/cluster/complete-cluster.ts'
 import { fileEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { parseAssertion } from '../../model/project-config/assertion.ts'
-import { getClusterConfig } from '../../model/project-config/cluster-config.ts'
+import { parseAssertion } from '../../project-config/assertion.ts'
+import { getClusterConfig } from '../../project-config/cluster-config.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({

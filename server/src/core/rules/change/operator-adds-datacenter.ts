@@ -4,7 +4,7 @@ import type { ChangedCluster } from '../../changes/comparison.ts'
 import type { ManagedDatacenter } from '../../changes/deployment/match-operators.ts'
 import { listOperatorChanges } from '../../changes/deployment/operator-changes.ts'
 import { bulletList, code, joinParagraphs, msg } from '../../format/message-template.ts'
-import { getWorkloads } from '../../model/keyspace/workload.ts'
+import { getWorkloads } from '../../model/client/workload.ts'
 import { defineRule, type FindingEffect, type ViolationText } from '../rule.ts'
 import { locateOperatorChange } from './locate-operator-change.ts'
 

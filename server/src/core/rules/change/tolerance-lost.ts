@@ -7,7 +7,7 @@ import { formatKeyspaceReplication } from '../../changes/changed-factors.ts'
 import { listResilienceChanges } from '../../changes/resilience-changes.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { listConfiguredLevels } from '../../model/keyspace/workload.ts'
+import { listConfiguredLevels } from '../../model/client/workload.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -5,7 +5,7 @@ import { bulletList, joinParagraphs, joinSentences } from '../../format/message-
 import { namePlan, text } from '../../format/text.ts'
 import { isStated } from '../../model/client/client.ts'
 import { canFailOver, listFailoverDatacenters, listLocalDatacenters } from '../../model/client/client-routing.ts'
-import { driverOptions } from '../../model/client/driver-settings.ts'
+import { driverOptions } from '../../model/client-config/driver-settings.ts'
 import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'

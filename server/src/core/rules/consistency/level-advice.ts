@@ -2,8 +2,8 @@
 
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
+import type { Workload, WorkloadUse } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import type { Workload, WorkloadUse } from '../../model/keyspace/workload.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import type { Violation, ViolationText } from '../rule.ts'
 import { createLocalLevelFixes, describeLocalLevelFailover, toLocalLevel } from '../shared/workload-findings.ts'

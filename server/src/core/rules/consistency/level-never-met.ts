@@ -4,9 +4,9 @@ import type { ReplicaShortage } from '../../analysis/failure/single-points-of-fa
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
 import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
 import {
   evaluateWorkloadUses,
   findShortageWithAllNodesUp,

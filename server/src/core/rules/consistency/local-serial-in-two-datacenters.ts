@@ -5,8 +5,8 @@ import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysi
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
+import { getRingReplication, getWorkloads } from '../../model/client/workload.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
-import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
 import { createLevelFixes, formatDatacenters, locateConsistencyLevel } from '../shared/workload-findings.ts'
 

@@ -2,8 +2,8 @@
 
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { getRingReplication, getWorkloads, listReplicaDatacenters } from '../../model/client/workload.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
-import { getRingReplication, getWorkloads, listReplicaDatacenters } from '../../model/keyspace/workload.ts'
 import { listEmptyReadClients } from '../../simulation/assessment/empty-reads.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { defineRule } from '../rule.ts'

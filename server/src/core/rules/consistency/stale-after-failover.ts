@@ -4,8 +4,8 @@
  */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { getRingReplication, getWorkloads } from '../../model/client/workload.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
-import { getRingReplication, getWorkloads } from '../../model/keyspace/workload.ts'
 import { defineRule } from '../rule.ts'
 import { formatDatacenters, locateConsistencyLevel } from '../shared/workload-findings.ts'
 

@@ -2,10 +2,10 @@
 
 import { sumBy } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { hasExactlyOneNode } from '../../model/cluster/single-node.ts'
 import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
 import { defineRule } from '../rule.ts'

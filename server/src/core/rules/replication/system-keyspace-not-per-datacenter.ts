@@ -7,6 +7,7 @@ import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { isStated } from '../../model/client/client.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { keyspaceEntity } from '../../model/entity.ts'
@@ -17,7 +18,6 @@ import {
   type LoginWorkload,
   superuserReadLevel,
 } from '../../model/keyspace/logins.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'

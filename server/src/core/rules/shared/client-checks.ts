@@ -10,9 +10,9 @@ import {
   type ExecutionProfile,
   listClientQualifiers,
 } from '../../model/client/client.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { type Entity, fileEntity } from '../../model/entity.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import type { FindingEffect, Fix, Violation } from '../rule.ts'

@@ -2,9 +2,9 @@
 
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
-import { parseExpiryDate } from '../../model/project-config/expiry-date.ts'
-import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
-import { type DateProblem, getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
+import { parseExpiryDate } from '../../project-config/expiry-date.ts'
+import { getProjectConfig } from '../../project-config/foretell-yaml.ts'
+import { type DateProblem, getSuppressionComments } from '../../project-config/suppression-comment.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import { defineRule } from '../rule.ts'
 

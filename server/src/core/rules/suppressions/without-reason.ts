@@ -2,8 +2,8 @@
 
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
-import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
-import { getSuppressionComments } from '../../model/project-config/suppression-comment.ts'
+import { getProjectConfig } from '../../project-config/foretell-yaml.ts'
+import { getSuppressionComments } from '../../project-config/suppression-comment.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import { defineRule, type ViolationText } from '../rule.ts'
 

@@ -1,7 +1,7 @@
 /** Reports keys of foretell.yaml that are accepted only so that existing files stay valid. */
 
 import { settingEntity } from '../../model/entity.ts'
-import { getProjectConfig } from '../../model/project-config/foretell-yaml.ts'
+import { getProjectConfig } from '../../project-config/foretell-yaml.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({

@@ -2,7 +2,7 @@
 
 import { noFailure } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
-import { getRingReplication, type Workload, type WorkloadUse } from '../../model/keyspace/workload.ts'
+import { getRingReplication, type Workload, type WorkloadUse } from '../../model/client/workload.ts'
 import { listKeyspaceRequests, requestOperationByUseKind } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { asGiven } from '../scenario/prepare-cluster.ts'

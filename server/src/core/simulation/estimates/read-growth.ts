@@ -11,9 +11,9 @@ import {
   isLocalLevel,
   isSerialLevel,
 } from '../../analysis/requests/consistency-level.ts'
+import { listReplicaDatacenters, type Workload } from '../../model/client/workload.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
-import { listReplicaDatacenters, type Workload } from '../../model/keyspace/workload.ts'
 import { assessRequest } from '../assessment/assess-request.ts'
 import { resolveClientDatacenters } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'

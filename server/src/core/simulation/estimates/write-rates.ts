@@ -5,8 +5,8 @@ import { getLiveCoordinators } from '../../analysis/failure/live-coordinators.ts
 import type { Failure } from '../../analysis/network/reachability.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { msg } from '../../format/message-template.ts'
+import { getRingReplication, getWorkloads, type Workload } from '../../model/client/workload.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { getRingReplication, getWorkloads, type Workload } from '../../model/keyspace/workload.ts'
 import { resolveClientDatacenters } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 

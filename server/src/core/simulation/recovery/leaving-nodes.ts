@@ -1,8 +1,8 @@
 /** The commands that take nodes out of the ring, in the form that Cassandra accepts. Plans and advice share them. */
 
 import { isSince } from '../../catalog/cassandra-version.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
 import type { Node } from '../../model/node/node.ts'
 
 /** Nodes are matched by name, because the running cluster has other objects than the files. */

@@ -9,8 +9,8 @@ import {
 } from '../../analysis/requests/consistency-level.ts'
 import { unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { createDefaultWorkload, getWorkloads } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { createDefaultWorkload, getWorkloads } from '../../model/keyspace/workload.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
 import {
   getDefaultCommitLevel,

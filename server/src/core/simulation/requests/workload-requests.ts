@@ -29,10 +29,6 @@ import { hasAssumedDatacenter } from '../../model/client/client-workloads.ts'
 import { hasOnlyKnownClients } from '../../model/client/known-clients.ts'
 import { listStatementUses, type StatementUse } from '../../model/client/statement-uses.ts'
 import { usesTables } from '../../model/client/table-clients.ts'
-import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
-import type { TriedLevels } from '../../model/cluster/prepared-cluster.ts'
-import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import {
   createDefaultWorkload,
   getRingReplication,
@@ -41,7 +37,11 @@ import {
   type Workload,
   type WorkloadOperation,
   type WorkloadUse,
-} from '../../model/keyspace/workload.ts'
+} from '../../model/client/workload.ts'
+import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
+import type { TriedLevels } from '../../model/cluster/prepared-cluster.ts'
+import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { known } from '../../source/fact.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'

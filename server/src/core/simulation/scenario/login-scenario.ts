@@ -2,9 +2,9 @@
 
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName, type LoginWorkload } from '../../model/keyspace/logins.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { formatReplication } from './replication-option.ts'
 
 export interface LoginScenario extends Pick<LoginWorkload, 'cacheMillis'> {

@@ -4,7 +4,7 @@ import { prepareClients } from '../../model/client/prepare-clients.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { completeCluster, growCluster } from '../../model/cluster/complete-cluster.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
-import type { RequestedReplication } from '../../model/project-config/replication-text.ts'
+import type { RequestedReplication } from '../../project-config/replication-text.ts'
 import { countRequestedNodes } from './replication-option.ts'
 
 /**

@@ -3,7 +3,7 @@
 import { type RingReplication, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import type { MapReplicas } from '../../model/keyspace/map-replicas.ts'
-import type { RequestedReplication } from '../../model/project-config/replication-text.ts'
+import type { RequestedReplication } from '../../project-config/replication-text.ts'
 
 /**
  * Formats a replication as `RF east: 3, west: 2` or `SimpleStrategy, RF 3`. A factor with transient replicas is written

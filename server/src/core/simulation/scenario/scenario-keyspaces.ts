@@ -1,10 +1,10 @@
 /** The keyspaces of a scenario: the replication that each gets, and why some cannot be simulated. */
 
 import { type RingReplication, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { describeRivals, listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
-import { createBlankKeyspace, toCqlReplication } from '../../model/keyspace/stated-keyspaces.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
+import { createBlankKeyspace, toCqlReplication } from '../../model/members/stated-keyspaces.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { toAnalysisReplication } from './cluster-projection.ts'
 

@@ -2,17 +2,17 @@
 
 import { unique } from '../../collections/lists.ts'
 import { listLevelWorkloads } from '../../model/client/described-clients.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { isSketch, isStatedNode, listUserKeyspaceNames, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { countAllRacks } from '../../model/cluster/exact-counts.ts'
 import { getKnowledge, isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { listPossibleMembers } from '../../model/cluster/possible-members.ts'
-import { takesStatements } from '../../model/cluster/single-node.ts'
+import { listSettingsNodes } from '../../model/cluster/shared-settings.ts'
+import { takesStatedFacts } from '../../model/cluster/single-node.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { isDevelopmentKeyspace, listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
-import { findStatedKeyspace } from '../../model/keyspace/stated-keyspaces.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
-import { listSettingsNodes } from '../../model/members/shared-settings.ts'
+import { findStatedKeyspace } from '../../model/members/stated-keyspaces.ts'
 import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
@@ -62,7 +62,7 @@ export function listMissingFacts(
   isOneFailure = false,
 ): readonly UnstatedFact[] {
   if (isSketch(cluster)) return []
-  const isProduction = takesStatements(cluster)
+  const isProduction = takesStatedFacts(cluster)
   const mapped = cluster.keyspaces.filter(keyspace => !isDevelopmentKeyspace(keyspace)).flatMap(listMapDatacenters)
   const sites = unique([
     ...(isProduction ? cluster.datacenters.map(({ name }): string => name) : []),

@@ -1,12 +1,12 @@
 /**
- * A statement in foretell.yaml settles what unread input leaves undecided about its own subject, and about no other.
+ * A stated fact settles what unread input leaves undecided about its own subject, and about no other.
  */
 
 import { listLevelWorkloads } from '../../model/client/described-clients.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listUserKeyspaceNames } from '../../model/cluster/cluster.ts'
 import { getKnowledge, isClusterComplete } from '../../model/cluster/knowledge.ts'
-import { findStatedKeyspace } from '../../model/keyspace/stated-keyspaces.ts'
+import { findStatedKeyspace } from '../../model/members/stated-keyspaces.ts'
 import type { Aspect, NotAnalyzed } from '../../source/not-analyzed.ts'
 import { allAspects, nodeAspects, withAspects } from '../../source/not-analyzed.ts'
 import type { ExpectedRequests } from '../requests/expected-requests.ts'

@@ -19,9 +19,6 @@ import type { ClientStatement } from '../../model/client/client-statements.ts'
 import { listClientStatements } from '../../model/client/client-statements.ts'
 import { toWorkloadConfig } from '../../model/client/client-workloads.ts'
 import { listLevelWorkloads } from '../../model/client/described-clients.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
-import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
 import {
   createDefaultWorkload,
   getRingReplication,
@@ -30,7 +27,10 @@ import {
   type Workload,
   type WorkloadOperation,
   type WorkloadUse,
-} from '../../model/keyspace/workload.ts'
+} from '../../model/client/workload.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
+import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import { listKeyspaceRequests, resolveClientDatacenters, useKindByOperation } from '../requests/workload-requests.ts'

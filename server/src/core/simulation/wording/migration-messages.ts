@@ -3,9 +3,9 @@
 import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace, KeyspaceContents } from '../../model/cluster/cluster.ts'
 import { listToolValues, type ToolRun } from '../../model/keyspace/tool-runs.ts'
-import { getRingReplication } from '../../model/keyspace/workload.ts'
 import { assessRequest } from '../assessment/assess-request.ts'
 import type { GateInput } from '../verdict/outage-gate.ts'
 

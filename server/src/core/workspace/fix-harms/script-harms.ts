@@ -8,7 +8,7 @@ import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins
 import { findResidencyBreach } from '../../model/keyspace/residency.ts'
 import { mayBeRecorded } from '../../model/keyspace/schema-scripts.ts'
 import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
-import type { ProjectConfig } from '../../model/project-config/project-config.ts'
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
