@@ -99,6 +99,7 @@ function describeConflict(
     entities: [missingEntity(cluster, kind, name)],
     help,
   })
+
   switch (conflict.kind) {
     case 'nodes':
     case 'racks': {

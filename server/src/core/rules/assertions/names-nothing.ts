@@ -81,6 +81,7 @@ assertions:
   *check({ config, clusters, workspace }) {
     if (clusters.length === 0) return
     yield* checkClusterEntries({ config, clusters })
+
     const reported = new Set<string>()
     const references = [
       ...listAssertionReferences(config).map(entity => ({ entity, isInAssertion: true })),
@@ -88,14 +89,17 @@ assertions:
     ]
     for (const { entity, isInAssertion } of references) {
       const { unit, name, span } = entity
+      // A schema whose nodes are not in the files also counts: its keyspaces and datacenters are not misspelled.
       const isInSchema =
         unit !== 'node' &&
         listSimulatedClusters(workspace).some(
           other => !hasKnownNodes(other) && checkEntityExists(other, unit, name) === 'yes',
         )
+      // A name is reported only if every cluster certainly lacks it.
       const isNonexistent = !isInSchema && clusters.every(cluster => checkEntityExists(cluster, unit, name) === 'no')
       if (!isNonexistent || reported.has(`${span.start} ${name}`)) continue
       reported.add(`${span.start} ${name}`)
+
       const names = unique(clusters.flatMap(cluster => listAssertableNames(cluster, unit)))
       const suggestion = (unit === 'datacenter' ? findIntendedName : findClosestName)(
         name,

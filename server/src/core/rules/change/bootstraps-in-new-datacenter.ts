@@ -58,11 +58,13 @@ seed_provider:
 `,
   *check({ before, after, added }) {
     if ([before, after].some(mayReplicateToAnyDatacenter)) return
+
     const existingDatacenters = new Set(before.datacenters.map(({ name }) => name as string))
     for (const datacenter of after.datacenters) {
       if (existingDatacenters.has(datacenter.name) || datacenter.config?.state !== undefined) continue
       if (after.keyspaces.some(keyspace => (getReplicationFactors(keyspace)?.get(datacenter.name)?.total ?? 0) > 0))
         continue
+
       const bootstrapping = datacenter.nodes.filter(
         node =>
           added.includes(node) &&
@@ -71,6 +73,7 @@ seed_provider:
           !getSeedNodes(getResolvedSeedMap(after).allLists.get(node) ?? []).has(node),
       )
       if (bootstrapping.length === 0) continue
+
       yield {
         span: bootstrapping[0]!.span,
         headline: text`[Node|Nodes] ${bootstrapping} will bootstrap with nothing to stream in the new datacenter ${datacenter}`,

@@ -120,6 +120,7 @@ function describeConflict(node: Node, { fact, saved, configured, span, reaction 
   const restore = `Restore ${code(saved)}`
   const describeStartupFailure = (property: string) =>
     text`${subject} will not start because its ${property} changed from "${saved}" to "${configured}"`
+
   switch (fact) {
     case 'cluster_name':
       return { headline: describeStartupFailure('cluster name'), help: restore }

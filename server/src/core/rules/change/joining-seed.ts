@@ -63,6 +63,7 @@ rack=r1
       )
         continue
       if (knownValue(getBooleanSetting(node, 'auto_bootstrap')) === false || node.seeds.kind !== 'known') continue
+
       yield {
         span: node.seeds.span ?? node.span,
         headline: text`Node ${node} is in its own seed list, so it will join without bootstrapping`,

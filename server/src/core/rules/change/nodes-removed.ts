@@ -128,6 +128,7 @@ function describeManualRemoval(change: ChangedCluster): ViolationText {
   const affectedKeyspace = findKeyspaceWithoutQuorum(change)
   const seeds = collectSeedNodes(before, before.nodes)
   const removesAllSeeds = seeds !== undefined && seeds.size > 0 && [...seeds].every(seed => removed.includes(seed))
+
   const running = getRunningCluster(before)
   const oversized = listReplicaShortages(running, removed).map(({ keyspace }) => keyspace)
   const command = code(formatDecommission(needsForce(running, removed)))
@@ -138,6 +139,7 @@ function describeManualRemoval(change: ChangedCluster): ViolationText {
   const directHelp = removesAllSeeds
     ? text`First add other nodes to every seed list, then run ${decommission}${loss}`
     : text`Run ${decommission} before you apply this edit${loss}`
+
   return {
     headline: text`[Node|Nodes] ${removed} [is|are] no longer in your files, but will stay in the ring until decommissioned`,
     detail: joinSentences(

@@ -119,6 +119,7 @@ function describeAddition(
       headline: `K8ssandra will replicate only the system keyspaces to the new datacenter ${datacenter}`,
       help: `To include your own keyspaces, list them all in the annotation ${annotation} in this same edit`,
     }
+
   const keyspaces = cluster.keyspaces.filter(({ isSystem }) => !isSystem)
   const missing = keyspaces.filter(({ name }) => !requestedReplication.value.has(name))
   if (missing.length > 0)
@@ -128,6 +129,7 @@ function describeAddition(
       detail: `It will stop with an error. Replication factor 0 is valid for a keyspace that needs no replicas in ${datacenter}.`,
       help: `List every keyspace in the annotation ${annotation}`,
     }
+
   const replicated = [...requestedReplication.value].flatMap(([name, rf]) => (rf > 0 ? name : []))
   const level = keyspaces
     .filter(({ name }) => replicated.includes(name))
@@ -136,6 +138,7 @@ function describeAddition(
       ({ level, kinds }) =>
         kinds.includes('read') && !isLocalLevel(level) && level !== 'EACH_QUORUM' && level !== 'ALL',
     )?.level
+
   const targets = replicated.length > 0 ? msg`[keyspace|keyspaces] ${replicated}` : 'the system keyspaces'
   const steps = `K8ssandra will start datacenter ${datacenter}, add it to ${targets}, and rebuild its nodes`
   if (level === undefined)
@@ -144,6 +147,7 @@ function describeAddition(
       headline: steps,
       help: `Wait for the rebuild task to finish before you send clients to ${datacenter}`,
     }
+
   return {
     effect: 'breaks-later',
     headline: `Reads at ${level} may miss data until datacenter ${datacenter} is rebuilt`,

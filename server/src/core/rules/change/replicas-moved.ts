@@ -132,6 +132,7 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
   const { name } = pair.after
   const [oldKind, newKind] = [pair.before, pair.after].map(keyspace => getRingReplication(keyspace)?.kind)
   const repairCommand = `\`nodetool repair --full ${name}\``
+
   if (oldKind && newKind && oldKind !== newKind) {
     const losesData = listReplicationRisks(pair).some(({ kind }) => kind === 'data-lost')
     const withoutPlan = losesData
@@ -146,13 +147,18 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
       help: newKind === 'simple' ? withoutPlan : referToPlan(`change-strategy --keyspace ${name}`),
     }
   }
+
+  // Only a raise counts here: RF 3 → 5 does, but a datacenter that goes from no replicas to 3 does not.
   const raised = listAnyFactorChanges(pair).filter(({ before: oldRf, after: newRf }) => oldRf > 0 && newRf > oldRf)
   if (raised.length === 0) return undefined
   const rfChanges = raised.map(
     ({ datacenter, before, after }) => msg`${datacenter}${datacenter && ': '}${before} → ${after}`,
   )
   const datacenters = raised.flatMap(({ datacenter }) => datacenter ?? [])
+
+  // From RF 1 to 3, the two empty replicas are a quorum by themselves. From RF 2 to 3, the one empty replica is not.
   const canQuorumBeEmpty = raised.some(({ before: oldRf, after: newRf }) => newRf - oldRf >= computeQuorum(newRf))
+
   const resized = listResizedDatacenters(pair)
   const plan =
     newKind === 'simple'
@@ -163,6 +169,7 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
         )
   const [risk] = describeDataRisks(listReplicationRisks(pair))
   const repair = `${repairCommand} on each node${datacenters.length > 0 ? msg` of [datacenter|datacenters] ${datacenters}` : ''}`
+
   return {
     headline: `Keyspace ${name} gets a higher replication factor (${formatList(rfChanges)}), and the new replicas start empty`,
     detail: joinSentences(

@@ -70,6 +70,7 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
     ({ skippedBecause, isNewObject, operation }) =>
       !operation.script.isSchemaDump && skippedBecause && !(isNewObject && skippedBecause === 'create'),
   )
+
   for (const all of groupBy(skipped, ({ operation }) => operation).values()) {
     // The rejected part of a statement has a finding of its own, and no ALTER would be accepted either.
     if (all.some(({ obstacle }) => obstacle?.kind === 'rejected')) continue
@@ -78,12 +79,14 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       yield* checkObsoleteOption(edit, all[0]!)
       continue
     }
+
     const change =
       changes.find(other => other.action === 'changed' && !canAlter(other)) ??
       changes.find(({ obstacle }) => obstacle) ??
       changes[0]!
     const problem = describeSkippedChange(change, changes.length > 1)
     if (problem === undefined) continue
+
     const note =
       changes.some(isReviewedAsApplied) &&
       'The full comparison has other findings about this edit. They describe what will happen when you apply the change.'
@@ -142,6 +145,7 @@ function describeSkippedChange(
       detail: 'Your migration tool may also reject the file, because its checksum changed.',
       help: 'Restore the file, and put the statement in a new migration',
     }
+
   if (!canAlter(change))
     return {
       headline: `${capitalize(describeSchemaAttribute(change, String))} will stay the same in a running cluster`,
@@ -151,6 +155,7 @@ function describeSkippedChange(
           ? 'Restore the old type, and add a column with a new name'
           : `Restore the old definition, and create a new ${objectKind}${objectKind === 'table' ? ' and copy the data into it' : ''}`,
     }
+
   const isMigration = !getEmbedding(script.file) && isNumberedScript(script.file.path)
   // A plain CREATE outside the migrations cannot be run again, so it is read as a record of the intended schema.
   if (!conditional && !isMigration) return undefined

@@ -128,6 +128,7 @@ function checkTransactions(keyspace: Keyspace): readonly Violation[] {
   const transactions = listKeyspaceRequests(keyspace).flatMap(request =>
     (request.statements ?? []).flatMap(statement => (statement.hasDefaultSerialLevel ? { request, statement } : [])),
   )
+
   return [...groupBy(transactions, ({ statement }) => statement.statement!.code).values()].flatMap(
     (group): Violation | [] => {
       const {
@@ -135,12 +136,14 @@ function checkTransactions(keyspace: Keyspace): readonly Violation[] {
         statement,
       } = group[0]!
       if (listReplicaDatacenters(keyspace.cluster!, replication).length < 2) return []
+
       const needed = unique(
         evaluateWorkloadUses(keyspace)
           .filter(({ use }) => group.some(({ request }) => request.use === use))
           .flatMap(({ failures }) => failures.find(({ kind }) => kind === 'datacenter')?.critical ?? [])
           .map(({ datacenter }) => datacenter),
       )
+
       const effect = needed.length > 0 ? `fails when ${needed.join(' or ')} is unreachable` : 'crosses datacenters'
       const total = getTotalRf(replication)
       return {

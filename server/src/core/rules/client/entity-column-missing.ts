@@ -62,6 +62,7 @@ class User {
 function describeMissingColumn({ entity, column: { value, span }, isStated, table }: MissingColumn): Violation {
   const mapping = `Entity ${entity.className} maps column ${value}`
   const detail = 'Cassandra will reject each statement of the mapper that names this column.'
+
   const removal = table.findRemoval(value.toLowerCase())
   const similar = [...table.columns.keys()].find(name => toComparableName(name) === toComparableName(value))
   if (!removal && !isStated && similar)
@@ -71,6 +72,7 @@ function describeMissingColumn({ entity, column: { value, span }, isStated, tabl
       detail: `Without a naming strategy, Spring Data only lowercases the name of a field. ${detail}`,
       help: `Name the column in the field's annotation, as in ${code(`@Column("${similar}")`)}`,
     }
+
   if (!removal) {
     const intended = findClosestName(value, table.columns.keys())
     return {
@@ -84,6 +86,7 @@ function describeMissingColumn({ entity, column: { value, span }, isStated, tabl
       fixes: () => (isStated ? offerReplacement(span, intended?.match(/^\w+$/)?.[0]) : []),
     }
   }
+
   const script = baseName(resolveOrigin(removal.span).file.path)
   return {
     span,

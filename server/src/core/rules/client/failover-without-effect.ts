@@ -152,11 +152,15 @@ function* checkFailover(subject: ProfileSubject): Generator<ClientViolation> {
   const isOtherDriver = client.driver?.choosesLiveNodes ?? client.driver?.failsOverAtLocalLevels
   if (policy === 'custom' || isOtherDriver || local === undefined || second !== undefined) return
   if (maxNodes.kind !== 'known' || allowsLocalLevels.kind !== 'known' || consistency.kind !== 'known') return
+
   const outage = `Requests will fail while datacenter ${local} is down.`
   const basis = [maxNodes, allowsLocalLevels, consistency]
   const misplaced = [...client.options].find(
     ([option]) => /\bmax-?nodes-?per-?remote-?dc$/.test(option) && !option.endsWith(driverOptions.maxRemoteNodes),
   )
+
+  // At most one cause is reported, in this order: the option is at a path that the driver does not read, it allows no
+  // remote nodes although other failover options are set, the targets are unusable, or the client's level is local.
   if (misplaced && !maxNodes.span)
     yield {
       span: misplaced[1],
@@ -198,6 +202,7 @@ function* checkTargets(
   const { maxNodesPerRemoteDc, preferredRemoteDcs } = profile.loadBalancing
   const remote = listFailoverDatacenters(cluster, client, profile)
   if (!isClusterComplete(cluster)) return
+
   const span = locateSetting(client, maxNodesPerRemoteDc)
   if (remote.length === 0) {
     yield {
@@ -208,6 +213,8 @@ function* checkTargets(
     }
     return
   }
+
+  // An unknown name in `preferred-remote-dcs` is only an info, because the driver goes on to the next one.
   for (const { value, span: nameSpan = span } of preferredRemoteDcs)
     if (value !== '' && value !== local && !remote.includes(value))
       yield {
@@ -217,14 +224,17 @@ function* checkTargets(
         detail: 'The driver will skip it.',
         help: 'Correct or remove the name in `preferred-remote-dcs`',
       }
+
   const level = knownValue(profile.consistency)
   if (!target || level === undefined) return
+  // The driver goes to the first preferred datacenter that exists. Without one, it may pick any remote datacenter.
   const preferred = preferredRemoteDcs.find(({ value }) => remote.includes(value))?.value
   const isEmpty = (datacenter: string) => !hasReplicasIn(target.replication, datacenter)
   const empty = (preferred === undefined ? remote : [preferred]).filter(isEmpty)
   const usable = remote.find(datacenter => !isEmpty(datacenter))
   // At other levels, any coordinator can reach the replicas.
   if (empty.length === 0 || (usable !== undefined && !isLocalLevel(level))) return
+
   yield {
     span,
     effect: usable === undefined || isStated(profile.consistency) ? 'breaks-later' : 'informs',

@@ -102,14 +102,17 @@ function* checkContactPoints({ cluster, client, name }: ClientSubject): Generato
   const { contactPoints, span, profiles } = client
   const isResolved = contactPoints.every(point => findContactNodes(cluster.nodes, client, point).length > 0)
   if (client.hasUnknownContactPoints || client.usesPublishedPorts || client.isSetupJob || !isResolved) return
+
   const nodes = listContactNodes(cluster.nodes, client)
   const [local, second] = listLocalDatacenters(cluster, client, profiles[0])
   const contacted = listContactDatacenters(cluster, client)
   const isLocated =
     local !== undefined && second === undefined && nodes.every(node => node.location.datacenter.kind === 'known')
+
   const spare =
     cluster.datacenters.find(datacenter => datacenter.name === local)?.nodes.filter(node => !nodes.includes(node)) ?? []
   const fixes = () => createContactPointFixes(cluster, client, spare.slice(0, 2))
+
   if (isLocated && !contacted.includes(local))
     yield {
       span,

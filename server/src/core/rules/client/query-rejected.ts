@@ -61,11 +61,13 @@ find = SimpleStatement("SELECT email FROM users WHERE id = %s")
         const entities = [statementEntity(subject.parsed, `${kind} ${table?.name.text ?? ''} ${mismatch.kind}`)]
         yield { span: mismatch.span, ...describeCallMismatch(mismatch), entities }
       }
+
       if (!rejection) continue
       const { query, syntaxError, errors } = rejection
       const identify = (problem: string): Pick<Violation, 'entities'> => ({
         entities: [statementEntity(subject.parsed, `${query.kind} ${query.table?.name.text ?? ''} ${problem}`.trim())],
       })
+
       if (syntaxError) {
         const range = { start: Math.min(syntaxError.start, syntaxError.end - 1), end: syntaxError.end }
         yield {
@@ -76,6 +78,7 @@ find = SimpleStatement("SELECT email FROM users WHERE id = %s")
           ...identify(''),
         }
       }
+
       for (const error of errors)
         yield {
           ...withLiteralFixes(statement, toQueryViolation(error, locateInStatement(statement, error))),
@@ -84,6 +87,7 @@ find = SimpleStatement("SELECT email FROM users WHERE id = %s")
           ...(/\W/.test(error.replacement ?? '') && { fixes: () => [] }),
         }
     }
+
     for (const rejection of checkSchemaStatements(subject)) {
       const [head] = getSpanText(rejection.statement.span).split(/[(']/, 1)
       const name = `${head!.match(/\w+/g)!.join(' ')} ${rejection.kind === 'syntax' ? '' : rejection.error.kind}`

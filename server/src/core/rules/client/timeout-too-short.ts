@@ -127,6 +127,7 @@ function* checkTimeout({ cluster, client, profile, target, name }: ProfileSubjec
   const [clientDatacenter] = listLocalDatacenters(cluster, client, profile)
   if (!target || clientDatacenter === undefined || consistency.kind !== 'known') return
   if (timeout.kind !== 'known' || timeout.value <= 0) return
+
   const paxos = getClusterAnalysisInput(cluster).simulated.paxos ?? 'v1'
   // At a serial level, reads go through Paxos, and Cassandra rejects writes and lightweight transactions.
   const readsOnly = isSerialLevel(consistency.value)
@@ -138,13 +139,20 @@ function* checkTimeout({ cluster, client, profile, target, name }: ProfileSubjec
   }
   // At any other level, a read has the same minimum latency as a write.
   const plainMillis = getMinMillis(readsOnly ? 'serialRead' : 'write')
+
+  // The timeout should be at least twice the minimum latency. Lightweight transactions take longer than plain requests,
+  // so they are reported only if the plain requests have that margin.
   const isPlain = readsOnly || plainMillis * 2 > timeout.value
   const millis = isPlain ? plainMillis : getMinMillis('lwt')
   if (millis * 2 <= timeout.value || (!isPlain && serial.kind !== 'known')) return
+
+  // A timeout of 200 ms is certainly too short for a latency of 250 ms, but only tight for 150 ms. A tight one is
+  // reported only if the client sets both the timeout and the level.
   const isCertain = millis >= timeout.value
   const level = isPlain ? consistency : serial
   const isConfigured = timeout.span !== undefined && level.kind === 'known' && level.span !== undefined
   if (!isConfigured && !isCertain) return
+
   const requests = isPlain ? describeRequests(consistency.value) : `lightweight transactions at ${serialLevel}`
   yield {
     span: locateSetting(client, timeout, level),

@@ -84,10 +84,12 @@ spring:
     checkClients(cluster, function* ({ client, name }) {
       const { usesTls } = client
       if (usesTls.kind === 'unknown') return
+
       const isEnabled = usesTls.kind === 'known' && usesTls.value
       const used = listUsedNodes(cluster, client)
       const nodes = used.filter(node => knownValue(getClientEncryption(node)) === (isEnabled ? 'off' : 'on'))
       if (nodes.length === 0) return
+
       const isTotal = nodes.length === used.length
       const usesOldPrefix = ![...client.options.keys()].some(option => option.startsWith('spring.cassandra.'))
       const failure = isTotal ? 'The client will not connect.' : 'The client can use only the other nodes.'
@@ -95,6 +97,7 @@ spring:
         client.format === 'spring'
           ? `\`${usesOldPrefix ? 'ssl' : 'ssl.enabled'}\` to \`true\``
           : '`advanced.ssl-engine-factory.class`'
+
       yield {
         span: locateSetting(client, usesTls),
         effect: selectEffect({ isDefault: usesTls.kind === 'absent', isTotal }),

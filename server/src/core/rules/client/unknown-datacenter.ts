@@ -141,27 +141,36 @@ function isTypicalMistake(cluster: Cluster, name: string, nearMiss: string | und
 function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolation> {
   const { cluster, client, profile, name } = subject
   yield* checkMissingDatacenter(subject)
+
   const { localDatacenter, policy } = profile.loadBalancing
   const names = cluster.datacenters.map(datacenter => datacenter.name as string)
   const contacted = listContactDatacenters(cluster, client)
   if (localDatacenter.kind !== 'known' || !localDatacenter.span || policy === 'custom' || names.length === 0) return
   const { value, span } = localDatacenter
   if (names.includes(value)) return
+
+  // If the files show only some nodes, a replication map that has the name is evidence that the datacenter exists,
+  // unless the map's name looks like a mistake too.
   if (
     needsAssumedNodes(cluster) &&
     cluster.keyspaces.some(keyspace => listMapDatacenters(keyspace).includes(value)) &&
     !listUnmatchedDatacenters(cluster).some(({ name }) => name === value)
   )
     return
+
   const sameLetters = names.find(other => other.toLowerCase() === value.trim().toLowerCase())
   // The name may be that of nodes outside the workspace, unless it is a typical mistake.
   const isComplete = isClusterComplete(cluster)
   const nearMiss = getPreparation(cluster).hasAssumedNodes ? findNearMiss(value, names) : sameLetters
   if (!isComplete && !isTypicalMistake(cluster, value, nearMiss)) return
+
+  // The best suggestion is a near miss, then the one datacenter of the contact points or a similar name, and last the
+  // only datacenter of the cluster.
   const suggestion =
     nearMiss ??
     (contacted.length === 1 ? contacted[0] : findIntendedName(value, names)) ??
     (contacted.length === 0 && names.length === 1 ? names[0] : undefined)
+
   const failsOver = canFailOver(profile)
   const target = client.format === 'packaged' ? code(getOption(client)) : 'the local datacenter'
   yield {

@@ -110,6 +110,7 @@ const otherPorts: ReadonlyMap<number, string> = new Map([
 
 function* checkPorts({ cluster, client, name }: ClientSubject): Generator<ClientViolation> {
   if (client.usesPublishedPorts) return
+
   const wrong = client.contactPoints.flatMap(point => {
     const nodes = findContactNodes(cluster.nodes, client, point)
     const expected = findExpectedPort(nodes, point)
@@ -117,11 +118,15 @@ function* checkPorts({ cluster, client, name }: ClientSubject): Generator<Client
   })
   const [first] = wrong
   if (!first) return
+
+  // One finding covers all wrong contact points, and takes its wording from the first. A known port without a span is
+  // the driver's default, and a port that is not known was left out, as in `db1` for `db1:9042`.
   const { port, span } = first.point
   const isTotal = wrong.length === client.contactPoints.length && !client.hasUnknownContactPoints
   const isDefault = port.kind === 'known' && !port.span
   const purpose = port.kind === 'known' && otherPorts.get(port.value)
   const nodes = unique(wrong.flatMap(entry => entry.nodes))
+
   yield {
     span: (port.kind === 'known' && port.span) || span,
     effect: selectEffect({ isDefault, isTotal }),

@@ -101,6 +101,9 @@ workloads:
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)
     if (!cluster || !replication) return
+
+    // Each use of a level gets one finding, which lists all the client datacenters that are short of replicas. Those
+    // are the datacenters of its clients, and the ones that foretell.yaml names for failover.
     const groups = new Map<unknown, (WorkloadUseTolerance & { readonly healthyShortage: ReplicaShortage })[]>()
     const addShortage = (tolerance: WorkloadUseTolerance) => {
       const { healthyShortage } = tolerance
@@ -109,6 +112,7 @@ workloads:
       groups.set(tolerance.use, group)
       if (!group.some(({ client }) => client === tolerance.client)) group.push({ ...tolerance, healthyShortage })
     }
+
     const uses = evaluateWorkloadUses(keyspace)
     for (const tolerance of uses) {
       addShortage(tolerance)
@@ -122,9 +126,13 @@ workloads:
             failures: [],
           })
     }
+
     for (const group of preferDeclaredUses([...groups.values()])) {
       const first = group[0]!
       const { healthyShortage, workload, use } = first
+
+      // If the client's keyspace or local datacenter was only assumed, the finding rests on that assumption and says
+      // so.
       const assumed = listAssumedClientSettings(cluster).find(
         ({ noun, keyspace: name, clients }) =>
           name === keyspace.name &&
@@ -135,6 +143,7 @@ workloads:
         { cluster, keyspace: keyspace.name, replication, level: use.level },
         healthyShortage,
       )
+
       yield {
         ...locateWorkloadUse(first),
         restsOn: assumed ?? first,

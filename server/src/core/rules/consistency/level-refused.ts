@@ -157,6 +157,7 @@ function findRejection(
   level: string,
 ): Rejection | undefined {
   if (isConsistencyLevelRejected(kind, level)) return operationTexts[kind].rejection
+
   if (level === 'NODE_LOCAL') {
     const help = 'Use another consistency level'
     if (isCertainlyBefore(keyspace.version, '4.0')) return { detail: 'NODE_LOCAL needs Cassandra 4.0 or later.', help }
@@ -171,6 +172,7 @@ function findRejection(
       }
     )
   }
+
   const settingName = kind === 'read' ? 'read_consistency_levels_disallowed' : 'write_consistency_levels_disallowed'
   const guardrail = listLevelGuardrails(keyspace.cluster!).find(
     candidate =>
@@ -179,6 +181,7 @@ function findRejection(
       listCoordinators(keyspace, workload).includes(candidate.node),
   )
   if (!guardrail) return undefined
+
   return {
     detail: text`Node ${guardrail.node} lists this level in ${settingName}.`,
     help: msg`Use another consistency level, or remove ${level} from ${settingName}`,

@@ -74,6 +74,7 @@ workloads:
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)
     if (!cluster || !replication) return
+
     const serialUses = getWorkloads(keyspace).flatMap(workload =>
       workload.uses
         .filter(({ level, kinds }) => level === 'LOCAL_SERIAL' && kinds.includes('serial'))
@@ -84,6 +85,7 @@ workloads:
     const datacenters = unique(serialUses.flatMap(({ workload }) => workload.clients)).filter(hasReplicas)
     const first = serialUses.find(({ workload }) => workload.clients.some(hasReplicas))
     if (!first || datacenters.length < 2) return
+
     const location = locateConsistencyLevel(first.workload, first.use, 'serial')
     yield {
       span: location.span,

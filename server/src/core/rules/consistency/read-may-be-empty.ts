@@ -87,20 +87,27 @@ workloads:
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)
     if (!cluster || !replication) return
+
     const joining = findJoiningNodes(cluster).datacenters
     const withReplicas = listReplicaDatacenters(cluster, replication)
     // A keyspace without replicas elsewhere has nothing to rebuild from.
     if (joining.size === 0 || withReplicas.every(name => joining.has(name))) return
+
     const isPopulated = (name: string) => !joining.has(name) && getDatacenterRf(replication, name) > 0
     for (const workload of getWorkloads(keyspace))
       for (const use of workload.uses) {
         const clients = listEmptyReadClients(workload, use)
         if (clients.length === 0) continue
+
+        // `localLevel` is undefined if the level is already local. Such a read goes to the client's own datacenter, so
+        // it finds no rows for certain. At a level such as ONE, the coordinator may pick a replica in any joining
+        // datacenter.
         const kinds = use.kinds.filter(kind => kind !== 'write')
         const localLevel = toLocalLevel(use.level)
         const empty = localLevel ? withReplicas.filter(name => joining.has(name)) : clients
         const move = !clients.every(isPopulated) && 'connect the clients to a datacenter with the data'
         const steps = [move, localLevel && `use ${localLevel}`].filter(step => typeof step === 'string')
+
         yield {
           ...locateConsistencyLevel(workload, use, kinds[0]),
           headline: joinSentences(

@@ -117,6 +117,7 @@ workloads:
   *check(keyspace) {
     const replication = getRingReplication(keyspace)
     if (!keyspace.cluster || !replication) return
+
     const reported: StaleRead[] = []
     for (const workload of getWorkloads(keyspace)) {
       const staleReads = listStaleReads(workload)
@@ -124,12 +125,14 @@ workloads:
       const strong = workload.config?.strong
       if (!stale || !(strong || isWorthAnInfo(stale))) continue
       reported.push(stale)
+
       const { read, write } = stale
       const problem = describeStaleRead(replication, stale)
       const location = locateConsistencyLevel(workload, read.use, 'read')
       const writeSpan = locateConsistencyLevel(write.workload, write.use, 'write').span
       const holdsLocally = strong === true && staleReads.every(({ cause }) => cause === 'other-datacenter')
       const isOnlyWriter = staleReads.every(pair => pair.write.workload === workload)
+
       yield {
         span: location.span,
         goal: { keyspace, workload: isOnlyWriter ? workload : undefined },
@@ -142,6 +145,7 @@ workloads:
         relatedEntities: [workloadEntity(keyspace)],
       }
     }
+
     yield* checkStatements(keyspace, replication, reported)
   },
 })

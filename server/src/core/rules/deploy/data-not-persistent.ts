@@ -130,6 +130,9 @@ function checkData(
   const headline = `The data is not on a persistent volume, and will be lost when the ${unit} is removed`
   const isImageFolder = data.directory.startsWith(`${container.storageFolder}/`)
   const mountPoint = code(isImageFolder ? container.storageFolder.replace(/\/data$/, '') : data.directory)
+
+  // A volume that looks meant for the data but holds none, such as one at /var/lib/casandra, has the wrong mount point.
+  // That is a mistake even in a test setup.
   const usedVolumes = directorySettings.flatMap(setting => listStorageLocations(node, setting).map(at => at.volume))
   const misplaced = container.volumes.find(volume => !usedVolumes.includes(volume) && isMeantForData(volume))
   if (misplaced && !data.volume)
@@ -144,9 +147,13 @@ function checkData(
       help: `${copyFirst} mount the volume at ${mountPoint}`,
       cause: `${misplaced.target} ${data.directory}`,
     }
+
   const commitLog = listStorageLocations(node, 'commitlog_directory').find(isPersistent)?.volume
-  // Such a cluster is a test or a demo.
+  // A cluster on one machine without any persistent volume is a test or a demo.
   if (isOnOneMachine && !commitLog) return undefined
+
+  // A temporary volume for the data, or a persistent one for the commit log alone, gets a warning. No volume at all is
+  // only an info.
   const isChartValue = node.deployed!.helm !== undefined && data.volume !== undefined
   return {
     span: data.volume?.spans.at(-1) ?? (commitLog ? findTargetSpan(commitLog) : node.deployed!.span),

@@ -97,12 +97,15 @@ interface ClusterDnsName {
 function checkPodSeed(pod: PodFacts, seed: ResolvedSeed, workloads: Workloads): SeedNameProblem | undefined {
   const labels = seed.entry.value.host.toLowerCase().split('.')
   const first = labels[0]!
+
   if (pod.hostDnsSpan && labels.length > 1 && (labels.includes('svc') || typeof seed.target !== 'string'))
     return {
       reason: 'A pod with `hostNetwork: true` uses the DNS server of its host, which does not know pods or Services.',
       help: 'Set `dnsPolicy: ClusterFirstWithHostNet`',
       related: [{ span: pod.hostDnsSpan, message: 'host network' }],
     }
+
+  // The name starts with a Service, as in `cassandra.prod.svc.cluster.local`.
   if (first === pod.governingService || pod.services.some(({ name }) => name.value === first))
     return checkServiceName(pod, seed, {
       podName: undefined,
@@ -110,16 +113,23 @@ function checkPodSeed(pod: PodFacts, seed: ResolvedSeed, workloads: Workloads): 
       namespace: labels[1],
       suffix: labels.slice(2),
     })
+
+  // Otherwise it may start with a pod of a StatefulSet, as in `cassandra-0.cassandra.prod.svc.cluster.local`.
   const pods = /-\d{1,9}$/.test(first) ? workloads.get(first.slice(0, first.lastIndexOf('-'))) : undefined
   // A workload with the pod's own name, such as a Deployment for each node, has a Service of that name.
   if (workloads.has(first)) return undefined
   if (!pods) return seed.target === 'name' ? checkUnknownName(pod, labels) : undefined
+
+  // In `cassandra-0.cassandra.svc.cluster.local`, the namespace is missing, so `svc` is in its place.
   const [, service, namespace, ...suffix] = labels
   if (namespace === 'svc' || suffix.join('.') === 'cluster.local')
     return seed.target === 'name' ? reportMissingLabel(pods[0]!.deployed!.pod!, labels) : undefined
+
   const name = { podName: first, service, namespace, suffix }
   const inNamespace = pods.filter(node => isInNamespace(node.deployed!.pod!, namespace ?? pod.namespace))
   const owner = (inNamespace[0] ?? pods[0]!).deployed!.pod!
+
+  // A name such as `cassandra-0.example.com` may be in an outside DNS zone, and is not checked.
   const isClusterName = namespace === undefined || suffix[0] === 'svc' || typeof seed.target !== 'string'
   if (!isClusterName && !(suffix.length === 0 && service === owner.governingService)) return undefined
   return inNamespace.length === 0 ? reportNamespace(owner, name) : checkPodName(owner, inNamespace, name)
@@ -131,6 +141,7 @@ function checkUnknownName(pod: PodFacts, labels: readonly string[]): SeedNamePro
   const [first = '', service, ...domain] = labels
   const ordinal = /-\d{1,9}$/.exec(first)?.[0]
   if (governingService === undefined) return undefined
+
   if (ordinal === undefined) {
     const isClusterName = namespace !== undefined && service === namespace && domain[0] === 'svc'
     if (!isClusterName || !services.some(({ name }) => name.value === governingService)) return undefined
@@ -142,11 +153,13 @@ function checkUnknownName(pod: PodFacts, labels: readonly string[]): SeedNamePro
       mayResolve: true,
     }
   }
+
   const seedWorkload = first.slice(0, -ordinal.length)
   const isRenamed =
     isKustomized && service !== undefined && workloadName.includes(seedWorkload) && governingService.includes(service)
   const isClusterName = isInNamespace(pod, domain[0]) && (domain[1] ?? 'svc') === 'svc'
   if (!isClusterName || !(isRenamed || service === governingService)) return undefined
+
   const replacement = [workloadName + ordinal, governingService, ...domain].join('.')
   return {
     reason: msg`The StatefulSet in these files is named ${code(workloadName)}, not ${code(seedWorkload)}.`,

@@ -80,6 +80,7 @@ spec:
 `,
   *check(cluster) {
     const checkSeedName = createSeedNameChecker(cluster)
+
     // The replicas of a service or workload have the same declaration and the same seeds.
     const containers = cluster.nodes.filter(node => node.deployed?.container)
     for (const nodes of groupBy(containers, node => node.deployed!.span).values()) {
@@ -90,11 +91,13 @@ spec:
           ([entry]) => entry.value.text !== '' && !isMalformedHost(entry.value.host) && !isOwnAddress(entry.span, node),
         )
         .map(([entry, targets]) => ({ entry, problem: checkSeedName(node, targets[0]!) }))
+
       const hasUsableSeed = checked.some(({ problem }) => !problem)
       const faulty = checked.flatMap(({ entry, problem }) =>
         problem && !(hasUsableSeed && problem.mayBeExternal) ? [{ entry, problem }] : [],
       )
       if (!faulty[0]) continue
+
       const { entry, problem } = faulty[0]
       const replacements = new Map(faulty.map(seed => [seed.entry.value.host, seed.problem.replacement]))
       yield {

@@ -82,6 +82,7 @@ AllowedIPs = 10.20.1.11/32
     const lowPhiNodes = cluster.nodes.filter(hasLowPhi)
     const first = lowPhiNodes[0]
     if (!first || !cluster.mesh) return
+
     const peersWithoutKeepalive = cluster.mesh.interfaces.flatMap(iface =>
       iface.node && cluster.nodes.includes(iface.node)
         ? iface.peers.filter(
@@ -91,6 +92,7 @@ AllowedIPs = 10.20.1.11/32
     )
     const peer = peersWithoutKeepalive[0]
     if (!peer) return
+
     const phi = getNumberSetting(first, 'phi_convict_threshold')
     const values = new Set(lowPhiNodes.map(node => knownValue(getNumberSetting(node, 'phi_convict_threshold'))!))
     const value = Math.min(...values)

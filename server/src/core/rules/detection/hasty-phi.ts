@@ -73,11 +73,13 @@ phi_convict_threshold: 12
 `,
   *check(cluster) {
     if (!hasSeveralDatacenters(cluster) || (cluster.datacenters.length > 1 && areOnOneMachine(cluster.nodes))) return
+
     const listNodesWithPhi = (min: number, max: number) =>
       cluster.nodes.filter(node => {
         const phi = knownValue(getPhi(node))
         return phi !== undefined && phi >= min && phi < max
       })
+
     for (const [nodes, effect] of [
       [listNodesWithPhi(1, 8), 'breaks-later'],
       [listNodesWithPhi(8, 10), 'informs'],
@@ -85,6 +87,7 @@ phi_convict_threshold: 12
       const sharedSpans = listSpansByFile(nodes, node => findFactSpan(getPhi(node)))
       const [first, ...rest] = sharedSpans
       if (!first) continue
+
       const values = new Set(nodes.map(node => knownValue(getPhi(node))!))
       const phi = Math.min(...values)
       yield {

@@ -65,6 +65,7 @@ disk_failure_policy: stop
         fixes: () => [{ title: 'Set commit_failure_policy to stop', safe: false, edits: [{ span, newText: 'stop' }] }],
       }
     }
+
     const policy = getStringSetting(node, 'disk_failure_policy')
     if (policy.kind === 'known' && policy.value.toLowerCase() === 'ignore' && policy.span) {
       const { span } = policy
@@ -78,6 +79,7 @@ disk_failure_policy: stop
         fixes: () => [{ title: 'Set disk_failure_policy to stop', safe: false, edits: [{ span, newText: 'stop' }] }],
       }
     }
+
     if (policy.kind === 'known' && policy.value === 'ignore' && !policy.span && node.yaml?.root)
       yield {
         span: node.span,

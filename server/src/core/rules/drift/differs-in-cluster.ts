@@ -103,6 +103,7 @@ authenticator: PasswordAuthenticator
     for (const { name, groups } of findSettingMismatches(cluster.nodes, settingsToCompare)) {
       const [majority, ...minorities] = groups
       const example = majority!.nodes.find(({ span }) => span) ?? majority!.nodes[0]!
+
       for (const minority of minorities) {
         const outlier = minority.nodes.find(({ span }) => span) ?? minority.nodes[0]!
         yield {
@@ -128,6 +129,7 @@ authenticator: PasswordAuthenticator
         }
       }
     }
+
     const [majority, ...minorities] = groupByTopologyFile(cluster.nodes)
     for (const minority of minorities) {
       const [outlier] = minority.nodes

@@ -114,9 +114,11 @@ phi_convict_threshold: 8
   *check(datacenter) {
     const { nodes } = datacenter
     if (nodes.length < 3) return
+
     for (const { name, groups } of findSettingMismatches(nodes, settingsToCompare)) {
       const [majority, ...minorities] = groups
       if (!isTwoThirdsMajority(majority!, nodes)) continue
+
       const example = majority!.nodes.find(({ span }) => span) ?? majority!.nodes[0]!
       for (const minority of minorities) {
         const outlier = minority.nodes.find(({ span }) => span) ?? minority.nodes[0]!
@@ -126,6 +128,7 @@ phi_convict_threshold: 8
           minorityValue: formatNodeSettingValue(outlier, name),
           majorityValue: formatNodeSettingValue(example, name),
         }
+
         yield {
           ...createViolation(datacenter, minority, majority!, difference),
           fixes: () => {
@@ -138,6 +141,7 @@ phi_convict_threshold: 8
         }
       }
     }
+
     for (const { name, subject, getFact, format } of otherProperties) {
       const [majority, ...minorities] = groupNodesByValue(nodes, getFact)
       if (!majority || !isTwoThirdsMajority(majority, nodes)) continue

@@ -132,6 +132,7 @@ function* checkSimpleStrategy(
     const colocated = findRacksWithAllReplicas(ring, replication)
     const [rackIndex] = colocated.racks
     if (rackIndex === undefined) return
+
     const rack = topology.racks[rackIndex]!
     const portion = colocated.share === undefined ? 'some' : formatShare(colocated.share)
     const rackLabel = msg`rack ${rack.name} in datacenter ${topology.datacenters[rack.datacenter]}`
@@ -147,9 +148,11 @@ function* checkSimpleStrategy(
     )
     return
   }
+
   const replicas = Math.min(replication.rf.total, cluster.nodes.length)
   const largeRack = listRacks(cluster).find(({ rack }) => rack.nodes.length >= replicas)
   if (!largeRack || replicas < 2) return
+
   yield createViolation(
     keyspace,
     addStrategyAdvice(

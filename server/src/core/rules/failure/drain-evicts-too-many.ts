@@ -87,6 +87,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'da
 `,
   *check(cluster) {
     const reported = new Set<DisruptionBudget>()
+
     // Each budget alone, and then the budgets of each datacenter together.
     const groups = [...groupBy(cluster.nodes, getBudget).values(), ...cluster.datacenters.map(({ nodes }) => nodes)]
     for (const group of groups) {
@@ -94,9 +95,11 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'da
       const budgets = unique(nodes.map(node => getBudget(node)!))
       const evictions = sumBy(budgets, budget => budget.evictions)
       if (evictions < 2 || budgets.some(budget => reported.has(budget))) continue
+
       const requests = listTolerantRequests(cluster).filter(request => canDrainBreak(cluster, nodes, request))
       if (requests.length === 0) continue
       for (const budget of budgets) reported.add(budget)
+
       const [first, ...others] = budgets
       const { level, keyspace, toleratedNodes } = requests[0]!
       const subject =

@@ -60,11 +60,13 @@ CREATE KEYSPACE shop WITH replication =
 `,
   *check(cluster) {
     if (!countNodesByDatacenter(cluster)?.size) return
+
     // Broken routes, roles and replicas that are still empty have their own rules.
     const basis = {
       ...asGiven(cluster),
       simulated: omitTopologyChanges(omitNetwork(getSimulatedCluster(asGiven(cluster)))),
     }
+
     const pending = new Map(cluster.keyspaces.map(keyspace => [keyspace.name as string, keyspace]))
     for (const request of listExpectedRequests(cluster).requests) {
       const keyspace = pending.get(request.keyspace)
@@ -72,6 +74,7 @@ CREATE KEYSPACE shop WITH replication =
       const { result, outcome } = assessRequest({ basis, failure: noFailure, dependencies: 'none' }, request) ?? {}
       if (result !== 'fails' || !outcome || outcome.freshness || !isReplicationStatementAccepted(keyspace)) continue
       pending.delete(keyspace.name)
+
       const { level, client, workload } = request
       const { replication, name } = keyspace
       const shortfall = findLargestShortfall(outcome)

@@ -109,6 +109,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
       const worst = failures.find(failure => failure.certainty !== 'possible') ?? failures[0]!
       const datacenters = unique(failures.map(failure => failure.datacenter))
+
       const replication = getRingReplication(keyspace)!
       const request = {
         cluster: keyspace.cluster!,
@@ -117,6 +118,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         level: use.level,
       }
       const shortages = failures.map(({ short }) => short)
+
       const isUncertain = worst.certainty === 'possible'
       const modal = isUncertain ? 'may' : 'will'
       const where =
@@ -127,6 +129,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       const advice = worst.isOnlyCoordinator
         ? { help: `Add nodes to ${worst.datacenter}, or let its clients fail over to another datacenter` }
         : adviseOnNodeFailure(request, shortages)
+
       const violation: Violation = {
         ...locateWorkloadUse(uses[0]!),
         effect: isUncertain ? 'informs' : 'breaks-later',
@@ -145,6 +148,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         help: advice.help,
         ...getFailureEntities(keyspace, uses, failures),
       }
+
       const isAboutRf = !worst.isOnlyCoordinator && use.level !== 'ALL'
       yield* moveToWeakFactor(violation, workload, isAboutRf ? datacenters : undefined)
     }

@@ -111,10 +111,12 @@ workloads:
 `,
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return
+
     for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'tunnel')) {
       const { workload, use, failures: failuresByKind } = uses[0]!
       const failures = uses.flatMap(tolerance => tolerance.failures[0]!.critical)
       const tunnels = unique(failures.flatMap(({ units }) => units))
+
       const firstFailure = failures[0]!
       const splitsDatacenter = firstFailure.short.datacenter === firstFailure.datacenter
       const tunnel = tunnels.length === 1 ? 'This tunnel' : `Tunnel ${firstFailure.units[0]}`
@@ -123,6 +125,7 @@ workloads:
           .filter(({ kind }) => kind === 'gateway')
           .flatMap(({ critical }) => critical.flatMap(({ units }) => units)),
       )
+
       yield {
         ...locateWorkloadUse(uses[0]!),
         restsOn: uses[0],

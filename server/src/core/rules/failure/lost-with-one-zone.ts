@@ -77,6 +77,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     const { cluster, name } = datacenter
     const zones = [...groupBy(datacenter.nodes, getZone)].flatMap(([zone, nodes]) => (zone ? { zone, nodes } : []))
     if (zones.length < 2) return
+
     const requests = listTolerantRequests(cluster).filter(
       ({ client, level }) => client === name || !isLocalLevel(level),
     )
@@ -86,6 +87,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       return failing.length > 0 ? { zone, nodes, failing } : []
     })
     if (!first) return
+
     const { zone, nodes, failing } = first
     const { level, keyspace, workload } = failing[0]!
     yield {

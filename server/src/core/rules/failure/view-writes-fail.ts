@@ -59,6 +59,7 @@ CREATE TABLE shop.by_customer (customer text, id uuid, PRIMARY KEY (customer, id
     const { cluster } = keyspace
     const views = findKeyspaceViews(keyspace)
     if (!cluster || !views) return
+
     const [first] = (['node', 'rack', 'zone'] as const).flatMap(kind =>
       listKeyspaceRequests(keyspace).flatMap(request => {
         const options = { upTo: 1, units: 'avoidable', dependencies: 'views' } as const
@@ -69,6 +70,7 @@ CREATE TABLE shop.by_customer (customer text, id uuid, PRIMARY KEY (customer, id
       }),
     )
     if (!first) return
+
     const {
       kind,
       request: { level, commitLevel = level, workload },

@@ -57,11 +57,13 @@ CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;
     const { cluster, tables, name } = keyspace
     const window = cluster ? getLongestHintWindow(cluster).millis : undefined
     if (window === 0) return
+
     for (const table of tables) {
       const { gcGraceSeconds } = table
       if (gcGraceSeconds.kind !== 'known' || !gcGraceSeconds.span) continue
       const seconds = gcGraceSeconds.value
       if (seconds !== 0 && (window === undefined || seconds * 1000 >= window)) continue
+
       const span = gcGraceSeconds.span
       const tableName = `${name}.${table.name.value}`
       yield {

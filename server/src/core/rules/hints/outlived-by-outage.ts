@@ -52,6 +52,7 @@ longestOutage: 2h
   *check(cluster) {
     const outage = cluster.config.longestOutageMillis
     if (!outage) return
+
     const affectedNodes: Node[] = []
     let minWindow: number | undefined
     let minWindowNode: Node | undefined
@@ -62,10 +63,12 @@ longestOutage: 2h
       if (minWindow === undefined || nodeWindow < minWindow) [minWindow, minWindowNode] = [nodeWindow, node]
     }
     if (minWindow === undefined || !minWindowNode) return
+
     const tables = cluster.keyspaces.filter(keyspace => !keyspace.isSystem).flatMap(keyspace => keyspace.tables)
     const tablesAtRisk = tables.filter(
       table => (knownValue(table.gcGraceSeconds) ?? defaultGcGraceSeconds) * 1000 < outage.value,
     )
+
     const setting = getNumberSetting(minWindowNode, 'max_hint_window')
     yield {
       span: outage.span,

@@ -63,6 +63,7 @@ hinted_handoff_disabled_datacenters: [dc1]
       findFactSpan(getBooleanSetting(node, 'hinted_handoff_enabled')),
     )
     const [first, ...rest] = sharedSpans
+
     if (first)
       yield {
         span: first.span,
@@ -83,12 +84,14 @@ hinted_handoff_disabled_datacenters: [dc1]
           },
         ],
       }
+
     const datacenterNames = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))
     const reported = new Set<string>()
     for (const node of cluster.nodes)
       for (const { value, span } of getHintDisabledDatacenters(node)) {
         if (!datacenterNames.has(value) || reported.has(value)) continue
         reported.add(value)
+
         yield {
           span,
           effect: 'informs',

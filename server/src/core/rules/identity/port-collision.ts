@@ -87,9 +87,13 @@ function collectListeners(node: Node): Listener[] {
         ...(mayShareWith ? { mayShareWith } : {}),
       })
   }
+
   const listenAddress = knownValue(node.addresses.listen)
   const rpcAddress = knownValue(node.addresses.rpc)
   addListener('storage_port', getNumberSetting(node, 'storage_port'), listenAddress)
+
+  // Before 4.0, encrypted traffic has a port of its own. Since 4.0, that port is open only if the legacy option enables
+  // it, and it may be the same as storage_port.
   const encrypted = (knownValue(getInternodeEncryption(node)) ?? 'none') !== 'none'
   if (isBefore40 && encrypted)
     addListener('ssl_storage_port', getNumberSetting(node, 'ssl_storage_port'), listenAddress)
@@ -98,6 +102,7 @@ function collectListeners(node: Node): Listener[] {
     knownValue(getBooleanSetting(node, 'server_encryption_options.legacy_ssl_storage_port_enabled', false)) === true
   )
     addListener('ssl_storage_port', getNumberSetting(node, 'ssl_storage_port'), listenAddress, 'storage_port')
+
   if (knownValue(getBooleanSetting(node, 'start_native_transport')) === true) {
     addListener('native_transport_port', getNumberSetting(node, 'native_transport_port'), rpcAddress)
     if (knownValue(getClientEncryption(node)) === 'on' || knownValue(getClientEncryption(node)) === 'optional')
@@ -108,8 +113,12 @@ function collectListeners(node: Node): Listener[] {
         'native_transport_port',
       )
   }
+
+  // This is the port of Thrift, which 4.0 removed.
   if (isBefore40 && knownValue(getBooleanSetting(node, 'start_rpc')) === true)
     addListener('rpc_port', getNumberSetting(node, 'rpc_port'), rpcAddress)
+
+  // JMX listens only on localhost, unless cassandra-env.sh always sets a remote port.
   const jmxPort = node.environmentScript?.assignments.findLast(
     assignment => assignment.name === 'JMX_PORT' && assignment.unconditional && !assignment.placeholder,
   )

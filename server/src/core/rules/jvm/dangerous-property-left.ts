@@ -42,6 +42,7 @@ export default defineRule({
     for (const { name, unsafeValue, consequence, keepsNodeOffline } of dangerousJvmProperties) {
       const flag = properties.get(`cassandra.${name}`)
       if (!flag || flag.placeholder || !unsafeValue.test(flag.value)) continue
+
       yield {
         span: flag.span,
         ...(keepsNodeOffline ? { appliesTo: 'all' } : {}),

@@ -69,8 +69,10 @@ Xss1m
         yield* checkUnreadFile(node, file)
         continue
       }
+
       for (const line of file.lines) {
         if (line.passedToJvm || line.placeholder || !line.unconditional) continue
+
         const isIndented = line.text.startsWith('-')
         if (!isIndented && !/^(?:X|D|XX:|ea\b|javaagent)/.test(line.text)) {
           yield {
@@ -83,6 +85,7 @@ Xss1m
           }
           continue
         }
+
         yield {
           span: line.span,
           headline: `"${redactJvmFlag(line.text)}" has no effect because the line does not start with a dash`,
@@ -103,6 +106,7 @@ Xss1m
         }
       }
     }
+
     yield* checkOverriddenFlags(node)
     yield* checkLateHeapSize(node)
     yield* checkSettingProperties(node)

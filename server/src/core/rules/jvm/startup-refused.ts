@@ -158,6 +158,7 @@ function* checkRejectedOptions(node: Node, options: readonly RejectedJavaOption[
       const refusal = linePrefix
         ? explainSplitJvmOption(isSecret ? '•••' : flag.text, linePrefix)
         : explainJavaOptionError(error, java)
+
       const violation = {
         ...createViolation(node, flag.span, refusal),
         ...(isSecret && {
@@ -169,9 +170,11 @@ function* checkRejectedOptions(node: Node, options: readonly RejectedJavaOption[
 
       continue
     }
+
     const key = `${java} ${flag.file.path}`
     addToGroup(removedByFile, key, rejected)
   }
+
   for (const group of removedByFile.values()) {
     const { flag, java } = group[0]!
     const names = group.map(({ error }) => error.name)

@@ -77,6 +77,7 @@ DN  172.18.0.3  12 GiB  16      100.0%            ...      rack1
         entities: [cluster.datacenters.find(({ name }) => name === datacenter) ?? cluster],
       }
       const counts = msg`${members.length} [member|members], but the files declare ${declared.length}`
+
       if (leftovers.length > 0)
         yield {
           ...common,

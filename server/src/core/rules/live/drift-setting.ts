@@ -124,12 +124,19 @@ function findDrift(node: Node, name: string, { value, span }: Known<SettingValue
     const running = output && findObservedSetting([output], name)?.value
     return running === undefined || !isComparable(running) ? undefined : !isSameValue(name, running, value)
   }
+
   const [differsNow, differedAtStart] = [differsIn(table), differsIn(log)]
   if (!(differsNow ?? differedAtStart)) return undefined
+
   const output = (differsNow ? table : log)!
   const isExplicit = span !== undefined && !isDeploymentDefault(span)
+  // The node started with another value, so the file has changed since. If the file does not set the value, the
+  // difference may instead come from a default that Foretell has wrong.
   if (differedAtStart) return isExplicit || hasReliableDefaults(node) ? { output, cause: 'file-changed' } : undefined
   if (isComputedAtStartup(name, value)) return undefined
+
+  // If the file matched at startup, someone changed the running node, which only a live setting allows. Without a log
+  // (`differedAtStart` is undefined), either side may have changed.
   const isLive =
     getSettingActivation(node.version.series, name).when === 'live' || name === 'hinted_handoff_disabled_datacenters'
   if (differedAtStart === false) return isLive ? { output, cause: 'node-changed' } : undefined
@@ -141,17 +148,20 @@ function* checkSetting(node: Node, name: string): Iterable<Violation> {
   if (skippedSettingPattern.test(name) || configured.kind !== 'known' || !isComparable(configured.value)) return
   const drift = findDrift(node, name, configured)
   if (!drift) return
+
   const { output, cause } = drift
   const command =
     name === 'hinted_handoff_disabled_datacenters' && String(configured.value) === ''
       ? { tool: 'nodetool', call: 'nodetool enablehintsfordc' }
       : getSettingActivation(node.version.series, name).command
+
   const printed = findPrintedSetting(output, name)!
   const fileName = getNodeSettingName(node, name)
   const fileText = knownValue(getRawNodeSetting(node, name))
   const runningText = output.settings.find(setting => setting.name.value === fileName)?.value.value
   const shownName = runningText === undefined ? printed.name : fileName
   const application = command?.tool === 'nodetool' ? code(command.call) : 'a restart'
+
   yield {
     span: configured.span ?? node.span,
     ...describeSettingDrift(node, {

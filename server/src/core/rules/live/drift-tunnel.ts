@@ -177,6 +177,7 @@ function reportUndeclaredPeer(iface: MeshInterface, running: WireGuardPeerRecord
 function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: WireGuardOutput): Iterable<Violation> {
   const { iface, section } = peer
   const terms = getWireGuardTerms(iface.file)
+
   const report = (
     key: WireGuardSettingName,
     problem: Omit<ViolationText, 'help'>,
@@ -204,10 +205,12 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
           : [],
     }
   }
+
   const describeDifference = (setting: string, inInterface: string, inFile: string) => ({
     headline: `This file and ${describeInterface(iface)} differ in the ${setting} of ${describePeer(peer)}`,
     detail: joinSentences(`The running peer has ${inInterface}, but this file sets ${inFile}.`, consequence),
   })
+
   const difference = comparePrefixes(peer, running)
   if (difference)
     yield report(
@@ -219,6 +222,7 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
       running.allowedIps.span,
       running.allowedIps.value.join(', '),
     )
+
   // The keepalive is the last line of a peer, so it is the first to be cut off.
   const isLastLineMissing = running.span.end === running.span.file.text.length || output.isIncomplete
   const [keepalive, runningKeepalive] = [knownValue(section.keepalive) ?? 0, running.keepaliveSeconds?.value ?? 0]
@@ -233,6 +237,8 @@ function* comparePeer(peer: MeshPeer, running: WireGuardPeerRecord, output: Wire
       running.keepaliveSeconds?.span ?? running.span,
       String(runningKeepalive),
     )
+
+  // The output shows only whether the peer has a preshared key. A hook may set one that the file does not have.
   const hasKey = section.presharedKey.kind === 'known' && !section.presharedKey.value.isZero
   if (section.presharedKey.kind !== 'unknown' && hasKey !== running.hasPresharedKey && !hasHook(iface, /preshared-key/))
     yield report(

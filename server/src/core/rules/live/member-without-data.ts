@@ -85,12 +85,14 @@ UJ  10.20.1.14  70 KiB   16      ?                 ...      r3
     const outputs = cluster.observed?.outputs ?? []
     const output = outputs.find(({ kind }) => kind === 'status') ?? outputs.find(({ kind }) => kind === 'ring')
     if (!output || isSettingsOutput(output)) return
+
     for (const { name, empty, isWhole, density } of listEmptyMembers(output)) {
       const first = empty[0]!
       const span = first.address?.span ?? first.span
       const entities = [cluster.datacenters.find(datacenter => datacenter.name === name) ?? cluster]
       const addresses = empty.map(({ address }) => address?.value ?? '?')
       const load = `The load of ${addresses[0]} is ${formatBytes(first.loadBytes!)}, where its peers suggest ${formatBytes(density * getShare(first))}.`
+
       const replicated = isWhole ? findReplicatedKeyspaces(cluster, output, name) : 'all'
       if (replicated === 'all')
         yield {

@@ -34,16 +34,19 @@ const normalize = (text: string): string =>
 export function* checkNestedSettings(node: Node, hasReliableDefaults: boolean): Iterable<Violation> {
   const table = node.observed?.tableSettings
   if (!table) return
+
   for (const name of nestedSettings) {
     // Cassandra 4.0 prints `server_encryption_options_client_auth`.
     const oldName = name.replace(/\.(?:require_)?/, '_')
     const running = (findPrintedSetting(table, name) ?? findPrintedSetting(table, oldName))?.value
     const configured = getSetting(node, name)
     if (!running || !/^\w{1,20}$/.test(running.value) || configured.kind !== 'known') continue
+
     const { span } = configured
     const value = String(configured.value)
     const isReliable = hasReliableDefaults || (span !== undefined && !isDeploymentDefault(span))
     if (!isReliable || normalize(value) === normalize(running.value)) continue
+
     yield {
       span: span ?? node.span,
       effect: 'breaks-later',
@@ -76,15 +79,18 @@ export function* checkSeeds(node: Node, outputs: readonly SettingsOutput[]): Ite
   const seeds = knownValue(node.seeds) ?? []
   const [first, last] = [seeds[0], seeds.at(-1)]
   if (!running || !first || !last || isDeploymentDefault(first.span)) return
+
   const configured = seeds.map(({ value }) => value.text).filter(text => text !== '')
   const toKey = (entries: readonly string[]) =>
     unique(entries.map(entry => entry.toLowerCase().replace(/:7000$/, '')))
       .sort()
       .join()
+
   // A container's entry point replaces the default seed, and may resolve host names.
   const mayBeRewritten =
     toKey(configured) === '127.0.0.1' || (node.deployed && seeds.some(({ value }) => !value.address))
   if (mayBeRewritten || toKey(configured) === toKey(running.value)) return
+
   const runningList = running.value.join(',')
   const span =
     first.span.file === last.span.file ? createSpan(first.span.file, first.span.start, last.span.end) : undefined

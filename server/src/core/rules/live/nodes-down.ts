@@ -105,17 +105,25 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
     const { down } = scenario.savedState!
     const [first] = down
     if (!first) return
+
+    // Requests are simulated only if the nodes and the replication are known, or if the `Owns` column shows the
+    // replication.
     const isKnown = isFullyKnown(scenario)
     const derived = findCertainDerivation(scenario)
     const requests = isKnown || derived ? listRequests(scenario) : []
     const impacts = evaluateDownNodes(scenario, requests)
+
     const selectImpacts = (result: Verdict): readonly DownNodeImpact[] =>
       impacts.filter(
         ({ request, assessment }) => assessment.result === result && countsForVerdict({ ...request, ...assessment }),
       )
     const [failing, uncertain] = [selectImpacts('fails'), selectImpacts('unknown')]
+    // These requests still work, but could fail if one of their critical nodes were restarted.
     const atRisk = selectImpacts('ok').filter(({ criticalNodes }) => isKnown && criticalNodes.length > 0)
     const critical = unique(atRisk.flatMap(({ criticalNodes }) => criticalNodes.map(({ name }) => name)))
+
+    // The finding is an error only if a request that a client is known to send fails, and in a cluster of several
+    // datacenters, the client's location is known too.
     const isFailureCertain =
       isKnown &&
       failing.some(
@@ -124,9 +132,11 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
     // A request that may fail with all nodes up has no impact, and is no evidence either way.
     const isHarmless =
       isKnown && impacts.length === requests.length && failing.length + uncertain.length + atRisk.length === 0
+
     const advice = adviseOnSavedState(scenario, { omitsNames: true })
     // `live/up-but-unreachable` says the rest.
     if (failing.length === 0 && down.every(isUnanswered)) return
+
     const state = first.observed!.views.find(({ record }) => record.state?.value === 'down')?.record.state
     yield {
       span: (state ?? first.observed!).span,

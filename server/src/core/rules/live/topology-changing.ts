@@ -68,6 +68,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
       const { observed } = node
       const record = observed?.views.find(view => view.record.mode === observed.mode)?.record
       if (!observed || !record || observed.mode === 'normal') continue
+
       const common = { span: record.state?.span ?? record.span, entities: [node] }
       if (record.state && record.state.value !== 'up')
         yield {

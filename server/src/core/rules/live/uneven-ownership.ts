@@ -82,6 +82,7 @@ UN  10.20.1.13  16 GiB  4       32.0%             ...      r1
       view => view.output.isOwnershipEffective && view.record.ownership,
     )?.output
     if (!output || output.isIncomplete) return
+
     const shares = nodes.flatMap(node => {
       const {
         ownership,
@@ -91,11 +92,13 @@ UN  10.20.1.13  16 GiB  4       32.0%             ...      r1
       return ownership && mode === 'normal' && shownIn?.value === datacenter.name ? { node, ownership } : []
     })
     if (shares.length < nodes.length) return
+
     const mean = sumBy(shares, ({ ownership }) => ownership.value) / shares.length
     const sorted = shares.toSorted((a, b) => b.ownership.value - a.ownership.value)
     const isHigh = sorted[0]!.ownership.value > mean * maxRatio
     const { node, ownership } = sorted.at(isHigh ? 0 : -1)!
     if (!isHigh && ownership.value >= mean * minRatio) return
+
     yield {
       span: ownership.span,
       headline: text`Node ${node} holds ${formatPercent(ownership.value)} of the data, but the average in ${datacenter} is ${formatPercent(mean)}`,

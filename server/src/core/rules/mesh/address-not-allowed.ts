@@ -212,6 +212,7 @@ function createViolation(
   const terms = getWireGuardTerms(iface.file)
   const hostPrefix = `${addressText}/${getAddressWidth(address.family)}`
   const setting = section.settings.findLast(({ key }) => key === 'AllowedIPs')!
+
   return {
     span: setting.valueSpan,
     headline: joinTexts(

@@ -75,6 +75,7 @@ PersistentKeepalive = 25
       for (const peer of iface.peers) {
         const alternative = findPeerWithPublicEndpoint(mesh, peer)
         if (!alternative) continue
+
         const [remoteIface, endpoint] = [peer.remote!, peer.endpoint!]
         const [local, remote, otherHost] = [
           formatInterfaceName(iface),
@@ -83,6 +84,7 @@ PersistentKeepalive = 25
         ]
         const terms = getWireGuardTerms(iface.file)
         const address = formatIpAddress(endpoint.address!)
+
         yield {
           span: endpoint.hostSpan,
           headline: isContainerBridge(endpoint.address!)

@@ -96,6 +96,7 @@ PersistentKeepalive = 25
       const address = value === undefined ? undefined : parseIpAddress(value)
       return address ? [{ address, name, node }] : []
     })
+
     for (const iface of mesh.interfaces) {
       if (
         iface.file.managed ||
@@ -104,6 +105,7 @@ PersistentKeepalive = 25
         iface.file.interface.addressesUnknown
       )
         continue
+
       const setting = iface.file.interface.settings.findLast(({ key }) => key === 'Table')!
       const leaking = destinations.filter(
         ({ address, node }) =>
@@ -115,6 +117,7 @@ PersistentKeepalive = 25
       const [first] = leaking
       const addresses = leaking.map(({ address }) => formatIpAddress(address))
       if (!first) continue
+
       yield {
         span: setting.lineSpan,
         headline: joinTexts(

@@ -164,9 +164,11 @@ PersistentKeepalive = 25
     const remotesByInterface = new Map<MeshInterface, Set<MeshInterface>>(
       interfaces.map(iface => [iface, new Set(iface.peers.flatMap(peer => peer.remote ?? []))]),
     )
+
     for (const [index, iface] of interfaces.entries()) {
       const missing = interfaces.slice(index + 1).filter(other => isTunnelMissing(iface, other, remotesByInterface))
       if (missing.length === 0) continue
+
       const hosts = unique(missing.map(({ host }) => host))
       const interfaceNames = unique(missing.map(({ interfaceName }) => interfaceName))
       const terms = getWireGuardTerms(iface.file)

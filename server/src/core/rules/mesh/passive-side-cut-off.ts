@@ -111,6 +111,7 @@ PersistentKeepalive = 25
     for (const tunnel of mesh.tunnels) {
       const initiator = findSoleInitiator(tunnel)
       if (!initiator || !hasNoKeepalive(initiator) || initiator.iface.file.linesMayBeElsewhere) continue
+
       const passive = initiator.reverse!
       const [initiatorName, passiveName] = [nameInterface(initiator.iface), nameInterface(passive.iface)]
       const terms = getWireGuardTerms(initiator.iface.file)

@@ -78,6 +78,7 @@ PersistentKeepalive = 25
       )
     )
       return
+
     const nodeAddresses = nodeInterfaces.flatMap(({ node }) =>
       node!.knownAddresses.flatMap(known => parseIpAddress(known) ?? []),
     )
@@ -87,6 +88,7 @@ PersistentKeepalive = 25
       ...mesh.lanAddresses,
     ]
     const addressKeys = getMeshAddressKeys(mesh)
+
     for (const iface of nodeInterfaces)
       for (const peer of iface.peers) {
         // A [Peer] section with the wrong address is reported by mesh/address-not-allowed.
@@ -94,6 +96,7 @@ PersistentKeepalive = 25
         for (const { prefix, entry } of peer.prefixes) {
           if (prefix.length === getAddressWidth(prefix.family) && addressKeys.has(getIpPrefixMapKey(prefix))) continue
           if (addresses.some(address => prefixContains(prefix, address))) continue
+
           const terms = getWireGuardTerms(iface.file)
           yield {
             span: entry.span,

@@ -84,6 +84,7 @@ PersistentKeepalive = 25
   *check(mesh) {
     for (const { a, b } of mesh.tunnels) {
       if ([a, b].some(({ iface }) => iface.file.linesMayBeElsewhere) || doPresharedKeysMatch(a, b) !== false) continue
+
       const [offender, other] = findPresharedKeySpan(b) ? [b, a] : [a, b]
       const [localName, remoteName] = [nameInterface(offender.iface), nameInterface(other.iface)]
       yield downgradeIfPeerUncertain(

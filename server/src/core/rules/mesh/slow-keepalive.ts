@@ -112,6 +112,7 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
   const setting = findKeepaliveSetting(peer)
   if (!remote || !setting || interval === undefined || interval < 30 || reverse?.section.endpoint.kind !== 'absent')
     return undefined
+
   const terms = getWireGuardTerms(iface.file)
   const [localName, remoteName] = [nameInterface(iface), nameInterface(remote)]
   return {

@@ -67,6 +67,7 @@ function createViolation(mesh: Mesh, peer: MeshPeer, gaps: readonly SubnetGap[])
       prefixes.some(prefix => isSamePrefix(prefix, route.prefix)) ? { ...route, peer: other } : [],
     ),
   )
+
   const allowedIps = getWireGuardTerms(iface.file).key('AllowedIPs')
   const help = text`${misplaced.length > 0 ? 'Move' : 'Add'} ${formatPrefixes(prefixes)} to the ${allowedIps} of peer ${namePeer(peer)}`
   return {

@@ -30,10 +30,12 @@ export function describeUnlistedHost(
   const twins = listTwins(mesh, iface).slice(0, 1)
   const hosts = unique([...peers.map(({ remote }) => remote!), ...twins]).map(formatInterfaceName)
   const isListed = mesh.interfaces.some(other => lists(other, iface))
+
   const title = msg`Add ${name} as a peer to ${hosts}`
   const help = findLikelyPublicKey(mesh, iface) === undefined ? `${title}, and fill in its public key` : title
   const problem = isListed ? `${hosts.length} hosts do not list ${name}` : `No host lists ${name}`
   const headline = msg`${problem} as a peer, so ${isListed ? 'these' : 'its'} tunnels will never come up${!isConfirmed && ' (unconfirmed)'}`
+
   return {
     root: {
       key: iface.file.file.path + iface.interfaceName,
@@ -50,6 +52,7 @@ export function describeUnlistedHost(
         span: same[0]!.span,
         newText: same.map(({ newText }) => newText).join(''),
       }))
+
       const isDraft = edits.some(({ newText }) => newText.includes('<'))
       return [{ title: isDraft ? `${title}, with placeholders to fill in` : title, safe: false, edits }]
     }),

@@ -76,6 +76,7 @@ PersistentKeepalive = 25
       for (const peer of iface.peers) {
         if (peer.prefixes.length < minPrefixCount || peer.section.allowedIpsUnknown || iface.file.linesMayBeElsewhere)
           continue
+
         const allPrefixes = peer.prefixes.map(({ prefix }) => prefix)
         // A prefix inside another prefix of the same peer does not count toward an aggregate.
         const prefixes = removeNestedPrefixes(allPrefixes)
@@ -86,6 +87,7 @@ PersistentKeepalive = 25
             overlapsOtherPeer(peer, summary)
           )
             continue
+
           const terms = getWireGuardTerms(iface.file)
           const settings = peer.section.settings.filter(({ key }) => key === 'AllowedIPs')
           yield {

@@ -180,6 +180,7 @@ function createViolation(
   const [terms, remoteTerms] = [getWireGuardTerms(iface.file), getWireGuardTerms(remote!.file)]
   const { portText, portSpan } = endpoint!
   const lack = reverse?.endpoint ? 'no working' : 'no'
+
   return {
     span: portSpan,
     effect: isDown && matchedBy === 'key' ? 'never-works' : 'breaks-later',

@@ -109,6 +109,7 @@ PersistentKeepalive = 25
       const terms = getWireGuardTerms(peer.iface.file)
       const help = text`Set ${terms.key('PublicKey')} to the public key of ${remoteName}`
       const span = peer.section.publicKeySpan ?? peer.section.header
+
       yield {
         span,
         headline:
@@ -147,6 +148,7 @@ function reportDisputedKey(peer: MeshPeer, { sides, likelyKey, isObserved }: Key
   const name = remote ? formatInterfaceName(remote) : (section.name ?? findEndpointHost(peer)!)
   const opponents = [...sides].flatMap(([key, peers]) => (key === knownValue(section.publicKey) ? [] : peers))
   const command = code(`wg show ${remote?.interfaceName ?? iface.interfaceName} public-key`)
+
   return {
     span,
     effect: 'breaks-later',

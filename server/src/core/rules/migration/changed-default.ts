@@ -113,6 +113,7 @@ function createViolation(
   const { series } = node.version
   const name = findSettingNameInSeries(series, setting) ?? setting
   const yamlValue = toYamlValue(series, name, oldValue)
+
   return {
     span,
     headline: `${name} is not set, and its default changes from ${formatValue(setting, oldValue)} to ${formatValue(setting, newValue)} in Cassandra ${since}`,

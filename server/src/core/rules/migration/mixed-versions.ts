@@ -66,12 +66,14 @@ storage_compatibility_mode: NONE
     const nodesBySeries = new Map<VersionSeries, Node[]>()
     for (const node of versionedNodes) addToGroup(nodesBySeries, node.version.series, node)
     if (nodesBySeries.size < 2) return
+
     const sortedSeries = [...nodesBySeries.keys()].sort(
       (a, b) => nodesBySeries.get(b)!.length - nodesBySeries.get(a)!.length,
     )
     const minority = sortedSeries.at(-1)!
     const otherNodes = sortedSeries.filter(series => series !== minority).flatMap(series => nodesBySeries.get(series)!)
     const nodes = nodesBySeries.get(minority)!
+
     const hasPre50Nodes = sortedSeries.some(series => isSeriesBefore(series, '5.0'))
     const incompatible = versionedNodes.find(
       node =>
@@ -79,6 +81,7 @@ storage_compatibility_mode: NONE
         knownValue(getStringSetting(node, 'storage_compatibility_mode')) === 'NONE',
     )
     const reportedNode = incompatible && hasPre50Nodes ? incompatible : nodes[0]!
+
     yield {
       span: reportedNode.span,
       effect: incompatible && hasPre50Nodes ? 'breaks-later' : 'informs',

@@ -81,11 +81,13 @@ function* checkTablesForUpgrade(
       const existingOffsets = new Set(validateTableStatement(statement, current).map(({ span }) => span.start))
       for (const error of validateTableStatement(statement, target)) {
         if (existingOffsets.has(error.span.start)) continue
+
         const isBlocker =
           error.option === 'compaction' &&
           error.key === undefined &&
           blockers.some(({ objectKind, name }) => objectKind !== 'keyspace' && name.value === table.name.value)
         const { headline, detail, help } = describeTableError(error, `Cassandra ${target}`, statement, target)
+
         yield {
           span: error.span,
           ...(isBlocker
@@ -125,6 +127,7 @@ export function* checkJavaOptionsForUpgrade(target: VersionSeries, node: Node): 
   for (const file of node.jvmOptions) {
     const firstLine = file.lines.find(({ passedToJvm }) => passedToJvm)
     if (!firstLine || !isJvmOptionsFileReadByNode(file, node) || isJvmOptionsFileReadByNode(file, upgraded)) continue
+
     const name = baseName(file.file.path)
     yield {
       span: firstLine.span,
@@ -134,6 +137,7 @@ export function* checkJavaOptionsForUpgrade(target: VersionSeries, node: Node): 
       relatedEntities: [node],
     }
   }
+
   const existingOffsets = new Set(
     [...findRejectedJavaOptions(node, getJvmFacts(node).flags)].map(({ flag }) => flag.span.start),
   )

@@ -84,10 +84,12 @@ network:
       const mtu = findExplicitMtu(iface)
       const budget = findTightestMtuBudget(mesh, iface)
       if (mtu === undefined || !budget || mtu <= budget.maxMtu) continue
+
       const setting = iface.file.interface.settings.findLast(({ key }) => key === 'MTU')!
       const { underlayMtu, maxMtu, outerFamily, isConfigured } = budget
       const terms = getWireGuardTerms(iface.file)
       const packetLength = String(computeOuterPacketLength(mtu, mtu, outerFamily))
+
       yield {
         span: setting.valueSpan,
         headline: joinTexts(

@@ -109,6 +109,7 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
   const terms = getWireGuardTerms(iface.file)
   const largerHost = nameInterface(localMtu > remoteMtu ? iface : remotes[0]!)
   const pathMtu = computePathMtuForUnequalEnds(smaller, larger, getTunnelOuterIpVersion(first!))
+
   return {
     span: getMtuSpan(iface),
     headline: joinTexts(

@@ -113,11 +113,13 @@ function createViolation(mesh: Mesh, iface: MeshInterface, role: 'node' | 'gatew
   const underlayMtus = new Set(iface.peers.flatMap(peer => findConfiguredUnderlayMtu(mesh, peer) ?? []))
   const budget = findTightestMtuBudget(mesh, iface)
   const safeMtu = budget?.isConfigured ? budget.maxMtu : undefined
+
   const { managed } = iface.file
   const terms = getWireGuardTerms(iface.file)
   const autoMtu = computeInterfaceAutoMtu(mesh, iface)
   const isOversized = isTooLarge(mesh, iface)
   const excess = isOversized && ', which is too large'
+
   return {
     span,
     effect:

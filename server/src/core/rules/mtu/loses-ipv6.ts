@@ -68,6 +68,7 @@ MTU = 1280
     const { mtu, addresses, settings, headers } = parsed.interface
     const ipv6Address = addresses.find(({ family }) => family === 6)
     if (!ipv6Address) return
+
     if (losesIpv6(parsed)) {
       const terms = getWireGuardTerms(parsed)
       const setting = settings.findLast(({ key }) => key === 'MTU')!
@@ -89,9 +90,11 @@ MTU = 1280
         ],
       }
     }
+
     if (mtu.kind !== 'absent' || underlayMtu === undefined || parsed.linesMayBeElsewhere || parsed.managed) return
     const autoMtu = computeAutomaticMtu({ endpoints: [], defaultRoute: underlayMtu }, false)
     if (autoMtu >= minIpv6Mtu) return
+
     yield {
       span: ipv6Address.span,
       effect: 'breaks-later',

@@ -49,6 +49,7 @@ rpc_address: 10.20.1.12
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
+
     for (const node of cluster.nodes) {
       for (const { setting, address, span } of findUnbindableAddresses(mesh, node)) {
         const [iface] = getNodeInterfaces(mesh, node)
@@ -56,6 +57,7 @@ rpc_address: 10.20.1.12
           candidate.addresses.some(assigned => isSameAddress(assigned.address, address)),
         )
         const ownAddress = iface!.addresses.find(assigned => assigned.address.family === address.family)
+
         yield {
           span: span ?? node.span,
           preventsStart: true,

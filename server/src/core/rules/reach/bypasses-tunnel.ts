@@ -111,6 +111,7 @@ function findBroadcastOutsideTunnel(mesh: Mesh, node: Node): IpAddress | undefin
 function createViolation(node: Node, address: IpAddress, tunnelAddress: InterfaceAddress | undefined): Violation {
   const span = findFactSpan(node.addresses.effectiveBroadcast)
   const replacement = tunnelAddress && formatIpAddress(tunnelAddress.address)
+
   return {
     span: span ?? node.span,
     headline: joinTexts(
@@ -126,6 +127,7 @@ function createViolation(node: Node, address: IpAddress, tunnelAddress: Interfac
     relatedEntities: [node],
     fixes: () => {
       if (replacement === undefined || !span) return []
+
       // Changing only the broadcast address would announce an address that the node does not listen on.
       const listensOnBroadcast =
         node.addresses.broadcast.kind === 'absent' || knownValue(node.addresses.listen) === replacement

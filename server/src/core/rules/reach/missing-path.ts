@@ -91,11 +91,13 @@ PersistentKeepalive = 25
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
+
     for (const group of findMissingPeerGroups(cluster, listRouteFaults(cluster))) {
       const { node, interfaces } = group.member
       const iface = interfaces[0]!
       const isUnknown = group.kind === 'unknown'
       const otherNodes = group.others.map(other => other.node)
+
       yield {
         span: iface.addresses[0]?.span ?? iface.span,
         ...describeGroup(group),
@@ -125,12 +127,14 @@ function describeGroup({ kind, member, others }: MissingPeerGroup): ViolationTex
   const otherNodes = others.map(other => other.node)
   const sender = kind === 'unknown' ? others[0]! : member
   const terms = getWireGuardTerms(sender.interfaces[0]!.file)
+
   if (kind === 'peerless')
     return {
       headline: text`Node ${node} has no WireGuard peers, so it cannot reach the other nodes`,
       detail: missingPathSymptoms,
       help: text`Add a ${terms.peerSection} for each other node`,
     }
+
   if (kind === 'unknown')
     return {
       headline: text`[Node|Nodes] ${otherNodes} cannot reach node ${node} through WireGuard`,
@@ -143,6 +147,7 @@ function describeGroup({ kind, member, others }: MissingPeerGroup): ViolationTex
         text`in the ${terms.peerSections} for ${node}, or add ${node} as a peer`,
       ),
     }
+
   return {
     headline: text`Node ${node} cannot reach [node|nodes] ${otherNodes} through WireGuard`,
     detail: joinTexts(

@@ -67,10 +67,12 @@ PersistentKeepalive = 25
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return
+
     for (const iface of mesh.interfaces) {
       const blocked = findBlockedStoragePort(mesh, iface)
       const { node } = iface
       if (!blocked || !node || !cluster.nodes.includes(node)) continue
+
       const { port, hook } = blocked
       yield {
         span: hook.setting.valueSpan,

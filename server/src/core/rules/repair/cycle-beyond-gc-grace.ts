@@ -88,6 +88,7 @@ repair: { interval: 7d, throughput: 100MB/s }
     if (!cluster || !interval || keyspace.isSystem) return
     const repairSeconds = estimateLongestCycle(cluster, keyspace)
     if (repairSeconds === undefined) return
+
     const tablesAtRisk = keyspace.tables.flatMap(table => {
       const graceSeconds = knownValue(table.gcGraceSeconds) ?? defaultGcGraceSeconds
       const { verdict, maxWaitSeconds } = computeRepairMargin(interval.value / 1000, graceSeconds, repairSeconds)
@@ -97,6 +98,7 @@ repair: { interval: 7d, throughput: 100MB/s }
     })
     const [first] = tablesAtRisk.sort((a, b) => a.grace - b.grace)
     if (!first) return
+
     const { table, grace: graceSeconds, longestSeconds } = first
     const tableNames = tablesAtRisk.map(entry => `${keyspace.name}.${entry.table.name.value}`)
     const formatLowerBound = (value: number) => formatEstimate({ value, unit: 's', relation: 'atLeast' })

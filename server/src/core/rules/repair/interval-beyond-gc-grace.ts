@@ -59,11 +59,13 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 `,
   *check(keyspace) {
     if (keyspace.isSystem) return
+
     const tablesAtRisk = keyspace.tables.filter(table => {
       const graceSeconds = knownValue(table.gcGraceSeconds)
       const intervalMillis = findRepairInterval(keyspace, table)?.value ?? 0
       return graceSeconds !== undefined && graceSeconds > 0 && graceSeconds * 1000 <= intervalMillis
     })
+
     if (tablesAtRisk.length === 0) {
       const interval = findRepairInterval(keyspace)
       if (!interval || interval.value < defaultGcGraceSeconds * 1000 || keyspace.tables.length > 0) return
@@ -76,11 +78,13 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       }
       return
     }
+
     const worstTable = tablesAtRisk.reduce((a, b) =>
       knownValue(b.gcGraceSeconds)! < knownValue(a.gcGraceSeconds)! ? b : a,
     )
     const interval = findRepairInterval(keyspace, worstTable)!
     const tableNames = tablesAtRisk.map(table => `${keyspace.name}.${table.name.value}`)
+
     yield {
       span: (worstTable.gcGraceSeconds.kind === 'known' && worstTable.gcGraceSeconds.span) || worstTable.name.span,
       headline: msg`Deleted rows can come back in [table|tables] ${tableNames}: repair runs every ${formatDuration(interval.value)}, but gc_grace_seconds is ${formatDuration(knownValue(worstTable.gcGraceSeconds)! * 1000)}`,

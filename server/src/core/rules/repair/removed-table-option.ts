@@ -104,10 +104,12 @@ function buildFixes(
   const key = suggestTableMapOption(error)
   if (key && keySpan && !acceptsTableOption(error.key!, series))
     return [{ title: `Replace with '${key}'`, safe: false, edits: [{ span: keySpan, newText: `'${key}'` }] }]
+
   if (kind === 'unknown-option') {
     const name = findClosestName(option, listTableOptionNames(series))
     if (name) return offerReplacement(errorSpan, name)
   }
+
   if (!property || kind === 'bad-value' || kind === 'unknown-map-option') return []
   const { text } = span.file
   const index = properties.indexOf(property)
@@ -116,12 +118,14 @@ function buildFixes(
   const precedingText = text.slice(Math.max(span.start, start - 200), start)
   const andLength = measureTrailingWord('and', precedingText)
   const withLength = measureTrailingWord('with', precedingText)
+
   if (andLength > 0) start -= andLength
   else if (followingAnd) end += followingAnd[0].length
   else if (withLength > 0 && properties.length === 1) {
     if (!/^(?:create)/i.test(text.slice(span.start, span.end))) return []
     start -= withLength
   } else if (index < 0) return []
+
   return [
     {
       title: `Remove ${option}`,

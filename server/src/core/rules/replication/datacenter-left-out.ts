@@ -79,14 +79,17 @@ CREATE KEYSPACE shop WITH replication =
       !isReplicationStatementAccepted(keyspace)
     )
       return
+
     const operational = listClientFacingDatacenters(cluster)
     // K8ssandra alters the keyspaces that its annotation lists when it adds a datacenter.
     const missing = operational
       .filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) === 0 && mayStoreIn(keyspace, datacenter.name))
       .filter(({ nodes }) => !nodes[0]?.deployed?.operator?.requestedReplication?.value.has(name))
+      // A datacenter that holds some keyspaces and leaves out several others does so on purpose, as for analytics.
       .filter(datacenter => listKeyspacesKeptOut(datacenter).length < 2)
     const replicated = operational.filter(datacenter => (factors.get(datacenter.name)?.total ?? 0) > 0)
     if (missing.length === 0 || replicated.length === 0) return
+
     const names = missing.map(datacenter => datacenter.name as string)
     const misnamed = listUnknownDatacenters(cluster, factors)
     yield {
@@ -107,6 +110,7 @@ CREATE KEYSPACE shop WITH replication =
       relatedEntities: names.map(name => datacenterEntity(cluster, name)),
       fixes: () => {
         const lastEntry = findReplicationMap(keyspace)?.entries.at(-1)
+        // There is no fix if the omission may be a choice, or if the map already lists the datacenter with RF 0.
         if (
           !lastEntry ||
           missing.some(datacenter => listKeyspacesKeptOut(datacenter).length > 0) ||
@@ -115,6 +119,7 @@ CREATE KEYSPACE shop WITH replication =
           )
         )
           return []
+
         const rf = Math.max(...replicated.map(datacenter => factors.get(datacenter.name)!.total))
         const newText = missing
           .map(datacenter => `, '${datacenter.name}': ${Math.min(rf, datacenter.nodes.length)}`)

@@ -62,6 +62,7 @@ CREATE KEYSPACE shop WITH replication =
     const nodeCounts = countNodesByDatacenter(keyspace.cluster) ?? keyspace.cluster?.stated?.sizes
     // Cassandra does not give this warning for its system keyspaces.
     if (keyspace.isSystem || !isReplicationStatementAccepted(keyspace)) return
+
     const { name } = keyspace
     for (const shortage of [
       ...findClusterShortage(keyspace),
@@ -70,6 +71,7 @@ CREATE KEYSPACE shop WITH replication =
       const { rf, nodeCount, datacenter, span, isLiteral } = shortage
       const [scope, level] = datacenter ? [`datacenter ${datacenter}`, 'LOCAL_QUORUM'] : ['the cluster', 'QUORUM']
       const target = findIntendedFactor(keyspace, shortage) ?? nodeCount
+
       yield {
         span,
         headline: `Keyspace ${name} has RF ${rf}, but ${scope} has only ${pluralize(nodeCount, 'node')}`,

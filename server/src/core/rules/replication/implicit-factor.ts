@@ -76,6 +76,7 @@ CREATE KEYSPACE shop WITH replication =
     const { name, replication, version } = keyspace
     const map = findReplicationMap(keyspace)
     if (replication.kind !== 'network-topology' || !map || !isReplicationStatementAccepted(keyspace)) return
+
     const names = listKnownDatacenterNames(keyspace)
     const factors = getReplicationFactors(keyspace)
     const fixes = () => {
@@ -90,6 +91,7 @@ CREATE KEYSPACE shop WITH replication =
         { title: 'List each datacenter in the replication map', safe: false, edits: [{ span: map.span, newText }] },
       ]
     }
+
     const entry = map.entries.findLast(({ key }) => key.text === 'replication_factor')
     const scopeText =
       names.length > 0 ? `in ${formatDatacenters(names, 6)}` : 'in the datacenters that exist when the statement runs'
@@ -105,6 +107,7 @@ CREATE KEYSPACE shop WITH replication =
       }
       return
     }
+
     const hasOnlyClass = map.entries.length === 1
     const isCreate = findReplicationStatement(keyspace)?.kind === 'create-keyspace'
     const defaultRf = knownValue(getKeyspaceRelatedSettings(keyspace.cluster).defaultRf)
@@ -115,6 +118,7 @@ CREATE KEYSPACE shop WITH replication =
       !version.candidates.every(series => hasReplicationBehavior('default-keyspace-factor', series))
     )
       return
+
     yield {
       span: map.span,
       effect: 'breaks-later',

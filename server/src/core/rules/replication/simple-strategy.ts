@@ -78,10 +78,12 @@ CREATE KEYSPACE shop WITH replication =
       !isReplicationStatementAccepted(keyspace)
     )
       return
+
     const names = listDistinctDatacenters(cluster)
     const isMultiDatacenter = names.length >= 2
     // The advice for one datacenter is about racks, which assumed nodes do not have.
     if (getPreparation(cluster).hasAssumedNodes && !isMultiDatacenter) return
+
     const rf = knownValue(replication.rf)?.total
     const breach = findBreachIn(keyspace, names)
     yield {
@@ -98,6 +100,8 @@ CREATE KEYSPACE shop WITH replication =
       help: breach ? adviseOnSimpleResidency(breach) : adviseOnSwitch(cluster, name),
       entities: [keyspace],
       fixes: () => {
+        // The new map would list every datacenter. That is wrong if an assertion keeps the keyspace out of one
+        // (`breach`), and incomplete if the files may not show them all.
         if (
           rf === undefined ||
           breach ||
@@ -105,6 +109,7 @@ CREATE KEYSPACE shop WITH replication =
           names.length > cluster.datacenters.length
         )
           return []
+
         const chooseRf = ({ nodes }: Datacenter) => Math.max(1, Math.min(rf, nodes.length))
         // Rack-aware placement needs a rack for each replica. With fewer racks, the user has to choose the replication
         // factor.

@@ -108,15 +108,18 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         help: 'Remove the statement',
         entities: [keyspace],
       }
+
     for (const executed of keyspace.statements) {
       const duplicate = checkDuplicateName(keyspace, executed)
       if (duplicate) yield duplicate
+
       if (keyspace.version.candidates.every(series => validateCqlSyntax(executed.statement, series).accepted === false))
         continue
       if (executed.statement.kind === 'create-keyspace' && replicatedSystemKeyspaces.includes(keyspace.name)) {
         yield* checkCreateOfSystemKeyspace(keyspace, executed)
         continue
       }
+
       for (const error of findKeyspaceErrors(keyspace, executed)) {
         if (keyspaceErrorsReportedElsewhere.has(error.kind) || (error.kind === 'already-exists' && !keyspace.isSystem))
           continue
@@ -128,6 +131,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
           fixes: () => buildKeyspaceErrorFixes(error, keyspace, keyspace.version.series),
         }
       }
+
       yield* checkDurableWritesValue(keyspace, executed)
     }
   },

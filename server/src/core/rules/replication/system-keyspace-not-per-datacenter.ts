@@ -170,17 +170,23 @@ function checkReads(request: ReplicaAdviceQuery, logins: LoginWorkload, isSetByO
   const { withAllUp, withNodeDown } = findShortages(request)
   const shortages = withAllUp ? [withAllUp] : withNodeDown
   if (shortages.length === 0) return undefined
+
   const factors = formatFactors(replication, shortages)
   const weakerLevel =
     isVersionCertainlySince(cluster.version, '4.1') && !withAllUp && findWeakerLevel(request, shortages)
+
+  // An operator derives the RF from the number of nodes, so the advice is to add nodes. That does not help at ALL or
+  // THREE, which cannot spare one of three replicas.
   const operatorAdvice: ReplicaAdvice = {
     detail: 'The Kubernetes operator sets RF to the number of nodes, up to 3.',
     help: 'Use at least 3 nodes per datacenter',
   }
   const rfAdvice = withAllUp ? adviseOnUnmetLevel(request, withAllUp) : adviseOnNodeFailure(request, shortages)
   const advice = isSetByOperator && level !== 'ALL' && level !== 'THREE' ? operatorAdvice : rfAdvice
+
   // Without a stated version, the level may be LOCAL_ONE, which needs only one replica.
   const dependsOnAssumption = logins.isLevelAssumed && shortages.every(({ remaining }) => remaining > 0)
+
   return {
     effect: dependsOnAssumption ? 'informs' : 'breaks-later',
     appliesTo: withAllUp || cluster.clients.length > 0 ? 'all' : 'multi-node',

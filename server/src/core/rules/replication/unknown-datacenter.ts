@@ -76,10 +76,12 @@ CREATE KEYSPACE shop WITH replication =
     const nodeCounts = countNodesByDatacenter(keyspace.cluster)
     const { replication, version } = keyspace
     if (!nodeCounts || nodeCounts.size === 0 || replication.kind !== 'network-topology') return
+
     // A keyspace from saved output already exists.
     const isRejected =
       !keyspace.isObserved &&
       version.candidates.every(series => hasReplicationBehavior('refuses-unknown-datacenter', series))
+
     // Suggesting a datacenter that is already in the map would duplicate its key.
     const listedNames = new Set(replication.factors.map(({ datacenter }) => datacenter.value))
     const unlistedNames = [...nodeCounts.keys()].filter(name => !listedNames.has(name))
@@ -88,6 +90,7 @@ CREATE KEYSPACE shop WITH replication =
       ({ datacenter, rf }) => !nodeCounts.has(datacenter.value) && rf.kind === 'known' && rf.value.total > 0,
     )
     const onlyChoice = unknown.length === 1 && unlistedNames.length === 1 ? unlistedNames[0] : undefined
+
     for (const { datacenter } of unknown) {
       const name = datacenter.value
       const suggestion = onlyChoice ?? findIntendedName(name, unlistedNames)

@@ -63,6 +63,9 @@ CREATE KEYSPACE shop WITH replication =
     if (replication.kind !== 'network-topology' || !map || !isReplicationStatementAccepted(keyspace)) return
     const hasImplicitRf = map.entries.some(({ key }) => key.text === 'replication_factor')
     if (hasImplicitRf) return
+
+    // Cassandra 3.x keeps an entry with RF 0, and later versions drop it. If the version is not stated, either may
+    // apply.
     const keepingSeries = version.candidates.filter(series => !hasReplicationBehavior('drops-zero-factors', series))
     const keepsEntry = keepingSeries.length === version.candidates.length
     const isUncertain = !keepsEntry && keepingSeries.length > 0
@@ -70,10 +73,12 @@ CREATE KEYSPACE shop WITH replication =
       keepingSeries.length > 0
         ? `EACH_QUORUM requests will always fail${isUncertain ? ' on Cassandra 3.x' : ''}`
         : 'Cassandra will drop this entry'
+
     for (const [i, entry] of map.entries.entries()) {
       if (entry.key.text === 'class' || entry.value?.text !== '0' || entry.key.placeholder) continue
       const datacenter = entry.key.text
       if (datacenter === 'replication_factor') continue
+
       yield {
         span: entry.span,
         effect: keepsEntry ? 'breaks-later' : 'tidies',

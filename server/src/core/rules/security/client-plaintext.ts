@@ -88,6 +88,7 @@ client_encryption_options:
 `,
   *check(cluster) {
     if (!hasSeveralDatacenters(cluster)) return
+
     const plaintextNodes = cluster.nodes.filter(node => {
       const mode = knownValue(getClientEncryption(node))
       const address = knownValue(node.addresses.rpc)
@@ -96,6 +97,7 @@ client_encryption_options:
       const mayBeTunneled = isTunneled || node.wireguard.some(({ problems }) => problems.length > 0)
       return (mode === 'off' || mode === 'optional') && !mayBeTunneled
     })
+
     // Nodes that are open to every network take priority. Those on an internal network are reported only if there are
     // none.
     const openNodes = plaintextNodes.filter(node => getClientExposure(node) === 'open')
@@ -105,11 +107,13 @@ client_encryption_options:
       node => findFactSpan(getClientEncryption(node)) ?? findFactSpan(node.addresses.rpc),
     )
     if (!first) return
+
     const [node] = first.nodes
     const port = knownValue(getNumberSetting(node!, 'native_transport_port')) ?? 9042
     const address = knownValue(node!.addresses.rpc)
     const isOutsideMesh = openNodes.length === 0 && nodes.every(({ wireguard }) => wireguard.length > 0)
     const { detail, help } = describeRemedy(node!)
+
     yield {
       span: first.span,
       // Advice that rests on assumed nodes is an info.

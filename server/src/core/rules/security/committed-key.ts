@@ -123,12 +123,14 @@ function* findKeys(parsed: ParsedFile): Generator<Violation> {
       detail: 'Git tracks the file, or does not ignore it. A key that was committed stays in the history.',
       help: 'Untrack the file and add it to .gitignore, and if it was committed, generate a new key on its host',
     }
+
   if (parsed.kind !== 'wireguard') return
   const { privateKey } = parsed.interface
   const fixes = () => (parsed.managed ? [replaceKeysWithPaths(parsed, parsed.managed)] : replaceKeysWithHooks(parsed))
   const presharedSpans = parsed.peers.flatMap(({ presharedKey }) =>
     presharedKey.kind === 'known' && !presharedKey.value.isZero ? [presharedKey.value.span] : [],
   )
+
   if (privateKey.kind === 'known' && !privateKey.value.isZero) {
     const { span } = privateKey.value
     yield {
@@ -158,6 +160,7 @@ function* findKeys(parsed: ParsedFile): Generator<Violation> {
       fixes,
     }
   }
+
   const [commented, ...otherCommented] = parsed.commentedKeys
   if (commented)
     yield {

@@ -71,6 +71,7 @@ server_encryption_options:
   *check(cluster) {
     const tlsOnlyNodes = cluster.nodes.filter(acceptsOnlyTls)
     const conflicts = findConflicts(cluster.nodes, tlsOnlyNodes)
+
     // Report the smaller group: the nodes that send plaintext, or the nodes that reject it.
     if (conflicts.length <= tlsOnlyNodes.length)
       for (const { node, receiver } of conflicts)

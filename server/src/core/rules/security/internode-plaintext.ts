@@ -80,19 +80,23 @@ server_encryption_options:
   internode_encryption: dc
 `,
   *check(cluster) {
-    // If the topology files differ, the datacenter of a node is uncertain. drift/differs-in-cluster reports that.
     if (areOnOneMachine(cluster.nodes)) return
+    // If the topology files differ, the datacenter of a node is uncertain. drift/differs-in-cluster reports that.
     if (!hasSeveralDatacenters(cluster) || groupByTopologyFile(cluster.nodes).length > 1) return
+
     const plaintextNodes = cluster.nodes.filter(node => knownValue(getInternodeEncryption(node)) === 'none')
     // The other datacenters are known only from the maps, and a tunnel to them may be in files that are missing too.
     const isOneSite = cluster.datacenters.length < 2
     if (isOneSite && cluster.mesh) return
+
+    // Only traffic between datacenters is reported, so nodes without encryption must be in at least two of them.
     const plaintextDatacenters = new Set(
       isOneSite
         ? listDistinctDatacenters(cluster)
         : plaintextNodes.flatMap(node => knownValue(node.location.datacenter) ?? []),
     )
     if (plaintextDatacenters.size < 2) return
+
     const exposedNodes = findExposedSenders(cluster, plaintextNodes)
     const [first, ...rest] = listSpansByFile(exposedNodes, node => findFactSpan(getInternodeEncryption(node)))
     if (!first) return
@@ -100,7 +104,10 @@ server_encryption_options:
     const examples = isOneSite
       ? exposedNodes.slice(0, 2)
       : [...plaintextDatacenters].flatMap(name => findExample(name) ?? []).slice(0, 2)
+
+    // An overlay network, or a tunnel in files that are missing, may encrypt the traffic. The finding is then an info.
     const isOverlay = exposedNodes.every(hasOverlayAddress)
+
     yield {
       span: first.span,
       effect: isOverlay || isOneSite ? 'informs' : 'exposes',

@@ -70,6 +70,7 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
     const authFlag = properties.get('com.sun.management.jmxremote.authenticate')
     // LOCAL_JMX controls only the flags that cassandra-env.sh sets.
     const isSetByEnvScript = remotePort?.name === 'cassandra.jmx.remote.port'
+
     if (remotePort && authFlag && /^false$/i.test(authFlag.value))
       yield {
         span: authFlag.span,
@@ -83,12 +84,14 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
         related: [{ span: remotePort.span, message: 'remote JMX is enabled here' }],
         entities: [node],
       }
+
     const authSetting = getBooleanSetting(node, 'jmx_server_options.authenticate', true)
     if (
       knownValue(getBooleanSetting(node, 'jmx_server_options.remote', false)) !== true ||
       knownValue(authSetting) !== false
     )
       return
+
     const port = knownValue(getSetting(node, 'jmx_server_options.jmx_port'))
     yield {
       span: findFactSpan(authSetting) ?? node.span,

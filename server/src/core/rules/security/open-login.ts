@@ -66,6 +66,7 @@ authorizer: CassandraAuthorizer
 `,
   *check(cluster) {
     if (!hasSeveralNodes(cluster)) return
+
     const nodesWithoutAuth = cluster.nodes.filter(isAuthDisabled)
     // Nodes that are open to every network take priority. Those on an internal network are reported only if there are
     // none.
@@ -76,6 +77,7 @@ authorizer: CassandraAuthorizer
       node => findFactSpan(getClassSetting(node, 'authenticator')) ?? findFactSpan(node.addresses.rpc),
     )
     if (!first) return
+
     const [node] = first.nodes
     const port = knownValue(getNumberSetting(node!, 'native_transport_port')) ?? 9042
     const address = knownValue(node!.addresses.rpc)

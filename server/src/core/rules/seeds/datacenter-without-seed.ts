@@ -117,6 +117,7 @@ function* checkDatacenter(datacenter: Datacenter): Generator<Violation> {
 
   const seeds = collectSeedNodes(cluster, nodes)
   if (!seeds || seeds.size === 0) return
+  // One seed that is local, or whose datacenter is unknown and so may be local, ends the check.
   const seedDatacenters = new Set<string>()
   for (const seed of seeds) {
     const seedDatacenter = knownValue(seed.location.datacenter)

@@ -57,16 +57,19 @@ seed_provider:
     if (cluster.nodes.length < 4 || cluster.templates.length > 0) return
     // Each datacenter needs a seed, so with one node per datacenter every node has to be a seed.
     if (cluster.datacenters.length === cluster.nodes.length) return
+
     const seedMap = getResolvedSeedMap(cluster)
     for (const node of cluster.nodes) {
       const list = seedMap.editableLists.get(node)
       if (!list || getSeedNodes(list).size < cluster.nodes.length) return
     }
+
     const first = cluster.nodes[0]!
     const list = seedMap.editableLists.get(first)!
     const counts = new Map<string, number>()
     for (const { entry } of list) counts.set(entry.value.text, (counts.get(entry.value.text) ?? 0) + 1)
     const sharedNames = [...counts].flatMap(([name, count]) => (count > 1 ? name : []))
+
     yield {
       span: findFactSpan(first.seeds) ?? first.span,
       headline: msg`All ${cluster.nodes.length} nodes are seeds, so you cannot replace a dead node`,

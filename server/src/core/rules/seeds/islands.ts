@@ -100,8 +100,10 @@ seed_provider:
       yield reportDefaultSeed(cluster, stranded)
       return
     }
+
     const islands = findIslands(cluster)
     if (!islands) return
+
     const { sides, isTie } = islands
     const [main, ...others] = sides.map(({ members }) => members)
     const reference = main![0]!

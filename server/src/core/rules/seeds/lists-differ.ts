@@ -121,6 +121,7 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
         editableLists.get(node)!.filter(({ target }) => target !== node),
       ),
     )
+
   return {
     span: findFactSpan(first!.seeds) ?? first!.span,
     effect: 'breaks-later',

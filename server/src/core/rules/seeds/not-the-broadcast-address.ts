@@ -53,6 +53,7 @@ seed_provider:
   valid: '#- cluster: 1x3',
   *check(cluster) {
     yield* checkMultiRegionSeeds(cluster)
+
     const seedsByAddress = new Map<string, { readonly target: Node; readonly entries: Located<SeedEntry>[] }>()
     for (const seeds of getResolvedSeedMap(cluster).editableLists.values())
       for (const { entry, target } of seeds) {
@@ -66,14 +67,17 @@ seed_provider:
           address !== knownValue(listen)
         )
           continue
+
         const existing = seedsByAddress.get(address)
         if (!existing) seedsByAddress.set(address, { target, entries: [entry] })
         else if (!existing.entries.some(({ span }) => span.file === entry.span.file)) existing.entries.push(entry)
       }
+
     for (const [address, { target, entries }] of seedsByAddress) {
       const replacement = knownValue(target.addresses.broadcast)!
       const first = entries[0]!
       const firstReplacement = formatSeedEntry(replacement, first.value.port)
+
       yield {
         span: first.span,
         headline: text`Seed ${address} is the listen address of node ${target}, not its broadcast address`,

@@ -151,11 +151,13 @@ function checkPortMismatch(cluster: Cluster, node: Node, { entry, target }: Reso
   const seedPort = knownValue(target.storagePort)
   const entryPort = port ?? knownValue(node.storagePort)
   if (seedPort === undefined || entryPort === undefined || seedPort === entryPort) return undefined
+
   const replacement = formatSeedEntry(host, seedPort)
   const odd = findOddPort(cluster)
   const slip =
     odd && (odd.node === target ? entryPort === odd.port : odd.node === node && port === undefined) ? odd : undefined
   const portSpan = findFactSpan(target.storagePort)
+
   return {
     span: entry.span,
     headline: text`Seed ${nameSeed(host, port)} is unreachable, because node ${target} listens on port ${seedPort}`,

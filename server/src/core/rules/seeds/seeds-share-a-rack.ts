@@ -57,10 +57,12 @@ rack=r1
   *check(datacenter) {
     const { cluster, name, nodes, racks } = datacenter
     if (!hasAllRacks(cluster, name) || racks.length < 2) return
+
     const seeds = [...(collectSeedNodes(cluster, nodes) ?? [])].filter(seed => nodes.includes(seed))
     if (seeds.length < 2) return
     const [rack, ...otherRacks] = new Set(seeds.map(seed => knownValue(seed.location.rack)))
     if (otherRacks.length > 0 || rack === undefined) return
+
     const first = nodes.find(({ seeds }) => seeds.kind === 'known')!
     yield {
       span: first.seeds.kind === 'known' && first.seeds.span ? first.seeds.span : first.span,
@@ -77,6 +79,7 @@ rack=r1
         )
         const addedText = added && formatSeedAddress(added)
         if (removed === undefined || addedText === undefined) return []
+
         const edits = rewriteSeedLists(cluster.nodes, list =>
           list.includes(addedText) ? list : list.map(seed => (seed === removed ? addedText : seed)),
         )

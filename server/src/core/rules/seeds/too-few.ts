@@ -109,6 +109,8 @@ function* checkDatacenter(datacenter: Datacenter): Generator<Violation> {
   const seed = localSeeds[0]
   if (!seed || localSeeds.length > 1) return
 
+  // A datacenter of one or two nodes is not asked for a second seed, unless its seed is the only one of a cluster with
+  // three nodes or more.
   const isOnlyClusterSeed = hasThreeNodes(cluster) && collectSeedNodes(cluster, cluster.nodes)?.size === 1
   if (!isOnlyClusterSeed && getDatacenterSize(cluster, name).nodes < 3) return
 

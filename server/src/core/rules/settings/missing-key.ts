@@ -99,15 +99,18 @@ seed_provider:
   valid: '#- cluster: 1x1',
   *check(node) {
     if (node.yaml?.template && !isWholeFile(node.yaml.file)) return
+
     if (node.yaml && isEmptyConfig(node.yaml)) yield reportEmptyFile(node, node.yaml.file)
     const missing = getNodeStartupErrors(node).filter(({ kind }) => kind === 'missing')
     yield* node.yaml?.isExcerpt ? checkExcerpt(node, node.yaml) : checkRequiredSettings(node)
+
     const typo = findMisspelledProviderKey(node.yaml)
     const atTypo = typo && {
       span: typo.span,
       help: `Did you mean ${code(typo.intended)}?`,
       fixes: () => offerReplacement(typo.span, typo.intended),
     }
+
     const isAboutProvider = ({ settings }: StartupError) => settings[0]!.startsWith('seed_provider.')
     if (atTypo && !missing.some(isAboutProvider))
       yield {
@@ -116,8 +119,10 @@ seed_provider:
         headline: `The seed provider will ignore the key ${getSpanText(atTypo.span)}, so it has no seed list`,
         entities: [nodeSettingEntity(node, 'seed_provider')],
       }
+
     for (const error of missing) {
       if (Object.hasOwn(defaultLines, error.check)) continue
+
       const name = error.settings[0]!
       const isSeedList = error.check === 'no-seed'
       yield {

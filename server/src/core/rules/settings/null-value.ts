@@ -53,6 +53,7 @@ seed_provider:
         !findYamlEntryByPath(node.yaml?.root, error.path, error.keySpan)?.entry.value
       )
         continue
+
       const defaultValue = findSettingSchemaPath(node.version.series, error.path)
         ? getDefaultSetting(node.version.series, error.path)
         : undefined
@@ -60,6 +61,7 @@ seed_provider:
         defaultValue?.kind === 'known' && typeof defaultValue.value !== 'object' && !Number.isNaN(defaultValue.value)
           ? ` (the default is ${formatSettingValue(error.path, String(defaultValue.value))})`
           : ''
+
       yield {
         span: error.keySpan,
         headline: `Cassandra will not start because the setting ${error.path} has no value`,

@@ -70,6 +70,7 @@ seed_provider:
   *check(node) {
     for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'old-and-new-name' || !error.newKey) continue
+
       const { name, span } = error.newKey
       yield {
         span: error.span,
@@ -82,6 +83,7 @@ seed_provider:
         fixes: () => buildRemoveLegacyFix(node, error.path, name),
       }
     }
+
     if (!node.version.candidates.every(acceptsBothNames) || !validateNodeSettings(node)) return
     for (const entry of findLegacyNameEntries(node.yaml?.root, node.version.series)) {
       const resolved = findConfigClassProperty(node.version.series, rootConfigClass, entry.key.text)
@@ -89,6 +91,7 @@ seed_provider:
         ? node.yaml?.root?.entries.find(sibling => sibling.key.text === resolved.name)
         : undefined
       if (!resolved || !newEntry || [entry, newEntry].some(({ key }) => isInTemplateBranch(key.span))) continue
+
       yield {
         span: entry.key.span,
         effect: 'breaks-later',

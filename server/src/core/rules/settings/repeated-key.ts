@@ -61,6 +61,7 @@ concurrent_reads: 64
   *check(node) {
     const { yaml } = node
     if (!yaml?.root || yaml.template || !validateNodeSettings(node) || !hasDuplicateKeys(yaml.root)) return
+
     const isRejected = rejectsDuplicateKeys(node)
     const duplicates = findDuplicates(yaml.root)
     if (duplicates.length >= bulkDuplicateThreshold) {
@@ -81,6 +82,7 @@ concurrent_reads: 64
       }
       return
     }
+
     for (const { entry, effective } of collectYamlMappings(yaml.root).flatMap(findDuplicates)) {
       const key = entry.key.text
       yield {

@@ -85,8 +85,10 @@ sstable:
           ...describeBrokenParameters(error),
         }
     }
+
     for (const error of getNodeStartupErrors(node)) {
       if (error.kind !== 'unknown-class' && error.kind !== 'bad-value') continue
+
       const suggestion = suggestAcceptedValue(error)
       const problem = error.kind === 'unknown-class' ? 'unknown class name' : 'invalid value'
       const title = `Replace the ${problem} with ${suggestion}`

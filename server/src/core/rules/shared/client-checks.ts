@@ -62,10 +62,12 @@ export function* checkClients(
         setting => ('unlessVariable' in setting ? (setting.unlessVariable ?? []) : []),
       )
       const effect = variable === undefined ? violation.effect : 'informs'
+
       const { file, start } = resolveOrigin(violation.span)
       const key = `${effect} ${start} ${file.path}`
       if (seen.has(key)) continue
       seen.add(key)
+
       yield {
         ...violation,
         effect,

@@ -52,8 +52,10 @@ export function explainJavaOptionError(error: JavaOptionError, java: string): Jv
         help: `To unlock it, add ${code(getUnlockFlag(error.lock))} before it`,
       }
     case 'without-sign':
+      // For example, `-XX:UseG1GC` lacks the `+` or `-` before its name.
       return { reason: `${name} is a boolean option`, help: suggestBooleanOption(name) }
     case 'sign-and-value':
+      // For example, `-XX:+UseG1GC=true` should lose its value, and `-XX:+MaxGCPauseMillis=200` its sign.
       return error.isBoolean
         ? { reason: `${name} is a boolean option and takes no value`, help: suggestBooleanOption(name) }
         : { reason: `${name} needs a value`, help: `Use ${code(`-XX:${name}=…`)}` }

@@ -100,6 +100,9 @@ function describeStatementError(
   const rejectedValue = `Cassandra will reject "${text}" for '${detail}'`
   const useWholeFactor = 'Use a replication factor without transient replicas'
   const rejectedRf = `Cassandra will reject RF ${text} for keyspace ${name}`
+
+  // In each case, `text` is the rejected name or value as written. `detail` is the datacenter or option that it belongs
+  // to, or the limit of a guardrail.
   switch (kind) {
     case 'transient-off':
       return {
@@ -202,6 +205,7 @@ export function buildKeyspaceErrorFixes(
       const mapText = getSpanText(span)
       const keyOffset = mapText.indexOf(`'${text}'`)
       if (keyOffset < 0) return []
+
       const keySpan = createSpan(span.file, span.start + keyOffset, span.start + keyOffset + text.length + 2)
       return [
         {
@@ -214,9 +218,11 @@ export function buildKeyspaceErrorFixes(
     case 'factor-option-in-network-topology': {
       const names = listKnownDatacenterNames(keyspace)
       if (names.length === 0) return []
+
       const fileText = span.file.text
       const entry = /^'[^']*'\s*:\s*'?[^,'}\s]*'?/.exec(fileText.slice(span.start, span.start + 200))
       if (!entry) return []
+
       const newText = names.map(name => `'${name}': ${text}`).join(', ')
       return [
         {

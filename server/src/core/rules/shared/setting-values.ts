@@ -44,6 +44,8 @@ export function describeExpectedType(
     const leadingUnits = units.length > 1 ? `${units.slice(0, -1).join(', ')} or ` : ''
     return `${kind} such as ${example} (in ${leadingUnits}${units.at(-1)})`
   }
+
+  // The types have the names of the Java classes that Cassandra loads cassandra.yaml into.
   switch (type) {
     case 'boolean':
     case 'Boolean':
@@ -73,6 +75,8 @@ export function describeExpectedType(
     case 'ParameterizedClass':
       return 'a list with one mapping that has class_name and an optional list of parameters'
   }
+
+  // Any other class is either an enum, or a group of options such as `server_encryption_options`.
   const constants = findEnumConstants(series, type ?? '')
   return constants ? `one of ${constants.join(', ')}` : 'a mapping of options'
 }
@@ -87,9 +91,13 @@ export function convertLegacyValueText(text: string, resolved: ResolvedSettingSc
   if (converter.subtractsSystemKeyspaces || converter.alwaysFails) return undefined
   if (!converter.unit) return text
   if (/^\d+(?:[a-zA-Zµ/]+)$/.test(text)) return text
+
+  // The old name had the unit in it, and the new value needs one: `max_hint_window_in_ms: 3000` becomes `3000ms`.
   const integer = parseYamlInteger(text)
   const value = integer === undefined ? Number(text) : Number(integer)
   if (Number.isNaN(value) && text !== 'NaN') return undefined
+
+  // Some old settings use a negative number for "no value" or for zero. The new names accept no negative numbers.
   if ((converter.nullWhen === 'minus-one' && value === -1) || (converter.nullWhen === 'negative' && value < 0))
     return null
   if (Number.isNaN(value) || (converter.negativeIsZero && value < 0)) return `0${converter.unit}`

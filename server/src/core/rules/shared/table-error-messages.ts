@@ -15,6 +15,7 @@ export function describeTableError(
   series: VersionSeries,
 ): ViolationText {
   const { kind, option, key, value, expected, replacement } = error
+
   switch (kind) {
     case 'removed-option':
       return {
@@ -41,6 +42,7 @@ export function describeTableError(
       const correction = suggestion ? `Replace the key with \`'${suggestion}'\`` : 'Correct the key, or remove it'
       return {
         headline: `${serverName} will reject '${key}' in ${option}, because ${error.knownOptions?.owner ?? 'it'} has no such option`,
+        // The key may be a table option in the wrong place, such as `gc_grace_seconds` in the `compaction` map.
         help: acceptsTableOption(key!, series)
           ? `Set \`${key} = ${value}\` as a table option, outside ${code(option)}`
           : correction,
@@ -60,6 +62,7 @@ export function describeTableError(
       return {
         headline:
           'Cassandra will reject this table because CLUSTERING ORDER BY must list the clustering columns in order',
+        // `replacement` is the clustering column that belongs at this position, if the key has that many.
         ...(replacement === undefined
           ? {
               detail: `The PRIMARY KEY has no clustering column at the position of ${code(option)}.`,

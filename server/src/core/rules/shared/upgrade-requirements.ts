@@ -163,13 +163,16 @@ export function describeRollbackLimit(upgrade: UpgradeRequirements): string {
 export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): readonly string[] {
   const upgrade = findUpgradeRequirements(cluster, target)
   if (!upgrade) return []
+
   const { compatibilityMode, legacySslPortKey, initializesCms } = upgrade
   const factors = listCmsReplicationFactors(cluster)
   const reconfigure = ['nodetool cms reconfigure', ...(factors.length < 6 ? factors : [])].join(' ')
+
   // The warning about rollback belongs to the first step that cannot be undone, if the upgrade has such a step.
   const hasIrreversibleStep = initializesCms || compatibilityMode !== undefined
   const from = formatCassandraVersion(upgrade.from)
   const rollbackWarning = `This step is irreversible: a later rollback to ${from} loses data.`
+
   const steps = [
     describeJavaRequirement(upgrade),
     'Pause repairs, schema changes and topology changes, and run `nodetool snapshot` on every node.',

@@ -121,6 +121,7 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
     const entry = findIgnoredEntry(node)
     if (snitch !== undefined && entry) addToGroup(bySnitch, snitch, { node, entry })
   }
+
   for (const [snitch, ignored] of bySnitch) {
     const [first, ...rest] = ignored
     const nodes = ignored.map(({ node }) => node)
@@ -130,6 +131,7 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
       ? isUsedByMapOrClient(cluster, nodes)
       : cluster.namesIgnoredDatacenter || losesRacks(cluster)
     const describe = isFromContainerVariable(first!.entry.valueSpan) ? describeIgnoredVariables : describeIgnoredFile
+
     yield {
       span: first!.entry.valueSpan,
       effect: isMissed ? 'breaks-later' : 'informs',

@@ -60,6 +60,7 @@ prefer_local=true
     const { rackdc } = node
     const snitch = knownValue(node.snitch)
     if (!rackdc || snitch === undefined || locationSourceBySnitch[snitch] !== 'rackdc') return
+
     for (const entry of rackdc.entries) {
       if (entry.placeholder || entry.key === 'dc' || entry.key === 'rack') continue
       if (entry.key !== 'prefer_local') {

@@ -76,6 +76,7 @@ endpoint_snitch: SimpleSnitch
     if (!first) return
     const datacenters = collectReferencedDatacenters(cluster, nodes)
     if (datacenters.size === 0) return
+
     const names = [...datacenters.keys()]
     const datacenterList = text`[datacenter|datacenters] ${names}`
     const dcSpan = findPropertyEntry(first.rackdc, 'dc')?.valueSpan
@@ -83,6 +84,7 @@ endpoint_snitch: SimpleSnitch
     const snitchHelp = isFromVariable
       ? adviseGossipingSnitch(first)
       : 'On new nodes only, use GossipingPropertyFileSnitch with a cassandra-rackdc.properties'
+
     yield {
       span: isFromVariable ? dcSpan : (findFactSpan(first.snitch) ?? first.span),
       headline:

@@ -86,10 +86,12 @@ endpoint_snitch: PropertyFileSnitch
     const snitch = knownValue(node.snitch)
     if (topology && snitch === undefined && !node.counted) yield* checkInvalidLines(node, topology)
     if (!topology || snitch === undefined || locationSourceBySnitch[snitch] !== 'topology') return
+
     const ownAddress = knownValue(node.addresses.effectiveBroadcast)
     const { file } = topology
     const invalidLines = [...checkInvalidLines(node, topology)]
     yield* invalidLines
+
     if (
       invalidLines.length === 0 &&
       ownAddress !== undefined &&
@@ -105,6 +107,7 @@ endpoint_snitch: PropertyFileSnitch
         entities: [fileEntity(file)],
         relatedEntities: [node],
       }
+
     for (const entry of topology.entries) {
       if (entry.placeholder || parseTopologyLocation(entry).isWellFormed) continue
       yield {
@@ -136,6 +139,7 @@ function* checkInvalidLines(node: Node, topology: ParsedSnitchProperties): Gener
         headline: text`${nameVictim(node)} will not start because Java cannot read an escape in this file`,
         help: 'Put four hexadecimal digits after `\\u`, or use `\\\\u` for a literal backslash',
       }
+
   // Since 6.0, Cassandra stops reading at the node's own entry, wherever that comes in the iteration.
   if (!isCertainlyBefore(node.version, '6.0') && mayHaveOwnEntry(node, topology)) return
   for (const entry of topology.entries) {
@@ -143,6 +147,7 @@ function* checkInvalidLines(node: Node, topology: ParsedSnitchProperties): Gener
     const isRejected =
       host.kind === 'address' ? host.hasPort && isCertainlyBefore(node.version, '4.0') : host.kind === 'nobody'
     if (entry.key === 'default' || entry.placeholder || !isRejected) continue
+
     const isDefault = entry.key.toLowerCase() === 'default'
     yield {
       ...common,

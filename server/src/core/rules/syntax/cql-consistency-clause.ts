@@ -38,6 +38,7 @@ INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;
   *check({ parsed }) {
     if (parsed.kind !== 'cql') return
     const { file, statements, dataExtents } = parsed
+
     const extents: (readonly [number, number])[] = statements
       .filter(({ kind }) => kind !== 'cqlsh' && kind !== 'broken')
       .map(({ span }) => [span.start, span.end])
@@ -47,6 +48,7 @@ INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;
       if (!endsWithValues(file.text, start, end)) extents.push([start, end])
     }
     if (extents.length === 0 || !needsClauseSearch(file.text, extents)) return
+
     for (const [start, end] of extents.sort((a, b) => a[0] - b[0])) {
       for (const clause of findConsistencyClauses(file.text, start, end)) {
         const level = clause.level || 'the consistency level'

@@ -126,6 +126,7 @@ function reportError(
   const span = getErrorSpan(statement, result)
   const fixes = buildFixes(statement, result, span)
   const versionSuffix = version.candidates.length === 1 ? ` ${version.series}` : ''
+
   const violation = {
     span,
     headline: `Cassandra${versionSuffix} will reject this statement because of a syntax error at ${tokenText}`,
@@ -138,12 +139,14 @@ function reportError(
     cause: findSharedCause(span),
     fixes: () => fixes,
   }
+
   const slip =
     fixes.length === 0 && looksForSlip && !validateStatementHead(statement)
       ? findCqlSlip(statement.span, span, version.series)
       : undefined
   const isNextStatement = findHiddenStatement(statement)?.start === result.start
   const habit = isNextStatement ? undefined : findSqlHabit(statement.span, result, version.series)
+
   // After a missing comma, a word such as `first` is the name of the next column.
   if (habit && !(slip && (habit.edits.length === 0 || isFirstOnLine(span))))
     return {
@@ -154,6 +157,7 @@ function reportError(
       fixes: () =>
         habit.edits.length > 0 ? [{ title: 'Rewrite the statement as CQL', safe: false, edits: habit.edits }] : [],
     }
+
   return addSlip(violation, slip, `Cassandra${versionSuffix} will reject this statement`)
 }
 
@@ -186,11 +190,15 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
   const { text } = span.file
   const token = text.slice(span.start, span.end)
   const isAtEnd = error.start === error.end
+
+  // A word without quotes is fixed only if it is the whole key or value, as in `{class: SimpleStrategy}`. In `{us-east:
+  // 3}`, quotes around `us` would not help.
   if (error.mistake === 'unquoted') {
     if (!/^\s*[:,}]/.test(text.slice(span.end, span.end + 50))) return []
     const newText = toSingleQuoted(token)
     return [buildWholeMapFix(statement, `Replace with ${newText}`, { span, newText })]
   }
+
   if (error.mistake === 'trailing-comma')
     return [{ title: 'Remove the comma before }', safe: true, edits: [{ span, newText: '' }] }]
   if (token.startsWith('#'))
@@ -201,12 +209,16 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
         edits: [{ span: createSpan(span.file, span.start, span.start + 1), newText: '--' }],
       },
     ]
+
   const insertionPoint = createSpan(span.file, span.start, span.start)
+  // In `CREATE KEYSPACE shop replication = …`, WITH is missing. A word such as `WTIH` is a misspelling of it instead.
   if (error.expected === '`WITH`' && !isAtEnd && /^\w/.test(token) && !findClosestName(token, ['with']))
     return [{ title: 'Insert WITH', safe: false, edits: [{ span: insertionPoint, newText: 'WITH ' }] }]
+
   if (error.mistake === 'missing-colon' && token === '=')
     return [buildWholeMapFix(statement, 'Replace = with a colon', { span, newText: ':' })]
   if (error.expected === '`,` or `}`') return buildMapFixes(statement, error, span)
+
   if (error.mistake === 'reserved-word' && /^\w+$/.test(token))
     return [
       {
@@ -215,8 +227,11 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
         edits: [{ span, newText: `"${token.toLowerCase()}"` }],
       },
     ]
+
   const keyword = statement.kind === 'other' ? /^`(\w+)`$/.exec(error.expected)?.[1] : undefined
   if (keyword) return offerReplacement(span, keyword)
+
+  // The error is at the verb, but the word to replace is the next one, as in `CREATE KEYSPACES shop`.
   if (error.expected === '`KEYSPACE`' && /^(?:create|alter|drop)$/i.test(token)) {
     const object = /^\w+\s+(\w+)/.exec(text.slice(span.start, statement.span.end))
     if (!object) return []
@@ -229,6 +244,7 @@ function buildFixes(statement: CqlStatement, error: CqlSyntaxError, span: Span):
       },
     ]
   }
+
   return []
 }
 

@@ -106,6 +106,7 @@ network:
 `,
   *check({ parsed, unreadableFiles = [] }) {
     if (parsed.kind !== 'foretell-yaml') return
+
     if (parsed.file.readError !== undefined)
       yield {
         span: createSpan(parsed.file, 0, 0),
@@ -113,12 +114,14 @@ network:
         detail: 'Its settings and assertions are not applied.',
         help: 'Replace it with a readable file inside the workspace',
       }
+
     for (const file of unreadableFiles)
       yield {
         span: file.span,
         ...describeUnreadableFile(file),
         entities: [settingEntity(parsed, file.purpose === 'tokens' ? 'nodes.tokens' : file.purpose)],
       }
+
     for (const problem of getProjectConfig(parsed).problems) {
       if (problem.kind === 'merge-conflict' || problem.kind === 'over-limit') continue
       const suggestion = findSuggestion(problem)
@@ -130,6 +133,7 @@ network:
           : {}),
         fixes: () => offerReplacement(problem.span, suggestion),
       }
+
       const slip = 'wording' in problem ? undefined : findYamlSlip(problem, 'foretell')
       yield addSlip(violation, slip, 'Foretell cannot read this file')
     }

@@ -58,6 +58,7 @@ rack=r3
     for (const entry of parsed.entries) {
       const trailing = entry.placeholder ? undefined : findTrailingComment(entry.value)
       if (!trailing) continue
+
       const label =
         parsed.kind === 'topology' ? `location of ${entry.key}` : (keyLabels.get(entry.key) ?? `value of ${entry.key}`)
       const setsLocation = parsed.kind === 'topology' || entry.key === 'dc' || entry.key === 'rack'
@@ -65,6 +66,7 @@ rack=r3
       const file = parsed.file
       const sourceText = file.text.slice(entry.valueSpan.start, entry.valueSpan.end)
       const inSource = findTrailingComment(sourceText)
+
       yield {
         span: entry.valueSpan,
         headline: `Cassandra reads the ${parsed.kind === 'rackdc' && setsLocation ? noun : label} as "${truncate(entry.value.trimEnd())}", including the comment`,

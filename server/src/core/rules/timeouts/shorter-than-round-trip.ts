@@ -156,12 +156,14 @@ function findRemoteWait(
   clauses: ReturnType<typeof getLiveReplicaConditions>,
 ): RemoteWait | undefined {
   if (replication.kind === 'simple') return undefined
+
   const getRoundTrip = (name: string) =>
     name === client ? 0 : (findLinkWithRoundTrip(cluster, client, name)?.roundTripMillis ?? 0)
   const datacenters = [...replication.rfByDatacenter.keys()]
     .filter(name => getDatacenterRf(replication, name) > 0)
     .map(name => ({ name, millis: getRoundTrip(name) }))
     .sort((a, b) => a.millis - b.millis)
+
   let worst: RemoteWait | undefined
   const consider = (remote: string, millis: number) => {
     if (millis > 0 && millis > (worst?.millis ?? 0)) worst = { client, remote, millis }
@@ -172,6 +174,7 @@ function findRemoteWait(
         consider(clause.datacenter, getRoundTrip(clause.datacenter))
       continue
     }
+
     const total = sumBy(datacenters, ({ name }) => getDatacenterRf(replication, name))
     const needed = clause.needed === 'majority of placed' ? computeQuorum(total) : clause.needed
     let replicasReached = 0
@@ -181,6 +184,7 @@ function findRemoteWait(
       if (replicasReached >= needed) consider(name, millis)
     }
   }
+
   return worst
 }
 
@@ -193,8 +197,10 @@ function checkTimeout(cluster: Cluster, setting: string, wait: WorkloadWait): Vi
     if (fact.kind === 'known' && fact.value > 0 && wait.millis >= fact.value / 2)
       tooShort.push({ node, millis: fact.value, span: fact.span })
   }
+
   const [first] = [...tooShort].sort((a, b) => a.millis - b.millis)
   if (!first) return undefined
+
   const link = findLinkWithRoundTrip(cluster, wait.client, wait.remote)!
   const alwaysTimesOut = wait.millis >= first.millis
   const nodesText =
@@ -203,6 +209,7 @@ function checkTimeout(cluster: Cluster, setting: string, wait: WorkloadWait): Vi
       : text`[node|nodes] ${tooShort.map(({ node }) => node)}`
   const attempts = setting === connectTimeout ? 'connection attempts' : 'requests'
   const name = getNodeSettingName(first.node, setting)
+
   return {
     span: first.span ?? link.span,
     effect: alwaysTimesOut ? 'never-works' : 'breaks-later',

@@ -83,18 +83,21 @@ allocate_tokens_for_local_replication_factor: 3
   *check(datacenter) {
     const { racks, cluster, name, nodes } = datacenter
     if ((countAllRacks(datacenter) ?? 0) < 2) return
+
     const allocating = nodes.filter(node => {
       const rf = findTokenAllocationRf(node)
       return rf !== undefined && racks.length < rf
     })
     const first = allocating.find(node => node.config.state === 'new') ?? allocating[0]
     if (!first) return
+
     const rfSetting = getNumberSetting(first, tokenAllocationRfSetting)
     const rf = knownValue(rfSetting)!
     const rejected = findRejectedNodes(
       nodes,
       racks.map(rack => rack.nodes),
     )
+
     yield {
       span: (rfSetting.kind === 'known' && rfSetting.span) || first.span,
       effect: rejected ? 'never-works' : 'breaks-later',
@@ -116,6 +119,7 @@ allocate_tokens_for_local_replication_factor: 3
       fixes: () => {
         const keyspaceRfs = cluster.keyspaces.map(keyspace => getReplicationFactors(keyspace)?.get(name)?.total ?? 0)
         if (keyspaceRfs.some(replicas => replicas > racks.length)) return []
+
         const groups = listSpansByFile(allocating, node =>
           findFactSpan(getNumberSetting(node, tokenAllocationRfSetting)),
         )

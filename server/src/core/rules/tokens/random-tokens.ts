@@ -65,18 +65,21 @@ allocate_tokens_for_local_replication_factor: 3
 `,
   *check(cluster) {
     if (!hasSeveralNodes(cluster)) return
+
     const randomNodes = cluster.nodes.filter(usesRandomTokens)
     const withOneToken = randomNodes.filter(node => knownValue(node.tokenCount) === 1)
     const withFewTokens = randomNodes.filter(node => {
       const tokens = knownValue(node.tokenCount) ?? 0
       return tokens >= 2 && tokens <= 32
     })
+
     for (const [nodes, effect] of [
       [withOneToken, 'breaks-later'],
       [withFewTokens, 'costs'],
     ] as const) {
       const [first, ...rest] = listSpansByFile(nodes, node => findFactSpan(node.tokenCount))
       if (!first) continue
+
       const tokens = knownValue(first.nodes[0]!.tokenCount)!
       yield {
         span: first.span,

@@ -61,6 +61,7 @@ initial_token: -9223372036854775808
   *check(datacenter) {
     const { nodes } = datacenter
     if (nodes.length < 2 || !isClusterComplete(datacenter.cluster)) return
+
     const ring: { readonly token: bigint; readonly node: Node }[] = []
     for (const node of nodes) {
       const tokens = knownValue(node.tokens)
@@ -70,6 +71,7 @@ initial_token: -9223372036854775808
       for (const token of tokens) ring.push({ token, node })
     }
     ring.sort((a, b) => Number(a.token > b.token) - Number(a.token < b.token))
+
     const ringSize = 1n << 64n
     const owned = new Map<Node, bigint>(nodes.map(node => [node, 0n]))
     ring.forEach(({ token, node }, index) => {
@@ -77,11 +79,13 @@ initial_token: -9223372036854775808
       const width = ring.length === 1 ? ringSize : (((token - previousToken) % ringSize) + ringSize) % ringSize
       owned.set(node, owned.get(node)! + width)
     })
+
     let largest = nodes[0]!
     for (const node of nodes) if (owned.get(node)! > owned.get(largest)!) largest = node
     const share = Number((owned.get(largest)! * 1_000_000n) / ringSize) / 10_000
     const mean = 100 / nodes.length
     if (share <= mean * 1.2) return
+
     yield {
       span: (largest.tokens.kind === 'known' && largest.tokens.span) || largest.span,
       headline: text`Node ${largest} owns ${formatDecimal(share)} % of the token ring in datacenter ${datacenter.name}, but the average is ${formatDecimal(mean)} %`,

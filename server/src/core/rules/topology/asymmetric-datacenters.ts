@@ -48,6 +48,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   valid: '#- cluster: 2x3',
   *check(cluster) {
     if (!isClusterComplete(cluster)) return
+
     const operational = cluster.datacenters.filter(
       datacenter =>
         hasAllRacks(datacenter.cluster, datacenter.name) &&
@@ -55,12 +56,14 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         (datacenter.config?.role ?? 'operational') === 'operational',
     )
     if (operational.length < 2) return
+
     const keyspaceFactors = cluster.keyspaces.flatMap(keyspace => getReplicationFactors(keyspace) ?? [])
     const hasSameRf = (a: Datacenter, b: Datacenter) =>
       keyspaceFactors.some(factors => {
         const rf = factors.get(a.name)?.total ?? 0
         return rf > 0 && factors.get(b.name)?.total === rf
       })
+
     const reportedAgainst = new Map<Datacenter, Datacenter>()
     for (const [i, other] of operational.entries()) {
       const first = operational.slice(0, i).find(earlier => {
@@ -69,6 +72,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         return isAsymmetric(earlier, other) && hasSameRf(earlier, other) && !(reference && hasSameRf(reference, other))
       })
       if (!first) continue
+
       reportedAgainst.set(other, first)
       yield {
         span: other.span,

@@ -116,6 +116,7 @@ function reportVariant(
 ): Violation {
   const [span, referenceSpan] = [findFactSpan(getName(node)), findFactSpan(getName(reference))]
   const isInRackdc = node.location.source !== 'simple-snitch' && node.location.source !== 'topology'
+
   return {
     span: span ?? node.span,
     headline: text`Node ${node} is in ${kind} "${name}", but other nodes are in "${expected}"`,

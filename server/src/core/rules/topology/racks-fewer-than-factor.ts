@@ -59,10 +59,12 @@ CREATE KEYSPACE shop WITH replication =
     // Report the racks only for user keyspaces, to avoid repeating the finding.
     if (keyspace.isSystem) return
     if (!cluster || !factors || replication.kind !== 'network-topology') return
+
     for (const datacenter of cluster.datacenters) {
       const rf = factors.get(datacenter.name)?.total ?? 0
       const rackCount = countAllRacks(datacenter)
       if (rackCount === undefined || rackCount <= 1 || rackCount >= rf) continue
+
       const entry = replication.factors.find(candidate => candidate.datacenter.value === datacenter.name)
       const span = entry && (entry.rf.kind === 'known' ? entry.rf.span : undefined)
       yield {

@@ -50,6 +50,7 @@ rack="r3"
     ] as const) {
       const problem = describeNameProblem(kind, fact)
       if (!problem || fact.kind !== 'known') continue
+
       const span = fact.span ?? node.span
       const unquoted = fact.value.replace(/["']/g, '').trim()
       yield {

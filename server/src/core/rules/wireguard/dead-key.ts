@@ -81,6 +81,7 @@ PersistentKeepalive = 25
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const { noun, program } = getWireGuardTerms(parsed)
+
     const { privateKey } = parsed.interface
     if (privateKey.kind === 'known' && privateKey.value.isZero)
       yield {
@@ -91,6 +92,7 @@ PersistentKeepalive = 25
         help: 'Generate a key with `wg genkey`',
         entities: [settingEntity(parsed, 'PrivateKey')],
       }
+
     for (const { publicKey, publicKeySpan, presharedKey } of parsed.peers) {
       if (publicKey.kind === 'known' && publicKey.value === allZeroKey && publicKeySpan)
         yield {
@@ -101,6 +103,7 @@ PersistentKeepalive = 25
           help: 'Use the public key of the peer',
           entities: [settingEntity(parsed, 'PublicKey')],
         }
+
       if (presharedKey.kind === 'known' && presharedKey.value.isZero)
         yield {
           span: presharedKey.value.span,

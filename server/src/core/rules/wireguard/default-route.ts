@@ -62,6 +62,7 @@ PersistentKeepalive = 25
 `,
   *check({ parsed, belongsToNode }) {
     if (parsed.kind !== 'wireguard' || !belongsToNode) return
+
     const help = `List only the networks of the mesh in ${getWireGuardTerms(parsed).key('AllowedIPs')}`
     const routes = new Set(parsed.managed?.routes.map(({ value }) => formatIpPrefix(value)))
     const usesMainTable = parsed.interface.table.kind !== 'unknown' && routesAllowedIps({ file: parsed })
@@ -70,6 +71,7 @@ PersistentKeepalive = 25
         peer.allowedIps.map(prefix => ({ text: formatIpPrefix(toIpPrefix(prefix, prefix.length)), span: prefix.span })),
       )
       .filter(({ text }) => usesMainTable || routes.has(text))
+
     for (const { text, span } of prefixes)
       if (text === '0.0.0.0/0' || text === '::/0')
         yield {
@@ -82,6 +84,7 @@ PersistentKeepalive = 25
           help,
           entities: [ipPrefixEntity(parsed, text)],
         }
+
     for (const pair of [ipv4Halves, ipv6Halves]) {
       const [lower, upper] = pair.map(half => prefixes.find(({ text }) => text === half))
       if (lower && upper)

@@ -60,10 +60,12 @@ MTU = 1420
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.managed) return
+
     for (const setting of parsed.interface.settings) {
       const fixes = () => [
         { title: `Delete the empty ${setting.key} line`, safe: true, edits: [deleteLines(setting.lineSpan)] },
       ]
+
       if (setting.empty && valueKeys.has(setting.key))
         yield {
           span: setting.lineSpan,
@@ -83,6 +85,7 @@ MTU = 1420
           fixes,
         }
     }
+
     const { dns } = parsed.interface
     const setting = parsed.interface.settings.find(({ key, empty }) => key === 'DNS' && !empty)
     if (setting && !setting.placeholder && dns.length > 0 && dns.every(({ isAddress }) => !isAddress))

@@ -40,6 +40,7 @@ const replacementHints: Readonly<Record<string, string>> = {
 export function describeManagedIssue({ kind, word, suggestion }: ManagedIssue): { cause: string; help: string } {
   const correction =
     suggestion && `Correct the name, probably to ${code(kind === 'section' ? `[${suggestion}]` : suggestion)}`
+
   switch (kind) {
     case 'header':
       return {
@@ -51,6 +52,7 @@ export function describeManagedIssue({ kind, word, suggestion }: ManagedIssue): 
     case 'line':
       return { cause: 'the line has no equals sign', help: 'Use `Key=value`, or start a comment with `#`' }
     case 'key': {
+      // A name close to a valid one is corrected. Otherwise the key is often a habit from wg-quick, such as `PostUp`.
       const fallback = /^(?:Pre|Post)(?:Up|Down)$|^SaveConfig$/.test(word)
         ? 'Replace this setting, which only wg-quick supports'
         : 'Move the setting to the right section, or delete it'

@@ -196,12 +196,14 @@ function reportHostBits(parsed: ParsedWireGuard, prefix: WireGuardPrefix): Viola
   const isInTunnel = parsed.interface.addresses.some(address =>
     prefixContains(toIpPrefix(address, address.length), prefix),
   )
+
   const createFix = (text: string, safe: boolean): Fix => ({
     title: `Replace with ${text}`,
     safe,
     edits: [replaceSpan(prefix.span, text)],
   })
   const networkFix = createFix(network, !isInTunnel)
+
   // A sole peer takes no traffic from another. A length such as /3 for /32 still takes it from the internet.
   const isHarmless = parsed.peers.length === 1 && !parsed.linesMayBeElsewhere && prefix.length >= 8
   return {
@@ -246,6 +248,7 @@ function findMisreadAddress(
   const { family, text: value, span, length } = address
   const interpretation = `${formatIpAddress(address)}/${length}`
   const [addressText = ''] = value.split('/')
+
   if (family === 4 && (addressText.split('.').length < 4 || /(?:^|\.)0[0-9x]/i.test(addressText))) {
     const intended = stripLeadingZeros(addressText)
     return {
@@ -256,6 +259,7 @@ function findMisreadAddress(
       ...(intended === undefined ? {} : { intended: `${intended}/${length}` }),
     }
   }
+
   // Generators of client configurations omit the mask, which is harmless there.
   if (!address.hasLength)
     return belongsToNode
@@ -267,6 +271,7 @@ function findMisreadAddress(
           isCosmetic: true,
         }
       : undefined
+
   if (family !== 4 || length === 0 || length >= 31) return undefined
   const hostBits = BigInt.asUintN(32 - length, address.bits)
   if (hostBits === 0n)
@@ -276,6 +281,7 @@ function findMisreadAddress(
       interpretation: `${formatIpAddress(address)}, which is the network address and not a host address`,
       isUsable: true,
     }
+
   const isBroadcast = hostBits === (1n << BigInt(32 - length)) - 1n
   return isBroadcast
     ? { span, value, interpretation: `${formatIpAddress(address)}, which is the broadcast address of the network` }

@@ -75,6 +75,7 @@ PersistentKeepalive = 25
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || !lacksPrivateKey(parsed)) return
+
     const [header] = parsed.interface.headers
     if (parsed.managed) {
       // The key is often in a file that is deliberately kept out of the repository.
@@ -91,6 +92,7 @@ PersistentKeepalive = 25
       }
       return
     }
+
     yield {
       span: header ?? parsed.peers[0]?.header ?? createSpan(parsed.file, 0, 0),
       effect: 'never-works',

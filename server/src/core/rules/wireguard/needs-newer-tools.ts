@@ -74,7 +74,9 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
 `,
   *check({ parsed, wireguardTools, belongsToNode }) {
     if (parsed.kind !== 'wireguard') return
-    // An isolated check asks whether the old tools accept the file. Otherwise the hosts may have the new ones.
+
+    // If foretell.yaml states no version, the hosts may have the new tools, so the finding is only a warning. A file
+    // that is checked on its own (`belongsToNode` is undefined) must suit the old tools.
     const effect = wireguardTools === undefined && belongsToNode !== undefined ? 'breaks-later' : 'refuses'
     for (const error of parsed.errors)
       if (error.acceptedFrom !== undefined && !hasWgToolsVersion(wireguardTools, error.acceptedFrom))
@@ -86,8 +88,11 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           help: 'Remove the `+` and `-` prefixes, and list the final address ranges in AllowedIPs',
           entities: [settingEntity(parsed, 'AllowedIPs')],
         }
+
     if (hasWgToolsVersion(wireguardTools, '1.0.20260223')) return
     for (const { key, command, fullCommand, setting } of parsed.interface.hooks) {
+      // Older tools take everything after `#` for a comment, even in quotes. `command` is the part that they keep, such
+      // as `echo "a` of `echo "a#b"`.
       if (command !== fullCommand && hasOpenQuote(command) && !hasOpenQuote(fullCommand))
         yield {
           span: setting.valueSpan,
@@ -100,6 +105,8 @@ PostUp = wg set %i private-key /etc/wireguard/private.key
           help: 'Move the command into a script',
           entities: [settingEntity(parsed, key)],
         }
+
+      // Older tools run PreUp before the interface exists, so `wg set %i private-key …` fails there.
       if (
         key === 'PreUp' &&
         parsed.interface.privateKey.kind === 'absent' &&

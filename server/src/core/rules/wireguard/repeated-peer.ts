@@ -66,6 +66,7 @@ PersistentKeepalive = 25
 `,
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
+
     const terms = getWireGuardTerms(parsed)
     const peersByKey = new Map<string, WireGuardPeer>()
     for (const peer of parsed.peers) {
@@ -74,6 +75,7 @@ PersistentKeepalive = 25
       const earlier = peersByKey.get(key)
       peersByKey.set(key, peer)
       if (!earlier) continue
+
       const order = parsed.managed ? 'later' : 'earlier'
       const isCopy = areForDifferentHosts(earlier, peer)
       yield {

@@ -62,9 +62,11 @@ MTU = 1420
 `,
   *check({ parsed, wireguardTools }) {
     if (parsed.kind !== 'wireguard') return
+
     const hasNewerTools = hasWgToolsVersion(wireguardTools, '1.0.20260223')
     for (const { span, key } of parsed.longLines) {
       if (key !== 'AllowedIPs' && !hasNewerTools) continue
+
       const length = span.end - span.start
       const seconds = length ** 2 * secondsPerSquaredLength * (hasNewerTools ? 2 : 1)
       yield {
@@ -78,6 +80,7 @@ MTU = 1420
           const prefixes =
             peer?.allowedIps.filter(prefix => prefix.span.start >= span.start && prefix.span.end <= span.end) ?? []
           if (key !== 'AllowedIPs' || prefixes.length < 2) return []
+
           const lines: string[] = []
           for (let i = 0; i < prefixes.length; i += 20)
             lines.push(

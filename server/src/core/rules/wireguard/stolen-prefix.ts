@@ -125,6 +125,7 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
   const listNames = (subset: readonly PrefixClaim[]) => subset.map(claim => formatPeerName(claim.peer))
   const terms = getWireGuardTerms(parsed)
   const losers = claims.slice(0, -1)
+
   return {
     span,
     headline:

@@ -52,6 +52,7 @@ PersistentKeepalive = 25
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const terms = getWireGuardTerms(parsed)
+
     const isTruncatedListenPort = (setting: WireGuardSetting) =>
       setting.key === 'ListenPort' && isOutOfPortRange(setting.value)
     for (const setting of parsed.interface.settings)
@@ -65,10 +66,12 @@ PersistentKeepalive = 25
           help: 'Use a port from 1 to 65535',
           entities: [settingEntity(parsed, 'ListenPort')],
         }
+
     for (const { endpoint } of parsed.peers) {
       if (endpoint.kind !== 'known' || endpoint.value.portKind !== 'number') continue
       const { port, portText, portSpan } = endpoint.value
       if (port !== 0 && !isOutOfPortRange(portText)) continue
+
       yield {
         span: portSpan,
         headline:
