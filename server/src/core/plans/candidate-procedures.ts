@@ -40,6 +40,7 @@ function listDatacenterCandidates({ before, after, added, removed }: ChangedClus
   const losesAllReplicas = (name: string) =>
     before.keyspaces.some(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem) &&
     !after.keyspaces.some(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem)
+
   // The edit decides which keyspaces the new datacenter gets.
   const selectKeyspaces = (datacenter: string): Partial<PlanRequest> => {
     const names = after.keyspaces.filter(
@@ -51,6 +52,7 @@ function listDatacenterCandidates({ before, after, added, removed }: ChangedClus
       ...(names.length > 0 ? { keyspace: names.map(({ name }) => name).join(',') } : {}),
     }
   }
+
   return [
     ...[...newNames]
       .filter(name => !oldNames.has(name))
@@ -158,6 +160,9 @@ function listSettingCandidates(change: ChangedCluster): readonly CandidateProced
     ({ before, after }) => after.version.stated && isSeriesBefore(before.version.series, after.version.series),
   )
   const seeds = findReplacedSeeds(nodes)
+
+  // Some edits are later steps of a procedure. A new storage_compatibility_mode continues an upgrade to the version
+  // that the nodes already have, and a change of `optional` alone is a step toward their present encryption mode.
   const mode = findChangedValue(change, node => getStringSetting(node, 'storage_compatibility_mode'))
   const optional = findChangedValue(change, node =>
     getBooleanSetting(node, 'server_encryption_options.optional', false),
@@ -166,11 +171,13 @@ function listSettingCandidates(change: ChangedCluster): readonly CandidateProced
   const outboundEncryption = first && knownValue(getInternodeEncryption(first.after))
   const targetSeries = upgraded?.after.version.series ?? (mode && first?.after.version.series)
   const enablesAuth = authenticator?.from === 'AllowAllAuthenticator' || authorizer?.from === 'AllowAllAuthorizer'
+
   return [
     ...(internode ? [createCandidate('internode-encryption', { to: internode.to })] : []),
     ...(optional && !internode && outboundEncryption
       ? [createCandidate('internode-encryption', { to: outboundEncryption })]
       : []),
+    // Going from `on` to `optional` is a step toward `off`, and going from `off` to `optional` is one toward `on`.
     ...(clients
       ? [createCandidate('client-encryption', { to: clients.to === 'off' || clients.from === 'on' ? 'off' : 'on' })]
       : []),

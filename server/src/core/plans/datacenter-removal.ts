@@ -50,6 +50,7 @@ export const checkAllKeyspacesKnown = ({ datacenter }: DatacenterRemoval): PlanP
 
 export function createMoveClientsStep(removal: DatacenterRemoval): PlanStep {
   const { datacenter, successor, nodes, isDead } = removal
+
   return {
     title: `Move the clients of datacenter ${datacenter} to ${successor}`,
     guarantee: 'as before',
@@ -73,6 +74,7 @@ export function createMoveClientsStep(removal: DatacenterRemoval): PlanStep {
         instruction: `In the drivers, set the local datacenter to ${successor} and use its nodes as contact points.`,
       }
       if (isDead) return [move, buildConfirmDeadAction(nodes)]
+
       const verify =
         command === undefined
           ? `No client is connected to the native transport port of any node of datacenter ${datacenter}.`
@@ -134,9 +136,11 @@ export function createDropReplicasStep(removal: DatacenterRemoval): PlanStep {
     if (auth && hasLastingAuthReplica(removal)) factors.set(authKeyspaceName, new Map([...auth, [datacenter, 1]]))
     return factors
   }
+
   // By default these keyspaces have up to 3 replicas anywhere in the ring, which would block the last decommissions.
   const blocking = start.cluster.nodes.length - nodes.length < 3 ? ['system_distributed', 'system_traces'] : []
   const systemFactors = chooseUndefinedSystemFactors(start.cluster, blocking, listRemainingDatacenters(removal))
+
   return {
     title: `Remove datacenter ${datacenter} from the replication of the keyspaces`,
     guarantee: 'any one node',
@@ -244,6 +248,7 @@ export function createLeaveStep(removal: DatacenterRemoval, { listActions, ...st
     computeFactorsWithout(cluster, removal, isForced ? [authKeyspaceName] : [])
   const forcesLastNode = isForced && (!isDead || isSince(removal.start.cluster.version.series, '6.0'))
   const unforced = forcesLastNode ? nodes.slice(0, -1) : nodes
+
   return {
     ...step,
     guarantee: 'any one node',

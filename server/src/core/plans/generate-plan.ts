@@ -59,10 +59,12 @@ function generateFromFiles(
   const start = procedure.acceptsAssumedNodes ? assumePlanNodes(editable, request) : editable
   if (start.assumedSizes && !hasNodesFor(start.cluster, start.assumedSizes))
     return err('This RF needs more nodes than Foretell can assume. Add the output of `nodetool status`.')
+
   const adapted = adaptRequestToDeployment(procedure.name, request, start)
   if (!adapted.ok) return adapted
   const result = procedure.plan(adapted.value, start)
   if (!result.ok) return result
+
   const outline = result.value
   const steps: PlannedStep[] = []
   for (const step of outline.steps) {
@@ -70,6 +72,7 @@ function generateFromFiles(
     if (!planned.ok) return planned
     steps.push(planned.value)
   }
+
   const dataRisks = checkDataSafety(start, steps)
   const plan = adaptPlanToDeployment({
     name: procedure.name,
@@ -113,9 +116,11 @@ function applyStep(
   const { files, pendingEdits } = applied.value
   const after = addAssumedNodes(applied.value.after, start.assumedSizes)
   const { snapshot, cluster } = after
+
   const actions = step.actions?.(after) ?? []
   const breach = describeResidencyBreach(start.cluster, actions)
   if (breach !== undefined) return err(breach)
+
   const restrictions = [...earlier.flatMap(other => other.actions), ...actions].flatMap(({ data }) =>
     data?.kind === 'restrict-reads' ? data : [],
   )
@@ -123,6 +128,7 @@ function applyStep(
   const newRows = getClientResilienceRows(cluster, restrictions)
   const blockers = listJoinBlockers(actions, after)
   const tolerance = describeClientTolerance(newRows)
+
   return ok({
     title: step.title,
     purpose: step.purpose,

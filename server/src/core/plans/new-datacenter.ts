@@ -42,16 +42,19 @@ export function resolveNewDatacenter(request: PlanRequest, state: PlanClusterSta
   const existing = listNames(listDatacenterNodes(cluster, datacenter))
   if (existing.length === 0 && hosts.length === 0)
     return err('add-datacenter needs --new NAME=ADDRESS,RACK for each node.')
+
   const sources = listSources(cluster, datacenter)
   const reference = sources[0]?.nodes[0]
   if (!reference) return err('There is no existing datacenter to rebuild the new one from.')
   const newHosts = hosts.filter(({ name }) => !existing.includes(name))
   const problem = validateHosts(state, { ...request, hosts: newHosts }, reference)
   if (problem !== undefined) return err(problem)
+
   const simple = new Map(listSimpleKeyspaces(cluster))
   if (request.ignoresAssumptions && !findKeyspace(cluster, authKeyspaceName)) simple.delete(authKeyspaceName)
   const unknownDatacenters = simple.size > 0 ? validateDatacentersKnown(cluster) : undefined
   if (unknownDatacenters !== undefined) return err(unknownDatacenters)
+
   // Nodes that have joined may already own data of a SimpleStrategy keyspace, so their datacenter needs replicas too.
   const converted = spreadFactors(simple, cluster.datacenters)
   const known = cluster.keyspaces.flatMap(keyspace => {
@@ -61,6 +64,7 @@ export function resolveNewDatacenter(request: PlanRequest, state: PlanClusterSta
   const candidates = new Map([...known, ...converted])
   const replicated = selectKeyspaces(request, cluster, candidates, sources)
   if (!replicated.ok) return replicated
+
   return ok({
     start: cluster,
     datacenter,

@@ -69,6 +69,7 @@ export function draftNewNodeTunnels(drafts: PlanFileDrafts, state: PlanClusterSt
   const { reference, hosts: newNodes } = tunnels
   const { mesh } = state.cluster
   if (!mesh) return
+
   // Hosts whose keys are not filled in yet may form a separate mesh.
   const existingAddresses = new Set(
     state.snapshot.meshes.flatMap(({ interfaces }) =>
@@ -79,6 +80,7 @@ export function draftNewNodeTunnels(drafts: PlanFileDrafts, state: PlanClusterSt
   const interfaces = listFuturePeers(mesh, { ...tunnels, hosts })
   const iface = interfaces.find(({ node }) => node?.name === reference.name)
   if (!iface || hosts.length === 0) return
+
   const port = knownValue(iface.file.interface.listenPort)
   const peerSections = new Map(hosts.map(host => [host, buildPeerSection(host, { port })]))
   for (const host of hosts) {
@@ -91,6 +93,7 @@ export function draftNewNodeTunnels(drafts: PlanFileDrafts, state: PlanClusterSt
       `${buildInterfaceSection(iface, reference, host)}${peerLines.join('\n')}\n`,
     )
   }
+
   for (const { file } of interfaces) {
     const text = drafts.read(file.file.path)
     const added = [...peerSections.values()].flat().join('\n')
@@ -154,11 +157,13 @@ export function buildTunnelCommands({ cluster }: PlanClusterState, tunnels: NewT
   const peers = listFuturePeers(cluster.mesh, tunnels)
   const iface = peers.find(({ node }) => node?.name === reference.name)
   if (!iface) return []
+
   const name = quoteShellWord(iface.interfaceName)
   const newHostsLabel = formatNodes(hosts, 'host')
   const others = cluster.mesh!.interfaces.filter(({ host }) => !hosts.some(other => other.name === host.name))
   const keyFile = quoteShellWord(findPrivateKeyFile(iface) ?? getUsualKeyFile(iface.interfaceName))
   const placeholder = code(formatHostPlaceholder(hosts[0]?.name ?? 'HOST', 'PUBLIC_KEY'))
+
   return [
     {
       kind: 'run',

@@ -94,6 +94,7 @@ function buildPreconditionLines(steps: readonly PlannedStep[], index: number, is
     )
     return unique(selected.map(formatPrecondition))
   }
+
   const earlier = [...steps.keys()].slice(0, index)
   const checks = listTexts(index, undefined)
   const [repeated] = earlier
@@ -101,6 +102,7 @@ function buildPreconditionLines(steps: readonly PlannedStep[], index: number, is
     .filter(({ texts }) => texts.length > 1 && texts.every(text => checks.includes(text)))
     .sort((a, b) => b.texts.length - a.texts.length)
   const met = listTexts(index, true).filter(text => !earlier.some(i => listTexts(i, true).includes(text)))
+
   const toLines = (kind: PlanLine['kind'], texts: readonly string[]) =>
     texts.map((text): PlanLine => ({ label: 'Before', kind, text }))
   return [

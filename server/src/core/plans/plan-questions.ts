@@ -114,11 +114,15 @@ interface HostContext {
 
 function* askHost({ noun }: HostsOption, cluster: Cluster, context: HostContext): Interview<NewHost> {
   const number = context.earlier.length + 1
+
   // An operator names its pods, and distributes them over the racks of an existing datacenter.
   const isOperator = ['k8ssandra', 'cass-operator'].includes(getPlatform(cluster))
   const existing = cluster.datacenters.find(({ name }) => name === context.datacenter)
   const identity = isOperator ? ok({ name: `${number}`, address: '' }) : yield* askIdentity(noun, cluster, context)
   if (!identity.ok || (isOperator && existing)) return identity
+
+  // The choices are the racks of the datacenter, and those that earlier answers have introduced. A host that is no node
+  // has no rack.
   const subject = `${noun} ${identity.value.name}`
   const racks = new Map([
     ...context.earlier.flatMap(({ rack }) => (rack === undefined ? [] : [[rack, 'new rack'] as const])),
@@ -133,6 +137,8 @@ function* askHost({ noun }: HostsOption, cluster: Cluster, context: HostContext)
   }
   const rack = noun === 'node' ? yield rackQuestion : undefined
   if (rack !== undefined && !isValidName(rack)) return err(`Invalid rack name. ${nameRule}`)
+
+  // The endpoint is asked for only if the cluster has a WireGuard mesh.
   const endpointQuestion: PlanQuestion = {
     id: `endpoint ${number}`,
     prompt: `Enter the address that WireGuard peers use to reach ${subject}, without a port. You can leave it empty`,
@@ -141,6 +147,7 @@ function* askHost({ noun }: HostsOption, cluster: Cluster, context: HostContext)
   const endpoint = cluster.mesh ? yield endpointQuestion : ''
   if (endpoint !== '' && normalizeIpAddress(endpoint) === undefined && !isValidName(endpoint))
     return err('Enter an IP address or a host name, without a port.')
+
   return ok({ ...identity.value, ...omitUndefined({ rack }), ...(endpoint === '' ? {} : { endpoint }) })
 }
 

@@ -77,6 +77,7 @@ export function withRestrictedReads(
 ): readonly PlanStep[] {
   const restricted = safeguards.filter(({ restriction }) => restriction !== 'normal')
   if (restricted.length === 0) return steps
+
   const isLoginOnly = restricted.every(({ keyspace }) => keyspace === authKeyspaceName)
   return [
     {

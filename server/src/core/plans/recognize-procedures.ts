@@ -83,6 +83,7 @@ function matchProcedure(
   const newState: PlanClusterState = { snapshot: after, cluster: change.after }
   const result = allProcedures.find(procedure => procedure.name === name)?.plan(request, oldState)
   if (!result?.ok) return undefined
+
   const outline = result.value
   const traces = outline.steps.map(step => ({
     pendingBefore: listPendingFiles(step, oldState),
@@ -92,6 +93,7 @@ function matchProcedure(
   const stages = assignStages(outline.steps)
   const done = new Set(stages.filter((_, index) => isDone[index]))
   if (done.size === 0) return undefined
+
   const steps = outline.steps.map((step, index): RecognizedStep => {
     const files = traces[index]!.pendingAfter
     const state = isDone[index] ? 'done' : getStepStatus(stages[index]!, done, files.length > 0)
@@ -107,6 +109,7 @@ function matchProcedure(
       },
     }
   })
+
   const isOutOfOrder = done.size > 1 || steps.some(({ state }) => state === 'missing')
   return {
     name,

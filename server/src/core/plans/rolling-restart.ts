@@ -131,6 +131,7 @@ function predictRestart(
       description: 'Foretell predicts that client requests will succeed while any one batch of nodes is restarting.',
       isMet: true,
     }
+
   const certain = interrupted.filter(({ login, views }) => login !== 'assumed' && !views)
   const affected = unique(
     certain.map(row => (row.login ? 'logins' : `keyspace ${code(row.keyspace)} ${describeRequestLevel(row)}`)),
@@ -138,6 +139,7 @@ function predictRestart(
   const views = interrupted.find(workload => workload.views)?.views
   const login = interrupted.find(workload => workload.login)?.login
   const onset = login && describeRoleOnset(buildScenario(cluster).logins!)
+
   const description = joinSentences(
     'Client requests must succeed while any one node is down.',
     affected.length > 0 && `A restart will interrupt ${formatList(affected, 4)}.`,

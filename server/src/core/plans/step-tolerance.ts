@@ -109,6 +109,7 @@ export function describeClientTolerance(rows: readonly ClientResilienceRow[]): r
   const units = failureKinds.filter(kind =>
     kind === 'datacenter' ? rows.some(({ tolerates }) => tolerates.datacenters > 0) : canBreak(kind),
   )
+
   const clientCount = distinct(rows.map(({ clientDatacenter }) => clientDatacenter)).length
   const rowsByClient = groupBy(rows, getClientKey)
   // Reads and writes are named only where their results differ, as in a datacenter that is not rebuilt yet.
@@ -118,6 +119,7 @@ export function describeClientTolerance(rows: readonly ClientResilienceRow[]): r
       .every(other => describeTolerance(other, units) === describeTolerance(row, units))
       ? 'Requests to'
       : `${capitalize(requestOperationNouns[row.operation])} in`
+
   const results = [
     ...groupBy(
       rows,
@@ -130,6 +132,7 @@ export function describeClientTolerance(rows: readonly ClientResilienceRow[]): r
     const text = `${describeRequestLevel(row)}${from} ${describeTolerance(row, units)}`
     return { subject: describeSubject(row), keyspace: row.keyspace, text }
   })
+
   return [...groupBy(results, ({ subject, text }) => subject + text).values()].map(group => {
     const { subject, text } = group[0]!
     const keyspaces = group.map(({ keyspace }) => code(keyspace))

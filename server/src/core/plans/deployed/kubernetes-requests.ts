@@ -118,6 +118,7 @@ export function adaptRequestToStatefulSet(
     findKubernetesObject(node)?.kind === 'StatefulSet'
       ? cluster.nodes.filter(other => findKubernetesObject(other) === findKubernetesObject(node))
       : []
+
   const node = cluster.nodes.find(({ name }) => name === request.node)
   const last = node && listSiblings(node).find(other => getOrdinal(other) > getOrdinal(node))
   if (node && last && (procedure === 'decommission' || procedure === 'remove-node'))
@@ -128,8 +129,10 @@ export function adaptRequestToStatefulSet(
         `To replace node ${node.name}, use ${code('foretell plan replace-node')}.`,
       ),
     )
+
   const datacenter = findRequestedDatacenter(request, cluster)
   if (procedure !== 'add-node' || !datacenter) return ok(request)
+
   const hosts: NewHost[] = []
   for (const host of request.hosts) {
     const reference = datacenter.nodes.find(({ location }) => knownValue(location.rack) === host.rack)

@@ -40,12 +40,14 @@ function describeAddedNode({ node, reference, changes }: Addition, { nodes }: Cl
   const statefulSet = node.name.slice(0, node.name.lastIndexOf('-'))
   const siblings = platform === 'kubernetes' ? nodes.filter(other => getDeclaredName(other) === statefulSet) : []
   if (siblings[0]) return describeResize(siblings[0], siblings.length, 1)
+
   const noun = { compose: 'service', kubernetes: 'StatefulSet' }[platform as string] ?? 'host'
   const formatValue = (name: string, value: string) => `${findVariable(reference, { name }) ?? name}: ${value}`
   const [address] = node.deployed!.addresses ?? []
   const hasFixedAddress =
     reference.knownAddresses.length > 0 && address !== undefined && changes.every(({ to }) => to?.text !== address)
   const likewise = `Add ${noun} ${node.name} in the same way:`
+
   return {
     where: !isFirst
       ? likewise

@@ -70,6 +70,7 @@ function findObstacle({ name, steps, start: { cluster } }: Plan): string | undef
   const operator = findOperatorName(cluster)
   const platform = getPlatform(cluster)
   const actions = steps.flatMap(step => step.actions)
+
   if (platform !== 'k8ssandra' && platform !== 'cass-operator') {
     const changesNodes =
       steps.some(({ pendingEdits }) => pendingEdits.length > 0) ||
@@ -81,6 +82,7 @@ function findObstacle({ name, steps, start: { cluster } }: Plan): string | undef
     )
     return changesNodes ? reason : undefined
   }
+
   if (actions.some(({ data }) => data?.kind === 'remove-node'))
     return joinSentences(
       `The nodes are managed by ${operator}, which can remove a datacenter only while its nodes are up.`,
@@ -89,6 +91,7 @@ function findObstacle({ name, steps, start: { cluster } }: Plan): string | undef
     )
   if (platform === 'k8ssandra' && name === 'change-factor' && actions.some(altersSystemKeyspace))
     return 'The K8ssandra operator sets the replication of the system keyspaces itself, and would undo this change.'
+
   const partial = steps
     .flatMap(dropOperatorWork)
     .find(
@@ -191,6 +194,7 @@ function adaptRestart(
   const nodes = findNodes(step.after.cluster, action.batches.flat())
   const [first] = nodes
   if (!first) return []
+
   const undo = listChangedNodes(step, 'version').length > 0 ? upgradeUndo : action.undo
   const { retry, isIrreversible } = action
   const checks = {
@@ -199,6 +203,7 @@ function adaptRestart(
     ...(isIrreversible && { isIrreversible }),
     restarts: action.batches.flat(),
   }
+
   if (step.pendingEdits.length > 0) {
     const pace = listParallelRacks(step.after.cluster, nodes).length > 0 ? 'one rack at a time' : 'one at a time'
     const effect = `The Kubernetes operator drains and restarts the pods ${pace}, so do not restart them yourself.`
@@ -209,12 +214,14 @@ function adaptRestart(
       { ...apply, ...checks, verify: joinSentences(apply.verify, action.verify) },
     ]
   }
+
   if (nodes.length > 1)
     return buildDatacenterTasks(nodes, 'restart').map((task, i) => ({
       ...task,
       ...checks,
       ...(i > 0 && { restarts: [] }),
     }))
+
   const command = `${formatPodKubectl(first)} delete pod ${quoteShellWord(first.deployed!.name)}`
   const verify = `The pod drains its node and is recreated. ${code(nodetoolCommands.status)} must then show every node as UN.`
   return [{ kind: 'run', on: runsOn, command, verify, ...checks }]
@@ -227,6 +234,7 @@ function adaptCommand(
   plan: Plan,
 ): readonly PlanStepAction[] {
   if (action.kind !== 'run') return [action]
+
   const { data, purpose, undo, isIrreversible } = action
   const nodes = data && 'nodes' in data ? findNodes(cluster, data.nodes) : cluster.nodes
   const toTasks = (name: Parameters<typeof buildDatacenterTasks>[1], args?: Record<string, string>) =>
@@ -236,6 +244,7 @@ function adaptCommand(
       ...(isIrreversible && { isIrreversible }),
       ...(data && { data }),
     }))
+
   if (purpose === 'rewrite-sstables') return toTasks('upgradesstables')
   if (data?.kind === 'rebuild' && data.keyspaces.length === 0)
     return toTasks('rebuild', { source_datacenter: data.sourceDatacenter }).map(task => ({
@@ -243,11 +252,13 @@ function adaptCommand(
       verify: joinSentences(task.verify, describeRebuildCheck(cluster, data)),
       ...(action.retry && { retry: action.retry }),
     }))
+
   if (data?.kind !== 'cleanup' || !nodes[0]) return [action]
   if (plan.name !== 'add-node')
     return data.keyspaces.length === 0
       ? toTasks('cleanup')
       : data.keyspaces.flatMap(name => toTasks('cleanup', { keyspace_name: name }))
+
   const instruction = joinSentences(
     'After the new nodes have joined, the Kubernetes operator creates a cleanup task. Wait for it to finish.',
     'The operator creates no task if the datacenter has the annotation `cassandra.datastax.com/no-cleanup`.',

@@ -122,6 +122,7 @@ function describeRemoval(node: Node): StepContent {
     undo: 'The operator deletes the volumes of the datacenter.',
     isIrreversible: true,
   }
+
   if (isK8ssandra(node)) {
     const instruction =
       'Apply the edited resource. The operator decommissions the nodes and updates the system keyspaces.'
@@ -131,6 +132,7 @@ function describeRemoval(node: Node): StepContent {
     )
     return { actions: [{ kind: 'do', instruction, ...checks }], outOfOrder }
   }
+
   const [kubectl, resource] = [formatPodKubectl(node), `cassandradatacenter ${quoteShellWord(name)}`]
   const annotate = `${kubectl} annotate --overwrite ${resource} cassandra.datastax.com/decommission-on-delete=true`
   return {

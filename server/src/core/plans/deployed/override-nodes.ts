@@ -113,16 +113,19 @@ function createNode(host: NewHost, nodes: readonly Node[], texts: FileTextByPath
   const findDraft = ({ path }: SourceFile) => files.find(file => baseName(file.path) === baseName(path))
   const candidates = nodes.filter(({ yaml }) => yaml && findDraft(yaml.file))
   if (candidates.length === 0 || nodes.some(({ deployed }) => deployed!.name === host.name)) return undefined
+
   const isInSameDatacenter = ({ rackdc, location }: Node) => {
     const lines = (rackdc && findDraft(rackdc.file)?.text.replaceAll(' ', '').split('\n')) ?? []
     return lines.some(line => line.trim() === `dc=${knownValue(location.datacenter)}`)
   }
   const reference = candidates.find(isInSameDatacenter) ?? candidates[0]!
+
   const template = reference.deployed!
   const hostNames = (template.hostNames ?? [])
     .filter(name => name.includes(template.name))
     .map(name => name.replace(template.name, () => host.name))
   const addresses = host.address === '' ? [] : [host.address]
+
   const node = mapDeployedFiles(
     { ...template, name: host.name, hostNames, addresses, wireguard: [], faults: [] },
     file => {

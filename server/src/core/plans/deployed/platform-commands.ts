@@ -50,6 +50,7 @@ export function describeRestart(restart: Restart): readonly RestartInstruction[]
     instruction,
     nodes.length === 1 ? 'Run:' : `For ${eachNode}, with its name in place of ${first?.name}:`,
   )
+
   switch (platform) {
     case 'hosts':
     case 'ansible':
@@ -225,11 +226,13 @@ export function listPlatformNotes(
     const platform = getNodePlatform(container)
     const isCompose = platform === 'compose'
     const { helm } = container.deployed!
+
     // These operators add their own container after the sidecars of the resource, and kubectl picks the first one.
     const option = platform === 'k8ssandra' || platform === 'cass-operator' ? ' -c cassandra' : ''
     const exec = isCompose
       ? formatComposeExec(container)
       : `${formatPodKubectl(container)} exec -it ${quoteShellWord(container.deployed!.name)}${option} --`
+
     return [
       joinSentences(
         `Run nodetool and cqlsh in the node's container, as in ${code(`${exec} nodetool status`)}.`,
@@ -242,6 +245,7 @@ export function listPlatformNotes(
       ),
     ]
   }
+
   if (getPlatform(cluster) !== 'ansible' || !hasEdits) return []
   return [
     joinSentences(

@@ -70,6 +70,7 @@ function addContainerActions({ actions, pendingEdits }: PlannedStep, cluster: Cl
     actions.flatMap(({ data }) => (data?.kind === 'replace' ? data.nodes : [])),
   )
   const removed = selectPendingEdits(pendingEdits, 'remove').map(({ node }) => node)
+
   const index = Math.max(
     0,
     actions.findIndex(
@@ -80,6 +81,7 @@ function addContainerActions({ actions, pendingEdits }: PlannedStep, cluster: Cl
     ...buildStartActions(added),
     ...(added.length === 0 ? replaced.flatMap(buildReplaceActions) : []),
   ]
+
   const mountsStores = pendingEdits.some(isStoreEdit) && cluster.nodes.some(isContainer)
   return [
     ...(mountsStores

@@ -75,15 +75,18 @@ export const addDatacenterProcedure: Procedure = {
   plan(request, state) {
     const result = resolveNewDatacenter(request, state)
     if (!result.ok) return result
+
     const params = result.value
     const { datacenter, converted, replicated } = params
     const resident = params.omitted.filter(name => !mayStoreIn({ name, cluster: state.cluster }, datacenter))
     const omitted = params.omitted.filter(name => !resident.includes(name))
+
     const strategySteps = listStrategySteps(state.cluster, converted)
     // A strategy change that moves replicas has its own repairs.
     const repaired = strategySteps
       .flatMap(step => step.actions?.(state) ?? [])
       .flatMap(({ data }) => (data?.kind === 'repair' ? data.keyspaces : []))
+
     return ok({
       title: `Add datacenter ${datacenter}`,
       rationale: joinSentences(
@@ -154,15 +157,18 @@ function listLeaveActions({
 }: NewDatacenter): readonly PlanStepAction[] {
   const nodes = sortNaturally(nodeNames).map(name => ({ name }))
   const others = start.datacenters.filter(({ name }) => name !== datacenter)
+
   const isSimple = !findKeyspace(start, 'system_distributed') && isSince(start.version.series, '4.0')
   const shortfall = isSimple ? 3 - others.flatMap(other => other.nodes).length : 0
   const unforced = Math.max(0, nodes.length - Math.max(shortfall, Number(keepsAuthReplica(start))))
+
   const auth =
     replicated.get(authKeyspaceName) ??
     chooseUndefinedSystemFactors(start, [authKeyspaceName], others).get(authKeyspaceName)
   const stop = isContainer(reference)
     ? `Remove the containers of ${formatNodes(nodes)} with their volumes.`
     : `Stop Cassandra on ${formatNodes(nodes)}, and empty the data directories.`
+
   return [
     ...(unforced > 0 ? [buildDecommissionAction(nodes.slice(0, unforced), false)] : []),
     ...(unforced < nodes.length ? [buildDecommissionAction(nodes.slice(unforced), true)] : []),
@@ -218,6 +224,7 @@ const createStartStep = (
       const token = chooseEvenToken(state.cluster, reference, nodeNames.indexOf(host.name), nodeNames.length)
       writeInitialToken(drafts, reference, host, token)
     }
+
     writeReplicationMigration(drafts, state, pinResidentKeyspaces(state.cluster, datacenter))
     if (newHosts.length > 0) writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], 'joining')
     return drafts.contents
@@ -254,6 +261,7 @@ const chooseSystemFactors = (cluster: Cluster) =>
 
 function createReplicationStep(params: NewDatacenter): PlanStep {
   const { start, datacenter, replicated } = params
+
   return {
     title: `Replicate the keyspaces to datacenter ${datacenter}`,
     guarantee: 'any one node',
@@ -265,10 +273,12 @@ function createReplicationStep(params: NewDatacenter): PlanStep {
     edit(state) {
       const { cluster } = state
       const drafts = createPlanFileDrafts(state)
+
       const pending = [...computeNewReplication(params, cluster)].filter(([name]) => {
         const keyspace = findKeyspace(cluster, name)
         return !keyspace || isAutoExpanded(keyspace) || getRfIn(keyspace, datacenter) === 0
       })
+
       writeReplicationMigration(drafts, state, new Map(pending))
       if (pending.length > 0 && !findJoiningNodes(cluster).datacenters.has(datacenter))
         writeProjectConfig(drafts, state, ['datacenters', datacenter, 'state'], 'joining')

@@ -52,9 +52,11 @@ export const addNodeProcedure: Procedure = {
     const name = datacenter ?? (names.length === 1 ? names[0] : undefined)
     if (name === undefined || hosts.length === 0)
       return err('add-node needs --dc NAME, and --new NAME=ADDRESS,RACK for each node.')
+
     const existing = datacenters.find(candidate => candidate.name === name)
     const reference = existing?.nodes.find(node => !listNames(hosts).includes(node.name)) ?? existing?.nodes[0]
     if (!existing || !reference) return err(formatUnknownName('datacenter', name, names))
+
     const withoutRack = hosts.find(({ rack }) => rack === undefined)
     if (withoutRack)
       return err(
@@ -65,6 +67,7 @@ export const addNodeProcedure: Procedure = {
       )
     const problem = validateHosts(nodes, hosts) ?? validateNodeCopyable(state, reference)
     if (problem !== undefined) return err(problem)
+
     const joining = hosts.map(host => ({ ...host, datacenter: name, rack: host.rack!, bootstraps: true }))
     const newHosts = joining.filter(host => !nodes.some(node => node.name === host.name))
     return ok({
@@ -137,6 +140,7 @@ const createJoinStep = (host: NewNode, { name: referenceName, version }: Node, a
     const drafts = createPlanFileDrafts(state)
     const reference = state.cluster.nodes.find(({ name }) => name === referenceName)
     if (!reference || state.cluster.nodes.some(({ name }) => name === host.name)) return drafts.contents
+
     draftNewNodeFiles(drafts, state, reference, host)
     writeInitialToken(drafts, reference, host, splitLargestRange(state.cluster, reference, host.datacenter))
     return drafts.contents
@@ -182,6 +186,7 @@ function checkRackBalance(
   )
   const newSize = (sizes.get(rack) ?? 0) + 1
   const otherRacks = [...sizes].filter(([name]) => name !== rack)
+
   const isBalanced = otherRacks.every(([, size]) => Math.abs(size - newSize) <= 1) && sizes.has(rack)
   if (isBalanced)
     return {
@@ -191,12 +196,14 @@ function checkRackBalance(
       ),
       isMet: true,
     }
+
   const planned = all.flatMap(host => (host.rack === rack ? host.name : []))
   const isNew = planned.indexOf(added) === newSize - 1
   if (isNew && planned.length === Math.max(...otherRacks.map(([, size]) => size)))
     return {
       description: `Node ${added} must have disk space for a full copy of the data, because rack ${rack} is new.`,
     }
+
   return {
     description: joinSentences(
       sizes.has(rack)

@@ -59,6 +59,7 @@ export function createTunnelStep({ cluster }: PlanClusterState, subject: string,
     isCombinable: true,
     outOfOrder: 'If a node can reach only some of the other nodes, the rest will see it as down.',
   } as const
+
   if (!findFullMeshInterfaces(cluster.mesh))
     return {
       ...step,
@@ -79,6 +80,7 @@ export function createTunnelStep({ cluster }: PlanClusterState, subject: string,
         },
       ],
     }
+
   return {
     ...step,
     edit(state) {

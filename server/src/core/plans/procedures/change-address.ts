@@ -50,14 +50,17 @@ export const changeAddressProcedure: Procedure = {
     const unsupported = requireWgQuick(mesh)
     if (unsupported) return unsupported
     if (name === undefined || to === undefined) return err('change-address needs --node NAME and --to ADDRESS.')
+
     const node = nodes.find(candidate => candidate.name === name)
     if (!node) return createUnknownNameError('node', name, nodes)
     const problem = validateNodesEditable(state, [node])
     if (problem !== undefined) return err(problem)
+
     const [from, address] = [knownValue(node.addresses.effectiveBroadcast), normalizeIpAddress(to)]
     if (address === undefined) return err(`${to} is not an IP address.`)
     if (from === undefined) return err(`Foretell cannot find the current address of node ${name} in your files.`)
     if (from === address) return err(`Node ${name} already has the address ${to}.`)
+
     const edits = computeAddressEdits(state, node, address)
     if (!edits.ok) return edits
     const editedPaths = new Set(edits.value.map(({ span }) => span.file.path))
@@ -66,6 +69,7 @@ export const changeAddressProcedure: Procedure = {
     )
     const peers = (mesh?.interfaces ?? []).filter(iface => iface !== tunnel && editedPaths.has(iface.file.file.path))
     const change = { node, from, to: address, tunnel, peers }
+
     return ok({
       title: `Change the address of node ${name} to ${to}`,
       rationale: joinSentences(
@@ -154,6 +158,7 @@ const createRestartStep = (change: AddressChange): PlanStep => ({
 function createStopStep(change: AddressChange, tunnel: MeshInterface): PlanStep {
   const { name } = change.node
   const device = quoteShellWord(tunnel.interfaceName)
+
   return {
     title: `Stop node ${name} and its WireGuard interface`,
     guarantee: 'as before',

@@ -65,13 +65,16 @@ export const changeRfProcedure: Procedure = {
   plan(request, { cluster }) {
     const simple = planSimpleRaise(cluster, request)
     if (simple) return ok(simple)
+
     const result = resolveChanges(request, cluster)
     if (!result.ok) return result
     const changes = result.value
+
     const filled = changes.filter(({ from }) => from === 0)
     const sourceless = filled.find(change => findRebuildSource(change, cluster) === undefined)
     if (sourceless)
       return err(`No datacenter has data of keyspace ${code(sourceless.keyspace)} to copy to ${sourceless.datacenter}.`)
+
     const raised = changes.filter(({ from, rf }) => rf > from)
     const lowered = changes.filter(({ from, rf }) => rf < from)
     const raisedByKeyspace = [...groupBy(raised, ({ keyspace }) => keyspace).values()]
@@ -166,6 +169,7 @@ function resolveKeyspaceChanges(
 ): Result<readonly FactorChange[], PlanError> {
   const keyspace = findKeyspace(cluster, name)
   if (!keyspace) return createUnknownNameError('keyspace', name, cluster.keyspaces)
+
   const factors = findRfByDatacenter(keyspace)
   if (!factors) {
     const reason = joinSentences(
@@ -175,16 +179,19 @@ function resolveKeyspaceChanges(
     const plan = { procedure: 'change-strategy', options: { keyspace: name } }
     return err(keyspace.replication.kind === 'simple' ? { kind: 'other-plan', reason, plan, when: 'first' } : reason)
   }
+
   const chosen = datacenter ?? (factors.size === 1 ? [...factors.keys()][0] : undefined)
   if (chosen === unnamedDatacenter)
     return err('No file names the datacenter, so change-factor needs --dc NAME. `nodetool status` shows it.')
   if (chosen === undefined)
     return err(`change-factor needs --dc NAME[,NAME]. Choose from: ${[...factors.keys()].join(', ')}`)
+
   const targets = parseTargets(chosen, to, listFactorsOfAllDatacenters(cluster, name))
   if (!targets.ok) return targets
   const changes = [...targets.value]
     .map(([datacenter, rf]) => ({ keyspace: name, datacenter, from: factors.get(datacenter) ?? 0, rf }))
     .sort((a, b) => Number(a.rf < a.from) - Number(b.rf < b.from))
+
   const joining = changes.find(
     ({ datacenter, from }) => from === 0 && findJoiningNodes(cluster).datacenters.has(datacenter),
   )?.datacenter
@@ -192,6 +199,7 @@ function resolveKeyspaceChanges(
     return err(
       `Datacenter ${joining} is still joining. Use ${code('foretell plan add-datacenter')} to replicate to it.`,
     )
+
   const applyEarlier = (count: number): RfByDatacenter =>
     new Map([...factors, ...changes.slice(0, count).map(({ datacenter, rf }) => [datacenter, rf] as const)])
   return ok(changes.map((change, index) => ({ ...change, before: applyEarlier(index) })))
@@ -300,6 +308,7 @@ function createRebuildStep(change: FactorChange, source: string): PlanStep {
 
 function listLoweringSteps(change: FactorChange, isOneOfSeveral: boolean): readonly PlanStep[] {
   const { keyspace: name, datacenter, rf, before } = change
+
   return [
     ...listRepairSteps(
       [name],

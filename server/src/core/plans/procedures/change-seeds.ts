@@ -33,6 +33,7 @@ export const changeSeedsProcedure: Procedure = {
   plan({ to }, state) {
     const newSeeds = splitList(to ?? '').filter(Boolean)
     if (newSeeds.length === 0) return err('change-seeds needs --to ADDRESS,ADDRESS.')
+
     const { nodes } = state.cluster
     const unknownSeed = newSeeds.find(
       seed => !nodes.some(node => listSeedNames(node).includes(normalizeIpAddress(seed) ?? seed)),
@@ -40,6 +41,7 @@ export const changeSeedsProcedure: Procedure = {
     if (unknownSeed !== undefined) return err(`No node in this cluster has the address ${unknownSeed}.`)
     const problem = validateNodesEditable(state, nodes)
     if (problem !== undefined) return err(problem)
+
     const isNewSeed = (seed: string) => newSeeds.includes(seed)
     return ok({
       title: `Change the seeds to ${formatList(newSeeds, 6)}`,

@@ -133,6 +133,7 @@ function listMovedKeyspaces(cluster: Cluster, factors: FactorsByKeyspace): reado
 /** Lists the steps that change the strategy of the keyspaces. The old replicas keep their data until a cleanup. */
 export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): readonly PlanStep[] {
   if (factors.size === 0) return []
+
   const moved = listMovedKeyspaces(start, factors)
   const safeguards = moved.map(name => findReadSafeguard(getReplicaLayout(start), name, [factors.get(name)!]))
   const alterStep: PlanStep = {
@@ -161,6 +162,7 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
       moved.length > 0 && 'After the ALTER KEYSPACE statement, some replicas are empty until the repair ends.',
     ),
   }
+
   return [
     ...listRepairSteps(
       moved,

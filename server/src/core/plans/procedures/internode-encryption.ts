@@ -58,11 +58,13 @@ export const internodeEncryptionProcedure: Procedure = {
     const { nodes } = state.cluster
     const mode = encryptionModes.find(candidate => candidate === to)
     if (!mode) return err(createValueError(to, `Choose from: ${encryptionModes.join(', ')}`))
+
     const undetermined = nodes.find(node => getInternodeEncryption(node).kind === 'unknown')
     const problem = undetermined
       ? `The current internode encryption of node ${undetermined.name} is unknown, because it comes from a template.`
       : validateClusterEditable(state)
     if (problem !== undefined) return err(problem)
+
     if (!nodes.every(({ version }) => isVersionCertainlySince(version, '4.0')))
       return err(
         joinSentences(
@@ -77,6 +79,7 @@ export const internodeEncryptionProcedure: Procedure = {
           'If the nodes have not restarted since that edit, use `foretell plan rolling-restart`.',
         ),
       )
+
     return ok({
       title: mode === 'none' ? 'Disable TLS between nodes' : `Enable TLS between nodes (${mode})`,
       isRationaleBackground: true,

@@ -101,6 +101,7 @@ function listReplicationSteps(state: PlanClusterState): readonly PlanStep[] {
 /** The files do not show whether the statement and the repair have run, so the step always has both. */
 function createReplicationStep({ cluster }: PlanClusterState): PlanStep {
   const describeKeyspace = 'DESCRIBE KEYSPACE system_auth'
+
   return {
     title: 'Replicate system_auth to every datacenter',
     guarantee: 'as before',

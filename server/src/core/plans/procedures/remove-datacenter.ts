@@ -75,6 +75,7 @@ function resolveRemoval(
   if (datacenter === undefined) return err('remove-datacenter needs --dc NAME.')
   const names = listNames(cluster.datacenters)
   if (!names.includes(datacenter)) return err(formatUnknownName('datacenter', datacenter, names))
+
   const joining = findJoiningNodes(cluster).datacenters
   const countShared = (name: string) =>
     listReplicatedKeyspaces(cluster, datacenter).filter(keyspace => getRfIn(keyspace, name) > 0).length
@@ -92,6 +93,7 @@ function resolveRemoval(
             `Expected another datacenter of this cluster, with data, for the clients of ${datacenter}.`,
           ),
     )
+
   const unknown = cluster.keyspaces.filter(
     keyspace => !findRfByDatacenter(keyspace) && getRingReplication(keyspace)?.kind !== 'simple',
   )
@@ -103,6 +105,7 @@ function resolveRemoval(
         'Add an ALTER KEYSPACE statement with the current replication to your schema files.',
       ),
     )
+
   const nodes = sortNaturally(listDatacenterNodes(cluster, datacenter))
   const problem = validateNodesEditable(start, nodes)
   return problem === undefined ? ok({ start, datacenter, successor, nodes, isDead }) : err(problem)
@@ -111,6 +114,7 @@ function resolveRemoval(
 function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline> {
   const { start, datacenter, successor, nodes } = removal
   const { cluster } = start
+
   const remaining = cluster.nodes.length - nodes.length
   const oversized = listOversizedSimpleKeyspaces(cluster, remaining)
   if (oversized.length > 0)
@@ -121,6 +125,7 @@ function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline> {
         `Run ${code('foretell plan change-strategy')} first.`,
       ),
     )
+
   return ok({
     title: `Remove datacenter ${datacenter}`,
     isRationaleBackground: true,
@@ -171,6 +176,7 @@ function listCopySteps(removal: DatacenterRemoval): readonly PlanStep[] {
   const factors = chooseCopiedFactors(removal)
   const names = [...factors.keys()]
   if (names.length === 0) return []
+
   const copyStep: PlanStep = {
     title: msg`Copy [keyspace|keyspaces] ${names} to datacenter ${successor}`,
     guarantee: 'any one node',
@@ -200,6 +206,7 @@ function listCopySteps(removal: DatacenterRemoval): readonly PlanStep[] {
       `Without this step, data that exists only in datacenter ${datacenter} will be lost.`,
     ),
   }
+
   const layout = getReplicaLayout(start.cluster)
   return [
     ...listRepairSteps(

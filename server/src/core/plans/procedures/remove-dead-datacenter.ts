@@ -26,6 +26,7 @@ export function planDeadDatacenterRemoval(
   const { start, datacenter, nodes } = removal
   const problem = validateDeadNodes(request, start.cluster, nodes)
   if (problem !== undefined) return err(problem)
+
   return ok({
     title: `Remove the dead datacenter ${datacenter}`,
     rationale: joinSentences(

@@ -139,6 +139,7 @@ function readWithoutFlag(drafts: PlanFileDrafts, path: string): string {
 function createReplaceStep(replacement: Replacement): PlanStep {
   const { node, oldAddress } = replacement
   const { name } = node
+
   return {
     title: `Start an empty node in place of ${name}`,
     guarantee: 'as before',
@@ -165,9 +166,11 @@ function createReplaceStep(replacement: Replacement): PlanStep {
       if (edits.ok)
         for (const file of new Set(edits.value.map(({ span }) => span.file)))
           drafts.write(file.path, applyEdits(file, edits.value))
+
       const current = findNode(state, name)
       if (current && knownValue(getBooleanSetting(current, 'auto_bootstrap', true)) === false)
         draftSettingEdit(drafts, [current], ['auto_bootstrap'], undefined)
+
       const path = findOwnOptionsPath(state, name)
       if (path !== undefined && oldAddress !== undefined)
         drafts.write(path, `${readWithoutFlag(drafts, path).trimEnd()}\n${replaceFlag}${oldAddress}\n`)
@@ -183,6 +186,7 @@ function createReplaceStep(replacement: Replacement): PlanStep {
 
 function listReplaceActions({ cluster }: PlanClusterState, replacement: Replacement): readonly PlanStepAction[] {
   const { node, oldAddress, newAddress } = replacement
+  // The other hosts have to reload WireGuard only if the address changes, because their AllowedIPs contain it.
   const peers =
     newAddress === undefined ? [] : (cluster.mesh?.interfaces ?? []).filter(({ host }) => host.name !== node.name)
   const lookUp = `Replace ADDRESS with the address of the dead node, which \`${nodetoolCommands.status}\` shows.`
@@ -193,6 +197,7 @@ function listReplaceActions({ cluster }: PlanClusterState, replacement: Replacem
     iface && peers.length === 0 && describeReload(iface.peers.flatMap(({ remote }) => remote ?? [])),
     iface && describeDropIns(iface, true),
   )
+
   const kind = newAddress === undefined ? 'same-address' : 'new-address'
   const start = buildStreamingStartAction(
     cluster,
@@ -200,8 +205,10 @@ function listReplaceActions({ cluster }: PlanClusterState, replacement: Replacem
     kind,
     replaceFlag + (oldAddress ?? 'ADDRESS'),
   )
+
   return [
     buildConfirmDeadAction([node]),
+    // If the files do not show the old address, the JVM option has the placeholder ADDRESS for the user to fill in.
     ...(oldAddress === undefined ? [{ kind: 'do' as const, instruction: lookUp }] : []),
     ...(node.wireguard.length > 0 ? [{ kind: 'do' as const, instruction: tunnel }] : []),
     ...buildTunnelSyncActions(peers, 'each other host'),

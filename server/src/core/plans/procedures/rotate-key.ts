@@ -95,6 +95,7 @@ function createRolloutStep(iface: MeshInterface, mesh: Mesh): PlanStep {
   const { newKey } = getShellWords(iface)
   const peers = listSectionsWithKey(iface, mesh).map(peer => peer.iface)
   const outsiders = iface.peers.filter(({ remote }) => !remote).length
+
   const copy = joinSentences(
     `Replace ${code(formatHostPlaceholder(name, 'PUBLIC_KEY'))} with the public key from step 1.`,
     hasInlineKey(iface) &&
@@ -110,6 +111,7 @@ function createRolloutStep(iface: MeshInterface, mesh: Mesh): PlanStep {
     outsiders > 0 &&
       msg`Host ${name} also has ${outsiders} [peer|peers] whose [file is|files are] not in this workspace. Update the key there too, and reload [that peer|those peers] in the next step.`,
   )
+
   return {
     title: 'Put the new public key into the files of the peers',
     guarantee: 'as before',
@@ -136,6 +138,7 @@ function createSwitchStep(iface: MeshInterface, mesh: Mesh): PlanStep {
   const { device, newKey, oldKey } = getShellWords(iface)
   const peers = unique(listSectionsWithKey(iface, mesh).map(peer => peer.iface))
   const targets = node ? [`node:${node.name}`] : [`gateway:${host.name}`]
+
   return {
     title: `Switch host ${host.name} and its peers to the new key`,
     guarantee: 'as before',

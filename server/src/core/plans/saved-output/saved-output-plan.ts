@@ -32,14 +32,19 @@ export function generateSavedOutputPlan(
   const state = getSavedState(running, false)!
   if (state.isPartial)
     return err('The saved output does not list every node. Save the whole output of `nodetool status`.')
+
   const snitch = running.nodes.filter(isOnlyObserved).map(node => knownValue(node.snitch) ?? 'unknown')[0]
   if (procedure === 'change-snitch' && snitch !== undefined && snitch !== 'SimpleSnitch')
     return err('A change of snitch depends on the files of every node. Add them to the workspace.')
+
   const isName = cluster.nodes.some(({ name }) => name === request.node)
   const node =
     request.node === undefined || isName
       ? request.node
       : (findNodeByAlias(cluster.nodes, request.node)?.name ?? request.node)
+
+  // Procedures work by editing files, and saved output would not follow those edits. So the plan is generated in a copy
+  // of the workspace in which stand-in files describe the members, and the saved output is left out.
   const texts = new Map<string, string | undefined>(createStandInFiles(cluster, node))
   for (const path of state.files) texts.set(path, undefined)
   const standIn = snapshot.withTexts(texts)
@@ -50,6 +55,7 @@ export function generateSavedOutputPlan(
     return err(
       'Foretell cannot combine your files and the saved nodetool output into one cluster. Run `foretell nodes`.',
     )
+
   const hostIds = new Map(
     running.nodes.flatMap(({ name, observed }) =>
       observed?.hostId ? [[name as string, observed.hostId] as const] : [],
@@ -57,6 +63,9 @@ export function generateSavedOutputPlan(
   )
   const result = generate({ ...request, hostIds, ...omitUndefined({ node }) }, { snapshot: standIn, cluster: planned })
   if (!result.ok) return result
+
+  // The stand-in files show every node as up. Nodes that are down or changing in the saved output therefore become
+  // unmet preconditions of the first step, except for those that the plan itself deals with.
   const plan = result.value
   const blockers = checkRingState(
     state,
@@ -71,6 +80,7 @@ export function generateSavedOutputPlan(
       ),
     ],
   }))
+
   return ok({
     ...plan,
     cluster: cluster.name,

@@ -91,6 +91,7 @@ const pointOfNoReturn: PlanPrecondition = {
 function createCmsStep(cluster: Cluster, { series }: CassandraVersion): PlanStep {
   const on = `node ${cluster.nodes[0]!.name} only`
   const factors = listCmsReplicationFactors(cluster)
+
   return {
     title: 'Initialize the cluster metadata service',
     guarantee: 'as before',
@@ -197,6 +198,7 @@ function createCleanupStep(rewritesSstables: boolean, snapshot: string): PlanSte
     isIrreversible: true,
     purpose: 'rewrite-sstables',
   }
+
   const diskSpace: PlanPrecondition = {
     description: joinSentences(
       'Each node has enough free disk space for a second copy of its data,',
@@ -205,6 +207,7 @@ function createCleanupStep(rewritesSstables: boolean, snapshot: string): PlanSte
     ),
     verifyWith: 'df -h',
   }
+
   return {
     title: `${rewritesSstables ? 'Rewrite the SSTables, resume repairs,' : 'Resume repairs'} and delete the snapshot`,
     guarantee: 'as before',

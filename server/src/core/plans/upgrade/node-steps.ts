@@ -155,14 +155,17 @@ function listRollbackActions(
       'The ERROR "Unknown column compaction_properties" is expected, and the node starts.',
     canRollBackInPlace ? 'Only if it fails to start, restore the snapshot.' : 'Then restore the snapshot.',
   )
+
   const command = [
     `cd ${quoteShellWord(folder)} && mkdir upgraded && mv data commitlog hints saved_caches upgraded && cd upgraded`,
     `for s in data/*/*/snapshots/${tag}; do t="../\${s%/snapshots/*}"; mkdir -p "$t" && cp -al "$s/." "$t"; done`,
   ].join(' && ')
+
   const repair = joinSentences(
     'Start the restored node. It lacks the writes made after the snapshot,',
     'so run `nodetool repair -full` on it once all nodes run the old version.',
   )
+
   return [
     { kind: 'do', instruction },
     {

@@ -83,6 +83,7 @@ function listImagePreconditions(
 
 function listPreparationActions({ from, target }: UpgradeRequirements): readonly PlanStepAction[] {
   const tag = getBackupTag(target)
+
   // Only 3.x still reads the SSTables of 2.x (BigFormat.earliest_supported_version).
   const rewriteOldSstables: PlanStepAction = {
     kind: 'run',
@@ -93,6 +94,7 @@ function listPreparationActions({ from, target }: UpgradeRequirements): readonly
     undo: [],
     purpose: 'rewrite-sstables',
   }
+
   return [
     pauseRepairsAction,
     {
