@@ -70,6 +70,9 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
   const groups = new Map<ChangeEffect | 'state', ChangeReportRow[]>(
     [...changeEffects, 'state' as const].map(key => [key, []]),
   )
+
+  // A finding stands for the changes that it is about. Those are on one of its lines, in a top-level setting that it
+  // names, or add or remove a node that it names.
   const byLine = groupBy(
     changes.flatMap(change => [change, ...(change.otherSpans ?? [])].map(({ span }) => ({ span, change }))),
     ({ span }) => getLineKey(span),
@@ -79,6 +82,7 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
     ({ kind, takesEffect }) => kind.startsWith('node-') || (kind === 'resource' && takesEffect === 'moves-data'),
   )
   const storageChanges = changes.filter(({ key }) => key.startsWith('volumeClaimTemplates'))
+
   for (const finding of added) {
     const related = [
       ...finding.occurrences.flatMap(({ span }) => byLine.get(getLineKey(span)) ?? []).map(({ change }) => change),
@@ -86,12 +90,16 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
       ...(finding.rule === 'change/storage-replaced' ? storageChanges : []),
       ...membershipChanges.filter(({ nodes }) => nodes.some(node => refersToNode(finding, node))),
     ]
+
     const group = chooseGroup(finding, related[0])
     for (const change of related) if (isReplaceable(change, group)) reported.add(change)
     const command = group === 'live' && related[0]?.kind === 'setting' ? related[0].command : undefined
     const note = command !== undefined && { note: describeLiveCommand(command) }
     groups.get(group)!.push({ finding, text: finding.headline, span: finding.span, ...note })
   }
+
+  // The other changes get rows of their own. Those of one section on the same nodes share a row, such as all edited
+  // keys of `server_encryption_options`.
   const unreported = groupBy(
     changes.filter(change => !reported.has(change)),
     change => JSON.stringify([change.takesEffect, getSection(change), change.nodes.map(({ name }) => name)]),
@@ -100,6 +108,7 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
     const { takesEffect, span, steps } = similar[0]!
     groups.get(takesEffect)!.push({ text: describeChanges(similar), span, ...(steps ? { steps } : {}) })
   }
+
   return [...groups]
     .flatMap(([kind, rows]) => (rows.length === 0 ? [] : [createGroup(kind, rows)]))
     .sort((a, b) => compareSeverities(a.severity, b.severity))

@@ -53,6 +53,7 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
     if (index % nodesPerStep === 0) yield 'comparing settings'
     listSettingChanges(pair)
   }
+
   yield 'recognizing procedures'
   const procedures = comparison.clusters.map(cluster =>
     // The next step would be a cleanup, which deletes the only copies of what the new nodes did not stream.
@@ -65,10 +66,12 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
     if (misordered.length === 0) return cluster
     return { ...cluster, misorderedProcedures: misordered.map(procedure => locateProcedure(procedure, cluster)) }
   })
+
   for (const cluster of clusters) {
     yield `comparing the failure tolerance of ${formatClusterName(cluster.after.name)}`
     listResilienceChanges(cluster)
   }
+
   yield 'checking the changes'
   const compared = compareRevisions(before, after, today, { ...comparison, clusters })
   const changes = listRevisionChanges(comparison).map(change => addUpgradeSteps(change, comparison))

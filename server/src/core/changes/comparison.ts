@@ -97,6 +97,7 @@ export function compareModels(
   const oldClusterByNode = indexClustersByNode(before.clusters)
   const newClusterByNode = indexClustersByNode(after.clusters)
   const byCluster = groupBy(pairs, ({ after: node }) => newClusterByNode.get(node))
+
   const tasks = listEditedTaskScripts({ before, after })
   const scripts = { before: [...listScripts(before), ...tasks.before], after: [...listScripts(after), ...tasks.after] }
   const selected = new Map([...before.selectedKeyspaces, ...after.selectedKeyspaces].filter(([, { name }]) => name))
@@ -104,6 +105,7 @@ export function compareModels(
   const operators = matchOperatorDatacenters({ before: before.nodes, after: after.nodes }, after.parsed)
   const clients = matchClients(before.clients, after.clients).pairs
   const upgradeContext = { before, after, allScripts: scripts.after, selected }
+
   const matchedBefore = new Set<Cluster>()
   const clusters = after.clusters.flatMap(cluster => {
     const nodes = byCluster.get(cluster) ?? []
@@ -112,6 +114,7 @@ export function compareModels(
     )
     if (!origin) return []
     matchedBefore.add(origin)
+
     const schemaChanges = compareSchemas({ before: origin.schemas, after: cluster.schemas }, statements)
     return reuseIfAligned({
       kind: 'changed-cluster',
@@ -131,6 +134,7 @@ export function compareModels(
       ),
     })
   })
+
   const matchedAfter = new Set(clusters.map(change => change.after))
   const matched = [...matchedBefore, ...matchedAfter]
   const matchedParts = new Set<Node | ParsedCql>(matched.flatMap(({ nodes, schemas }) => [...nodes, ...schemas]))
@@ -139,6 +143,7 @@ export function compareModels(
   const clusterScripts = scripts.before.filter(script => !isOutside(script))
   const otherScripts = { before: scripts.before.filter(isOutside), after: scripts.after.filter(isOutside) }
   const otherChanges = compareSchemas(otherScripts, statements, tasks.after.length > 0 ? clusterScripts : [])
+
   return {
     before,
     after,

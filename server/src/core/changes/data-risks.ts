@@ -58,6 +58,7 @@ function describeGroup(risks: readonly DataRisk[]): string {
   const from = access && isLocalLevel(access.level) && where
   const assumption = access?.origin === 'assumed' && ' (assumed by Foretell)'
   const level = msg`${access?.level}${assumption}${from}`
+
   switch (kind) {
     case 'data-lost':
       return `Data in ${keyspace} will be lost, because none of the remaining replicas has it.`

@@ -105,22 +105,29 @@ function forecastNodes(
   const present = listPresentUse(change.before, loads)
   // Where a node has outgrown its claim, the claim of a new node is no limit either.
   const unboundedLoad = Math.max(0, ...present.map(({ load, disk }) => (disk === undefined ? load : 0)))
+
   return change.after.datacenters.flatMap(datacenter => {
     const sources = listSources(change.before, datacenter, shares, loads)
     const leavingLoad = findLoadToAbsorb(change, datacenter, loads)
     const fills = present.map(({ name, load, disk }) => (disk && name === datacenter.name ? load / disk : 0))
+
     return datacenter.nodes.flatMap((node): readonly DiskForecast[] => {
       const old = oldNodes.get(node)
       const getOldShare = ({ before }: KeyspaceShare) => (old && before.get(old)) ?? 0
       const getGain = (share: KeyspaceShare) => (share.after.get(node) ?? 0) - getOldShare(share)
       if (shares.every(share => getGain(share) <= 1e-9)) return []
+
       // A node without replicas is empty.
       const load = (old && loads.get(old.name)) ?? (shares.some(getOldShare) ? undefined : 0)
       if (load === undefined || !sources || !isComplete) return [{ node, datacenter, verdict: 'undecided' }]
+
+      // The size of each keyspace is unknown. So each source datacenter gives one gain per keyspace, as if that
+      // keyspace made up all of its load. The smallest and the largest of these are the bounds of the forecast.
       const gains = sources.map(sizes => sizes.map(({ share, bytes }) => bytes * getGain(share)))
       const addGains = (pick: typeof Math.min) => Math.round(load + sumBy(gains, values => pick(...values)))
       const disk = findDiskBytes(node, datacenter, old ? load : unboundedLoad)
       const use = { load, disk, low: addGains(Math.min), high: addGains(Math.max) }
+
       // A new node that is no fuller than its neighbors are today makes nothing worse.
       const isRelief = !old && disk !== undefined && use.high / disk <= Math.min(1, Math.max(0, ...fills))
       return [{ node, datacenter, verdict: isRelief ? 'fits' : judgeDiskUse(use, leavingLoad), use }]

@@ -24,6 +24,7 @@ export function matchByKeys<T>(
   const oldItems = new Set(before)
   const oldByNew = new Map<T, T>(after.flatMap(item => (oldItems.has(item) ? [[item, item] as const] : [])))
   const matched = new Set<T>(oldByNew.values())
+
   for (const getKey of keys) {
     if (matched.size === before.length || oldByNew.size === after.length) break
     const left = indexUnique(
@@ -34,6 +35,7 @@ export function matchByKeys<T>(
       after.filter(item => !oldByNew.has(item)),
       getKey,
     )
+
     for (const [key, item] of right) {
       const oldItem = left.get(key)
       if (oldItem === undefined) continue
@@ -41,6 +43,7 @@ export function matchByKeys<T>(
       matched.add(oldItem)
     }
   }
+
   return {
     pairs: after.flatMap(item => (oldByNew.has(item) ? [{ before: oldByNew.get(item)!, after: item }] : [])),
     added: after.filter(item => !oldByNew.has(item)),

@@ -120,6 +120,7 @@ export function listWireGuardChanges(interfaces: BeforeAfter<MeshInterface>): re
         ? 'ordered'
         : (effectByWireGuardKey[difference.key as WireGuardSettingName] ?? 'restart'),
   })
+
   const { pairs, added, removed } = matchByKeys(interfaces.before.peers, interfaces.after.peers, [
     ({ section }) => knownValue(section.publicKey),
     ({ section }) => section.allowedIps.map(formatIpPrefix).sort().join(),
@@ -131,6 +132,7 @@ export function listWireGuardChanges(interfaces: BeforeAfter<MeshInterface>): re
     )
   // Peers whose public key comes from a template cannot be matched.
   const isKnown = ({ section }: MeshPeer) => section.publicKey.kind === 'known'
+
   return [
     ...diffOptions(interfaces, iface => collectWireGuardValues(iface.file.interface.settings, iface.publicKey)).map(
       difference => toChange(difference),

@@ -54,17 +54,20 @@ export const listResilienceChanges: (change: ChangedCluster) => readonly Resilie
   const previous = getClusterAnalysisInput(change.before)
   const simulated = toSimulatedClusterAfterChange(change)
   const keyspaces = getClusterAnalysisInput(change.after).keyspaces
+
   const isSameNetwork = change.before.mesh === change.after.mesh
   const isSameLayout = isSameNetwork && hasSameRingAndNetwork(previous.simulated, simulated)
   const [before, after] = [asGiven(change.before), { ...asGiven(change.after), simulated }]
   const [oldRequests, newRequests] = [change.before, change.after].map(cluster =>
     groupRequestsByRow(listExpectedRequests(cluster)),
   )
+
   const names = change.keyspaces.pairs
     .map(pair => pair.after.name as string)
     .filter(
       name => !isSameLayout || findReplicationKey(previous.keyspaces, name) !== findReplicationKey(keyspaces, name),
     )
+
   const ofClients = [...newRequests!].flatMap(([key, requests]) => {
     const old = oldRequests!.get(key)
     if (!old || (!names.includes(old[0]!.keyspace) && getClientsKey(before, old) === getClientsKey(after, requests)))
@@ -80,6 +83,7 @@ export const listResilienceChanges: (change: ChangedCluster) => readonly Resilie
       return changes.every(({ isExact }) => isExact) || kind === 'tunnel' ? changes : compare(maxSearchedSize)
     })
   })
+
   const oldRows = listRows(before, names)
   const ofReplicas = [...listRows(after, names)].flatMap(([key, row]) => {
     const oldRow = oldRows.get(key)
@@ -90,6 +94,7 @@ export const listResilienceChanges: (change: ChangedCluster) => readonly Resilie
       return unit ? diffCutSize(row, kind, [oldRow.smallestFatal[unit], row.smallestFatal[unit]], isExpected) : []
     })
   })
+
   return [...ofClients, ...ofReplicas]
 })
 

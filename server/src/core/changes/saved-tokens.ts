@@ -79,9 +79,14 @@ function buildRing(
   return ring.kind === 'ring' ? ring.ring : undefined
 }
 
-/** Returns true if two clusters agree in everything that determines replica placement and reachability. */
+/**
+ * Returns true if two clusters agree in everything that determines where the replicas are and which nodes serve
+ * requests. The routes between the nodes are not compared, so the caller has to compare the meshes.
+ */
 export function hasSameRingAndNetwork(a: SimulatedCluster, b: SimulatedCluster): boolean {
   if (a === b) return true
+
+  // The nodes are matched by their position in the list, so the same nodes in another order can count as a difference.
   const isSameNode = (left: RingNode, right: RingNode | undefined) =>
     left.datacenter === right?.datacenter &&
     left.rack === right.rack &&
@@ -89,6 +94,7 @@ export function hasSameRingAndNetwork(a: SimulatedCluster, b: SimulatedCluster):
     left.tokenCount === right.tokenCount &&
     left.coordinates === right.coordinates &&
     (left.tokens === right.tokens || String(left.tokens) === String(right.tokens))
+
   return (
     a.topology.nodes.length === b.topology.nodes.length &&
     a.topology.nodes.every((node, index) => isSameNode(node, b.topology.nodes[index])) &&

@@ -55,17 +55,23 @@ function diffSettings(pair: BeforeAfter<Node>): readonly (SettingChange & { isDe
   const { before, after } = pair
   if (!before.yaml?.root || !after.yaml?.root) return []
   if (before.yaml === after.yaml && before.version === after.version) return []
+
   const oldEntries = collectEntries(before.yaml)
   const newEntries = collectEntries(after.yaml)
   const hasNewDefaults = getDefaultsKey(before) !== getDefaultsKey(after)
   return unique([...newEntries.keys(), ...oldEntries.keys()]).flatMap(name => {
+    // A line that nobody touched matters only if the version or the image has changed, which may give it another value.
     const [oldEntry, newEntry] = [oldEntries.get(name), newEntries.get(name)]
     const isSameText = !!oldEntry && !!newEntry && serializeYaml(oldEntry.value) === serializeYaml(newEntry.value)
     const isUntouched = isSameText && getSpanText(oldEntry.span) === getSpanText(newEntry.span)
     if ((isUntouched && !hasNewDefaults) || isUnchanged(pair, name, isSameText)) return []
+
+    // A difference that only follows from the version or the image gets `isDefault`, and is not listed as an edit.
     const edited = findEditedSpan(oldEntry?.span, newEntry?.span) ?? findOperatorField(pair, name)
     const { span, side } = edited ?? { span: (newEntry ?? oldEntry)!.span, side: newEntry ? 'after' : 'before' }
     const isDefault = hasNewDefaults && (!edited || isSameText)
+
+    // When a known value becomes a template variable, neither value is shown: `32 → not set` would be wrong.
     const oldValue = formatValue(before, name)
     const becomesUnknown =
       oldValue !== undefined &&

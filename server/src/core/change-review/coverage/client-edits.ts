@@ -18,6 +18,7 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
   const compared = new Set(clusters.flatMap(({ clients }) => clients.map(pair => pair.after)))
   const connected = new Set([before, after].flatMap(listClustersWithNodes).flatMap(({ clients }) => clients))
   const { pairs, added } = matchClients(before.clients, after.clients)
+
   const describeUnchecked = (client: Client) =>
     connected.has(client) || (isDevelopmentClient(client) && !(client.mayRunOnNode && after.nodes.length > 0))
       ? []
@@ -28,6 +29,7 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
             ['clients'],
           ),
         ]
+
   const edited = pairs.flatMap(pair => {
     const isCompared = compared.has(pair.after)
     const [oldOptions, newOptions] = [pair.before, pair.after].map(client =>
@@ -37,6 +39,7 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
       const [oldSpan, newSpan] = [oldOptions!.get(name), newOptions!.get(name)]
       return !oldSpan || !newSpan || getSpanText(oldSpan) !== getSpanText(newSpan)
     })
+
     if (!isCompared) return names.length === 0 ? [] : describeUnchecked(pair.after)
     return names.map(name => {
       const subject = /^[\w.-]{1,120}$/.test(name) ? `\`${name}\`` : 'An option'
@@ -45,6 +48,7 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
       return notAnalyzedAt(newOptions!.get(name) ?? pair.after.span, reason, ['clients'])
     })
   })
+
   return [...edited, ...added.flatMap(describeUnchecked)]
 }
 

@@ -28,6 +28,7 @@ export function listComparedEdits(comparison: ModelComparison): readonly FileEdi
     seen.set(before, after)
     return compareFiles(before, after).filter(edit => !listTexts(edit).some(isTemplateLogic))
   }
+
   const nodeEdits = [...clusters.flatMap(({ nodes }) => nodes), ...templates].flatMap(pair => {
     const { before, after } = pair
     const optionFiles = matchByKeys(before.jvmOptions, after.jvmOptions, [({ file }) => baseName(file.path)]).pairs
@@ -41,6 +42,7 @@ export function listComparedEdits(comparison: ModelComparison): readonly FileEdi
       ...listEdits(before.environmentScript, after.environmentScript).filter(edit => isJvmOption(edit, pair)),
     ]
   })
+
   const interfaceEdits = clusters
     .flatMap(listChangedInterfaces)
     .concat(listChangedStandaloneInterfaces(comparison))
@@ -51,6 +53,7 @@ export function listComparedEdits(comparison: ModelComparison): readonly FileEdi
             isComparedWireGuardLine(edit, before.publicKey !== after.publicKey),
           ),
     )
+
   return [...nodeEdits, ...interfaceEdits]
 }
 

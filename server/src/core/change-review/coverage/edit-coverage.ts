@@ -50,10 +50,12 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
     files: [before, after].flatMap(listAccountedFiles).map(({ file }) => file),
     workspaceFiles: unique([before, after].flatMap(({ parsed }) => [...parsed.values()].map(({ file }) => file))),
   }
+
   const needsNoReview = (edit: FileEdit) => isUnrelatedEdit(edit, context) || isHarmlessEdit(edit, context)
   const edits = listWorkspaceEdits(before, after, comparison).filter(edit => !needsNoReview(edit))
   const supportingEdits = listSupportingEdits(before, after, context).filter(edit => !isHarmlessEdit(edit, context))
   const embeddedEdits = listEmbeddedCqlEdits(before, after)
+
   const explained = collectExplainedOffsets(review, embeddedEdits)
   const isMembershipEdit = createMembershipFilter(changes)
   const findUnexplained = (edit: FileEdit): readonly FileEdit[] => {
@@ -69,6 +71,7 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
     ...[...edits, ...embeddedEdits].flatMap(findUnexplained),
     ...supportingEdits.filter(edit => !explained.explains(edit)),
   ]
+
   const clientGaps = listClientEditGaps(comparison)
   const isEdited = [edits, clientGaps, embeddedEdits, supportingEdits, changes, added, fixed].some(
     list => list.length > 0,
@@ -80,6 +83,7 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   const baseGaps = listGaps(base, current)
     .filter(({ file, reason }) => !known.has(`${file}\0${reason}`))
     .map(({ file, reason, affects }) => withAspects({ file, reason: `In the base revision: ${reason}` }, affects))
+
   // A reader's own entry for a line says more than the fact that the line was edited.
   const gapLines = new Set(gaps.flatMap(({ file, line }) => (line === undefined ? [] : `${line} ${file}`)))
   const entries = [
@@ -255,6 +259,7 @@ function describeEdit(edit: FileEdit): NotAnalyzed {
 /** Names the edited part by its keys. Values and the text of lines are never quoted, because they may be secret. */
 function describeSubject({ format, path, before, after, isFileRemoved }: FileEdit): string {
   if (isFileRemoved && format !== 'yaml') return 'The file'
+
   if (format === 'cql') {
     const keywords =
       /^(?:(?:create|alter|drop) (?:materialized view|custom index|[a-z]{3,12})|insert|update|delete|truncate|grant|revoke|copy|source)\b/.exec(
@@ -262,6 +267,7 @@ function describeSubject({ format, path, before, after, isFileRemoved }: FileEdi
       )
     return keywords ? `A statement (${keywords[0].toUpperCase()})` : 'A statement'
   }
+
   if (format === 'yaml' && path.length === 1 && path[0]!.key === '') return 'The file'
   // Without the name of the service, the same edit of several services is printed once, with all its lines.
   const start = after && path[1]?.key === 'services' && path.length > 3 ? 3 : 0
@@ -270,6 +276,7 @@ function describeSubject({ format, path, before, after, isFileRemoved }: FileEdi
     .filter((_, index) => index >= start && !path[index - 1]?.isText)
     .map(({ key }) => key)
     .filter(key => /^[\w ./-]{1,63}$/.test(key))
+
   if (format === 'lines' || keys.length === 0) return 'A line'
   const subject = code(keys.slice(-3).join(' > '))
   return format === 'yaml' && !(before && after) && path.at(-1)!.key === '' ? `An item of ${subject}` : subject

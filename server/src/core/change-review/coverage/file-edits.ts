@@ -46,15 +46,21 @@ const isRecordOrMissing = (parsed: ParsedFile | undefined) =>
 
 function detectFormat(parsed: ParsedFile): OutlineFormat {
   const { kind, file } = parsed
+  // `lines` is the cautious fallback, in which every edited or moved line counts. It is used whenever the structure is
+  // in doubt, as in a file that is encrypted, has syntax errors or has template logic such as `{% if %}`.
   if (parsed.encryption || parsed.problems.length > 0) return 'lines'
   if (kind === 'cql') return 'cql'
   if (hasTemplateSuffix(file.path) || ('template' in parsed && parsed.template && /[{<]%/.test(file.text)))
     return 'lines'
+
   if (kind === 'cassandra-yaml') return 'yaml'
   if (kind === 'wireguard') return 'wireguard'
   if (kind === 'network-config') return detectNetworkTool(file) === 'netplan' ? 'yaml' : 'unit'
   if (kind === 'rackdc' || kind === 'topology' || /^\.env\b|\.env$/.test(baseName(file.path))) return 'assignments'
   if (kind !== 'unrecognised') return 'lines'
+
+  // Any other file is recognized by its name or content. Ansible's variable files are YAML even without an extension,
+  // and a header such as `[cassandra]` marks an inventory.
   if (/\.(?:ya?ml|json)$|(?:group|host)_vars\//i.test(file.path)) return parseRoots(file) ? 'yaml' : 'lines'
   return /^\[[\w:-]{1,200}\]/m.test(file.text) ? 'inventory' : 'lines'
 }

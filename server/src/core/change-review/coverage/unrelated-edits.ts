@@ -143,10 +143,13 @@ function sharesVolume(service: OutlinePart, nodeServices: readonly OutlinePart[]
 }
 
 function isOtherComposePart({ path, before, after }: FileEdit, context: DeploymentContext): boolean {
+  // For an edit under `services: web: …`, `top` is `services` and `member` is `web`.
   const [root, top, member] = path
   if (top!.key === 'version' || top!.key.startsWith('x-'))
     return !context.files.some(({ text }) => text.includes('extends'))
   if (!member) return top!.key === 'volumes'
+
+  // A service is related if it is a node, runs Cassandra or WireGuard, or takes part in an `extends`.
   const isRelated = (service: OutlinePart) =>
     declaresNode(service, context) ||
     runsSubject(service) ||
@@ -159,8 +162,12 @@ function isOtherComposePart({ path, before, after }: FileEdit, context: Deployme
     )
   const services = root!.children!.parts.find(({ key }) => key === 'services')?.children?.parts ?? []
   if (top!.key === 'services') return !isRelated(member) && !sharesVolume(member, services.filter(isRelated))
+
   // Declaring a volume has no effect by itself. The services that mount it are compared.
   if (top!.key === 'volumes' && path.length === 3 && (!before || !after)) return true
+
+  // Any other edit of a volume, network, config or secret is unrelated if no related service mentions its name.
+  // Services join the network `default` without naming it.
   const isUsed = services.filter(isRelated).some(({ content }) => content.includes(member.key))
   return /^(?:volumes|networks|configs|secrets)$/.test(top!.key) && member.key !== 'default' && !isUsed
 }

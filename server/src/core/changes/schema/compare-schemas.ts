@@ -49,6 +49,7 @@ export function compareSchemas(
 ): readonly SchemaChange[] {
   const own = new Set([...scripts.before, ...scripts.after])
   if (![...match.added, ...match.removed].some(({ script }) => own.has(script))) return []
+
   const listOperations = (list: readonly ParsedCql[]) =>
     list
       .toSorted((a, b) => compareScriptPaths(a.file.path, b.file.path))
@@ -56,6 +57,7 @@ export function compareSchemas(
   const [oldOperations, newOperations] = [listOperations(scripts.before), listOperations(scripts.after)]
   const added = newOperations.filter(operation => match.added.has(operation))
   const removed = oldOperations.filter(operation => match.removed.has(operation))
+
   const applied = [...listOperations(alsoApplied), ...oldOperations].filter(({ role }) => role === 'forward')
   const schema = createRunningSchema(applied)
   const findRemoved = indexByObject(removed)
@@ -68,6 +70,7 @@ export function compareSchemas(
     findRemoved,
     isNewObject,
   }
+
   const editedCreates: ScriptedOperation[] = []
   // An edited statement is not run a second time.
   const willRun = (operation: ScriptedOperation) =>
@@ -77,6 +80,7 @@ export function compareSchemas(
     !isInAppliedMigration(operation, replay) &&
     !findRemoved(operation).some(({ verb }) => verb === operation.verb)
   const rejections = findRejections(applied, added.filter(willRun))
+
   const changes = added.flatMap(operation => {
     // An edited CREATE is compared with the old one instead.
     const isRun = operation.role !== 'rollback' && !(isCreate(operation) && findRemoved(operation).some(isCreate))
@@ -92,6 +96,7 @@ export function compareSchemas(
     editedCreates.push(operation)
     return []
   })
+
   const findAdded = indexByObject(added)
   const deleted = removed.filter(operation => !findAdded(operation).some(other => isEditOf(other, operation)))
   return [

@@ -84,6 +84,8 @@ function findRejection(
 ): SchemaRejection | undefined {
   const { verb, objectKind, name, conditional, script } = operation
   const index = verb === 'create' && objectKind === 'index' ? listIndexedColumns(operation) : undefined
+
+  // A CREATE without IF NOT EXISTS fails if an earlier migration of the same folder has created the object.
   if (
     verb === 'create' &&
     !conditional &&
@@ -91,6 +93,9 @@ function findRejection(
     isCreatedByMigration(own.find(operation), operation)
   )
     return { reason: 'existing-object', subject: name.value, span: name.span, isCertain: true, isWithinScript: false }
+
+  // Any other rejection concerns the object that an ALTER changes, or the table of a new index. It is looked up in the
+  // statement's own folder (`own`), and then in all scripts (`whole`), which may be for other environments.
   if (verb !== 'alter' && !index) return undefined
   const target = index ? { ...operation, objectKind: 'table' as const, name: index.table } : operation
   const isCertain = own.find(target)?.creation !== undefined
@@ -100,6 +105,9 @@ function findRejection(
     const { value: subject, span } = target.name
     return isMissing ? { reason: 'missing-table', subject, span, isCertain: false, isWithinScript: false } : undefined
   }
+
+  // Only a column that already exists is a certain rejection. One that is missing from the files may have been added by
+  // hand or by another tool.
   const conflict = findColumnConflict(operation, object, index?.columns)
   const isWithinScript = target.objectKind === 'table' && object.creation.span.file.path === script.file.path
   return conflict && { ...conflict, isCertain: isCertain && conflict.reason === 'existing-column', isWithinScript }

@@ -96,9 +96,11 @@ function toRevisionChange(change: SchemaChange): RevisionChange {
 function createRow(change: SchemaChange): Row {
   const { objectKind, verb, role } = change.operation
   const object = describeSchemaObject(change)
+  // A drop or a deletion loses no data if the same edit creates the object, or if the object is a type or an index.
   const holdsData = !change.isNewObject && objectKind !== 'type' && objectKind !== 'index'
   const takesEffect = holdsData ? 'loses-data' : 'live'
   const statement = `${verb.toUpperCase()} statement for ${object}`
+
   switch (change.action) {
     case 'created':
       return { kind: `${objectKind}-added`, takesEffect: 'live', description: describeCreation(change) }
@@ -128,6 +130,7 @@ function createRow(change: SchemaChange): Row {
         ? { kind: 'statement', takesEffect: 'refused', description: `Cassandra will reject the ${statement}.` }
         : { kind: 'statement', takesEffect: 'ignored', description: `Cassandra may reject the ${statement}.` }
     case 'deleted':
+      // Deleting a statement from the files does not undo it: a table whose CREATE is deleted stays in the cluster.
       return verb === 'create' && role === 'forward'
         ? { kind: `${objectKind}-removed`, takesEffect: 'ignored', description: describeDeletion(statement) }
         : { kind: 'statement-removed', takesEffect: 'ignored', description: describeDeletion(statement) }
@@ -174,8 +177,11 @@ function createAttributeRow(change: AttributeChange): Row {
   // Show both values or neither, because a hidden value next to a visible one would look as if it were not set.
   const areShown = isShown(change.before) && isShown(change.after)
   const [before, after] = areShown ? [change.before?.display, change.after?.display] : []
+
   const command = `ALTER ${operation.objectKind === 'view' ? 'MATERIALIZED VIEW' : operation.objectKind.toUpperCase()}`
+  // A dependent index or view does not make the ALTER impossible. It only has to be dropped first.
   const isAlterable = canAlter(change) && (change.obstacle?.kind ?? 'dependent') === 'dependent'
+
   const subject =
     attribute.kind === 'option' ? describeSchemaAttribute(change) : capitalize(describeSchemaAttribute(change))
   const isNewColumn = attribute.kind === 'column' && !change.before

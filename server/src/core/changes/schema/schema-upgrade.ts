@@ -228,6 +228,9 @@ function findClassEdits(
     const option = isSameObject(operation, stored) ? findClassOption(operation) : undefined
     return option && hasClass(from, option) && hasClass(to, option) ? option : undefined
   }
+
+  // A blocker goes away if the edit drops the object or its keyspace, or alters the object to a class that both
+  // versions have.
   const drops = ({ action, operation }: SchemaChange): boolean =>
     action === 'dropped' &&
     (isSameObject(operation, stored) ||
@@ -241,6 +244,8 @@ function findClassEdits(
 
   const forward = changes.filter(({ operation, action }) => operation.role === 'forward' && action !== 'deleted')
   return {
+    // An edit that never runs, such as one of the old CREATE, removes nothing. It still shows which class the user
+    // wants.
     removal: forward.find(change => !change.skippedBecause && (drops(change) || alters(change))),
     intended: forward.flatMap(change => (change.skippedBecause && findPortableClass(change)) || [])[0],
   }
