@@ -70,6 +70,7 @@ export function applyBaseline(
 ): { readonly shown: readonly Finding[]; readonly unused: readonly UnusedBaselineEntry[] } {
   const parsed = parseBaseline(baseline.text)
   if (!parsed.ok) return { shown: merged, unused: [] }
+
   const findings = listParts(merged)
   if ('entries' in parsed.value) {
     const { shown, unused } = applyLegacyEntries(findings, parsed.value.entries)
@@ -78,6 +79,7 @@ export function applyBaseline(
       unused: unused.map(entry => ({ rule: entry.rule, span: locateEntry(baseline, entry) })),
     }
   }
+
   const { ids } = parsed.value
   const listedIds = new Set(ids)
   const usedIds = new Set(findings.map(({ id }) => id))
@@ -90,6 +92,7 @@ export function applyBaseline(
       .map(name => name + current.slice(rule.length))
       .flatMap(id => (listedIds.has(id) ? id : patterns.filter(pattern => matchesStarPattern(pattern, id))))
   }
+
   const unlisted = findings.filter(({ id, occurrenceIds }) => {
     const own = findEntries(id)
     // Findings that were separate when the baseline was written may be one now.
@@ -98,6 +101,7 @@ export function applyBaseline(
     for (const entry of entries.flat()) usedIds.add(entry)
     return false
   })
+
   // An entry that still has a finding of its own was written for that one, and must not hide a second.
   const takenIds = new Set(usedIds)
   const unmatched = unlisted.filter(({ formerIds }) => {

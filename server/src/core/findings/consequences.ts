@@ -46,9 +46,11 @@ export function addConsequences<F extends Finding>(
   since?: string,
 ): F {
   if (!unsorted) return cause
+
   const consequences = unsorted.toSorted(compareSeverity)
   const worst = consequences[0]!
   const severity = severities[Math.min(getRank(cause), getRank(worst))]!
+
   // Below "A running cluster ignores this edit", a line such as "QUORUM now fails" would read as a contradiction.
   const listed = consequences.filter(({ relation }) => relation !== 'if-applied').slice(0, maxListed)
   const isShared = consequences.every(({ relation }) => relation === 'same-reason')
@@ -60,6 +62,7 @@ export function addConsequences<F extends Finding>(
   const addition =
     (isShared && `, and neither can ${consequences.length} more`) ||
     (since !== undefined && severity !== cause.severity && `. ${label}: ${worst.headline}`)
+
   const fold = <O extends Pick<Finding, 'headline' | 'detail' | 'related'>>(occurrence: O): O => ({
     ...occurrence,
     severity,
@@ -67,6 +70,7 @@ export function addConsequences<F extends Finding>(
     detail: joinSentences(occurrence.detail, summary),
     related: addition && !isShared ? [] : [...effects, ...occurrence.related],
   })
+
   const [first, ...others] = cause.occurrences
   return {
     ...fold(cause),

@@ -32,6 +32,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
   const appliesTo = violation.appliesTo ?? rule.appliesTo
   const plan = findPlanLink(violation.help)
   const { formerSpan, formerFindings, quiet, locatesCause, missingFact, isNeverApplied } = violation
+
   return {
     rule: rule.id,
     severity: severityByEffect[effect],
@@ -112,6 +113,7 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
     fixes: lazy(() => finding.fixes(resolver)),
     requireFixes: required => finding.fixes(contexts[required]),
   })
+
   return groups.map(({ occurrences: [primary, ...others], sharedEntity }) => {
     const first = withFixes(primary)
     const occurrences = [first, ...others.map(withFixes)] as const
@@ -119,6 +121,7 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
     const ordinal = (counts.get(baseId) ?? 0) + 1
     counts.set(baseId, ordinal)
     const addOrdinal = (id: string) => (ordinal === 1 ? id : `${id} ${ordinal}`)
+
     return {
       ...first,
       occurrences,

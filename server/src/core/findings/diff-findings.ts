@@ -32,6 +32,7 @@ export function subtractFindings(
     for (const occurrence of occurrences)
       for (const identity of listIdentities(occurrence, reference.resolver))
         remaining.set(identity, (remaining.get(identity) ?? 0) + 1)
+
   const consumeMatch = (occurrence: RawFinding): boolean => {
     let isKnown = true
     for (const identity of listIdentities(occurrence, candidates.resolver)) {
@@ -45,6 +46,7 @@ export function subtractFindings(
     const unmatched = occurrences.filter(occurrence => !consumeMatch(occurrence))
     return unmatched.length === occurrences.length || !unmatched.every(isExempt)
   }
+
   // Among several findings about the same entity, those with an identical message are matched first.
   const messages = new Set(known.map(({ rule, message }) => `${rule} ${message}`))
   const hasSameMessage = ({ rule, message }: Finding) => messages.has(`${rule} ${message}`)

@@ -76,10 +76,12 @@ export function createEntityResolver(
     ...indexNodesByFile(model.nodes)(path),
     ...indexNodesByFile(model.templates)(path),
   ]
+
   const getClusterName = (cluster: Cluster | undefined) => cluster && provider.cluster(cluster)
   const getNodePath = (node: Node): string => joinSegments(getClusterName(clusterByNode.get(node)), provider.node(node))
   const listOwners = (owner: Node | ParsedFile): readonly Node[] =>
     owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path).filter(node => node.counted)
+
   /**
    * Returns the path of the node that owns a file's settings. For a file that belongs to several nodes or to none,
    * returns the path of the file.
@@ -92,6 +94,7 @@ export function createEntityResolver(
     return owners.length === 1 ? getNodePath(owners[0]!) : escapeEntityNameSegment(provider.path(owner.file.path))
   }
   const getName = (entity: Entity) => formatEntityName({ provider, clusterByNode, getNodePath, getOwnerPath }, entity)
+
   const resolveLocation = ({ owner, part }: ClaimedLocationEntity): readonly Entity[] => {
     const nodes = owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path)
     return unique(nodes.flatMap(node => findLocationEntity(node, clusterByNode.get(node), part) ?? []))
@@ -100,10 +103,12 @@ export function createEntityResolver(
     const nodes = owner.kind === 'node' ? [owner] : listFileNodes(owner.file.path)
     return nodes.flatMap(node => clusterByNode.get(node) ?? [])[0]
   }
+
   const getClusterNodes = (node: Node) => clusterByNode.get(node)?.nodes ?? []
   const findCluster = (entity: Entity) => findEntityCluster(entity, findOwnerCluster)
   const listNames = memoize((entities: readonly Entity[]) => entities.flatMap(entity => getName(entity) ?? []))
   const fixContext = { getClusterNodes, findRemoteInterface: createRemoteFinder(model.meshes), ...trackFailedFixes() }
+
   const withFormerNames = lazy(() => listFormerResolvers(model, provider, clusterByNode))
   const renaming = { model, getName, findCluster, listFileNodes }
   const wasNamed = (name: string, entity: Entity) => isFormerName(renaming, name, entity)
@@ -118,13 +123,16 @@ function listFormerResolvers(
 ): readonly EntityResolver[] {
   const unmounted = (model.unusedFiles ?? []).flatMap(({ formerNode }) => formerNode ?? [])
   const clusters = listClustersWithNodes(model)
+  // Each unmounted file was also a cluster, which could change the names of the real clusters.
   const names =
     unmounted.length === 0
       ? []
       : nameClusters([...clusters.map(({ nodes }) => nodes), ...unmounted.map(node => [node])]).map(toStoredClusterName)
+
   const cluster = (own: Cluster): string =>
     names[clusters.findIndex(({ name }) => name === own.name)] ?? provider.cluster(own)
   const node = (own: Node): string => own.draft.formerName ?? provider.node(own)
+
   const owner: EntityNameProvider['owner'] = own => {
     const path = (own.kind === 'node' ? own.yaml : own)?.file.path ?? ''
     const [lone] = indexNodesByFile(unmounted)(path)
@@ -137,8 +145,10 @@ function listFormerResolvers(
     const home = clusterByNode.get(user)
     return [home ? cluster(home) : (knownValue(user.clusterName) ?? ''), node(user)]
   }
+
   return [
     createEntityResolver(model, { ...provider, cluster, node, owner }),
+    // Without any nodes, the resolver names each owner by the path of its file.
     createEntityResolver({ clusters: [], nodes: [], templates: [] }, provider),
   ]
 }
@@ -151,6 +161,10 @@ interface NamingContext {
   readonly getOwnerPath: (owner: Node | ParsedFile) => string
 }
 
+/**
+ * Returns a name such as `keyspace:prod/shop` or `setting:prod/db1/num_tokens`. A location and a use have no name, and
+ * neither has a cluster whose nodes are unknown.
+ */
 function formatEntityName(
   { provider, clusterByNode, getNodePath, getOwnerPath }: NamingContext,
   entity: Entity,
@@ -160,6 +174,7 @@ function formatEntityName(
     cluster && (hasShownNodes(cluster) || cluster.config.own?.datacenters.size) && hasKnownNodes(cluster)
       ? provider.cluster(cluster)
       : undefined
+
   switch (entity.kind) {
     case 'cluster':
       return !hasKnownNodes(entity) ? undefined : `cluster:${joinSegments(provider.cluster(entity))}`
@@ -224,6 +239,7 @@ function trackFailedFixes(): Pick<EntityResolver, 'failedFixes' | 'onFixError'> 
   return { failedFixes, onFixError: rule => void failedFixes.add(rule) }
 }
 
+/** Returns the cluster of an entity. A file, or a part of one, is in the cluster of the first node that uses it. */
 function findEntityCluster(
   entity: Entity,
   findOwnerCluster: (owner: Node | FileEntity | ParsedFile) => Cluster | undefined,

@@ -46,8 +46,11 @@ export function groupFindingsByCause(
       oddOneOut: sharedEntity,
     }))
   })
+
   const counts = new Map<string, number>()
   for (const causes of candidates) for (const { key } of causes) counts.set(key, (counts.get(key) ?? 0) + 1)
+
+  // A finding can have several possible causes, such as either node of a pair. It joins the most frequent one.
   const groups = new Map<string, PendingGroup>()
   for (const [i, finding] of findings.entries()) {
     const cause = candidates[i]!.reduce((best, candidate) =>
@@ -62,6 +65,7 @@ export function groupFindingsByCause(
       group.occurrences.push(finding)
     }
   }
+
   return [...groups.values()].map(({ occurrences, sharedEntity }) =>
     occurrences.length > 1 ? { occurrences, sharedEntity } : { occurrences, sharedEntity: undefined },
   )

@@ -52,6 +52,7 @@ function addSettingLocationHint(finding: RawFinding): RawFinding {
   const allEntities = [...entities, ...relatedEntities]
   const node = allEntities.find(entity => entity.kind === 'node' && entity.deployed?.settingsLocation !== undefined)
   if (node?.kind !== 'node') return finding
+
   const settings = allEntities.flatMap(entity =>
     entity.kind === 'setting' && entity.owner.kind !== 'wireguard' ? [entity.name] : [],
   )
@@ -60,11 +61,15 @@ function addSettingLocationHint(finding: RawFinding): RawFinding {
   const isMissing = (name: string) => !text.startsWith(`${name}:`) && !text.includes(`\n${name}:`)
   const setting = (settings.length > 1 && settings.find(isMissing)) || settings[0]
   if (setting === undefined) return finding
+
   const { deployed } = node
+  // The hint is needed only if the finding has no line of its own: it points at the whole deployment, at the place
+  // where the setting would go, or at a default of the image.
   const isUnwritten = span === deployed!.span || (isRendered(span.file) && (span.isAnchor || isDeploymentDefault(span)))
   const hint =
     isUnwritten && describeSettingLocation(deployed!.settingsLocation!, setting, toSourceSpan(span).file.path)
   if (!hint) return finding
+
   const sentence = escapeControlCharacters(hint)
   return {
     ...finding,

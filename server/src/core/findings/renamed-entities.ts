@@ -99,6 +99,8 @@ export function isFormerName(context: RenamingContext, name: string, entity: Ent
   if (count === undefined || getPresentNames(context).others.has(name)) return false
   if (former.kind === '' ? count > 0 : former.kind !== current.kind) return false
 
+  // A name is a scope followed by the entity's own segments. In `setting:prod/db1/num_tokens`, the scope is `prod/db1`.
+  // Only the scope may have changed.
   const scopeLength = former.segments.length - count
   const own = current.segments.slice(current.segments.length - count)
   const isSame = (segment: string, index: number): boolean => segment === '*' || segment === own[index]

@@ -30,11 +30,13 @@ function showAtRoot(group: readonly Finding[]): Finding {
       severities.indexOf(a.severity) - severities.indexOf(b.severity) ||
       Number(!findLocated(a)) - Number(!findLocated(b)),
   ) as [Finding, ...Finding[]]
+
   const located = findLocated(lead)
   const occurrence = located ?? lead.occurrences[0]
   const { span, wording } = lead.root!
   const further = wording ? [] : unique(others.map(({ headline }) => headline)).filter(text => text !== lead.headline)
   const links = [lead, ...others].flatMap(finding => findLocated(finding)?.related ?? [])
+
   const place = {
     span: located?.span ?? resolveOrigin(span),
     headline: wording ? sanitizeMessage(wording.headline) : lead.headline,
@@ -48,6 +50,7 @@ function showAtRoot(group: readonly Finding[]): Finding {
     fixes: occurrence.fixes,
     requireFixes: occurrence.requireFixes,
   }
+
   const consequences = group.flatMap(finding => finding.consequences ?? [])
   return {
     ...lead,

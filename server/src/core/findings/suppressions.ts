@@ -144,14 +144,19 @@ function applySuppression(
     ])
     return noFindings
   }
+
   const { ambiguity } = suppression
   if (ambiguity) violations.push([needless, reportAmbiguousSuppression(span, ambiguity.names, ambiguity.coversAll)])
   if (ambiguity?.coversAll === false) return noFindings
+
   const hidden = shown.filter(finding => !suppressionRuleIds.has(finding.rule) && isCovered(suppression, finding))
   if (until !== undefined && today !== undefined && today > until) {
     violations.push([expired, reportExpiredSuppression(span, until, hidden.length)])
     return noFindings
   }
+
+  // A pattern such as `topology/*` never hides an error. A suppression that hides nothing is reported, unless its rule
+  // may not have run: a change rule, or one that needs more than the isolated file.
   const error = isPattern(rule) ? hidden.find(finding => finding.severity === 'error') : undefined
   if (error) violations.push([unknownRule, reportWildcardErrorSuppression(span, rule, error.rule)])
   else if (hidden.length === 0 && !ambiguity && !matchesChangeRule(rule) && !(isolated && !runsInIsolation(rule)))

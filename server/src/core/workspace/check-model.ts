@@ -63,6 +63,7 @@ export function* checkModel(
 ): Task<CheckedModel> {
   const { withTexts, joins } = snapshot
   const isolated = options.isolated === true
+
   const rawFindings: RawFinding[] = []
   let checkedCount = 0
   // Push one by one: a malicious file can have more findings than a call accepts arguments.
@@ -70,6 +71,7 @@ export function* checkModel(
     for (const finding of findings) rawFindings.push(finding)
     return ++checkedCount % subjectsPerStep === 0
   }
+
   const allFiles = model.renderedFiles.length === 0 ? files : [...files, ...model.renderedFiles]
   add([...listParserErrorFindings(files), ...listDeploymentErrorFindings(model.deployments)])
   const standIns = listStandIns(model, files, getVersion, subjectCache)
@@ -77,6 +79,7 @@ export function* checkModel(
   for (const subject of subjects.values()) if (add(runFileRules(subject))) yield 'checking files'
   for (const node of model.nodes) if (add(runNodeRules(node))) yield 'checking nodes'
   for (const node of model.templates) add([...runNodeRules(node), ...runNodeTemplateRules(node)])
+
   const localCount = rawFindings.length
   add(standIns.flatMap(runStandInRules))
   add(yield* checkClusters(model))
@@ -86,6 +89,7 @@ export function* checkModel(
     for (const project of model.projects.filter(({ config }) => !hasMissingNodes(model, config)))
       add(runProjectConfigRules(project, snapshot))
   }
+
   const names = createEntityResolver(model)
   const { configs, renderedFiles } = model
   const templates = [...model.templates, ...standIns.map(({ node }) => node)]
@@ -101,12 +105,14 @@ export function* checkModel(
     hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),
     joins,
   }
+
   const first = finalizeFindings(rawFindings, context)
   const conflictEffects = yield* findConflictEffects(first.findings, snapshot)
   const finalize = (oddFindings?: readonly RawFinding[]): CheckResult => {
     const all = oddFindings ? finalizeFindings(rawFindings, context, oddFindings) : first
     return { ...all, findings: all.findings.filter(({ id }) => !conflictEffects.has(id)) }
   }
+
   const result = yield* traceCauses({ snapshot, options, names, rawFindings, harms, finalize })
   return {
     ...result,

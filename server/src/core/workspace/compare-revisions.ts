@@ -47,6 +47,7 @@ export function compareRevisions(
     resolver: createEntityResolver(before, mapToCurrentNames(comparison, before, after)),
   }
   const current = { findings: after.findings, resolver }
+
   const addedNodePaths = new Set(
     comparison.clusters.flatMap(cluster => cluster.added.flatMap(node => [...getNodeFilePaths(node)])),
   )
@@ -56,6 +57,7 @@ export function compareRevisions(
   const stateFindings = subtractFindings(previous, current, ({ span }) => addedNodePaths.has(span.file.path)).map(
     finding => stateHarms(finding, harm => isPossibleAfter(before, harm, harms)),
   )
+
   const findingsByCluster = comparison.clusters.map(change => [change.after, runChangeRules(change)] as const)
   const changeFindings = [
     ...mergeClusterFindings(findingsByCluster, after.reportingClusters),
@@ -63,6 +65,7 @@ export function compareRevisions(
     ...runChangeRules(comparison.outsideClusters),
     ...runRevisionRules(comparison),
   ]
+
   const files = [...after.parsed.values()]
   const { configs, joins } = after
   return {

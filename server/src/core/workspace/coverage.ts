@@ -66,6 +66,7 @@ export function computeCoverage(
   const tokenFiles = new Set(model.configs.all.flatMap(listReferencedPaths))
   const isTokenFile = ({ kind, file }: ParsedFile) => kind === 'saved-output' && tokenFiles.has(file.path)
   const deployable = files.filter(({ file: { path } }) => model.getPurpose(path) !== 'vendored' && !isFixture(path))
+
   const entries = [
     ...(options.unreadPaths ?? []).map(({ path, reason }) => describeUnreadFile(path, reason)),
     ...files.filter(parsed => !baselines.has(parsed.file.path) && !isTokenFile(parsed)).flatMap(getFileGaps),
@@ -85,12 +86,14 @@ export function computeCoverage(
     ...(options.unreadCaptures ?? []),
     ...(options.isolated ? [] : [...listUnrenderedTemplates(model, deployable), ...listUnplacedFiles(model, inputs)]),
   ]
+
   const gaps = [
     ...entries.filter(({ file }) => !isFixture(file)),
     ...model.deployments.flatMap(deployment => listDeploymentGaps(deployment, isFixture)),
     ...model.configs.all.flatMap(listOmittedConfigParts),
     ...listClientGaps(model, isFixture),
   ]
+
   // A line with an unknown variable, or a whole template, may be listed already.
   const isNew = ({ file, line }: NotAnalyzed) =>
     !isFixture(file) && !gaps.some(gap => gap.file === file && (gap.line ?? line) === line)

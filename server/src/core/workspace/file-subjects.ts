@@ -48,6 +48,7 @@ export function createFileSubjects(
   const problemsByPath = groupByPath(isolated ? [] : findSetupProblems(model, files))
   const findTables = createCatalogFinder(files, model, isolated, cache)
   const filledByPath = indexSecretsFilledElsewhere(model)
+
   for (const parsed of files) {
     const { path } = parsed.file
     const config = model.configs.getConfig(path)
@@ -57,6 +58,7 @@ export function createFileSubjects(
     const running = owner?.version ?? schemaVersions.get(path) ?? model.getFallbackVersion(path)
     const isForOtherVersion = parsed.kind === 'cql' && !isolated && hasVariantForSeries(parsed, schemas, running.series)
     const version = isForOtherVersion ? unspecifiedVersion : running
+
     const wireguardTools = owner?.config.wireguardTools ?? config.wireguardTools
     const belongsToNode = isolated ? undefined : owner !== undefined
     const unreadableDeployment = syntaxErrors.get(parsed.file)
@@ -67,6 +69,7 @@ export function createFileSubjects(
     const isInKeyspace = placed.has(getSequence(path))
     const isOutsideGit = hasKeyOutsideGit(parsed, options)
     const context = { isOutsideGit, isInKeyspace, tables, clients, setupProblems, undefinedVariables }
+
     const inputs = [
       ...Object.values(context),
       filledByPath.get(path)?.join(),
@@ -91,6 +94,7 @@ export function createFileSubjects(
     })
     subjects.set(parsed, cache.getOrCompute(path, inputs, create))
   }
+
   cache.endGeneration()
   return subjects
 }

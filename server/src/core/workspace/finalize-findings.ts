@@ -82,6 +82,7 @@ export function finalizeFindings(
   const readable = dropFindingsInUnreadableFiles(attachAssumptions(relevant, finalizeContext))
     .filter(finding => !blamesRightLine(finding, harms))
     .map(finding => assessFixes(finding, harms))
+
   const mapped = sources?.renderedFiles.length
     ? mapFixesToSources(readable, sources).flatMap(finding =>
         mapFindingToSource(finding, !singleSubjectRules.has(finding.rule)),
@@ -92,6 +93,7 @@ export function finalizeFindings(
     ...keepAssertionCauses(distinct, some => lowerAndSupersede(some, finalizeContext)).map(stateAssumptions),
     ...oddFindings,
   ]
+
   const scopes = listConfigScopes(files, configs)
   const context = {
     today,
@@ -107,6 +109,7 @@ export function finalizeFindings(
     // The findings about suppressions are new here.
     .map(finding => assessFixes(finding, harms))
     .sort((a, b) => compareByLocation(a, b))
+
   const getGroupScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
   const named = nameFindings(groupFindingsByCause(shown, names, getGroupScope), finalizeContext)
   const findings = scopes.flatMap(scope =>
@@ -114,6 +117,7 @@ export function finalizeFindings(
       ({ rule }) => rule !== 'suppressions/needless' || !finalizeContext.hasMissingNodes?.(scope.config),
     ),
   )
+
   return {
     failedRules,
     startupFindings: listStartupFindings(
@@ -176,6 +180,7 @@ export function finalizeChangeFindings(
   const unsuperseded = new Set<RawFinding>(
     removeSupersededFindings([...rawFindings, ...stateFindings.flatMap(({ occurrences }) => occurrences)], names),
   )
+
   // Nobody edits a script that nothing runs.
   const remaining = attachAssumptions(
     rawFindings.filter(finding => unsuperseded.has(finding)),
@@ -186,6 +191,7 @@ export function finalizeChangeFindings(
   const relevant = mapped
     .filter(finding => isWorthReporting(finding, joins.getPurpose) && isFindingApplicable(finding, names))
     .map(finding => stateAssumptions({ ...finding, severity: findAssumedSeverity(finding) ?? finding.severity }))
+
   const context = {
     today,
     isolated: false,
@@ -195,6 +201,7 @@ export function finalizeChangeFindings(
     .flatMap(scope => applySuppressions(scope.filterFindings(relevant), { ...context, ...scope }).shown)
     .filter(({ rule }) => rules.has(rule))
     .sort((a, b) => compareByLocation(a, b))
+
   const getGroupScope = (path: string) => configs.getConfig(path).file?.path ?? ''
   const shownStateFindings = stateFindings.filter(
     ({ occurrences, needsAssertion }) => needsAssertion || occurrences.some(occurrence => unsuperseded.has(occurrence)),

@@ -74,6 +74,7 @@ export function checkIncrementally(
     !edited.every(({ before, after }) => canCheckIncrementally(before, after) && !deploymentInputs.has(after.file.path))
   )
     return undefined
+
   const owners = new Set(edited.flatMap(({ before }) => findOwners(lastPass.model, before.file.path)))
   const pairs = [...owners].map(node => ({ node, updated: applyEditsToNode(node, edited) }))
   if (pairs.length > maxOwners || pairs.some(({ updated }) => updated === undefined)) return undefined
@@ -82,6 +83,7 @@ export function checkIncrementally(
     const edit = edited.find(({ before }) => before.file.path === path)
     return edit?.after ?? lastPass.parsed.get(path) ?? []
   })
+
   const localFindings = [
     ...files.flatMap(file => {
       const previousSubject = lastPass.checked.subjects.get(edited.find(({ after }) => after === file)?.before ?? file)
@@ -90,6 +92,7 @@ export function checkIncrementally(
     }),
     ...pairs.flatMap(({ updated }) => [...runNodeRules(updated!), ...runNodeTemplateRules(updated!)]),
   ]
+
   const toPreviousEntity = createEntityMapper(edited, pairs as readonly ChangedNode[])
   const mapSpan = createSpanMapper(edited)
   const { names, joins, harms } = lastPass.checked
@@ -103,6 +106,7 @@ export function checkIncrementally(
       moveFinding(assessFixes(finding, harms), mapSpan),
     ),
   ]
+
   const { configs } = lastPass.model
   const { today, isolated = false } = lastPass.options
   const previous = [...paths].flatMap(path => lastPass.getFileFindings(path))
@@ -115,6 +119,7 @@ export function checkIncrementally(
     { files, configs, names, today, isolated, joins, harms },
     oddFindings,
   )
+
   // What was folded stays so until the next full pass.
   const consequences = new Map(previous.map(({ id, consequences }) => [id, consequences]))
   const causes = findings.filter(({ id }) => indexFindings(lastPass.checked).get(id)?.causedBy === undefined)
@@ -122,6 +127,7 @@ export function checkIncrementally(
     .filter(({ occurrences }) => occurrences.some(({ span }) => paths.has(span.file.path)))
     .map(finding => stateHarms(finding))
     .flatMap(finding => expandOccurrences(addConsequences(finding, consequences.get(finding.id))))
+
   const filterByPath = (path: string) => occurrences.filter(({ span }) => span.file.path === path)
   return new Map(
     [...paths].map(path => [path, reconcileFindings(filterByPath(path), lastPass.getFileFindings(path), mapSpan)]),

@@ -78,22 +78,29 @@ const listTokens = memoize(({ path, text }: SourceFile) => tokenizeSourceCode(te
 function maskOtherLiterals(file: SourceFile, line: number, subject: LineRange | undefined): string {
   const text = getLineText(file, line)
   const lineStart = getLineStarts(file)[line] ?? 0
+
+  // Only the tokens that may be shown are copied. All that lies between them, such as comments and the strings that the
+  // finding is not about, is masked.
   let masked = ''
   for (const token of listTokens(file)) {
     const [start, end] = [token.start - lineStart, token.end - lineStart]
     if (end <= 0 || start >= text.length) continue
     const isSubject = subject !== undefined && start <= subject.start && subject.start < end
     if (token.kind === 'string' && !isSubject) continue
+
+    // If the finding is about a CQL statement, the statement is shown with its values masked.
     const statement =
       token.kind === 'string' &&
       listStatements(file).find(({ span }) => span.start <= token.start && token.start < span.end)
     if (!statement && (start < 0 || end > text.length)) continue
+
     const [from, to] = [Math.max(0, start), Math.min(end, text.length)]
     const offset = statement ? lineStart - statement.span.start : 0
     masked +=
       maskSecret(text.slice(masked.length, from)) +
       (statement ? maskCqlValues(statement) : text).slice(from + offset, to + offset)
   }
+
   return masked + maskSecret(text.slice(masked.length))
 }
 

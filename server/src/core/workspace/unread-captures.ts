@@ -32,9 +32,11 @@ const captureWords: readonly string[] = ['nodetool', 'status', 'ring', 'describe
 const maxErrorLength = 2 ** 14
 
 export function listUnreadCaptures(snapshot: Snapshot, search: CaptureSearch): readonly NotAnalyzed[] {
+  // A capture that the user named is meant to be used, so no other file can be its replacement.
   const capturePaths = unique(snapshot.clusters.flatMap(listMemberListPaths))
   const captures = capturePaths.filter(path => !search.namedPaths.has(path)).map(describeName)
   if (snapshot.nodes.length === 0 || (captures.length === 0 && capturePaths.length > 0)) return []
+
   const folders = new Set(captures.map(({ folder }) => folder))
   const names = new Set(captures.map(({ name }) => name))
   const extensions = new Set(captures.map(({ extension }) => extension))
@@ -43,15 +45,20 @@ export function listUnreadCaptures(snapshot: Snapshot, search: CaptureSearch): r
     isSavedOutputCandidate(path) &&
     snapshot.getPurpose(path) !== 'vendored' &&
     snapshot.getPurpose(path) !== 'fixture'
+
   return search.seenPaths.filter(isCandidate).flatMap(path => {
     const { folder, name, words, extension } = describeName(path)
+    // Names are compared without dates: `2026-05-02/status.txt` is beside `2026-05-01/status.txt`, and its namesake.
     const [isBeside, isNamesake] = [folders.has(folder), names.has(name)]
     const hasCaptureWord = words.some(word => captureWords.includes(word))
+
     // Git-ignored output matters only if it may replace another capture.
     const isWorthReading = search.skippedPaths.has(path)
       ? captures.length > 0
       : isBeside || isNamesake || hasCaptureWord
     const file = isWorthReading ? search.read(path) : undefined
+
+    // An empty file or an error counts only near a capture or under its name. Elsewhere it is any other file.
     const isSibling = isBeside && extensions.has(extension)
     const isNamedLikeCapture = isNamesake || (isSibling && hasCaptureWord)
     const mayReplaceCapture = isBeside || isNamesake || search.skippedPaths.has(path)

@@ -106,15 +106,18 @@ function createWithParser(
     const used = [...relevant, ...[...irrelevantFiles.values()].filter(file => isTableUser(file, tables))]
     return [...used, ...collectNamedFiles(used, path => irrelevantFiles.get(path))]
   }
+
   const caches: WorkspaceCaches = { parse, model: createModelCaches(), subjects: new GenerationalCache() }
   let options = initialOptions
   let current: Snapshot | undefined
   const editTracker = createEditTracker()
   const lastGoodTracker = createLastGoodTracker()
+
   const snapshot = () => {
     current ??= takeSnapshot(listFiles(), options, caches, editTracker.createPassRecorder())
     return current
   }
+
   return {
     apply(change) {
       const paths = [...(change.remove ?? []), ...(change.set ?? []).map(file => file.path)]
@@ -123,11 +126,13 @@ function createWithParser(
         irrelevantFiles.delete(path)
       }
       if (change.options) options = change.options
+
       for (const file of change.set ?? []) {
         if (isIrrelevantFile(file) && !options.neverExcluded?.has(file.path) && !mayBeTokenFile(file))
           irrelevantFiles.set(file.path, file)
         else files.set(file.path, file)
       }
+
       current = undefined
       editTracker.recordChange(change)
       lastGoodTracker.recordChange(paths, change.options !== undefined)
@@ -253,11 +258,13 @@ function takeSnapshot(
   const read = readFiles(files, options, caches)
   const { model, workspaceFiles, checkedFiles, duplicateFiles } = read
   const joins = createFileJoins(model, checkedFiles, options)
+
   let checked: CheckedModel | undefined
   const getFindingsByPath = lazy(() => groupFindingsByPath(getChecked().findings))
   const getFileFindings = (path: string) => getFindingsByPath().get(path) ?? []
   // A duplicate is not checked, but it keeps its editor features.
   const filesByPath = indexByPath([...workspaceFiles, ...duplicateFiles])
+
   function* check(): Task<CheckedModel> {
     if (checked) return checked
     checked = yield* checkModel(model, checkedFiles, options, {
@@ -272,9 +279,11 @@ function takeSnapshot(
   }
   // Findings are computed lazily: rules take most of the time, and many callers never read them.
   const getChecked = () => checked ?? runToCompletion(check())
+
   const account = accountForInput(read, options, joins)
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
   const fork: TakeFork = (revised, forkOptions) => takeForkedSnapshot(files, revised, forkOptions, caches)
+
   const snapshot: Snapshot = {
     parsed: filesByPath,
     ...model,

@@ -15,6 +15,7 @@ export function isValidCqlMapOption(text: string, spec: CqlMapOptionType): boole
     }
     case 'number':
     case 'compress-ratio':
+      // The range of a compression ratio depends on the chunk length, so it is checked with the whole map.
       return isInRange(parseJavaDouble(text), spec.kind === 'number' ? spec : {})
     case 'boolean':
       return /^(?:true|false)$/i.test(text)

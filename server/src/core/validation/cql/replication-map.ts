@@ -70,6 +70,7 @@ export function findCqlProperty(properties: readonly CqlProperty[], name: string
 export function readReplication(property: CqlProperty | undefined, series: VersionSeries): CqlReplication | undefined {
   const map = property?.value
   if (map?.kind !== 'map' || map.entries.length === 0) return undefined
+
   const { span } = map
   const strategy = findCqlMapValue(map, 'class')
   const name = strategy && !strategy.placeholder ? stripLocatorPackage(strategy.text) : undefined
@@ -77,6 +78,7 @@ export function readReplication(property: CqlProperty | undefined, series: Versi
     const factor = findCqlMapValue(map, 'replication_factor')
     return { kind: 'simple', rf: factor ? readFactorFact(factor, series) : absent, span }
   }
+
   if (name === 'NetworkTopologyStrategy') {
     const entries = map.entries.filter(entry => entry.key.text !== 'class')
     const expansion = entries.findLast(entry => entry.key.text === 'replication_factor')
@@ -94,6 +96,7 @@ export function readReplication(property: CqlProperty | undefined, series: Versi
       span,
     }
   }
+
   if (name === 'LocalStrategy') return { kind: 'local', span }
   return { kind: 'unrecognised', className: redactWireGuardKeysInName(strategy?.text ?? ''), span }
 }

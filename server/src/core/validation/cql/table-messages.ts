@@ -58,6 +58,7 @@ function describeExpectedMapValue(expected: ExpectedCqlMapValue): string {
   }
 }
 
+/** Describes the values that an option accepts, as a phrase such as `an integer from 1 to 32`. */
 function describeMapOption(spec: CqlMapOptionType): string {
   switch (spec.kind) {
     case 'integer': {

@@ -182,6 +182,8 @@ function validateNetworkTopology(
   const expansion = findExpansion(map, series)
   if (expansion && !hasReplicationBehavior('expands-replication-factor', series))
     errors.push({ kind: 'factor-option-in-network-topology', span: expansion.span, text: expansion.text })
+
+  // Some versions drop an entry such as `'dc2': 0` before they validate, so its datacenter need not exist.
   const dropsZero = hasReplicationBehavior('drops-zero-factors', series) && expansion?.rf !== 'malformed'
   const entries = listDatacenterEntries(map).filter(
     ({ key, value }) => key.placeholder || !value || value.placeholder || !dropsZero || value.text !== '0',
@@ -192,6 +194,7 @@ function validateNetworkTopology(
     if (hasReplicationBehavior('refuses-unknown-datacenter', series) && datacenters && !datacenters.has(key.text))
       errors.push({ kind: 'unknown-datacenter', span: key.span, text: key.text })
   }
+
   if (
     entries.length === 0 &&
     hasReplicationBehavior('refuses-no-datacenter', series) &&

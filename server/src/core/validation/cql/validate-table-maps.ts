@@ -212,6 +212,8 @@ function validateLastLevelSize(map: CqlMap, series: VersionSeries): readonly Cql
 
 function validateCompression(map: CqlMap, series: VersionSeries): readonly CqlTableMapError[] {
   if (map.entries.length === 0) return []
+
+  // `'enabled': 'false'` must be the only entry.
   const enabled = findEntry(map, 'enabled')
   if (enabled && (!enabled.value || enabled.value.placeholder)) return []
   if (enabled && enabled.value!.text.toLowerCase() !== 'true') {
@@ -220,12 +222,16 @@ function validateCompression(map: CqlMap, series: VersionSeries): readonly CqlTa
       ? [createEntryError(otherEntry, { kind: 'not-beside', other: `'enabled': '${enabled.value!.text}'` })]
       : []
   }
+
+  // An option cannot have both its old and its new name.
   const knownOptions = getCommonCompressionOptions(series)
   for (const [oldName, newName] of legacyCompressionNames) {
     const entry = knownOptions.has(oldName) ? findEntry(map, oldName) : undefined
     if (entry && findEntry(map, newName))
       return [createEntryError(entry, { kind: 'not-beside', other: `'${newName}'` })]
   }
+
+  // `sstable_compression` is the old name of `class`. With an empty value, it turns compression off.
   const legacyEntry = findEntry(map, 'sstable_compression')
   const classEntry = findEntry(map, 'class') ?? legacyEntry
   if (!classEntry) return reportMissingKey(map, 'class')

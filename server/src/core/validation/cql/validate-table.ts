@@ -186,6 +186,7 @@ function validateValue(
   return spec.kind === 'map' ? { kind: 'map' } : validateConstant(value.text, spec, series)
 }
 
+/** Returns what the option expects if `text` is not valid for it, and undefined otherwise. */
 function validateConstant(
   text: string,
   spec: TableOptionType,
@@ -197,6 +198,7 @@ function validateConstant(
     case 'number':
       return validateNumber(text, spec, series)
     case 'boolean':
+      // Before 4.0, any text is accepted as a boolean.
       return !isSince(series, '4.0') || isBooleanKeyword(text.toLowerCase()) ? undefined : { kind: 'boolean' }
     case 'words':
     case 'words-or-map': {

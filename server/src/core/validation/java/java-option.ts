@@ -75,12 +75,16 @@ function validateForVersion(
   // The name contains a character that no flag has.
   if (!match && text.startsWith('-XX:')) return { kind: 'unknown-option', name: text }
   if (!match) return validateNonFlagOption(javaVersion, text)
+
+  // A flag is `-XX:+Name`, `-XX:-Name` or `-XX:Name=value`. Earlier options matter: `+IgnoreUnrecognizedVMOptions`
+  // excuses an unknown flag, and an option such as `+UnlockExperimentalVMOptions` must come before a locked one.
   const [, sign = '', name = '', value] = match
   const flag = getJavaFlagStatus(javaVersion, name)
   if (flag === 'ignored' || (typeof flag === 'string' && isBuildDependentFlag(name))) return undefined
   if (flag === 'unknown') return preceding.ignoresUnknown ? undefined : findMisspelling(name, javaVersion)
   if (flag === 'none') return preceding.ignoresUnknown ? undefined : createMissingFlagError(javaVersion, name)
   if (flag.lock && !preceding.unlocked.has(flag.lock)) return { kind: 'locked', name, lock: flag.lock }
+
   if (value === undefined && optionalValueFlags.has(name)) return undefined
   const error = validateFlagSyntax(name, sign, value, flag)
   // Java 8 reads `300ms` as `300m` and has separate range checks for each flag, so its values are not validated.

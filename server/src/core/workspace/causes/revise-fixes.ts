@@ -27,16 +27,20 @@ export function markConsequence(finding: Finding, cause: Finding, isSlip: boolea
 
 /** Offers the fix that restores the intended value first. The others are then guesses, which `--fix` must not apply. */
 export function putFixFirst(finding: Finding, restoring: Fix): Finding {
+  // If the rule has a fix with the same result, apart from case, the restoring fix takes its place and its safety.
   const key = getResultKey(restoring)
   const own = finding.fixes()
   const same = own.find(fix => getResultKey(fix).toLowerCase() === key.toLowerCase())
   const first =
     same && getResultKey(same) === key ? same : { ...restoring, safe: !restoring.harms && (same?.safe ?? false) }
   if (first === own[0]) return finding
-  // `12GB` beside nodes with `8G` is a wrong unit on a larger machine.
+
+  // The rule's own fix stays first if it keeps the number. `12GB` beside nodes with `8G` is more likely a wrong unit on
+  // a larger machine than a wrong size.
   const keepsNumber = ({ edits }: Fix) =>
     edits.every(({ span, newText }) => getDigits(newText).startsWith(getDigits(getSpanText(span))))
   if (finding.effect === 'refuses' && own[0] && keepsNumber(own[0]) && !keepsNumber(restoring)) return finding
+
   const replacesHelp = !same && !finding.plan && (own.length > 0 || finding.effect === 'refuses' || restoring.harms)
   const listOthers = (fixes: readonly Fix[]) => fixes.filter(({ title }) => title !== same?.title)
   return reviseFinding(finding, occurrence => ({

@@ -39,11 +39,16 @@ export const readSettingSections = memoize((file: SourceFile): readonly SettingS
   const sections = [{ header: '', lines: new Map<string, SettingLine>() }]
   const parents: SettingLine[] = []
   const isYaml = /\.ya?ml$/.test(file.path)
+
   for (const { 0: text, index: start } of file.text.matchAll(contentPattern)) {
     if (text.startsWith('[')) sections.push({ header: text.trim(), lines: new Map() })
     const [head, indent = '', key] = keyPattern.exec(text) ?? []
     if (!head || !key || repeatedKeyPattern.test(key)) continue
+
+    // Indentation shows which YAML keys are still open. `enabled` below `audit_logging_options:` gets the path
+    // `audit_logging_options.enabled`.
     while (parents.length > 0 && parents.at(-1)!.keyStart - parents.at(-1)!.start >= indent.length) parents.pop()
+
     const written = text.slice(head.length).split(' #')[0]!.trimEnd()
     const isQuoted = written.length > 1 && `'"`.includes(written[0]!) && written.endsWith(written[0]!)
     const line = {
@@ -56,6 +61,7 @@ export const readSettingSections = memoize((file: SourceFile): readonly SettingS
       valueStart: start + head.length + Number(isQuoted),
       end: start + text.length,
     }
+
     if (isYaml && written === '') parents.push(line)
     if (!containsPlaceholder(text)) sections.at(-1)!.lines.set(line.path, line)
   }

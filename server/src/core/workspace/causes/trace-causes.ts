@@ -135,6 +135,7 @@ function isOnLine({ occurrences }: Finding, line: Span): boolean {
 function listSuspects(findings: readonly Finding[], context: CauseContext, isLarge: boolean): readonly Suspect[] {
   const major = findings.filter(isErrorOrWarning).slice(0, 200)
   if (major.length === 0) return []
+
   // Advice on hardening causes nothing, and is no reason to suspect a line elsewhere.
   // A mistake in a query rarely does, which is not worth checking a large workspace again.
   const failures = major.filter(({ effect, query }) => effect !== 'exposes' && !(isLarge && query))
@@ -143,15 +144,18 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
   )
   const paths = new Set(spans.map(({ file }) => file.path))
   const errors = failures.filter(({ severity }) => severity === 'error')
+
   // Reading every line of a large cluster takes long. Without an error, only a cited line or a datacenter is suspected.
   const needsSettings = !isLarge || errors.length > 0 || context.snapshot.nodes.some(node => hasSettingsIn(node, paths))
   const odd = listOddSuspects(major, context, needsSettings ? 'all' : 'rackdc')
+  // An odd line is `marked` if a finding is on it, and `cited` if a finding points into its file.
   const marked = odd.filter(({ finding }) => major.some(other => isOnLine(other, finding.span)))
   const unmarked = odd.filter(suspect => !suspect.odd!.isWeak && !marked.includes(suspect))
   const cited = unmarked.filter(({ finding }) => paths.has(finding.span.file.path))
   const uncited = unmarked.filter(
     suspect => !cited.includes(suspect) && (suspect.odd!.key === 'dc' ? failures : errors).length > 0,
   )
+
   const findCluster = ({ entities: [subject] }: Finding) => subject && context.names.findCluster(subject)
   const broken = new Set(errors.map(findCluster))
   const own = findings.length > 1 ? failures : []
@@ -159,6 +163,7 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
   const rejected = own.filter(({ effect }) => effect === 'refuses')
   // The warnings of a large workspace are mostly unrelated.
   const others = own.filter(finding => !isLarge || broken.has(findCluster(finding)))
+
   const toSuspect = memoize((finding: Finding): Suspect => ({ finding, getFix: () => finding.fixes()[0] }))
   return unique([
     ...marked,
@@ -193,16 +198,19 @@ function listOddSuspects(
     ),
   )
   const paths = new Set(findings.map(({ span }) => span.file.path))
+
   const affected = snapshot.clusters.filter(cluster => clusters.has(cluster))
   const meshes = snapshot.meshes.filter(
     mesh =>
       affected.some(cluster => cluster.mesh === mesh) ||
       mesh.interfaces.some(({ span }) => paths.has(resolveOrigin(span).file.path)),
   )
+
   const lines = [...affected.flatMap(cluster => listOddNodeLines(cluster, files)), ...meshes.flatMap(listOddMeshLines)]
   const distinct = [...groupBy(lines, ({ span, expected }) => `${getSpanKey(span)} ${expected}`).values()].map(
     ([first]) => first!,
   )
+
   return distinct.flatMap(odd => {
     const raw = createFinding(oddOneOut, reportOddLine(odd), [])
     // The one line without an error is the right one.

@@ -88,6 +88,7 @@ export function indexErrorLines(
           .map(span => ({ finding, span })),
       ),
   )
+
   const getByLine = lazy(() => groupBy(getFaults(), ({ span }) => getLineKey(span)))
   const getBySetting = lazy(() => groupBy(getFaults(), ({ span }) => findSettingKey(span)))
   const listKinds = memoize((faults: Readonly<ReturnType<typeof getFaults>>) =>
@@ -96,6 +97,7 @@ export function indexErrorLines(
       clusters: new Set(some.map(({ finding }) => getCluster(finding))),
     })),
   )
+
   const isCopied = (edit: TextEdit, finding: RawFinding): boolean => {
     const own = getByLine().get(getLineKey(edit.span)) ?? []
     // A fault that the edited line has already does not spread. A warning counts only against mere conformity.
@@ -109,6 +111,7 @@ export function indexErrorLines(
       ),
     )
   }
+
   return {
     has: span => getByLine().has(getLineKey(span)),
     isCopiedBy: (edits, finding) => edits.some(edit => isCopied(edit, finding)),

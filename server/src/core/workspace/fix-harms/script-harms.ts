@@ -130,6 +130,7 @@ function readPlacement({ properties }: CqlKeyspaceStatement, target: ScriptTarge
   return replication && toPlacement(replication, target)
 }
 
+/** Lists the keyspaces whose replicas move if the script runs with the edit instead of without it. */
 function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptTarget): readonly FixHarm[] {
   const earlier = listKeyspaceStatements(before)
   const unchanged = new Set(earlier.map(({ span }) => getSpanText(span)))
@@ -137,6 +138,8 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
     const keyspace = statement.name?.text
     const placement = !unchanged.has(getSpanText(statement.span)) && readPlacement(statement, target)
     if (!placement || keyspace === undefined) return []
+
+    // `written` is what the script said before the edit, if Cassandra accepted it.
     const original = earlier.findLast(({ kind, name }) => kind === statement.kind && name?.text === keyspace)
     const { rejectedAt = -1 } = target
     const isRejected =
@@ -145,6 +148,8 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
       original && !isRejected && isKeyspaceStatementValid(original, target.series) && readPlacement(original, target)
     // A CREATE that was rejected has placed no replicas, but an ALTER that starts to work moves those that exist.
     if (!written && statement.kind === 'create-keyspace') return []
+
+    // Nothing moves if the new replication equals the earlier one of the script, or the one that saved output shows.
     const running = target.cluster && listObservedKeyspaces(target.cluster).find(({ name }) => name === keyspace)
     const modeled = target.cluster?.keyspaces.find(({ name }) => name === keyspace)
     // A map without factors gets those of default_keyspace_rf, which only the model knows.
@@ -152,6 +157,7 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
       written && written.factors.size === 0 && modeled ? toPlacement(modeled.replication, target) : written
     const known = [effective, running && toPlacement(running.replication, target)].flatMap(other => other || [])
     if (known.some(other => listChangedDatacenters(other, placement).length === 0)) return []
+
     const [datacenter] = listChangedDatacenters(known[0], placement)
     // A system keyspace has SimpleStrategy until a script alters it.
     const strategy = known[0]?.strategy ?? (!modeled && isInternalKeyspace(keyspace) ? 'simple' : placement.strategy)

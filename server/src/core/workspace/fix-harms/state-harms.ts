@@ -47,16 +47,21 @@ function addCaveat(action: string, wordings: readonly HarmWording[]): string {
 export const addToTitle = <F extends Pick<Fix, 'title'>>(fix: F, harms: readonly FixHarm[]): F =>
   harms.length > 0 ? { ...fix, title: sanitizeMessage(addCaveat(fix.title, listWordings(harms))) } : fix
 
+/** Returns the help with what it can harm, or undefined if the help can stay as it is. */
 function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Partial<Finding> | undefined {
   const certain = harms.filter(({ isCertain }) => isCertain)
   // A plan or a remedy is made for a running cluster, so the conditions of the edit do not apply to it.
   if (harms.length === 0 || finding.plan || (finding.goal && certain.length === 0)) return undefined
   if (finding.helpVersusFix === 'harmless' && certain.length === 0) return undefined
+
   const wordings = listWordings(certain.length > 0 ? certain : harms)
   // The advice for the first harm covers the others.
   const advice = wordings.map(wording => wording.otherwise?.(finding))
   const first = advice.findIndex(Boolean)
   const otherwise = advice[first]
+
+  // A possible harm adds a condition to the action, followed by what to do if it does not hold. For a certain harm,
+  // that advice replaces the action.
   const [help, ...notes] = finding.helpParts ?? [finding.help]
   const action = (finding.helpVersusFix === 'vaguer' && finding.fixes()[0]?.title) || help
   const sentences = [
@@ -71,6 +76,7 @@ function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Part
         ]),
     ...(otherwise ? [renderText(otherwise, undefined, finding.span.file.isSketch)] : []),
   ]
+
   const plan = findPlanLink(otherwise ?? '')
   const hasRecipe = otherwise && !plan && certain.length === 0 && !wordings[first]!.standsAlone
   const briefHelp = hasRecipe ? sanitizeMessage(sentences.slice(0, -1).join('. ')) : undefined

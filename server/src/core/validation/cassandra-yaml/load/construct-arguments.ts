@@ -141,6 +141,7 @@ function isAssignable(parameter: string, value: LoadedSettingValue, node: YamlNo
       return isInteger(value, node) && Math.abs(value as number) <= 2147483647
     case 'long':
     case 'Long':
+      // SnakeYAML makes a small number an Integer, which does not fit a parameter of type long.
       return isInteger(value, node) && Math.abs(value as number) > 2147483647
     case 'double':
     case 'Double':

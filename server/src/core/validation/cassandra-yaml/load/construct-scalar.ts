@@ -61,11 +61,13 @@ export function constructJavaScalar(
   context: SettingLoadContext,
 ): SettingLoadResult {
   const { type } = target
+  // An explicit tag, as in `!!int 3`, is tried before the type of the setting.
   if (node.tag !== undefined && type !== 'Object') {
     const tagged = constructTagged(node, type, context)
     if (tagged === settingLoadFailed) return rejectSettingValue('wrong-type', node, target, context)
     if (tagged !== undefined) return tagged
   }
+
   switch (type) {
     case 'Object':
       return constructUntypedJavaScalar(node, target, context)
@@ -85,6 +87,8 @@ export function constructJavaScalar(
     case 'Float':
       return parseYamlFloat(node.text) ?? rejectSettingValue('wrong-type', node, target, context)
   }
+
+  // Any other type is an enum, whose constants are case-sensitive, or a class that is constructed from the scalar.
   const constants = findEnumConstants(context.series, type)
   if (!constants) return constructWithOneArgument(node, target, context)
   return constants.includes(node.text) ? node.text : rejectSettingValue('wrong-word', node, target, context)

@@ -94,8 +94,10 @@ function constructSequence(
       construct: constructJavaValue,
       natural: constructUntypedYamlValue,
     })
+
   const itemTarget = withLoadTargetType(isArray ? type.slice(0, -2) : (target.typeArguments?.[0] ?? 'Object'), target)
   const rejectsNull = isSet || isJavaPrimitive(itemTarget.type)
+
   const items: LoadedSettingValue[] = []
   let failed = false
   for (const item of node.items) {
@@ -108,6 +110,7 @@ function constructSequence(
       failed = rejectSettingValue('wrong-type', item ?? node, target, context) === settingLoadFailed
     else items.push(value)
   }
+
   return failed ? settingLoadFailed : items
 }
 

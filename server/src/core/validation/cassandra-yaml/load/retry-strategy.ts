@@ -53,6 +53,7 @@ function parseBoundedWait(text: string): BoundedWait | undefined {
   return { min: hasMin ? parts[0]!.trim() : undefined, wait, max: max?.trim() }
 }
 
+/** Checks `lower ... upper` or a single wait, which counts as `upper`. Each has the form `min <= wait <= max`. */
 function isValidWaitRange(text: string, randomized: boolean): boolean {
   // The number before the ellipsis may end with a dot, which makes four dots.
   const ellipsisIndex = text.lastIndexOf('...')
@@ -62,12 +63,17 @@ function isValidWaitRange(text: string, randomized: boolean): boolean {
   const lower = ellipsisIndex < 0 ? undefined : parseBoundedWait(endsWithParen ? first.slice(0, -1).trimEnd() : first)
   const upper = parseBoundedWait(ellipsisIndex < 0 ? text : text.slice(ellipsisIndex + 3))
   if (!upper || (ellipsisIndex >= 0 && !lower)) return false
+
   if (![lower?.min, lower?.max, upper.min, upper.max].every(bound => bound === undefined || fitsInt(bound)))
     return false
+
+  // In a range, only the lower wait can have a minimum.
   if (lower && upper.min !== undefined) return false
   const upperKind = classifyWait(upper.wait)
   if (upperKind === undefined || (upperKind === 'fixed' && upper.max !== undefined)) return false
+  // The modifier `rnd` picks a value between two waits, so it needs a range.
   if (!lower) return !randomized
+
   // A fixed wait cannot have bounds, except for a minimum of zero.
   const isBounded = lower.max !== undefined || (lower.min !== undefined && !/^0+[mu]?s?$/.test(lower.min))
   const lowerKind = classifyWait(lower.wait)

@@ -74,16 +74,21 @@ function readRawText(
   selectScalar: (value: YamlNode | undefined) => YamlNode | undefined = value => value,
 ): Fact<string> {
   if (!yaml) return unknown('no cassandra.yaml was found')
+
   const { entry, misnamed, isAmbiguous } = findSettingEntries(
     getSettingLookup(yaml, series),
     resolveUnsetSetting(series, name).settingName,
   )
   const lastEntry = entry ?? misnamed
+
+  // A missing key means the default only if the file is complete. An image, a template or the rest of an excerpt may
+  // still set it.
   if (!lastEntry && yaml.keysSetByImage?.has(getLatestSettingName(name)))
     return unknown(`${name} is set by a script in the container image`)
   if (!lastEntry && yaml.isExcerpt) return unknown(`the excerpt does not show ${name}`)
   if (!lastEntry) return yaml.keysMayBeElsewhere || !yaml.root ? unknown(`${name} may be set by the template`) : absent
   if (isAmbiguous) return unknown(`${name} is set in several branches of the template`, lastEntry.key.span)
+
   const value = selectScalar(lastEntry.value)
   if (!value) return absent
   if (value.kind !== 'scalar') return unknown(`${name} is not a single value`, value.span)

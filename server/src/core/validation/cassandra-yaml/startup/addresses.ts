@@ -35,18 +35,23 @@ export function* validateAddressSettings(config: StartupConfig): Iterable<Startu
     if (text !== undefined && isMalformedHost(text))
       yield createStartupError(config, name, { kind: 'bad-address', check: 'malformed-address', actual: text })
   }
+
   for (const [addressSetting, interfaceSetting] of [
     ['listen_address', 'listen_interface'],
     ['rpc_address', 'rpc_interface'],
   ] as const)
     if (hasText(config, addressSetting) && hasText(config, interfaceSetting))
       yield createSettingConflictError(config, 'address-and-interface', [interfaceSetting, addressSetting])
+
+  // Other nodes and clients connect to these addresses, so they cannot be a wildcard such as 0.0.0.0.
   for (const name of ['listen_address', 'broadcast_address', 'broadcast_rpc_address']) {
     const text = knownValue(getStartupSettingText(config, name))
     if (text === undefined || !isWildcardAddress(text)) continue
     if (name === 'listen_address' && hasText(config, 'listen_interface')) continue
     yield createStartupError(config, name, { kind: 'conflict', check: 'wildcard-address', actual: text })
   }
+
+  // rpc_address may be a wildcard, but then broadcast_rpc_address must tell clients where to connect.
   const rpcAddress = knownValue(getStartupSettingText(config, 'rpc_address'))
   const isWildcardRpc = rpcAddress !== undefined && isWildcardAddress(rpcAddress) && !hasText(config, 'rpc_interface')
   if (isWildcardRpc && getStartupSettingValue(config, 'broadcast_rpc_address').kind === 'absent')
@@ -110,6 +115,7 @@ function validateSeeds(config: StartupConfig, parameters: LoadedSettingValue): S
   if (parameters === unknownLoadedValue || config.yaml.keysMayBeElsewhere) return undefined
   const name = 'seed_provider.parameters.seeds'
   const span = getStartupSettingSpan(config, name, 'seed_provider')
+
   const seeds = (isLoadedYamlMap(parameters) ? parameters.entries.get('seeds') : undefined) ?? null
   if (seeds === unknownLoadedValue) return undefined
   if (seeds === null) {
@@ -120,6 +126,7 @@ function validateSeeds(config: StartupConfig, parameters: LoadedSettingValue): S
     const expected = { kind: 'form', format: 'seed-list' } as const
     return createStartupError(config, name, { kind: 'bad-value', check: 'seeds-type', span, expected })
   }
+
   const results = redactLogins(seeds)
     .split(',')
     .map(entry => ({ entry: entry.trim(), status: classifySeed(config.series, entry.trim()) }))
@@ -134,6 +141,7 @@ function validateSeeds(config: StartupConfig, parameters: LoadedSettingValue): S
       expected,
     })
   }
+
   if (results.some(({ status }) => status === 'yes')) return undefined
   return createStartupError(config, name, { kind: 'missing', check: 'no-seed', span, actual: redactLogins(seeds) })
 }

@@ -97,6 +97,7 @@ function* validateBackPressure(config: StartupConfig): Iterable<StartupError> {
       check: `${setting}.class_name`,
       settings: [`${setting}.class_name`],
     })
+
   if (name.kind === 'known' && name.value !== bundledBackPressure) {
     if (!isThirdPartyClass(name.value))
       yield createStartupError(config, setting, {
@@ -107,6 +108,7 @@ function* validateBackPressure(config: StartupConfig): Iterable<StartupError> {
       })
     return
   }
+
   const timeout = knownValue(getStartupSettingAmount(config, 'write_request_timeout'))
   if (timeout !== undefined && timeout < 10)
     yield createStartupError(config, 'write_request_timeout', {
@@ -120,6 +122,7 @@ function* validateBackPressure(config: StartupConfig): Iterable<StartupError> {
       },
       nearest: '10',
     })
+
   if (!isLoadedYamlBean(value)) return
   const parameters = value.fields.get('parameters')?.value ?? null
   if (hasPlaceholder(parameters) || isValidBackPressure(parameters)) return

@@ -37,6 +37,7 @@ function parseType(cursor: CqlGrammarCursor): TypeCategory | undefined {
 function parseTypeBody(cursor: CqlGrammarCursor): TypeCategory | undefined {
   markCqlSlot(cursor, 'type')
   const token = peekCqlToken(cursor)
+
   if (token?.kind === 'string') {
     if (!isMarshalType(token.text))
       return failCqlSyntaxWithoutResult(cursor, {
@@ -46,8 +47,11 @@ function parseTypeBody(cursor: CqlGrammarCursor): TypeCategory | undefined {
     cursor.index++
     return 'plain'
   }
+
   if (token?.kind === 'quoted-name') return parseUserType(cursor)
   if (token?.kind !== 'word') return failCqlSyntaxWithoutResult(cursor, 'a type')
+
+  // `list`, `tuple` and the like are keywords only before `<`. Otherwise they are read as names.
   const hasParameters = isCqlSymbol(peekCqlToken(cursor, 1), '<')
   if (hasParameters && Object.hasOwn(collectionArity, token.text))
     return parseTypeParameters(cursor, collectionArity[token.text]!, collectionArity[token.text]!)
@@ -55,6 +59,8 @@ function parseTypeBody(cursor: CqlGrammarCursor): TypeCategory | undefined {
   if (hasParameters && token.text === 'frozen') return parseFrozen(cursor)
   if (hasParameters && token.text === 'vector' && hasCqlConstruct('vector-type', cursor.series))
     return parseVector(cursor)
+
+  // In `date.range`, the name of a native type is the keyspace of a user-defined type.
   if (classifyCqlWord(token.text, cursor.series) === 'native-type' && !isCqlSymbol(peekCqlToken(cursor, 1), '.')) {
     cursor.index++
     return 'plain'

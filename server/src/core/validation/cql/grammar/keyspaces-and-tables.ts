@@ -140,10 +140,14 @@ function expectAlteredColumn(cursor: CqlGrammarCursor): boolean {
 function parseAlterColumn(cursor: CqlGrammarCursor): boolean {
   const hasMasks = hasCqlConstruct('masked-column', cursor.series)
   const hasChecks = hasCqlConstruct('check-constraint', cursor.series)
+
   const conditional = hasMasks && startsCqlPhrase(cursor, 'if', 'exists')
   if (conditional && !parseIfExists(cursor)) return false
   const column = peekCqlToken(cursor)
   if (!expectAlteredColumn(cursor)) return false
+
+  // The forms are `TYPE int`, `MASKED WITH …`, `DROP MASKED`, `CHECK …` and `DROP CHECK`. `IF EXISTS` came with masks,
+  // and cannot stand before `TYPE`.
   if (!conditional && consumeCqlPhrase(cursor, 'type')) return parseColumnType(cursor)
   if (hasMasks && startsCqlPhrase(cursor, 'masked', 'with')) return parseColumnMask(cursor)
   if (hasMasks && consumeCqlPhrase(cursor, 'drop'))

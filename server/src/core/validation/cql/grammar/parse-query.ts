@@ -108,6 +108,7 @@ export function parseCqlQuery(text: string, series: VersionSeries): ParsedQuery 
   const tokens = tokenizeCqlQuery(text)
   const kind = findQueryKind(tokens)
   if (!kind) return undefined
+
   const query = createQuery(kind, tokens[0]!)
   const end = tokens.at(-1)!.end
   const cursor: QueryCursor = {
@@ -121,11 +122,13 @@ export function parseCqlQuery(text: string, series: VersionSeries): ParsedQuery 
     query,
     clause: 'BEGIN',
   }
+
   parseClauses(cursor, false)
   while (consumeCqlSymbol(cursor, ';'));
   if (peekCqlToken(cursor)) failCqlSyntax(cursor, 'the end of the statement')
   const { error } = cursor
   if (!error) return { query, error, isErrorUncertain: false }
+
   const invalid = tokens.find(token => token.kind === 'refused' && token.start === error.start)
   // `""` is the name of a column in some tables from Thrift, and a backtick or `$` may be for a shell.
   const hasUnknownToken = tokens.some(
@@ -232,6 +235,8 @@ const continuations: { readonly [Name in CqlClauseName]?: readonly string[] } = 
 function failAfterClause(cursor: QueryCursor, allowed: readonly Clause[], found: Clause | undefined): void {
   if (cursor.error) return
   const { query, clause } = cursor
+
+  // Only the first error is kept, so the common mistakes come before the general list of what may follow.
   if (clause === 'SET' && isCqlWord(peekCqlToken(cursor), 'and')) failCqlSyntax(cursor, '`,` between assignments')
   const join =
     clause === 'FROM' && cursor.tokens.slice(cursor.index, cursor.index + 5).find(token => isCqlWord(token, 'join'))
@@ -239,8 +244,11 @@ function failAfterClause(cursor: QueryCursor, allowed: readonly Clause[], found:
   const startsStatement = startsWrite(peekCqlToken(cursor)) || isCqlWord(peekCqlToken(cursor), 'select')
   if (startsStatement && !allowed.at(-1)?.isRequired)
     failCqlSyntax(cursor, { expected: '`;` before the next statement', mistake: 'missing-semicolon' })
+
   const names = allowed.map(({ name }) => (name === 'IF' && query.kind === 'insert' ? 'IF NOT EXISTS' : name))
   failAtKeywords(cursor, [...(continuations[clause] ?? []), ...names], allowed.at(-1)?.isRequired ? undefined : '`;`')
+
+  // A clause that is only in the wrong place, such as WHERE after LIMIT, gets a note on the order.
   if (!found || query.clauses[found.name]) return
   const clauses = clausesByKind[query.kind]
   const later = clauses.slice(clauses.indexOf(found)).find(({ name }) => query.clauses[name])

@@ -179,14 +179,18 @@ export function parseRestrictions(cursor: QueryCursor): boolean {
 
 function parseRestriction(cursor: QueryCursor): boolean {
   const [first, second, third] = [peekCqlToken(cursor), peekCqlToken(cursor, 1), peekCqlToken(cursor, 2)]
+  // `expr(index, 'query')` passes a query to a custom index.
   if (isCqlWord(first, 'expr') && isCqlSymbol(second, '(')) {
     cursor.index += 2
     cursor.query.hasIndexExpression = true
     if (isCqlSymbol(peekCqlToken(cursor, 1), '.')) cursor.index += 2
     return expectCqlName(cursor, 'an index') && expectCqlSymbol(cursor, ',') && parseCqlTerms(cursor, ')') !== undefined
   }
+
+  // `(a = 1)` is a restriction in parentheses, whereas `(a, b)` and `(a)` start a tuple of columns.
   if (!isCqlSymbol(third, ',') && !isCqlSymbol(third, ')') && consumeCqlSymbol(cursor, '('))
     return parseNestedCql(cursor, () => parseRestriction(cursor), false) && expectCqlSymbol(cursor, ')')
+
   const isToken = isCqlSymbol(second, '(') && consumeCqlWord(cursor, 'token')
   if (!isToken && !isCqlSymbol(first, '(')) return collect(cursor.query.where, parseColumnRelation(cursor))
   const columns = parseColumnTuple(cursor)
@@ -300,10 +304,13 @@ function parseAssignment(cursor: QueryCursor): CqlAssignment | undefined {
     const value = parseCqlTerm(cursor)
     return value && { ...target, operation, value }
   }
+
+  // `tags[0] = x` and `address.city = x` can only set a value.
   if (target.element || target.field) return expectCqlSymbol(cursor, '=') ? parseValue('set') : undefined
   if (consumeCqlSymbol(cursor, '+=')) return parseValue('add')
   if (consumeCqlSymbol(cursor, '-=')) return parseValue('subtract')
   if (!expectCqlSymbol(cursor, '=')) return undefined
+
   const sign = peekCqlToken(cursor, 1)
   // In `views = views -1`, the sign is part of the number.
   const hasSign = isCqlSymbol(sign, '+') || isCqlSymbol(sign, '-') || (sign?.kind === 'integer' && sign.text[0] === '-')
@@ -311,6 +318,8 @@ function parseAssignment(cursor: QueryCursor): CqlAssignment | undefined {
     if (!expectSameColumn(cursor, target)) return undefined
     return parseValue(!consumeCqlSymbol(cursor, '+') && consumeCqlSymbol(cursor, '-') ? 'subtract' : 'add')
   }
+
+  // The column comes last in `tags = ['a'] + tags`, which prepends.
   const assignment = parseValue('set')
   if (!assignment || !startsCqlColumn(cursor, 1) || !consumeCqlSymbol(cursor, '+')) return assignment
   return expectSameColumn(cursor, target) ? { ...assignment, operation: 'prepend' } : undefined

@@ -146,6 +146,7 @@ function startsValue(token: CqlToken | undefined): boolean {
 export function parseTermValue(cursor: CqlGrammarCursor): CqlTerm | undefined {
   const token = peekCqlToken(cursor)
   const start = cursor.index++
+
   if (token && isCqlConstantToken(token)) return { start: token.start, end: token.end, kind: 'constant', token }
   if (isCqlWord(token, 'null')) return finishTerm(cursor, start, { kind: 'null' })
   if (token?.kind === 'placeholder') return finishTerm(cursor, start, { kind: 'placeholder' })
@@ -153,6 +154,8 @@ export function parseTermValue(cursor: CqlGrammarCursor): CqlTerm | undefined {
     return isCqlSymbol(token, '?') || expectCqlName(cursor, 'a name')
       ? finishTerm(cursor, start, { kind: 'marker' })
       : undefined
+
+  // `{…}` may be a set, a map or a user-defined type. `[]` is an empty list, but a tuple needs an item.
   if (isCqlSymbol(token, '{')) return parseBraceLiteral(cursor)
   const isList = isCqlSymbol(token, '[')
   if (!isList && !isCqlSymbol(token, '(')) {

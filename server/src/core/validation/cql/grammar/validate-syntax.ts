@@ -181,6 +181,7 @@ function parseStatement(cursor: CqlGrammarCursor): boolean | undefined {
   const object = peekCqlToken(cursor, 1)
   if (consumeCqlWord(cursor, 'use')) return expectKeyspace(cursor)
   if (!verb || !isCqlWord(verb, 'create', 'alter', 'drop') || object?.kind !== 'word') return undefined
+
   cursor.index++
   switch (object.text) {
     case 'schema':
@@ -191,6 +192,7 @@ function parseStatement(cursor: CqlGrammarCursor): boolean | undefined {
     case 'table':
     case 'columnfamily':
       return consumeCqlToken(cursor) && parseTableStatement(cursor, verb.text)
+    // The plural is valid only after DESCRIBE. It is reported here, so that it does not pass as an unchecked kind.
     case 'keyspaces':
     case 'schemas':
       return failCqlSyntax(cursor, '`KEYSPACE`')

@@ -26,6 +26,8 @@ export function buildQueryTable(
   const { tables, indexes, types, removals, errors } = replaySchema(history)
   const replayed = tables.get(name)
   if (!replayed) return undefined
+
+  // A view takes its columns from its base table, and has a primary key of its own.
   const { creation, isView, hasCounters, descendingColumns } = replayed
   const view = isView ? parseViewDefinition(creation) : undefined
   const base = isView ? tables.get(view?.baseTable.text ?? '') : replayed
@@ -34,6 +36,7 @@ export function buildQueryTable(
   const selected =
     view && view.selectedColumns !== '*' ? [...viewKey, ...view.selectedColumns.map(({ text }) => text)] : undefined
   const columns = new Map([...base.columns].filter(([column]) => selected?.includes(column) ?? true))
+
   const comment = replayed.options.get('comment')?.value
   const table: QueryTable = {
     name,
@@ -53,6 +56,8 @@ export function buildQueryTable(
     findRemoval: column => removals.get(`table ${base.creation.name.value}.${column}`),
     userFunctions: unreplayedNames,
   }
+
+  // The table may really look different if a statement of its history was rejected or could not be replayed.
   const isCertain =
     replayed.isCertain &&
     base.isCertain &&

@@ -52,15 +52,20 @@ function validateForSeries(
 ): QueryRejection | undefined {
   const parsed = parseCqlQuery(text, series)
   if (!parsed || (parsed.isErrorUncertain && !handling)) return undefined
+
   const { query, error: syntaxError } = parsed
   const errors: QueryError[] = []
   if (syntaxError && handling !== 'skip') return { query, syntaxError, errors }
+
+  // A batch is checked query by query. Without its table, a query gets only the checks that need no schema.
   const checks: QueryCheck[] = []
   for (const single of listSingleQueries(query)) {
     const table = single.table && findTable(single.table)
     if (table) checks.push(createCheck(single, table, series, errors))
     else if (!syntaxError) errors.push(...listValueCountErrors(single), ...listNullRestrictions(single))
   }
+
+  // After a syntax error, only the names are checked, because the rest of the query may have been misread.
   for (const check of checks)
     if (check.table.droppedAt) check.report('dropped-table', check.query.table!.name)
     else if (validateColumnNames(check) && !syntaxError) validateSingleQuery(check)

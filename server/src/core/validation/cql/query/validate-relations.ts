@@ -41,6 +41,9 @@ function validateColumnRestriction(check: QueryCheck, relation: CqlRelation): vo
   const { column, element, operator, values } = relation
   const name = column.text
   const type = getColumnType(check, name)
+
+  // WHERE cannot pick an element of a list or set (`tags[0] = …`). A collection that is not frozen cannot be compared
+  // as a whole, and needs CONTAINS.
   if (element && type.name === 'list') check.report('list-element', relation, { name })
   if (element ? type.name === 'set' : isMultiCell(type) && !isContains(relation))
     check.report('unsupported-operation', relation, {
@@ -48,9 +51,12 @@ function validateColumnRestriction(check: QueryCheck, relation: CqlRelation): vo
       type,
       keyword: `${element ? '[…]' : operator} after WHERE`,
     })
+
   validateComparison(check, relation)
   if (isEqualityOrIn(relation) && !mayMatchNothing(check.query))
     for (const value of values ?? []) validateKeyValue(check, name, value)
+
+  // What remains is a comparison with NULL.
   if (values?.[0]?.kind !== 'null' || operator.endsWith('IN')) return
   if (isKeyColumn(check.table, name)) {
     if (operator === '=') check.report('null-key', values[0], { name })

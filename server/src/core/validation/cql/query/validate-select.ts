@@ -52,17 +52,21 @@ const timeTypes: ReadonlySet<string> = new Set(['date', 'timestamp', 'timeuuid',
 function validateSelector(check: QueryCheck, term: CqlTerm): void {
   if (term.kind === 'column') validateSelectorPath(check, term)
   if ('items' in term) for (const item of term.items) validateSelector(check, item)
+
+  // The rest is for a native function that is called on a plain column, such as `writetime(name)` or `sum(price)`.
   if (term.kind !== 'call' || term.isQualified || check.table.userFunctions.has(term.name.text)) return
   const native = resolveFunction(check, term)
   const [argument] = term.items
   if (argument?.kind !== 'column' || argument.path.length > 0) return
   const [keyword, name] = [term.name.text, argument.name.text]
   const type = getColumnType(check, name)
+
   if (cellMetadataSelectors.has(keyword)) {
     if (isKeyColumn(check.table, name)) check.report('key-metadata', term, { name, keyword })
     else if (isMultiCell(type) && type.kind === 'collection')
       check.report('collection-metadata', term, { name, keyword })
   }
+
   if (native?.convertsTime && type.kind !== 'other' && !timeTypes.has(type.name))
     check.report('not-a-time', term, { name, type, keyword })
   // A timestamp passes as a bigint.
@@ -89,6 +93,8 @@ function validateSelectedColumns(check: QueryCheck, { unboundPartitionColumns }:
       : query.mentions.filter(({ clause }) => clause === 'SELECT').map(({ name }) => name.text)
   const isStatic = (name: string) => table.columns.get(name)!.isStatic
   const isPerPartition = (name: string) => isStatic(name) || table.partitionKey.includes(name)
+
+  // DISTINCT returns one row for each partition, so it can use only the partition key and static columns.
   if (query.modifier) {
     const lacksKey = unboundPartitionColumns.length > 0 && !table.partitionKey.every(name => selected.includes(name))
     if (lacksKey || !selected.every(isPerPartition)) report('distinct-columns', query.modifier)
@@ -97,10 +103,13 @@ function validateSelectedColumns(check: QueryCheck, { unboundPartitionColumns }:
     const limit = query.clauses['PER PARTITION LIMIT']
     if (limit) report('partition-limit', limit)
   }
+
+  // The rest applies only if WHERE restricts a clustering column.
   const clustering = findClusteringRestriction(check)
   if (!clustering) return
   if (selected.some(isStatic) && selected.every(isPerPartition))
     report('static-with-clustering', clustering, { name: clustering.column.text })
+
   const list = query.where.find(
     relation =>
       relation.operator === 'IN' && !isEquality(relation) && table.clusteringKey.includes(relation.column.text),
@@ -171,7 +180,10 @@ function validateFiltering({ query, table, series, report }: QueryCheck, plan: R
     filter => filter.operator === 'IN' && !isEquality(filter) && !isKeyColumn(table, filter.column.text),
   )
   if (list) report('filtered-in', list, { name: list.column.text })
+
   if (query.clauses['ALLOW FILTERING'] || query.hasIndexExpression || mayUseCustomIndex(query, table)) return
+
+  // If every filter has an index, only their number matters: a legacy index cannot be combined with another.
   const unserved = filters.find(filter => listServingIndexes(filter, table).length === 0)
   if (!unserved) {
     const hasLegacyIndex = filters.some(filter =>
@@ -180,9 +192,13 @@ function validateFiltering({ query, table, series, report }: QueryCheck, plan: R
     if (filters[1] && hasLegacyIndex) report('filtered-indexes', filters[1], { name: filters[1].column.text })
     return
   }
+
   const name = unserved.column.text
   const isOnlyFilter = filters.every(({ column }) => column.text === name)
   if (usesIndex && isOnlyFilter && allowsFilterBesideIndex(series)) return
+
+  // The query needs ALLOW FILTERING. The most specific reason is reported: an incomplete partition key, then a skipped
+  // clustering column, then the filter itself.
   if (isKeyColumn(table, name) && unboundPartitionColumns.length > 0)
     report('filtered-partition', unserved, { others: unboundPartitionColumns })
   else if (gap && !usesIndex)

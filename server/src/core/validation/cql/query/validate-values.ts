@@ -32,11 +32,13 @@ export const isTemplatedString = (text: string): boolean =>
 export function validateValue(check: QueryCheck, term: CqlTerm, receiver: Receiver): void {
   const { type } = receiver
   if (type.kind === 'other' && type.dimensions === undefined) return
+
   switch (term.kind) {
     case 'constant': {
       // Cassandra parses a constant for a tuple as its parts, separated by colons.
       if (type.kind === 'tuple') break
       const kind = type.kind === 'native' ? validateNativeLiteral(term.token, type.name) : 'wrong-type'
+      // A string with a template placeholder may get a valid value later, but it stays a string.
       if (kind === 'wrong-type' || (kind && !isTemplatedString(term.token.text))) check.report(kind, term, receiver)
       break
     }
@@ -103,6 +105,8 @@ function validateCollection(check: QueryCheck, term: CompoundTerm, receiver: Rec
   const isFormat = type.kind === 'native' && items.length === 1 && term.end - term.start === 3
   if (hasPlaceholderTerm(items) || (kind === 'set' && (isFormat || (items.length === 0 && type.name !== 'list'))))
     return
+
+  // A vector is written as a list, with exactly as many items as it has dimensions.
   if (kind !== (dimensions === undefined ? type.name : 'list') || parameters.length === 0)
     check.report('wrong-type', term, receiver)
   else if (dimensions !== undefined && items.length !== dimensions)
@@ -111,6 +115,7 @@ function validateCollection(check: QueryCheck, term: CompoundTerm, receiver: Rec
     for (const [i, item] of items.entries()) {
       if (dimensions === undefined && (item.kind === 'marker' || item.kind === 'null'))
         check.report(`${item.kind}-in-collection`, item, receiver)
+      // The items of a map alternate between keys and values, like its two type parameters.
       validateValue(check, item, { name, type: parameters[i % parameters.length]! })
     }
 }

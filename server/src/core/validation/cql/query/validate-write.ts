@@ -151,12 +151,14 @@ function validateWrittenRows(check: QueryCheck): void {
     !isStaticOnly &&
     (query.kind === 'update' || query.clauses.IF !== undefined || (changed.length > 0 && !mayMatchNothing(query)))
   const { unboundPartitionColumns, gap } = planRead(query, table)
+
   for (const relation of query.where.filter(({ form }) => form !== 'token')) {
     const name = relation.column.text
     const allowsRange = !needsRow && table.clusteringKey.includes(name) && isSlice(relation)
     if (!isKeyColumn(table, name)) report('non-key-restriction', relation, { name })
     else if (!(isEqualityOrIn(relation) || allowsRange)) report('key-range', relation, { name })
   }
+
   reportMissingKey(check, unboundPartitionColumns)
   const clustering = findClusteringRestriction(check)
   if (isStaticOnly && changed.length > 0 && clustering)
@@ -166,6 +168,8 @@ function validateWrittenRows(check: QueryCheck): void {
       check,
       table.clusteringKey.filter(name => listRestrictions(query, name).length === 0),
     )
+
+  // A clustering column was skipped. With the key (day, hour), `hour = 1` needs `day = …`, and `day > …` is not enough.
   if (!gap) return
   const [range] = listRestrictions(query, gap.after)
   if (range) report('key-range', range, { name: gap.after })
@@ -175,14 +179,18 @@ function validateWrittenRows(check: QueryCheck): void {
 function validateOptions(check: QueryCheck): void {
   const { query, table, report } = check
   const { ttl, timestamp, clauses } = query
+
   const seconds = readIntegerTerm(ttl) ?? 0
   if (table.hasCounters && clauses.USING)
     report('counter-option', clauses.USING, { keyword: ttl ? 'USING TTL' : 'USING TIMESTAMP' })
   // A transaction checks its TTL only if its condition holds.
   if (!clauses.IF && (seconds < 0 || seconds > maxTtlSeconds)) report('ttl-range', ttl!)
+
+  // The rest applies to lightweight transactions.
   if (!clauses.IF) return
   if (table.hasCounters) report('counter-option', clauses.IF, { keyword: 'IF' })
   if (timestamp) report('conditional-timestamp', timestamp)
+
   for (const condition of query.conditions) {
     const name = condition.column.text
     if (isKeyColumn(table, name)) report('key-condition', condition, { name })
@@ -190,6 +198,8 @@ function validateOptions(check: QueryCheck): void {
       report('null-comparison', condition.values[0], { name })
     validateComparison(check, condition)
   }
+
+  // A transaction works on a single row, so IN cannot list several values.
   const list = query.where.find(relation => relation.operator === 'IN' && relation.values && !isEquality(relation))
   if (list) report('conditional-in', list, { name: list.column.text })
 }

@@ -246,24 +246,30 @@ function alterType(operation: ScriptOperation, state: SchemaState): readonly Sch
 function createIndex(operation: ScriptOperation, state: SchemaState): readonly SchemaError[] {
   const index = parseIndexDefinition(operation)
   if (!index) return []
+
   const { name } = operation
+  // An index without a name gets one from its table and column, located at the name of the table.
   const isNamed = name.span.start !== index.table.span.start
   if (isNamed && isSkipped(state.indexes.get(name.value), operation, state))
     return [...validateIndexClass(index, operation)]
+
   const table = findCertainTable(index.table.text, operation, state)
   const errors = [
     ...validateReference('table', getTargetName(operation), operation, state),
     ...(table ? validateIndex(index, table, operation, state) : []),
   ]
+  // An index on something unknown is still recorded, because its table or column may have been created elsewhere.
   const isBuilt = errors.every(({ kind }) => kind.startsWith('missing-'))
   if (!isBuilt) return errors
   errors.push(...validateIndexClass(index, operation))
+
   const [twinName, twin] =
     listTableIndexes(state, index.table.text).find(([, other]) => isSameIndex(index, other)) ?? []
   const isTrusted = table !== undefined && state.isTrusted(operation)
   if (twin && isTrusted && !operation.conditional)
     errors.push({ ...createSchemaError('index-duplicate', index.table, twinName), earlier: twin.creation.name.span })
   if (twin && (isTrusted || !isNamed)) return errors
+
   // A second index without a name on one column, such as on the keys and on the values of a map, gets a suffix.
   let chosen = name.value
   for (let suffix = 1; !isNamed && state.indexes.has(chosen); suffix++) chosen = `${name.value}_${suffix}`
@@ -348,12 +354,14 @@ function alterTable(
   const { properties } = statement
   const addedColumns = hasValidSyntax(statement) ? parseColumnDefinitions(operation) : undefined
   const table = state.tables.get(name.value)
+  // After a statement that cannot be parsed, the columns of the table are no longer known.
   if (table && !addedColumns) table.isCertain = false
   const condition =
     objectKind === 'view' && conditional
       ? [{ kind: 'alter-condition', span: name.span, name: name.value } as const]
       : []
   if (!addedColumns || (!table && conditional && state.isTrusted(operation))) return condition
+
   const { retyped } = parseAlterClause(operation)
   const isCertain = findCertainTable(name.value, operation, state)?.isView === false
   const errors = [
@@ -364,6 +372,8 @@ function alterTable(
     ...(table && isCertain ? validateAlteration({ operation, addedColumns, properties, table, state }) : []),
     ...useTypes(addedColumns, operation, state),
   ]
+
+  // The change is applied even if it is rejected, so that later statements cause no further errors.
   if (!table) return errors
   if (errors.some(({ kind }) => kind === 'key-dropped' || kind === 'type-changed')) table.isCertain = false
   for (const property of properties) table.options.set(property.name.value, property)

@@ -23,10 +23,14 @@ const fixedLengthTypes: ReadonlySet<string> = new Set(
  */
 export function mayReplaceType(dropped: CqlType, added: CqlType): boolean {
   if (dropped.kind === 'other' || added.kind === 'other') return true
+
+  // A blob can read any value that is stored in one cell with its length. That excludes types such as int, and
+  // collections that are not frozen.
   if (isNativeType(added, 'blob'))
     return dropped.kind === 'native'
       ? !fixedLengthTypes.has(dropped.name)
       : dropped.kind === 'user' || !isMultiCell(dropped)
+
   switch (added.kind) {
     case 'native':
       return (
