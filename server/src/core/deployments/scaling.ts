@@ -25,6 +25,7 @@ export function markScaledDeployments(
 ): readonly Deployment[] {
   const groups = deployments.flatMap(({ nodeGroups = [] }) => nodeGroups)
   if (groups.length === 0) return deployments
+
   const scaled = files
     .flatMap(listScalingCommands)
     .flatMap(({ span, count, matches }) =>
@@ -32,6 +33,7 @@ export function markScaledDeployments(
         count > group.count.value ? { group, span } : [],
       ),
     )
+
   return deployments.map(deployment => {
     const { nodeGroups = [], nodes, notAnalyzed = [] } = deployment
     const entries = nodeGroups.flatMap(group => {

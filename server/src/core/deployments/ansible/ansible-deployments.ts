@@ -42,6 +42,7 @@ import { isExampleInventory, listUndefinedVariables, type UndefinedReads } from 
 export function readAnsibleDeployments({ byPath, cache }: DeploymentSources): readonly Deployment[] {
   const files = collectAnsibleFiles({ byPath })
   if (!files) return []
+
   const variableSources = listVariableSources(files, byPath)
   const compute = () => {
     const reads = new Map<string, SourceFile | undefined>()
@@ -54,12 +55,14 @@ export function readAnsibleDeployments({ byPath, cache }: DeploymentSources): re
     const repository = { ...files, cache, paths, vaultUserFolders, variableSources, readFile, work: { evaluations: 0 } }
     return { reads, ...readDeployments(repository, listReadFiles) }
   }
+
   const { deployments, results, vaults } = cache.getOrCompute(
     'inventories of Ansible',
     [...files.all, ...variableSources],
     compute,
     ({ reads }) => [...reads].every(([path, file]) => byPath.get(path) === file),
   )
+
   // Any file of the workspace may define a variable, so this search is not part of the cached result.
   return deployments.map(deployment => {
     const result = results.find(({ source }) => source.path === deployment.scope)
@@ -109,6 +112,7 @@ function readDeployments(
   const hasWritingPlay = playbooks.some(({ probe }) => probe.writingPlays.size > 0)
   if (playbooks.length === 0 && !repository.templates.some(isNodeConfigTemplate))
     return { deployments: listUnusedRoleFiles(survey, repository), results: [], vaults: [] }
+
   const sources = listInventorySources(
     repository.inventories,
     repository.configs.map(file => listConfiguredInventory(file, repository)),
@@ -118,6 +122,7 @@ function readDeployments(
     source => readInventoryNodes(source, survey, repository),
     ({ nodes }) => nodes,
   )
+
   const vaults = unique([...repository.variableFiles, ...listReadFiles()]).filter(file =>
     followsVaultConvention(file, repository),
   )
@@ -127,6 +132,7 @@ function readDeployments(
     ),
     ...listUnusedRoleFiles(survey, repository),
   ]
+
   const hasCassandraTemplate = repository.templates.some(({ path }) => /cassandra\.ya?ml/.test(path))
   if (!hasWritingPlay && !hasCassandraTemplate) return { deployments, results, vaults }
   const inventoryGaps = [...results.flatMap(result => result.inventoryGaps), ...listDynamicInventories(repository)]

@@ -53,14 +53,17 @@ export function buildAnsibleHostNode(
       assignToHost(fillUnknownFile(combinePlaybookResults(alternatives), host, inventoryPath), host, inventoryPath),
     ),
   )
+
   const files = [...dropClientFiles(allFiles)]
   const yaml = files.find(({ target, origin }) => target.kind === 'yaml' && origin !== 'touched')
   if (!yaml) return buildMeshHost(host, files)
+
   if (installation && yaml.file && readsRackdc(yaml.file) && !files.some(({ target }) => target.kind === 'rackdc')) {
     const location = { path: `${inventoryPath}/${host.name}/${rackdcName}`, declaration: host.span }
     const inputs = [installation, host.span]
     files.push(cache.getOrCompute(`stock rackdc for ${key}`, inputs, () => createStockRackdc(installation, location)))
   }
+
   const { version, address } = yaml.node ?? {}
   const inputs = [
     host.span,

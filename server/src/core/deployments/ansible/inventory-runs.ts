@@ -102,6 +102,7 @@ export function runPlaybooksOnInventory(
     playbooks.filter(({ playbook }) => !belongsToOtherProject(playbook, input)),
     ({ playbook }) => getProximity(dirName(playbook.path)),
   )
+
   const runs: PlaybookRun[] = []
   for (const [, group] of [...byProximity].sort(([a], [b]) => b - a)) {
     const isCovered = group.map(({ playbook, probe }) => {
@@ -119,6 +120,7 @@ export function runPlaybooksOnInventory(
     })
     if (isCovered.includes(true)) return runs
   }
+
   // Inferred tasks would lack the variables of a play that could not be followed.
   return runs.some(({ gaps }) => gaps.length > 0)
     ? runs
@@ -163,6 +165,7 @@ function runInferredTasks(
   const config = findAnsibleConfig(repository.configs, inferred.projectFolder)
   const hosts = guessCassandraInventoryHosts(inventory, inferred.templates)
   const targets = hosts.map(({ name }) => ({ host: name, parameters: [] }))
+
   return inferred.roles.map(({ role, tasks }) => {
     const createScope = (kind: string): TaskScope => {
       const key = `${kind} of ${role.folder} on ${source.path}`
@@ -170,15 +173,18 @@ function runInferredTasks(
       // The playbook is missing, and with it the variables of its plays.
       return { ...createRootScope({ ...run, mayDefineVariables: true }, inferred.projectFolder), nodeTasks: 'all' }
     }
+
     // The role's own tasks come first, because they may set variables or edit the files.
     const roleScope = createScope('tasks')
     const span = tasks[0]?.span
     if (span && repository.roles.has(role.folder))
       runRole({ name: `${workspaceRoot}/${role.folder}`, span, entryPoints: {} }, roleScope, targets)
     if (roleScope.run.files.size > 0) return roleScope.run
+
     const isUnused = leavesTemplatesUnused(role.folder, tasks, roleScope.run)
     // Only a play that is not in the workspace could still install them.
     if (isUnused && repository.playbooks.length > 0) return roleScope.run
+
     const scope = createScope('templates')
     runTasks(
       tasks,

@@ -149,12 +149,14 @@ function readWorkload(object: KubernetesObject, configMaps: ConfigMaps): readonl
     findManifestField(init, 'restartPolicy'),
   )
   const isAlone = containers.length === 1 && !hasSidecar && !findManifestField(spec, 'hostNetwork')
+
   return containers.map((container, index) => {
     const { variables, unreadSources } = readPodVariables(container, { name, object, template }, configMaps)
     const argv = ['command', 'args']
       .flatMap(key => readKubernetesListField(container, key))
       .flatMap(item => (item.kind === 'scalar' ? [expandReferences(toMappedScalar(item), variables)] : []))
     const [containerName = '', image = ''] = ['name', 'image'].map(key => readManifestString(container, key)?.value)
+
     return {
       platform: 'kubernetes',
       name,

@@ -61,12 +61,14 @@ function readProject(
   const seedWords = new Set(files.flatMap(listSeedWords))
   const declared = collectComposeServices(sources, files)
   const services = files.length === 0 ? [] : selectActiveServices(declared, files.at(-1)!, seedWords)
+
   const countNodes = createNodeCounter()
   const results = relateServices(services, files, seedWords).map(service => {
     const result = readService(sources, { ...service, scriptedBuilds }, project)
     if (result.isNode) countNodes(result.count)
     return result
   })
+
   const nodeServices = results.filter(({ isNode }) => isNode)
   const isRelevant = nodeServices.length > 0 || files.some(({ file }) => /cassandra/i.test(file.text))
   const skipped = [...(isRelevant ? projectSkipped : []), ...results.flatMap(result => result.skipped)]
@@ -74,6 +76,7 @@ function readProject(
   const nodes = deduplicateFaults(counted.flatMap(result => result.getNodes()))
   const cql = results.flatMap(result => result.cql)
   const nonNodes = results.flatMap(({ nonNode }) => nonNode ?? [])
+
   const scope = project.paths[0]!
   const layerFiles = declared.flatMap(({ layers }) => layers.map(({ composeFile }) => composeFile))
   const composePaths = unique([...files, ...layerFiles].map(({ file }) => file.path))
@@ -88,6 +91,7 @@ function readProject(
     nodeGroups: counted.map(({ name, count }) => ({ kind: 'service', name, count })),
     notAnalyzed: listNotAnalyzed(skipped, allAspects),
   }
+
   return {
     deployment: counted.length + nonNodes.length + cql.length + skipped.length === 0 ? undefined : deployment,
     folder: project.folder,

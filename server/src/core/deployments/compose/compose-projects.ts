@@ -138,6 +138,7 @@ export function loadComposeProjectFiles(
     const problem = explainUnreadEnvFile(file)
     if (problem) skipped.push(skipNodes(createSpan(file, 0, 0), `This file ${problem}`))
   }
+
   const variables = dotEnvFiles.reduce((outer, file) => loadDotEnv(file, outer), emptyComposeEnvironment)
   const context = { folder, workingFolder: dirName(envPaths[0]!), environment: variables }
   const loaded = paths.flatMap(path => {
@@ -149,6 +150,7 @@ export function loadComposeProjectFiles(
       )
     return file ?? []
   })
+
   const name = loaded.flatMap(({ root }) => findYamlEntry(root, 'name')?.value ?? []).at(-1)
   const environment = name ? getProjectNamer(variables)(name) : variables
   const files = resolveComposeIncludes(

@@ -19,6 +19,7 @@ export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] 
   let parts: MappedText[] = []
   let start = 0
   let heredocEnd: string | undefined
+
   const flush = () => {
     const instruction = concatMappedText(parts)
     parts = []
@@ -28,6 +29,7 @@ export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] 
     instructions.push({ name: keyword[1]!.toUpperCase(), span, args: sliceMappedText(instruction, keyword[0].length) })
     throwIfOverLimit(inputLimits.dockerfileInstructions, instructions.length, span)
   }
+
   for (const { 0: line, index } of text.text.matchAll(/[^\n]+/g)) {
     if (heredocEnd !== undefined) {
       parts.push(sliceMappedText(text, index - 1, index + line.trimEnd().length))
@@ -35,6 +37,7 @@ export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] 
       if (heredocEnd === undefined) flush()
       continue
     }
+
     if (/^\s*(?:#|$)/.test(line)) continue
     if (parts.length === 0) start = index
     const continuation = /\\[ \t\r]*$/.exec(line)
@@ -42,6 +45,7 @@ export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] 
     heredocEnd = continuation ? undefined : /(?<!<)<<-?["']?([A-Za-z_]\w*)/.exec(line)?.[1]
     if (!continuation && heredocEnd === undefined) flush()
   }
+
   flush()
   return instructions
 }

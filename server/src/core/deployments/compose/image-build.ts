@@ -151,11 +151,13 @@ function applyInstruction(
       const argv = parseExecForm(args)
       // `RUN <<EOF` runs the lines of its here-document.
       const code = args.text.startsWith('<<') ? sliceMappedText(args, args.text.indexOf('\n') + 1) : args
+      // The number of layers tells later which copied files the script could already edit.
       stage.buildScripts.push({ text: argv ? toShellCode(argv) : code, layerCount: stage.mounts.length })
       break
     }
     case 'ENTRYPOINT':
       stage.entryPoint = parseCommand(args)
+      // The earlier command was meant for the earlier entrypoint.
       delete stage.command
       break
     case 'CMD':

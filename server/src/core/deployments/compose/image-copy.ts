@@ -14,24 +14,30 @@ export function resolveImageCopy(
   { context, workdir }: { readonly context: string; readonly workdir: string },
   args: MappedText,
 ): readonly ContainerMount[] {
+  // A here-document, as in `COPY <<EOF /etc/app.conf`, ends the paths after its target.
   const allWords = splitShellForm(args)
   const heredoc = allWords.findIndex(({ text }) => text.startsWith('<<'))
   const words = parseExecForm(args) ?? (heredoc < 0 ? allWords : allWords.slice(0, heredoc + 2))
   const paths = words.filter(({ text }) => text !== '' && !text.startsWith('--'))
   const last = paths.at(-1)
   if (!last || paths.length < 2) return []
+
+  // The last path is the target. It is a folder if there are several sources, or if its name shows it.
   const target = joinPath(workdir, last.text)
   const isFromContext = heredoc < 0 && !allWords.some(({ text }) => text.startsWith('--from='))
   const isFolderTarget = paths.length > 2 || /(?:\/|^\.)$/.test(last.text) || configFolderPattern.test(target)
+
   return paths.slice(0, -1).flatMap((source): ContainerMount[] => {
     const layer = { isLayer: true, isReadOnly: false, span: findMappedSpan(source)! }
     const path = joinPath(context, source.text.replace(/^\/+/, ''))
     const name = baseName(path)
     const fileTarget = isFolderTarget ? joinPath(target, name) : target
+
     const file = isFromContext ? sources.byPath.get(path) : undefined
     if (file) return [{ ...layer, target: fileTarget, content: file }]
     const files = isFromContext ? readSourceFiles(sources, path) : undefined
     if (files?.size) return [{ ...layer, target, content: files }]
+
     // Hosts only read the files that may matter, so a missing source counts only if it can hold configuration.
     const mayBeConfigFolder =
       configFolderPattern.test(target) && /^[^.]*$|^[^.]*\*$|\*\.(?:ya?ml|properties)$/.test(name)

@@ -44,18 +44,22 @@ function readImage(sources: ComposeWorkspaceFiles, path: string, isBuilt: boolea
     listConfigPaths({ mounts: build.mounts.filter(({ span }) => /^[./]*\w/.test(getSpanText(span))) }).length > 0
   const built = builds.find(copiesByName) ?? builds[0]
   if (!built) return undefined
+
   const { value, span } = built.image
   const product = isBuilt ? undefined : identifyOtherDatabase(value)
   if (product) return createSkippedDeployments('image', [skipOtherDatabase(span, product)])[0]
+
   const container = { ...built, path, declaration: span, uniqueName: '', mayHaveMoreVariables: false }
   const command = analyzeStartCommand(container, undefined, /^docker-entrypoint(?:\.sh)?$/)
   if (startsUnmodified(built, command)) return undefined
+
   const base = identifyCassandraImage(built.image)
   const image = {
     installedPaths: new Set(built.mounts.flatMap(listInstalledPaths)),
     version: base?.version?.value,
     runsEntryPoint: base !== undefined && command.kind !== 'bypassed',
   }
+
   const usedPaths = new Set(listConfigPaths(built))
   const reason =
     'The image contains Cassandra configuration, but no Compose file builds it. The nodes that run it were not checked.'

@@ -52,23 +52,27 @@ export function readComposeServiceNodes(
   const container = createContainer(sources, projectService, image)
   const replicas = readReplicaCount(projectService.service)
   const count = 'value' in replicas ? replicas : { value: 1, span }
+
   const start = (index: number) => {
     const nodeName = count.value === 1 ? name : `${name}-${index}`
     return { ...container, path: `${span.file.path}/${nodeName}`, uniqueName: nodeName.toLowerCase(), nodeName, index }
   }
   const first = count.value === 0 ? undefined : simulateContainerStart(start(1))
+
   const cql = [
     ...findCqlInArgv([...(container.entryPoint ?? []), ...(container.command ?? [])], container.variables),
     ...getStartupCql(container),
   ]
   const skipped = first?.skipped ?? []
   const result = { name, count, cql, skipped, dockerfilePath: image.dockerfilePath, usedPaths: [], getNodes: () => [] }
+
   if (first?.kind !== 'node')
     return {
       ...result,
       isNode: hasHiddenNodes(skipped),
       ...(first && { nonNode: createNonNode(projectService, first, start(1)) }),
     }
+
   const buildNodes = () =>
     Array.from({ length: count.value }, (_, i) => {
       const replica = start(i + 1)
@@ -161,6 +165,7 @@ function createContainer(
   const opaqueInput = listOpaqueServiceInput(projectService)
   const networkMode = listUnknownNetworkMode(service)
   const hasUnknownFiles = opaqueInput.length > 0 || built.hasUnknownFiles === true
+
   return {
     path: '',
     uniqueName: '',

@@ -39,6 +39,7 @@ export function readServiceVariables(
   const resolved = [...inline].flatMap(([name, { value }]) =>
     value.text === `\${${name}}` ? [] : [[name, value] as const],
   )
+
   const variables = new Map(imageVariables)
   const unreadFiles: SkippedInput[] = []
   const envFiles = getComposeLayerValues(service, 'env_file').flatMap(listEnvFiles)
@@ -47,6 +48,7 @@ export function readServiceVariables(
     const { path, environment, span, isOptional, isRaw } = envFile
     const file = byPath.get(path)
     if (!file && isOptional) continue
+
     const problem = explainUnreadEnvFile(file)
     if (problem) {
       unreadFiles.push({
@@ -58,11 +60,13 @@ export function readServiceVariables(
       variables.clear()
       continue
     }
+
     // Values in an env file may refer to the service's variables, but the project's variables take precedence.
     const scope = new Map([...resolved, ...environment])
     for (const { name, value } of parseEnvFile(file!, scope, isRaw))
       variables.set(name.text, createVariable(name, value, environment))
   }
+
   return { variables: new Map([...variables, ...inline]), unreadFiles }
 }
 

@@ -35,6 +35,7 @@ export function buildStableComposeTree(
     const { start, end } = entry.span
     return { entry, start, end, excerpt: excerpt(start, end) }
   }
+
   const isServices = ({ key, value }: YamlEntry) => key.text === 'services' && value?.kind === 'mapping'
   const services = root.entries.flatMap(({ value, ...entry }) =>
     isServices({ value, ...entry }) ? (value as YamlMapping).entries.map(toPart) : [],
@@ -42,6 +43,7 @@ export function buildStableComposeTree(
   const otherParts = root.entries.filter(entry => !isServices(entry)).map(toPart)
   const parts = [...services, ...otherParts].sort((a, b) => a.start - b.start)
   const mapSpan = createSpanMapper(parts)
+
   const getChangeToken = (name: string, watched: readonly Part[]) =>
     cache.getOrCompute(
       `${name} ${file.path}`,
@@ -52,11 +54,13 @@ export function buildStableComposeTree(
     'anchors of',
     parts.filter(part => /&\w/.test(part.excerpt.text)),
   )
+
   const stabilize = (part: Part): YamlEntry => {
     const inputs = part.excerpt.text.includes('*') ? [part.excerpt, anchors] : [part.excerpt]
     const key = `part ${part.entry.key.text} of ${file.path}`
     return cache.getOrCompute(key, inputs, () => remapEntry(part.entry, mapSpan))
   }
+
   const byEntry = new Map(otherParts.map(part => [part.entry, part]))
   const stableServices = services.map(stabilize)
   const entries = root.entries.map(entry => {

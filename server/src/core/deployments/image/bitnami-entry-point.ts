@@ -133,6 +133,7 @@ function listSettings(container: Container): readonly Setting[] {
     const isDefault = setting(name, variable, 'cassandra').value.text === 'cassandra'
     return { name, value: imageDefault(isDefault ? 'cassandra' : `\${${variable}}`) }
   }
+
   const allowsRemote = findNonEmptyVariable(container, 'CASSANDRA_ENABLE_REMOTE_CONNECTIONS')?.text !== 'false'
   const host = allowsRemote
     ? (findNonEmptyVariable(container, 'CASSANDRA_HOST') ?? getContainerAddress(container))
@@ -141,6 +142,7 @@ function listSettings(container: Container): readonly Setting[] {
   const isAuthDisabled =
     container.variables.get('ALLOW_EMPTY_PASSWORD')?.value.text === 'yes' &&
     findNonEmptyVariable(container, 'CASSANDRA_PASSWORD') === undefined
+
   return [
     isAuthDisabled
       ? { name: 'authenticator', value: imageDefault('AllowAllAuthenticator') }

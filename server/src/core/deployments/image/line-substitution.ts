@@ -52,6 +52,7 @@ export function substituteLines(file: EntrypointEditedFile, substitution: LineSu
   const { value, pattern, quote } = substitution
   const span = findMappedSpan(value) ?? substitution.emptyValueSpan
   if (!span) return
+
   const parts: MappedText[] = []
   let offset = 0
   // sed parses its script even if no line matches.
@@ -59,13 +60,16 @@ export function substituteLines(file: EntrypointEditedFile, substitution: LineSu
     expandSedReplacement(value, Array(substitution.groupCount + 1).fill(''), substitution.script) === 'stops'
       ? { actualValue: undefined }
       : undefined
+
   for (const match of file.text.text.matchAll(pattern)) {
     if (substitution.key !== undefined && match.groups?.key !== substitution.key) continue
     const groups = [...match].slice(0, substitution.groupCount + 1).map(group => group ?? '')
+    // sed gives `&` and `\1` in the value a meaning, and the parser of the file may then read something else again.
     const replaced = expandSedReplacement(value, groups, substitution.script)
     const actualValue = typeof replaced === 'string' ? undefined : readBack(replaced.text, substitution)
     if (!isValueReadBackAsIntended(value.text, actualValue) && (!mangled || actualValue === undefined))
       mangled = { actualValue }
+
     const { kept: prefix = '', mark } = match.groups ?? {}
     const kept = mark ? prefix.trimStart() : prefix
     const start = match.index + match[0].indexOf(kept)
@@ -80,6 +84,7 @@ export function substituteLines(file: EntrypointEditedFile, substitution: LineSu
     )
     offset = match.index + match[0].length
   }
+
   file.text = concatMappedText([...parts, sliceMappedText(file.text, offset)])
   if (mangled)
     file.faults.push({ kind: 'value-mangled', span, variable: substitution.variable, actualValue: mangled.actualValue })

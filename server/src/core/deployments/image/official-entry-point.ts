@@ -57,6 +57,7 @@ function writeValues(
     ...rest,
     script: { isSlashDelimited: true, isQuoted: rest.quote !== '' },
   })
+
   const seeds = createSubstitution('CASSANDRA_SEEDS', {
     pattern: seedsLinePattern,
     groupCount: 1,
@@ -65,6 +66,7 @@ function writeValues(
   })
   // Seeds are written even if the value is empty.
   substituteLines(yaml, values.has('CASSANDRA_SEEDS') ? { ...seeds, emptyValueSpan: container.declaration } : seeds)
+
   for (const key of writtenSettings)
     substituteLines(
       yaml,
@@ -76,6 +78,7 @@ function writeValues(
         format: 'yaml',
       }),
     )
+
   for (const key of ['dc', 'rack'])
     substituteLines(
       rackdc,

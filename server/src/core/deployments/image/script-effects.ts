@@ -84,24 +84,31 @@ const maxPathLength = 300
 function recordAssignments({ words }: ShellCommand, isConditional: boolean, state: ScriptVariables): void {
   const { variables, paths } = state
   const [first = '', second = ''] = words.map(({ text }) => text)
+
   const setUnknown = (name: string, span: Span) =>
     variables.set(name, { value: createComputedMappedText(`\${${name}}`, span), name: span })
+  // Paths are tracked apart from values, so that `sed -i … "$CONF/cassandra.yaml"` is recognized as an edit.
   const rememberPath = (name: string, text: string) => {
     const path = expandPaths(text, paths).slice(-maxPathLength)
     if (folderPattern.test(path) || classifyPath(path).length > 0) paths.set(name, path)
   }
+
   if (first === 'for') for (const { text } of words.slice(3)) rememberPath(second, text)
   if (first === 'unset' || first === 'read')
     for (const word of words.slice(1)) if (word.text !== '') setUnknown(word.text, findMappedSpan(word)!)
+
+  // The assignments are the leading words, as in `A=1 B=2 command`. Only an exported one reaches the server.
   const isDeclaration = declarationPrograms.has(first)
   const rest = isDeclaration ? words.slice(1).filter(({ text }) => !text.startsWith('-')) : words
   const end = rest.findIndex(({ text }) => !assignmentPattern.test(text))
   const isExported = first === 'export' || first === 'env' || end >= 0
+
   for (const word of end < 0 ? rest : rest.slice(0, end)) {
     const equals = word.text.indexOf('=')
     const [name, value] = [word.text.slice(0, equals), sliceMappedText(word, equals + 1)]
     const span = findMappedSpan(sliceMappedText(word, 0, equals))!
     rememberPath(name, value.text)
+    // A value is known only if it is a literal, and is set once and unconditionally.
     if (isConditional || !isExported || variables.has(name) || /[$`]/.test(value.text)) setUnknown(name, span)
     else variables.set(name, { value, name: span })
   }
@@ -118,6 +125,7 @@ function classifyPath(path: string): readonly ConfigFileKind[] {
 }
 
 function findEdit(command: ShellCommand, paths: ScriptVariables['paths']): Omit<ConfigEdit, 'script'> | undefined {
+  // The program is the first word after `sudo` and any assignments.
   const start = command.words.findIndex(({ text }) => !assignmentPattern.test(text) && text !== 'sudo')
   const [first, ...rest] = start < 0 ? [] : command.words.slice(start)
   const span = first && findMappedSpan(first)
@@ -125,18 +133,22 @@ function findEdit(command: ShellCommand, paths: ScriptVariables['paths']): Omit<
   const program = baseName(first.text)
   const args = rest.map(({ text }) => expandPaths(text, paths))
   const operands = args.filter(arg => !arg.startsWith('-'))
+
+  // A redirection into a configuration file is an edit, whatever the program. For `echo … >>`, the added line is known.
   const redirected = command.outputFile ? classifyPath(expandPaths(command.outputFile.text, paths)) : []
   if (redirected.length > 0) {
     const isAppendedText = command.appendsOutput && /^(?:echo|printf)$/.test(program)
     const lines = isAppendedText ? operands.join(' ') : command.appendsOutput && command.input?.text
     return { files: redirected, span, ...(lines ? { expressions: [lines] } : {}) }
   }
+
   if (copyPrograms.has(program)) return findCopyEdit(program, operands, span)
   if (
     readOnlyPrograms.has(program) ||
     (program === 'sed' && !args.some(arg => /^-[a-zA-Z]{0,3}i|^--in-place/.test(arg)))
   )
     return undefined
+
   const files = unique(operands.flatMap(classifyPath))
   const expressions = operands.filter(operand => classifyPath(operand).length === 0)
   return files.length === 0 ? undefined : { files, span, ...(lineEditors.has(program) ? { expressions } : {}) }

@@ -38,12 +38,18 @@ export function runsNonCassandraApplication(container: Container): boolean {
   const startsServer = [...(container.entryPoint ?? []), ...(container.command ?? [])].some(({ text }) =>
     /(?:^|[ /])cassandra -f/.test(text),
   )
+
+  // `words` are the other words in the name of the image, such as `api`. Clear signs of a server come first.
   if (words.length === 0 || isSeed || startsServer || hasVariable(serverOnlyVariablePattern)) return false
   if (mounts.some(({ target }) => serverFolderPattern.test(target))) return false
+
   // A load balancer in front of Cassandra opens 9042, and an application may set CASSANDRA_SEEDS, but none does both.
   const opensServerPort = ports.some(port => serverPorts.has(port))
   if (words.some(word => applicationWords.has(word))) return !(opensServerPort && hasVariable(clusterVariablePattern))
   if (opensServerPort) return false
+
+  // The remaining signs of a server are weak. `cassandra-custom` with CASSANDRA_SEEDS has two, and is a server. One
+  // alone is enough only if the container has no variable of a client and no port other than SSH.
   const isNamedAsServer = words.every(word => serverWords.has(word) || isStageWord(word))
   if (isNamedAsServer && hasVariable(clusterVariablePattern)) return false
   if (hasVariable(clientVariablePattern) || ports.some(port => port !== 22)) return true

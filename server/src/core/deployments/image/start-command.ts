@@ -99,14 +99,19 @@ function analyzeArgv(context: CommandContext, argv: readonly MappedText[], depth
   const [first, ...args] = argv
   const span = (first && findMappedSpan(first)) ?? container.declaration
   if (!first || depth > maxDepth) return { kind: 'unknown', span }
+
   const program = baseName(first.text)
   const script = findScript(context, first.text)
   const isNewScript = script && !context.scripts.includes(script)
+  // A script of the workspace that is run by its path is not the image's entrypoint, even if it has the same name.
   if (entryPointPattern.test(program) && !(isNewScript && first.text.includes('/')))
     return analyzeEntryPointArgs(context, args, detectMissingScript(context, first, span), depth + 1)
+
   if (program === 'cassandra') return { kind: 'bypassed', span, args }
   if (helperPattern.test(program)) return { kind: 'helper', program }
   if (fileToolPattern.test(program)) return { kind: 'unknown', span }
+
+  // A wrapper or a shell only starts another command, which is analyzed in turn.
   if (program === 'env' && depth === 0) context.shellCode.push(...args.filter(({ text }) => /^\w+=/.test(text)))
   if (wrapperPattern.test(program) || wrapperWithOperandPattern.test(program))
     return analyzeArgv(context, unwrapCommand(program, args), depth + 1)

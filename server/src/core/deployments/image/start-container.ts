@@ -100,18 +100,22 @@ function looksLikeServer({ mounts, variables, isSeed = false }: Container): bool
 function renderNodeFiles(startup: Startup): CassandraContainer {
   const { container, image, command, environmentScript } = startup
   const { path, declaration } = container
+
   const faults: DeploymentFault[] = []
   const { text: initialYaml, isFromImage } = getInitialYaml(startup)
   const initialRackdc = getInitialRackdc(startup)
+  // If a system property points Cassandra to another file (`isRedirected`), it never reads what the entrypoint writes.
   const yaml: EntrypointEditedFile = { text: initialYaml, faults: startup.yaml.isRedirected ? [] : faults }
   const rackdc: EntrypointEditedFile = { text: initialRackdc, faults }
   if (command.kind !== 'bypassed') runEntryPoint(startup, yaml, rackdc)
   faults.push(...findStartupFaults(startup), ...findUnwrittenVariables(startup, joinShellCode(command)))
   const yamlText = startup.yaml.isRedirected ? initialYaml : yaml.text
   const rackdcText = startup.rackdc.isRedirected ? initialRackdc : rackdc.text
+
   const script = renderEnvironmentScript(startup)
   const topology = getUneditedFile(startup.topology)
   const files = [startup.yaml, startup.rackdc, environmentScript, startup.topology, ...startup.jvmOptions]
+
   return {
     kind: 'node',
     ...(image.version ? { version: image.version } : {}),
@@ -217,6 +221,7 @@ const joinShellCode = ({ shellCode }: ContainerStartCommand): string => shellCod
 function findStartupFaults({ container, image, command, yaml, rackdc }: Startup): readonly DeploymentFault[] {
   const faults = [...findIgnoredImageVariables(container, image.entryPoint, joinShellCode(command))]
   if (image.entryPoint !== 'official' || command.kind === 'unknown') return faults
+
   const setVariables = [...container.variables.keys()].filter(name => officialVariablePattern.test(name))
   if (command.kind === 'bypassed') {
     const { span } = command
@@ -226,6 +231,7 @@ function findStartupFaults({ container, image, command, yaml, rackdc }: Startup)
     const variables = mayApplyVariables ? setVariables.filter(name => !isApplied(name)) : setVariables
     return variables.length === 0 ? [] : [{ kind: 'entry-point-bypassed', span, missingPath: undefined, variables }]
   }
+
   const { missingScript } = command
   if (missingScript)
     faults.push({
@@ -234,6 +240,7 @@ function findStartupFaults({ container, image, command, yaml, rackdc }: Startup)
       missingPath: missingScript.path,
       variables: setVariables,
     })
+
   const setsLocation = ['CASSANDRA_DC', 'CASSANDRA_RACK'].some(name => container.variables.get(name)?.value.text)
   for (const [{ lookup, isRedirected }, isWritten] of [
     [yaml, true],

@@ -11,12 +11,14 @@ import { hasUnknownEntryPoint, type Startup, type StartupFile } from './startup-
 
 export function readStartupFacts(startup: Startup, shellCode: string): StartupFacts {
   const { container, image, command, yaml } = startup
+  // If some code that runs at the start is unknown, it may change anything, so each fact gets its cautious value.
   const isOpaque =
     hasUnknownEntryPoint(startup) || container.hasUnknownFiles === true || command.unreadScripts.length > 0
   const scripts = [shellCode, ...(container.buildScripts ?? []).map(({ text }) => text.text)].join('\n')
   const isBitnami = image.entryPoint === 'bitnami'
   const firstArgument = container.command?.[0]?.text ?? 'cassandra'
   const hasCustomCommand = firstArgument !== 'cassandra' && !firstArgument.startsWith('-')
+
   return {
     jvm: {
       hasUnreadInput: isOpaque || image.entryPoint === 'google-samples' || mayChangeHeapUnseen(startup, scripts),

@@ -42,10 +42,12 @@ export function resolveStartup(declared: Container, image: CassandraImage, comma
       effects.variables.size === 0 ? declared.variables : new Map([...declared.variables, ...effects.variables]),
     mounts: [...mounts, ...[...copies.values()].flatMap(copied => copied ?? [])],
   }
+
   const folders = listConfigFolders(container, image)
   const buildEdits = (declared.buildScripts ?? []).flatMap(({ text, layerCount }) =>
     analyzeScriptEffects([text]).edits.map(edit => ({ edit, layerCount })),
   )
+
   const resolve = (kind: ConfigFileKind, name: string): StartupFile => {
     const found = findContainerFile(container, folders, name)
     // The Bitnami entrypoint restores the files that a mounted folder lacks.
@@ -58,11 +60,13 @@ export function resolveStartup(declared: Container, image: CassandraImage, comma
     ]
     return { name, lookup, edits: edits.filter(({ files }) => files.includes(kind)) }
   }
+
   const jvmOptions = jvmOptionFileNames.map(name => resolve('jvm', name))
   const environmentScript = resolve('jvm', 'cassandra-env.sh')
   const options = collectJvmOptionText(container, command, [...jvmOptions, environmentScript])
   const redirect = (file: StartupFile, pattern: RegExp) =>
     followFileProperty(file, pattern.exec(options), container, folders)
+
   return {
     container,
     image,

@@ -13,11 +13,14 @@ export function findUnwrittenVariables(startup: Startup, shellCode: string): rea
   const { container, image, command } = startup
   const isBitnami = image.entryPoint === 'bitnami'
   if (!isBitnami && image.entryPoint !== 'official') return []
+  // A script that was not read may apply the variables itself.
   if (command.kind !== 'entry-point' || hasUnknownEntryPoint(startup) || command.unreadScripts.length > 0) return []
   if (!getMountedFile(startup.yaml.lookup) && !getMountedFile(startup.rackdc.lookup)) return []
+
   const targets = new Map(listImageVariables(image.entryPoint).map(({ name, target }) => [name, target]))
   return [...container.variables].flatMap(([variable, { name: span, value }]): DeploymentFault[] => {
     const key = targets.get(variable) ?? (isBitnami ? /^CASSANDRA_CFG_YAML_(\w+)$/.exec(variable)?.[1] : undefined)
+    // A start command that mentions the variable may apply it too.
     const isApplicable = variable.startsWith('CASSANDRA_') && value.text !== '' && !shellCode.includes(variable)
     if (key === undefined || !isApplicable || (isBitnami && bitnamiScriptVariables.has(variable))) return []
     const unwritten = findUnwrittenFile(startup, key, value.text)

@@ -41,22 +41,26 @@ export function readCassOperatorDatacenter(object: KubernetesObject): OperatorDa
   ]
   const size = readOperatorSize(spec, 'size', name.span, skipped)
   const racks = readKubernetesListField(spec, 'racks')
+
   const config = findManifestMapping(spec, 'config')
   const secret = readManifestString(spec, 'configSecret')
   const hasSecret = secret !== undefined
   const serverVersion = readManifestString(spec, 'serverVersion')
   const rejected = hasSecret || !serverVersion ? [] : findRejectedSections(config, serverVersion)
+
   const podSpec = findManifestField(spec, 'podTemplateSpec', 'spec')
   const overrides = listConfigOverrides(podSpec, readKubernetesListField(spec, 'storageConfig', 'additionalVolumes'))
   const unknownDefaults = [
     ...skipUnknownKeys(spec, cassOperatorKeys, 'a CassandraDatacenter'),
     ...listUnknownDefaults(spec),
   ]
+
   const accepted = hasSecret ? undefined : removeRejected(config, rejected)
   const options = readOperatorJvmOptionLines(accepted)
   if (secret) skipped.push({ span: secret.span, reason: 'The settings are in a Secret, which Foretell does not read.' })
   skipped.push(...overrides, ...unknownDefaults, ...listSkippedSections(accepted, options))
   skipped.push(...listJvmVariables(podSpec), ...listVariableFields(spec))
+
   return {
     file,
     resource: { object, spec, racks },

@@ -48,6 +48,7 @@ export function renderOperatorCassandraYaml(datacenter: OperatorDatacenter): Ren
   const origin = serverVersion?.span ?? objectName.span
   const output = trackImplicitSettings(builder, origin)
   const settings = mergeWithDefaults(datacenter)
+
   // The older builder keeps an explicitly set snitch.
   const isReplaced = (name: string) =>
     isOverwrittenByConfigBuilder(name, settings) && (name !== 'endpoint_snitch' || startsFromImageConfig(datacenter))
@@ -57,6 +58,7 @@ export function renderOperatorCassandraYaml(datacenter: OperatorDatacenter): Ren
     ...settings,
     entries: settings.entries.filter(({ key }) => key.text !== 'rpc_address' && !isReplaced(key.text)),
   })
+
   builder.appendComputed('cluster_name: ', clusterName.span)
   printVerbatim(builder, clusterName)
   const seeds = getSeedServices(datacenter).join(',')
@@ -66,10 +68,12 @@ export function renderOperatorCassandraYaml(datacenter: OperatorDatacenter): Ren
   )
   builder.appendDefault('listen_address: ${address of the pod}\nbroadcast_rpc_address: ${address of the pod}\n', origin)
   printRpcAddress(output, settings)
+
   if (findYamlEntry(settings, 'node_proximity'))
     builder.appendDefault('initial_location_provider: RackDCFileLocationProvider\n', origin)
   else if (startsFromImageConfig(datacenter) || !findYamlEntry(settings, 'endpoint_snitch'))
     builder.appendDefault('endpoint_snitch: GossipingPropertyFileSnitch\n', origin)
+
   for (const keySpan of datacenter.incompleteKeys) {
     builder.appendVerbatim(keySpan)
     builder.appendComputed('\n', keySpan)

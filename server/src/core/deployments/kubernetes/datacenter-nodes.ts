@@ -38,12 +38,14 @@ export function buildOperatorDatacenterNodes(
   const yaml = renderOperatorCassandraYaml(datacenter)
   const options = renderJvmOptionFiles(datacenter.options, span)
   const versionField = serverVersion && parseCassandraVersion(serverVersion.value) ? { version: serverVersion } : {}
+
   const faults = [
     ...datacenter.faults,
     ...findRefusedFields(datacenter),
     ...findDatacenterSizeFaults(datacenter),
     ...findOverwrittenSettings(datacenter),
   ]
+
   const operatorField = datacenter.resource && {
     operator: readOperatorFacts(datacenter, datacenter.resource),
     memoryLimit: readOperatorMemoryLimit(datacenter.resource.spec),
@@ -53,6 +55,7 @@ export function buildOperatorDatacenterNodes(
   const placements = new Map(
     listOperatorRacks(datacenter).map(rack => [rack.value, readPlacement(datacenter, rack.value)]),
   )
+
   return listOperatorPods(datacenter).map((pod, index) => {
     const inPod = (rendered: RenderedFile): RenderedFile => ({
       ...rendered,

@@ -54,14 +54,17 @@ function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatac
   const { root, name, namespace, file } = object
   const cluster = findManifestMapping(root, 'spec', 'cassandra')
   if (!cluster || item.kind !== 'mapping') return undefined
+
   const ownName = readManifestString(item, 'metadata', 'name')
   const objectName = ownName ?? name
   const skipped = [...(object.skipped ?? []), ...(ownName ? [] : [skipNodes(item.span, 'The datacenter has no name')])]
   const size = readOperatorSize(item, 'size', objectName.span, skipped)
+
   const merged = mergeYamlMappings(cluster, item, value => !isGoZeroValue(value))
   const racks = mergeRacks(readKubernetesListField(cluster, 'racks'), readKubernetesListField(item, 'racks'))
   const serverVersion = readManifestString(merged, 'serverVersion')
   const series = serverVersion && parseCassandraVersion(serverVersion.value)?.series
+
   const { overrides, unknownDefaults } = reviewDatacenter(root, merged)
   const jvmOptions = findManifestMapping(merged, 'config', 'jvmOptions')
   const options = readK8ssandraJvmOptions(jvmOptions, series)
@@ -72,11 +75,13 @@ function readDatacenter(object: KubernetesObject, item: YamlNode): OperatorDatac
     ...listUntranslatedOptions(jvmOptions, [...options, ...ignoredOptions]),
   )
   skipped.push(...listJvmVariables(merged), ...listVariableFields(merged))
+
   const settings = addOperatorDefaults(
     addEncryptionStores(findManifestMapping(merged, 'config', 'cassandraYaml'), root),
     series,
     readManifestBoolean(root, 'spec', 'auth') !== false,
   )
+
   return {
     file,
     resource: { object, spec: merged, racks },

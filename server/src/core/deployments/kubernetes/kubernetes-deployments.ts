@@ -53,9 +53,11 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
     const scan = scanManifestFile(file)
     if (scan) scans.push(scan)
   }
+
   const overlays = buildKustomizations(sources)
   const helm = buildHelmReleases(sources, overlays)
   const kustomized = { ...overlays, objects: [...overlays.objects, ...helm.objects] }
+
   const mayDeclareNodes = (kind: string) => kubernetesWorkloadKinds.has(kind) || databaseKindPattern.test(kind)
   const plainObjects = unique([...scans.flatMap(scan => scan.manifests), ...listManifestsWithBuiltImages(sources)])
     .filter(
@@ -63,11 +65,13 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
     )
     .flatMap(parseKubernetesManifest)
   const objects = [...plainObjects, ...kustomized.objects]
+
   const resources = objects.filter(({ kind }) => databaseKindPattern.test(kind))
   const supported = resources.filter(isSupportedResource)
   const instaclustr = supported.filter(({ kind }) => kind === 'CassandraDataCenter')
   const casskop = supported.filter(({ group }) => group.endsWith('db.orange.com'))
   const workloads = objects.filter(({ kind }) => kubernetesWorkloadKinds.has(kind))
+
   const operators = readOperatorDeployments(supported, sources)
   const listBudgets = () => [
     ...findKubernetesObjectsByKind(
@@ -76,6 +80,7 @@ export function readKubernetesDeployments(sources: DeploymentSources): readonly 
     ).filter(({ file }) => !kustomized.usedPaths.has(file.path)),
     ...kustomized.objects.filter(({ kind }) => budgetKinds.has(kind)),
   ]
+
   const deployments = [
     ...operators,
     ...createSkippedDeployments('kubernetes', operators.length > 0 ? skipOperatorBudgets(listBudgets()) : []),

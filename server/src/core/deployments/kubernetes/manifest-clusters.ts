@@ -74,21 +74,25 @@ export function readManifestDeployments(
   const environments = groupByEnvironment(
     objects.map(object => getCachedWorkload(object, { manifests, built }, sources)),
   )
+
   const counted = environments.flatMap(([, workloads]) => selectCountedWorkloads(workloads))
   throwIfTooManyNodes(counted.map(({ count }) => count))
   const podsByWorkload = new Map(counted.map(workload => [workload, workload.getPods()]))
   const pods = [...podsByWorkload.values()].flat()
+
   const findServices = () => findCandidateServices(pods, manifests)
   const services = [
     ...sources.cache.getOrCompute('services for Cassandra', [...counted, manifests], findServices),
     ...built.filter(({ kind }) => kind === 'Service'),
   ]
   const getHostNames = createPodNameResolver(pods, services)
+
   const findObjects = (kinds: ReadonlySet<string>) => [
     ...findKubernetesObjectsByKind(manifests, kinds),
     ...built.filter(({ kind }) => kinds.has(kind)),
   ]
   const budgets = getCachedBudgets(findObjects(budgetKinds), environments, sources)
+
   const namespaces = new Map<DeployedNode, string | undefined>()
   const expose = (pod: KubernetesWorkloadNode, namesakes: readonly KubernetesWorkloadNode[]): DeployedNode => {
     const { namespace } = pod.object
@@ -103,6 +107,7 @@ export function readManifestDeployments(
     namespaces.set(node, namespace)
     return node
   }
+
   const autoscalers = findObjects(autoscalerKinds)
   const deployments = environments.map(([environment, workloads]): Deployment => {
     const members = workloads.flatMap(workload => podsByWorkload.get(workload) ?? [])
@@ -124,6 +129,7 @@ export function readManifestDeployments(
       ),
     }
   })
+
   const isEmpty = ({ nodeGroups = [], nonNodes, notAnalyzed = [] }: Deployment) =>
     nodeGroups.length + nonNodes.length + notAnalyzed.length === 0
   return mergeScopesBySeeds(

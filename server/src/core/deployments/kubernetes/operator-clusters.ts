@@ -62,6 +62,7 @@ function groupIntoClusters(
 ): readonly OperatorCluster[] {
   const getScope = (datacenter: OperatorDatacenter) =>
     [getEnvironment(datacenter.file.path), datacenter.namespace ?? '', getOperatorClusterLabel(datacenter)].join(':')
+
   const byName = new Map<string, OperatorCluster>()
   const clusters: OperatorCluster[] = []
   for (const object of objects) {
@@ -74,6 +75,7 @@ function groupIntoClusters(
       if (first) clusters.push({ kind: 'k8ssandra', scope: getScope(first), datacenters, otherDatacenters, object })
       continue
     }
+
     const datacenter = readCassOperatorDatacenter(object)
     const scope = getScope(datacenter)
     const key = `${scope}:${datacenter.clusterName.value}`
@@ -86,6 +88,7 @@ function groupIntoClusters(
       object: existing?.object ?? object,
     })
   }
+
   return [...clusters, ...byName.values()]
 }
 
@@ -109,11 +112,13 @@ function createDeployment(
     const build = () => buildOperatorDatacenterNodes(datacenter, seedNames)
     return cache.getOrCompute(key, [datacenter.resource?.object, seedNames.join()], build)
   }
+
   const skipped = datacenters.flatMap(datacenter => datacenter.skipped)
   const withoutVersion = datacenters
     .filter(datacenter => !hasKnownBuilder(datacenter))
     .map(({ objectName }) => skipUnknownDefaults(objectName.span, 'a datacenter without `serverVersion`'))
   const nodes = hasHiddenNodes(skipped) ? [] : datacenters.flatMap(getNodes)
+
   return {
     kind,
     scope: `${scope}:${datacenters[0]!.clusterName.value}`,

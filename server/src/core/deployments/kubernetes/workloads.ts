@@ -66,7 +66,12 @@ export function findPodTemplate({ root, kind }: KubernetesObject): YamlNode | un
   return findManifestField(root, ...(podTemplatePaths[kind] ?? []))
 }
 
-/** `findImage` returns the build of an image that a script of the workspace builds. */
+/**
+ * `findImage` returns the build of an image that a script of the workspace builds.
+ *
+ * The first pod shows which containers are servers. The other pods are built only on request (`getPods`), because the
+ * number of replicas may be over the limit.
+ */
 export function readWorkloadPods(
   object: KubernetesObject,
   configMaps: ConfigMaps,
@@ -76,6 +81,7 @@ export function readWorkloadPods(
   const template = findPodTemplate(object) ?? object.root
   const replicas = readReplicaCount(object)
   const count = 'value' in replicas ? replicas : { value: 1, span }
+
   const start = (container: YamlNode, index: number) => {
     const pod: PodInstance = { name: getPodName(object, count.value, index), object, template }
     const own = createContainer(pod, container, configMaps)
@@ -83,6 +89,7 @@ export function readWorkloadPods(
     const declared = built ? applyBuiltImage(own, built) : own
     return { pod, container, declared, built, result: simulateContainerStart(declared) }
   }
+
   const started = readKubernetesListField(template, 'spec', 'containers').map(container => start(container, 0))
   const servers = isJob(object) ? [] : started.filter(({ result }) => result?.kind === 'node')
   // The other containers in a node's pod are sidecars, whatever they mount.
@@ -92,6 +99,7 @@ export function readWorkloadPods(
   const objectInput = [object, ...configMaps.values()].flatMap(({ kind, skipped = [] }) =>
     kind === 'Secret' ? [] : skipped,
   )
+
   const buildPods = () =>
     servers.flatMap(first =>
       Array.from({ length: count.value }, (_, index) => {
@@ -107,6 +115,7 @@ export function readWorkloadPods(
         return { node, object, service: findGoverningService(pod), template }
       }),
     )
+
   return {
     object,
     isNode,
@@ -199,16 +208,19 @@ function createContainer(pod: PodInstance, container: YamlNode, configMaps: Conf
   const [command = [], args = []] = ['command', 'args'].map(key =>
     readArgv(key).map(word => expandReferences(word, variables)),
   )
+
   const workloadSpec = object.kind === 'Pod' ? undefined : findManifestField(object.root, 'spec')
   const unknownKeys = [
     ...skipUnknownKeys(workloadSpec, workloadSpecKeys, `a ${object.kind}`),
     ...skipUnknownKeys(spec, podSpecKeys, 'a pod'),
     ...skipUnknownKeys(container, containerKeys, 'a container'),
   ]
+
   const service = findGoverningService(pod)
   const image = readManifestString(container, 'image')
   // Without an image, the manifest is a patch, and only the container's name tells what it changes.
   const podName = image ? name : (readManifestString(container, 'name')?.value ?? name)
+
   return {
     path: `${joinPath(object.file.path, object.namespace ?? '')}/${name}`,
     declaration: object.name.span,

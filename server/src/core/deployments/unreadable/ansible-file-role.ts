@@ -24,19 +24,25 @@ export const guessAnsibleFileRole = memoize((file: SourceFile): AnsibleFileRole 
   const { path, text } = file
   if (hasTemplateSuffix(path) || /(?:^|\/)templates\//.test(path)) return { kind: 'template' }
   if (ignoredPathPattern.test(path.replace(/^\.\.\/.*\/\.[^/]+\//, ''))) return undefined
+
   const parts = path.split('/')
   const isYaml = /\.ya?ml$/.test(path)
+  // Both `group_vars/db.yml` and `group_vars/db/main.yml` hold variables of the owner `db`.
   const variablesIndex = parts.slice(0, -1).findLastIndex(part => part === 'group_vars' || part === 'host_vars')
   if (variablesIndex >= 0) {
     const owner = parts[variablesIndex + 1]!.replace(/\.(?:ya?ml|json)$/, '')
     return { kind: 'variables', folder: parts.slice(0, variablesIndex).join('/'), owner }
   }
+
   if (isYaml && /^(?:- | {1,8})[ \t]*["']?hosts\b/m.test(text) && startsWithList(text)) return { kind: 'playbook' }
+
+  // Other tools have folders named `vars` or `defaults` too, so these count only in a role or with a main.yml.
   const roleIndex = parts.slice(0, -1).findLastIndex(part => /^(?:tasks|defaults|vars|meta|handlers)$/.test(part))
   const isInRole =
     roleIndex >= 0 &&
     (parts[roleIndex - 2] === 'roles' || /^main\.ya?ml$/.test(parts.at(-1)!) || parts[roleIndex] === 'tasks')
   if (isYaml && isInRole) return { kind: 'role', folder: parts.slice(0, roleIndex).join('/') }
+
   return guessInventory(file, isYaml || text.startsWith('---')) ?? (isYaml ? { kind: 'other' } : undefined)
 })
 

@@ -41,6 +41,7 @@ export function findUnreadableAnsibleFiles(
   const deployments = provisional.filter(hasHosts)
   const files = listDeclarationCandidates(byPath)
   const listByKind = (kind: AnsibleFileRole['kind']) => files.filter(file => guessAnsibleFileRole(file)?.kind === kind)
+
   const templates = listByKind('template').filter(isNodeConfigTemplate)
   const roleFolders = new Set(templates.map(({ path }) => getAnsibleTemplateRoot(path)))
   const playbooks = listByKind('playbook').filter(
@@ -49,6 +50,7 @@ export function findUnreadableAnsibleFiles(
       [...roleFolders].some(folder => folder !== '' && getWords(file).has(baseName(folder))) ||
       templates.some(({ path }) => file.text.includes(baseName(path))),
   )
+
   const inventories = listByKind('inventory')
   const configured = files
     .filter(({ path }) => baseName(path) === 'ansible.cfg')
@@ -56,16 +58,19 @@ export function findUnreadableAnsibleFiles(
       inventories.filter(({ path }) => listNamedPaths(config).some(named => named === path || named === dirName(path))),
     )
   const index = { deployments, templates, roleFolders, playbooks, inventories, configured }
+
   const includedPaths = new Set(playbooks.flatMap(listNamedPaths))
   // A variable file may be named cassandra.yaml and hold the settings under their own names.
   const variableFiles = [...byPath.values()].filter(
     ({ path }) => includedPaths.has(path) || /(?:vars|defaults)\//.test(path),
   )
+
   return unique([...files, ...variableFiles]).flatMap(file => {
     const role = guessAnsibleFileRole(file)
     if (!role || role.kind === 'template') return []
     const isIncluded = role.kind === 'other' && includedPaths.has(file.path) && !isCopiedByTask(file, playbooks)
     if (!isIncluded && !concernsNodes(file, role, index)) return []
+
     const problem = findProblem(file, role, index)
     if (!problem) return []
     const withheld = [file, ...listAffectedInventories(file, role, index)]

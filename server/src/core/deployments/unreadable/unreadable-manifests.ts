@@ -165,6 +165,7 @@ function listClusterPeers(
   deployments: readonly Deployment[],
 ): readonly SourceFile[] {
   if ([...index.graph.values()].some(inputs => inputs.includes(file))) return []
+
   const documents = summarizeDocuments(file)
   const isSelfContained = ({ kind }: DocumentSummary) => kind === 'K8ssandraCluster' || kind === 'CassandraCluster'
   const isNeighbor = (other: DocumentSummary) => dirName(other.file.path) === dirName(file.path)
@@ -175,10 +176,12 @@ function listClusterPeers(
   const siblings = index.cassandraDocuments.filter(
     other => isNeighbor(other) && !isSelfContained(other) && documents.some(({ kind }) => kind === other.kind),
   )
+
   const peers = new Set([
     file,
     ...[...(users.some(isNeighbor) ? users.filter(isNeighbor) : users), ...siblings].map(peer => peer.file),
   ])
+
   const clusterNames = new Set(listClusterNames(file))
   for (const other of index.cassandraDocuments)
     if (
@@ -187,6 +190,7 @@ function listClusterPeers(
       listClusterNames(other.file).some(name => clusterNames.has(name))
     )
       peers.add(other.file)
+
   const declarations = deployments.map(({ nodes }) => unique(nodes.map(({ span }) => resolveOrigin(span).file)))
   return [...peers, ...declarations.filter(files => files.some(declaring => peers.has(declaring))).flat()]
 }

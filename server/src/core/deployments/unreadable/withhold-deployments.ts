@@ -35,12 +35,14 @@ export function readIntactDeployments(
   if (impacts.length === 0) return provisional
   for (const { problem } of impacts)
     if (problem.kind === 'over-limit') throw new LimitExceededError(problem.limit, problem.span)
+
   const intact = read(
     omitFiles(
       sources,
       impacts.flatMap(({ withheld }) => withheld),
     ),
   )
+
   const intactPaths = new Set(intact.filter(({ kind }) => kind !== 'image').flatMap(listDeploymentPaths))
   const provisionalPaths = provisional.flatMap(listDeploymentPaths)
   const standIns = impacts.map(impact => {
@@ -53,6 +55,7 @@ export function readIntactDeployments(
       paths.filter(path => !intactPaths.has(path)),
     )
   })
+
   // With its inventory withheld, a play has no hosts, and the reader would list that as a gap of its own.
   const isFollowUp = (deployment: Deployment) => deployment.kind === 'ansible' && !hasHosts(deployment)
   return [...intact.filter(deployment => !isFollowUp(deployment)), ...standIns]

@@ -91,10 +91,12 @@ const createKnownRole = memoizeWithKey(
       builder.appendComputed(text, span)
       return builder.build(`${name}/${path}`, span)
     }
+
     const withTemplate = (task: AnsibleTask): AnsibleTask => {
       const src = task.args.get('src')
       return src?.kind === 'text' ? { ...task, builtInTemplate: createFile(src.text, templates[src.text]!) } : task
     }
+
     const { values } = toVariableSet(parseAnsibleYaml(createFile('defaults.yml', defaults)).root)
     const words = [defaults, tasks, ...Object.values(templates)].join('\n').match(/\w+/g) ?? []
     const modeledNames = new Set(words.filter(word => word.startsWith(prefix)))
@@ -104,6 +106,7 @@ const createKnownRole = memoizeWithKey(
       fallback: createUncertainValue([{ span, reason }]),
       fallbackPrefix: prefix,
     }
+
     return {
       name,
       span,

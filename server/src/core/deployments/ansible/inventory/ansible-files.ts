@@ -122,6 +122,7 @@ export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'
     ![...byPath.values()].some(file => !file.path.endsWith('/cassandra.yaml') && isPlaybook(file))
   )
     return undefined
+
   const [variables, roles] = [new Map<string, SourceFile[]>(), new Map<string, SourceFile[]>()]
   const all: SourceFile[] = []
   for (const file of excludeHiddenFiles([...byPath.values()])) {
@@ -132,11 +133,13 @@ export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'
     else if (category.kind === 'role') addToGroup(roles, category.key, file)
   }
   if (!hasNodeTemplate && !all.some(mentionsNodes)) return undefined
+
   const listFiles = (kind: FileCategory['kind']) => all.filter(file => classifyFile(file).kind === kind)
   for (const folder of new Set(templates.map(({ path }) => getAnsibleTemplateRoot(path)))) {
     const files = listRoleMainFiles(folder, byPath)
     if (files.length > 0 && !roles.has(folder)) roles.set(folder, files)
   }
+
   return {
     all: unique([...all, ...[...roles.values()].flat()]),
     variableFiles: [...variables.values()].flat(),

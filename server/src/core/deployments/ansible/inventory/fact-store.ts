@@ -49,6 +49,7 @@ export function createFactStore(key: string, cache: GenerationalCache): FactStor
   const history: Assignment[] = []
   let [version, chainLength, computedCount] = [0, 0, 0]
   let current: Facts | undefined
+
   const getValues = (assignment: Assignment): FactValues => {
     if (typeof assignment.values !== 'function') return assignment.values
     if (chainLength++ === maxChainLength)
@@ -57,6 +58,7 @@ export function createFactStore(key: string, cache: GenerationalCache): FactStor
     chainLength--
     return assignment.values
   }
+
   const startChange = (host: string): HostFacts => {
     version++
     current = undefined
@@ -64,6 +66,7 @@ export function createFactStore(key: string, cache: GenerationalCache): FactStor
     hosts.set(host, facts)
     return facts
   }
+
   return {
     getCurrent: () => (current ??= createView({ hosts, version, getValues, key, cache })),
     set(host, names, compute) {
@@ -100,11 +103,13 @@ function createView({ hosts, version, getValues, key, cache }: ViewSource): Fact
   const listIncluded = (host: string): readonly AnsibleVariableSet[] =>
     hosts.get(host)?.included.findLast(include => include.version <= version)?.sets ?? []
   const get = (host: string, name: string) => findFact(host, name) ?? findVariable(listIncluded(host), name)
+
   const computeToken = (name: string, inventoryToken: unknown): unknown => {
     const values = [...hosts.keys()].flatMap(host => (get(host, name) ? [host, get(host, name)] : []))
     if (values.length === 0) return inventoryToken
     return cache.getOrCompute(`fact ${name} ${version} of ${key}`, [inventoryToken, ...values], () => ({}))
   }
+
   return {
     get,
     list(host) {

@@ -135,23 +135,29 @@ function splitShellWords(line: SourceFile): readonly ShellWord[] {
   return words
 }
 
+/** Reads one word with the quoting rules of a shell: `motd="a b"` gives the text `motd=a b`. */
 function readShellWord(line: SourceFile, start: number): ShellWord {
   const { text } = line
   let unquoted = ''
   const offsets: number[] = []
   let quote = ''
   let offset = start
+
   for (; offset < text.length; offset++) {
     const character = text[offset]!
     if (quote === '' && /[\s#]/.test(character)) break
     if (character === quote) quote = ''
     else if (quote === '' && (character === '"' || character === "'")) quote = character
     else {
+      // A backslash escapes any character outside quotes, only `"` and `\` in double quotes, and none in single quotes.
       if (character === '\\' && quote !== "'" && (quote === '' || /["\\]/.test(text[offset + 1] ?? ''))) offset++
       offsets.push(offset)
       unquoted += text[offset] ?? ''
     }
   }
+
+  // `offsets` has the position in the line of each character of the text. If a quote or backslash interrupts them, the
+  // span runs to the end of the word.
   const end = offset
   const getSpanFrom = (from: number): Span => {
     const first = offsets[from] ?? end
@@ -159,5 +165,6 @@ function readShellWord(line: SourceFile, start: number): ShellWord {
     const isExact = from < offsets.length && last - first === offsets.length - 1 - from
     return isExact ? createSpan(line, first, last + 1) : createSpan(line, Math.min(first, end), end)
   }
+
   return { text: unquoted, start, end, getSpanFrom }
 }

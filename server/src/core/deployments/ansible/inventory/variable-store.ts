@@ -38,6 +38,7 @@ export function createAnsibleVariableStore(
   const hostLayers = new Map<InventoryHost, readonly [AnsibleVariableSet, AnsibleVariableSet]>()
   const readFiles = (kind: 'group_vars' | 'host_vars', owner: string) => folders.map(lookup => lookup(kind, owner))
   const allGroupFiles = readFiles('group_vars', 'all')
+
   const getGroupLayer = (groups: readonly InventoryGroup[]): AnsibleVariableSet => {
     const key = groups.map(group => group.name).join(' ')
     const cached = groupLayers.get(key)
@@ -51,6 +52,7 @@ export function createAnsibleVariableStore(
     groupLayers.set(key, layer)
     return layer
   }
+
   const getHostLayers = (host: InventoryHost): readonly [AnsibleVariableSet, AnsibleVariableSet] => {
     const cached = hostLayers.get(host)
     if (cached) return cached
@@ -62,6 +64,7 @@ export function createAnsibleVariableStore(
     hostLayers.set(host, pair)
     return pair
   }
+
   const getVariable = (host: InventoryHost, variableName: string) => findVariable(getHostLayers(host), variableName)
   const groups = createGroupsValue(path, inventory, cache)
   const changeTokens = new Map<string, unknown>([['groups', groups]])

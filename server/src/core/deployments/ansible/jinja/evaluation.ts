@@ -91,6 +91,7 @@ function computeValue(expression: JinjaExpression, context: JinjaEvaluationConte
     case 'condition':
       return evaluateConditional(expression, context)
     default:
+      // Apart from a sign, as in `-x`, what remains is a condition. It is true, false or unknown.
       return expression.kind === 'unary' && expression.operator !== 'not'
         ? evaluateSign(expression, context)
         : toBooleanOrUnknown(evaluateJinjaCondition(expression, context))

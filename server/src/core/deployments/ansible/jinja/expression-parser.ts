@@ -189,6 +189,7 @@ function parsePrimary(stream: JinjaTokenStream): JinjaExpression {
   const { start, end } = token
   const span = stream.source.getSpan(start, end)
   const constant = (value: JinjaValue) => finishNode(stream, start, { kind: 'constant', value })
+
   switch (token.kind) {
     case 'name': {
       const createConstant = Object.hasOwn(constants, token.text) ? constants[token.text] : undefined
@@ -203,6 +204,7 @@ function parsePrimary(stream: JinjaTokenStream): JinjaExpression {
     case 'fraction':
       return constant({ kind: 'fraction', value: Number(token.text.replaceAll('_', '')), span })
   }
+
   if (token.text === '(') {
     if (acceptJinjaToken(stream, ')')) return finishNode(stream, start, { kind: 'list', items: [] })
     const inner = parseJinjaTuple(stream)
@@ -211,6 +213,7 @@ function parsePrimary(stream: JinjaTokenStream): JinjaExpression {
   }
   if (token.text === '[')
     return finishNode(stream, start, { kind: 'list', items: parseItems(stream, ']', parseJinjaConditional) })
+
   if (token.text !== '{') throw new JinjaSyntaxError()
   const entries = parseItems(stream, '}', stream => {
     const key = parseJinjaConditional(stream)

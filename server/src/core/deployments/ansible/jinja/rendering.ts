@@ -181,6 +181,7 @@ function applyMutations(expression: JinjaExpression, context: RenderContext): Ji
 }
 
 function renderIf(branches: readonly JinjaIfBranch[], close: JinjaTemplateRange, context: RenderContext): void {
+  // The candidates are the branches that may be taken. A branch that is certain to be the first is simply rendered.
   const candidates: JinjaIfBranch[] = []
   let certainGapCount = 0
   for (const branch of branches) {
@@ -196,6 +197,7 @@ function renderIf(branches: readonly JinjaIfBranch[], close: JinjaTemplateRange,
     if (result) break
   }
   if (candidates.length === 0) return
+
   const { output } = context
   const [first] = branches
   for (const [i, branch] of candidates.entries()) {
@@ -206,6 +208,7 @@ function renderIf(branches: readonly JinjaIfBranch[], close: JinjaTemplateRange,
     context.scopes[context.scopes.length - 1] = savedScope
   }
   output.undecided(close)
+
   markGapsUncertain(context.budget, certainGapCount)
   markUnknown(
     context,

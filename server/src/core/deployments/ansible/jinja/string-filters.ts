@@ -55,9 +55,13 @@ const indentFilter: JinjaFilter = (value, args) => {
   const [first, blank] = [getJinjaArgument(args, 1, 'first'), getJinjaArgument(args, 2, 'blank')]
   if (value.kind !== 'text' || (width && width.kind !== 'whole' && width.kind !== 'text')) return jinjaUnknownValue
   if (width?.kind === 'whole' && Number(width.value) > 200) return jinjaUnknownValue
+
   const indent = width?.kind === 'text' ? width.text : ' '.repeat(Number(width?.value ?? 4n))
   const indentsFirst = first !== undefined && isJinjaTruthy(first) === true
   const indentsBlank = blank !== undefined && isJinjaTruthy(blank) === true
+
+  // A string with placeholders consists of parts, and a line can span several. So `isAtLineStart` carries over from one
+  // part to the next, and `isInner` is false only at the very start of the string.
   let isAtLineStart = true
   const parts = (value.parts ?? [value]).flatMap((part): JinjaStringValue[] =>
     part.text.split(/(?<=\n)/).map((line, i) => {

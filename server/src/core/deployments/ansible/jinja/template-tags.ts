@@ -58,17 +58,22 @@ export function findNextJinjaTag(text: string, from: number, options: JinjaTempl
   if (!match) return undefined
   const start = match.index
   if (match[0] === '{#') return readComment(text, from, start, options)
+
+  // In `{%- if x -%}`, the signs are modifiers for whitespace. They belong to the tag, but not to its content.
   const close = match[0] === '{{' ? '}}' : '%}'
   const modifierLength = /[-+]/.test(text[start + 2] ?? '') ? 1 : 0
   const contentEnd = findTagEnd(text, start + 2 + modifierLength, close)
   if (contentEnd === undefined) return undefined
   const isStatement = close === '%}'
   const end = text.startsWith(close, contentEnd) ? contentEnd + 2 : contentEnd + 3
+
+  // Only a statement has a keyword, such as `if`.
   const keywordPattern = isStatement ? /\w*/y : undefined
   let offset = start + 2 + modifierLength
   while (offset < contentEnd && /\s/.test(text[offset]!)) offset++
   if (keywordPattern) keywordPattern.lastIndex = offset
   const keyword = keywordPattern?.exec(text)?.[0] ?? ''
+
   const tag: JinjaTag = {
     kind: isStatement ? 'statement' : 'output',
     keyword,

@@ -78,10 +78,14 @@ function editLine(edit: FileEdit, lines: readonly Line[]): readonly FileSplice[]
   const matcher = pattern === undefined ? undefined : getLineMatcher(task, pattern)
   const isSameLine: LineTest = ({ text }) => text === line?.text
   const test: LineTest = matcher?.test ?? (searched === undefined ? isSameLine : ({ text }) => text.includes(searched))
+
   if (args.get('state')?.text === 'absent')
     return lines.filter(test).map(({ start, end }) => ({ start, end, parts: [] }))
   if (!line) return undefined
+
+  // Like Ansible, this replaces the last matching line unless `firstmatch` is set.
   const match = isTrue(args.get('firstmatch')) ? lines.find(test) : lines.findLast(test)
+  // With `backrefs`, the line can use groups such as `\1`, and nothing is added if no line matches.
   if (isTrue(args.get('backrefs'))) {
     if (!match || !matcher) return []
     let expanded: string | undefined
@@ -93,6 +97,7 @@ function editLine(edit: FileEdit, lines: readonly Line[]): readonly FileSplice[]
       ? undefined
       : [replaceLine(match, createJinjaString(expanded, task.args.get('line')?.span))]
   }
+
   if (match) return [replaceLine(match, line)]
   if (lines.some(isSameLine)) return []
   // In an unknown file, only a whole top-level setting that replaces the existing one has a known meaning.

@@ -28,6 +28,7 @@ export function renderFileContent(
     const value = task.args.get(name)
     return value && renderJinjaText(value, context)
   }
+
   if (task.args.has('content')) {
     const content = readArgument('content')
     const empty = { ...location, text: '', segments: [] }
@@ -35,10 +36,12 @@ export function renderFileContent(
       ? spliceFile(empty, [{ start: 0, end: 0, parts: [content] }], task.span)
       : 'Its `content` is not a text'
   }
+
   if (isTrue(readArgument('remote_src'))) return 'This task copies a file that is only on the host'
   const source = task.builtInTemplate ?? findSourceFile(task, sourcePath, iteration)
   if (!source) return describeMissingSource(task, iteration)
   if (detectFileEncryption(source.text)) return 'The source file of this task is encrypted'
+
   if (task.module === 'copy') return copyFile(source, location)
   if (hasCustomDelimiters(source.text)) return 'The template of this task sets its own Jinja delimiters'
   const trimBlocks = readArgument('trim_blocks')

@@ -141,14 +141,18 @@ function listDestinations(
 ): readonly Pick<FileChange, 'target' | 'sourcePath'>[] | undefined {
   if (!fileModuleArguments.has(task.module))
     return findFilesChangedByTask(task, iteration).map(target => ({ target, sourcePath: '' }))
+
   const dest = renderPath(task.args.get('dest'), iteration)
   const sourcePath = task.args.has('src') ? renderPath(task.args.get('src'), iteration) : ''
   const target = matchAnsibleTargetFile(dest)
   if (target) return [{ target, sourcePath }]
+
+  // A destination such as `notes.txt` or `{{ name }}.service` is not a file of a node.
   const name = baseName(dest)
   const hasOtherExtension =
     /\.\w+$/.test(name) && (isKnownPath(name) || !/\.(?:ya?ml|properties|options|conf)$/.test(name))
   if (hasOtherExtension || isOtherProgramPath(`${dest}/`) || isOtherProgramPath(dest)) return []
+
   // The destination is a folder or is unknown, so the names of the sources decide.
   const folders = getSearchPath(iteration.scope, 'files')
   const isFolderCopy = task.module === 'copy' && isKnownPath(sourcePath) && !/^$|\.\w+$/.test(sourcePath)
@@ -166,6 +170,7 @@ function applyChange(change: FileChange): AnsibleHostFile {
   const { task, iteration, target, previous } = change
   if (deletesFiles(task) && !(iteration.uncertainty && previous))
     return { target, span: task.span, origin: 'deleted', gaps: [] }
+
   const { value: result, gaps } = withGaps(iteration, task.span, () => {
     const file = computeContent(change)
     const describesHost = target.kind === 'yaml' || target.kind === 'wireguard'
@@ -173,12 +178,17 @@ function applyChange(change: FileChange): AnsibleHostFile {
   })
   const { uncertainty } = iteration
   const current = { ...result, gaps: [...result.gaps, ...(uncertainty ? gaps.map(toUncertainGap) : gaps)] }
+
+  // A datacenter or rack that is still a Jinja tag must be listed as a gap, even if nothing else explains it.
   const hasUnknownLocation =
     target.kind === 'rackdc' && /^[ \t]*(?:dc|rack)\b.*\{[{%]|^\{%/m.test(current.file?.text ?? '')
   if (hasUnknownLocation && current.gaps.length === 0) {
     const reason = 'The datacenter or rack that this task writes depends on a value that is only known at run time.'
     current.gaps.push({ span: task.span, reason })
   }
+
+  // The rest is for a task that may or may not run. If it is the first to write the file, it is assumed to run.
+  // Otherwise the settings in which the two versions differ become unknown.
   if (!uncertainty) return current
   const explain = (effect: string): readonly SkippedInput[] =>
     uncertainty.gaps.length > 0
@@ -189,6 +199,7 @@ function applyChange(change: FileChange): AnsibleHostFile {
     const added = decidesNodes ? explain('Foretell assumes that it does.') : uncertainty.gaps
     return { ...current, gaps: [...current.gaps, ...added] }
   }
+
   const merged = mergeAlternatives(current, previous)
   const added = merged === current ? [] : explain('The settings that it would change are unknown.')
   return { ...merged, gaps: unique([...previous.gaps, ...current.gaps, ...added]) }
@@ -206,20 +217,25 @@ function computeContent(change: FileChange): AnsibleHostFile {
   const supportedArguments = fileModuleArguments.get(module)
   const isEdit = editModules.has(module)
   const origin = !supportedArguments || isEdit ? (previous?.origin ?? (isEdit ? 'edited' : 'touched')) : 'written'
+
   const createUnknown = (cause: string): AnsibleHostFile => {
     const reason = `${cause}, so the content of ${target.name} is unknown.`
     return { target, span, origin, gaps: [{ span, reason }] }
   }
+
   if (!supportedArguments) return createUnknown(`Foretell cannot tell what this \`${module}\` task does to the file`)
   const unsupported = [...task.args.keys()].find(name => name !== '' && !supportedArguments.has(name))
   if (unsupported !== undefined)
     return createUnknown(`Foretell does not support the argument \`${unsupported}\` of \`${module}\``)
   if (isEdit) return editFile(change) ?? createUnknown(`Foretell cannot evaluate this \`${module}\` task`)
+
+  // With `force: false`, Ansible writes the file only if the host does not have it yet.
   const force = task.args.get('force')
   if (force && !isTrue(renderJinjaText(force, iteration.context)))
     return previous?.origin === 'written'
       ? previous
       : createUnknown('This task keeps a file that is already on the host')
+
   const content = renderFileContent(task, sourcePath, iteration, location)
   if (typeof content === 'string') return createUnknown(content)
   const source =
@@ -231,6 +247,8 @@ function computeContent(change: FileChange): AnsibleHostFile {
 function editFile({ task, iteration, target, location, previous }: FileChange): AnsibleHostFile | undefined {
   const { span } = task
   const reason = `This task edits a ${target.name} that is not in the workspace, so the rest of that file is unknown.`
+  // If no task has written the file, the edit applies to the package's cassandra-rackdc.properties, or to a file whose
+  // other content is unknown.
   const base: AnsibleHostFile =
     previous ??
     (target.kind === 'rackdc'
@@ -238,6 +256,7 @@ function editFile({ task, iteration, target, location, previous }: FileChange): 
       : { target, span, origin: 'edited', gaps: [{ span, reason }] })
   const file = base.file ?? (hasKeyedSettings(target.kind) ? createUnknownFile(target.kind, span, location) : undefined)
   if (!file) return base
+
   const args = new Map<string, JinjaStringValue>()
   for (const [name, value] of task.args) {
     if (!/^(?:line|block|replace|regexp|search_string|state|marker|backrefs|firstmatch|insert\w+)$/.test(name)) continue
@@ -245,11 +264,13 @@ function editFile({ task, iteration, target, location, previous }: FileChange): 
     if (!text) return undefined
     args.set(name, text)
   }
+
   const isPartial = (base.origin !== 'written' && !base.isStock) || !base.file
   const splices = computeFileEdit({ task, args, text: file.text, isPartial })
   // A pattern that matches nothing was written for another file than the stock one.
   if (base.isStock && splices?.length === 0 && (task.module === 'replace' || isTrue(args.get('backrefs'))))
     return { target, span, origin: 'edited', gaps: [{ span, reason }] }
+
   const gaps = isPartial && splices?.length === 0 && base.gaps.length === 0 ? [{ span, reason }] : base.gaps
   const origin = base.origin === 'written' ? 'written' : 'edited'
   return splices && { ...base, span, origin, gaps, file: spliceFile(file, splices, span) }

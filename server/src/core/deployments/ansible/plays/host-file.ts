@@ -57,12 +57,14 @@ export interface FileSplice {
 /** Applies sorted splices to a file. The rest keeps its origins, and new text without a span comes from `task`. */
 export function spliceFile(file: RenderedFile, splices: readonly FileSplice[], task: Span): RenderedFile {
   if (splices.length === 0) return file
+
   const segments: RenderedFileSegment[] = []
   let text = ''
   const append = (part: string, kind: RenderedFileSegment['kind'], origins: RenderedFileSegment['origins']) => {
     text += part
     if (part !== '') segments.push({ end: text.length, kind, origins })
   }
+
   let index = 0
   const keep = (from: number, to: number) => {
     for (; index < file.segments.length; index++) {
@@ -79,6 +81,7 @@ export function spliceFile(file: RenderedFile, splices: readonly FileSplice[], t
       if (end > to) return
     }
   }
+
   let position = 0
   for (const { start, end, parts } of splices) {
     keep(position, start)
@@ -88,6 +91,7 @@ export function spliceFile(file: RenderedFile, splices: readonly FileSplice[], t
     }
     position = end
   }
+
   keep(position, file.text.length)
   return { path: file.path, declaration: file.declaration, text, segments }
 }

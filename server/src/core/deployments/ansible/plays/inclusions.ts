@@ -25,9 +25,11 @@ export function listInclusions(
 ): readonly Inclusion[] {
   const isUnconditional = scope.conditions.length === 0 || scope.run.probe !== undefined
   if (name?.kind === 'text' && !task.loop && isUnconditional) return [{ name: name.text, targets }]
+
   const isPlatformOnly = [name, task.loop?.items].some(value => value && mentionsPlatformFact(value))
   // An inventory may give the variables in the name other values than a probe sees.
   if (name?.kind === 'template' && !isPlatformOnly) keepStepsSoFar(scope.run)
+
   const byName = new Map<string, { readonly index: number; readonly name: string; readonly target: TaskTarget }[]>()
   for (const target of targets) {
     const iterations = evaluateForHost(
@@ -44,11 +46,13 @@ export function listInclusions(
           return { name: value, uncertainty, locals: { values: iteration.variables.locals } }
         }),
     )
+
     for (const [index, { name: rendered, uncertainty, locals }] of iterations.entries()) {
       const included = { host: target.host, parameters: [locals, ...target.parameters], uncertainty }
       addToGroup(byName, `${index} ${rendered}`, { index, name: rendered, target: included })
     }
   }
+
   return [...byName.values()]
     .sort((a, b) => a[0]!.index - b[0]!.index)
     .map(group => ({ name: group[0]!.name, targets: group.map(({ target }) => target) }))

@@ -246,12 +246,14 @@ export function prepareEvaluation<T>(
   const { loadVariables } = playState
   playState.loadVariables = undefined
   loadVariables?.()
+
   const getSources = captureVariableSources(scope, target)
   const { taskCount, inventory } = run
   return lazy(() => {
     const { cache, readFile, paths, vaultUserFolders } = run.repository
     const sources = getSources()
     const steps = computeStepLimit(inventory.hosts.size)
+
     const createEntry = (outdated: CacheEntry<T> | undefined): CacheEntry<T> => {
       const reads: AnsibleVariableReads = { local: new Map(), crossHost: new Map() }
       const fileReads = new Map<string, SourceFile | undefined>()
@@ -261,6 +263,7 @@ export function prepareEvaluation<T>(
       const value = compute({ scope, target, variables, paths, readFile: recordRead }, outdated?.value)
       return { value, reads, fileReads, stepCount: steps - budget.steps }
     }
+
     const isValid = ({ reads, fileReads }: CacheEntry<T>) =>
       areVariableReadsUnchanged(reads, sources) && [...fileReads].every(([path, file]) => readFile(path) === file)
     const { uncertainty } = target
@@ -279,6 +282,7 @@ export function prepareEvaluation<T>(
     ]
     const key = `${kind} task ${taskCount} for ${target.host} in ${run.key}`
     const entry = cache.getOrCompute(key, allInputs, createEntry, isValid)
+
     run.stepCount += entry.stepCount
     throwIfOverLimit(inputLimits.ansibleWork, ++run.repository.work.evaluations, span)
     throwIfOverLimit(inputLimits.ansibleEvaluationSteps, run.stepCount, span)

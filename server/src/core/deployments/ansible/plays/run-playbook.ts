@@ -81,6 +81,7 @@ function runPlay(play: Play, imports: TaskScope): void {
   if (hosts.length === 0) return
   run.matchedPlays.add(play)
   run.mayDefineVariables ||= isGuessed
+
   const scope: TaskScope = {
     ...createRootScope(run, dirName(play.playbook.path)),
     play,
@@ -89,6 +90,7 @@ function runPlay(play: Play, imports: TaskScope): void {
     nodeTasks: concernsNodes(play.body, imports) ? 'some' : 'none',
   }
   const targets = hosts.map(({ name }): TaskTarget => ({ host: name, parameters: [] }))
+
   // Ansible loads these roles with the play, so even earlier tasks see their variables.
   const importedRoles = [...play.preTasks, ...play.tasks]
     .filter(
@@ -100,6 +102,7 @@ function runPlay(play: Play, imports: TaskScope): void {
     if (name?.kind === 'text') exposeRole({ name: name.text, span, entryPoints: {} }, scope)
   scope.playState.loadVariables = () =>
     loadPlayVariables(play, scope, targets, [...playVariables, createHostListVariables(hosts, run)])
+
   for (const task of play.preTasks) runStep(task, run, () => runTasks([task], scope, targets))
   for (const role of play.roles) runStep(role, run, () => runRoles([role], scope, targets))
   for (const task of play.tasks) runStep(task, run, () => runTasks([task], scope, targets))
@@ -107,6 +110,7 @@ function runPlay(play: Play, imports: TaskScope): void {
     for (const runRoleHandlers of [...scope.playState.handlers]) runRoleHandlers()
     runHandlers(play.handlers, scope, targets)
   })
+
   if (isGuessed && run.writingPlays.has(play)) {
     const reason = 'The hosts of this play are only known at run time. Foretell chose them by the names of the groups.'
     run.gaps.push({ span: play.span, reason })

@@ -279,6 +279,7 @@ export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTa
     runKnownRole(known, inherit(scope, { conditions: [], unsupported: [], variables: useVariables }), targets)
     return
   }
+
   const files = role
     ? findRoleFiles(joinPath(role.folder, `tasks/${use.entryPoints.tasks ?? 'main'}`), run.repository)
     : []
@@ -286,6 +287,7 @@ export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTa
     skipMissingRole(use, role !== undefined, scope, targets)
     return
   }
+
   run.usedRoles.add(role.folder)
   const roles = listWithDependencies(role, scope)
   const { inherited } = scope.roleVariables
@@ -301,6 +303,7 @@ export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTa
       inherited: [...role.variables, useVariables, ...inherited],
     },
   }
+
   runRoles(role.dependencies, roleScope, targets)
   for (const file of files) if (!scope.taskFiles.includes(file)) runTaskFile(file, roleScope, targets)
   for (const file of findRoleFiles(joinPath(role.folder, 'handlers/main'), run.repository))

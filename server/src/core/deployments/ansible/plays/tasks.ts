@@ -117,6 +117,7 @@ function parseTask(task: YamlMapping): AnsibleTask {
     const children = [...parseAnsibleTasks(getValue('block')), ...parseAnsibleTasks(getValue('always'))]
     return { ...context, span, module: 'block', args: new Map(), children }
   }
+
   const [moduleEntry, ...otherEntries] = task.entries.filter(
     entry => !taskKeywords.has(entry.key.text) && !unsupportedKeywords.has(entry.key.text) && !isLoopKey(entry),
   )
@@ -125,6 +126,7 @@ function parseTask(task: YamlMapping): AnsibleTask {
   const module = (actionName ?? moduleEntry?.key.text ?? '').split('.').at(-1)!
   const args = [...parseTaskArguments(getValue('args')), ...parseTaskArguments(action ?? moduleEntry?.value)]
   const renameArgument = (name: string) => (editModules.has(module) && editArgumentAliases.get(name)) || name
+
   return {
     ...context,
     unsupported: [...context.unsupported, ...otherEntries.map(describeUnsupportedKeyword)],

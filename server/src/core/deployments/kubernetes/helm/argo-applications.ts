@@ -68,10 +68,12 @@ function readValues(
       : local && context.byPath.get(joinPath(dirName(local.path), path))
     return readValuesFile(found, item.span, context, skipped)
   })
+
   const text = findManifestField(helm, 'values')
   const inline =
     findManifestMapping(helm, 'valuesObject') ??
     (text?.kind === 'scalar' ? parseInlineValues(text, skipped) : undefined)
+
   for (const { span } of readKubernetesListField(helm, 'fileParameters'))
     skipped.push(skipNodes(span, 'Foretell does not apply `fileParameters`'))
   return readKubernetesListField(helm, 'parameters').reduce(

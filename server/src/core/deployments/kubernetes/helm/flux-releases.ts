@@ -33,12 +33,14 @@ export function readFluxReleases(
   const local = isInRepository ? findInRepository(context, file, `${path}/Chart.yaml`) : undefined
   const chart = readRemoteChart(spec, objects)
   if (!local && !chart) return []
+
   const skipped = [...(release.skipped ?? []), ...listUnappliedChanges(release, objects)]
   const fromFiles = readKubernetesListField(spec, 'chart', 'spec', 'valuesFiles').map(item => {
     const valuesPath = readManifestString(item)?.value ?? ''
     if (valuesPath === 'values.yaml' && !local) return undefined
     return readValuesFile(local && findInRepository(context, file, valuesPath), item.span, context, skipped)
   })
+
   const targetNamespace = readManifestString(spec, 'targetNamespace')?.value
   const installation = {
     name:

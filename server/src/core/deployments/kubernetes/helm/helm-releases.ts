@@ -44,11 +44,13 @@ export function buildHelmReleases(sources: DeploymentSources, kustomized: Kustom
   const files = listDeclarationCandidates(sources.byPath).filter(classifyFile)
   if (!files.some(file => classifyFile(file) === 'declaration'))
     return { objects: [], releases: new Map(), skipped: [], usedPaths: new Set() }
+
   const cacheKey = { key: 'helm releases', inputs: [...files, ...kustomized.objects] }
   return cacheWithFileReads(sources, cacheKey, ({ byPath }) => {
     const context: HelmContext = { byPath, usedPaths: new Set() }
     const plainFiles = files.filter(({ path }) => !kustomized.usedPaths.has(path))
     const valuesFiles = files.filter(({ text }) => !/^kind:/m.test(text))
+
     const rendered = [
       ...readDeclaredReleases(plainFiles, kustomized, context),
       ...listCharts(files, context).flatMap(chart =>
@@ -60,6 +62,7 @@ export function buildHelmReleases(sources: DeploymentSources, kustomized: Kustom
       const { file, start, end } = release.span
       return { release, ...renderRelease({ ...release, span: createSpan(file, start, end) }) }
     })
+
     return {
       objects: rendered.flatMap(chart => chart.objects),
       releases: new Map(rendered.flatMap(({ release, objects }) => describeRelease(release, objects))),

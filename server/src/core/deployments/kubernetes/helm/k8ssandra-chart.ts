@@ -39,6 +39,8 @@ interface Values {
 export function renderK8ssandraChart(release: HelmRelease): RenderedChart {
   const cassandra = findManifestField(release.values, 'cassandra')
   if (readManifestBoolean(cassandra, 'enabled') === false) return { objects: [], skipped: [] }
+
+  // Where the user sets no value, the chart's own default applies. Its version of Cassandra is 4.0 from chart 1.3.
   const [datacenter, second] = readKubernetesListField(cassandra, 'datacenters')
   const chartVersion = parseChartVersion(release.chart)
   const defaultVersion = chartVersion?.major === 1 && chartVersion.minor < 3 ? '3.11' : '4.0'
@@ -46,6 +48,7 @@ export function renderK8ssandraChart(release: HelmRelease): RenderedChart {
   const version = readManifestString(cassandra, 'version')?.value ?? defaultVersion
   const values = { cassandra, datacenter, datacenterName: name?.value ?? 'dc1', isVersion3: version.startsWith('3') }
   const image = readManifestString(cassandra, 'image', 'repository') ?? readManifestString(cassandra, 'image')
+
   const claim = {
     storageClassName: get(cassandra, 'cassandraLibDirVolume.storageClass') ?? 'standard',
     resources: { requests: { storage: get(cassandra, 'cassandraLibDirVolume.size') ?? '5Gi' } },
@@ -63,13 +66,16 @@ export function renderK8ssandraChart(release: HelmRelease): RenderedChart {
     config: get(cassandra, 'configOverride') ?? buildConfig(values),
     podTemplateSpec: { spec: { initContainers: listInitContainers(cassandra) } },
   }
+
   const id = { group: 'cassandra.datastax.com', kind: 'CassandraDatacenter', name: values.datacenterName }
   const object = buildChartObject(release, id, { spec })
+
   const skipped: SkippedInput[] = [
     ...skipUnknownKeys(cassandra, cassandraKeys, '`cassandra` in the K8ssandra chart'),
     ...skipUnknownKeys(datacenter, datacenterKeys, 'a datacenter in the K8ssandra chart'),
   ]
   if (second) skipped.push({ span: second.span, reason: 'The K8ssandra chart deploys only the first datacenter.' })
+
   // Each release needs a span of its own, even if several take the name from one file.
   const located = name && { ...name, span: createSpan(name.span.file, name.span.start, name.span.end) }
   return { objects: [{ ...object, name: located ?? object.name }], skipped }
@@ -107,12 +113,14 @@ function listInitContainers(cassandra: YamlNode | undefined): readonly ChartData
 
 function buildConfig(values: Values): ChartFields {
   const { cassandra, datacenter, datacenterName, isVersion3 } = values
+  // Authentication is on unless `auth.enabled` turns it off. `get` returns undefined for a value that is false.
   const auth = findManifestField(cassandra, 'auth', 'enabled')
   const hasAuth = !auth || get(cassandra, 'auth.enabled') !== undefined
   const cacheSettings = ['roles', 'permissions', 'credentials'].flatMap(cache => [
     [`${cache}_validity_in_ms`, findManifestField(cassandra, 'auth', 'cacheValidityPeriodMillis') ?? '3600000'],
     [`${cache}_update_interval_in_ms`, findManifestField(cassandra, 'auth', 'cacheUpdateIntervalMillis') ?? '3600000'],
   ])
+
   const backpressure = findManifestMapping(datacenter, 'client_backpressure')?.entries ?? []
   const settings = {
     num_tokens: get(datacenter, 'num_tokens') ?? (isVersion3 ? '256' : '16'),
@@ -124,12 +132,15 @@ function buildConfig(values: Values): ChartFields {
     ...Object.fromEntries(cacheSettings),
     ...Object.fromEntries(backpressure.map(({ key, value }) => [key.text, value])),
   }
+
   const heap = get(datacenter, 'heap') ?? get(cassandra, 'heap')
   const heapOptions = {
     initial_heap_size: get(heap, 'size'),
     max_heap_size: get(heap, 'size'),
     heap_size_young_generation: get(heap, 'newGenSize'),
   }
+
+  // With authentication, the chart replicates the system keyspaces to each node of the datacenter, up to five.
   const size = Number(readManifestString(datacenter, 'size')?.value ?? 1)
   const systemReplication = [
     `-Dcassandra.system_distributed_replication_dc_names=${datacenterName}`,
@@ -142,6 +153,7 @@ function buildConfig(values: Values): ChartFields {
       '-Dcassandra.allow_alter_rf_during_range_movement=true',
     ],
   }
+
   return isVersion3
     ? { 'cassandra-yaml': settings, 'jvm-options': { ...heapOptions, ...otherOptions } }
     : { 'cassandra-yaml': settings, 'jvm-server-options': heapOptions, 'jvm11-server-options': otherOptions }

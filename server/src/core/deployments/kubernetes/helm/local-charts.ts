@@ -34,6 +34,7 @@ export function expandLocalChart(
   const [valuesFile, requirements] = ['values.yaml', 'requirements.yaml'].map(name =>
     context.byPath.get(joinPath(folder, name)),
   )
+
   const skipped = [...given.skipped]
   const values = mergeValues([valuesFile && parseValues(valuesFile, skipped), given.values])
   const [metadata, ...others] = [chartFile, requirements].map(file => {
@@ -42,6 +43,7 @@ export function expandLocalChart(
     return document?.root
   })
   for (const file of [chartFile, valuesFile, requirements]) if (file) context.usedPaths.add(file.path)
+
   const installation = { ...given, values, skipped }
   const name = readManifestString(metadata, 'name')
   // A copy of a known chart. Its templates may have been edited, and are listed as not analyzed.
@@ -52,16 +54,23 @@ export function expandLocalChart(
     const version = readManifestString(metadata, 'version')
     return [{ ...installation, chart: { name, repository: 'bitnami', version, alias: parent.alias } }]
   }
+
   const dependencies = [metadata, ...others].flatMap(root => readKubernetesListField(root, 'dependencies'))
   return dependencies.flatMap(dependency => {
     const chart = readDependency(dependency)
     if (!chart || (skipped.length === 0 && !isEnabled(dependency, values))) return []
+
+    // A dependency gets the values under its alias or name, such as `cassandra:`. Where the top chart is read on its
+    // own, that key also serves as the location of the release.
     const key = chart.alias ?? chart.name.value
     const span =
       parent.charts.length === 0 && !given.overlays
         ? (findYamlEntry(values, key)?.key.span ?? chart.name.span)
         : given.span
     const subchart = { ...installation, span, values: findManifestMapping(values, key) }
+
+    // A dependency that is in the workspace may have dependencies of its own. Any other counts only if it is a
+    // database.
     const localPath = chart.repository.startsWith('file://')
       ? chart.repository.slice('file://'.length)
       : `charts/${chart.name.value}`

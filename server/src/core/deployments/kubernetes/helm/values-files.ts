@@ -66,16 +66,19 @@ export function readChartReleases(
       !context.usedPaths.has(path),
   )
   for (const { path } of overlays) context.usedPaths.add(path)
+
   const requirementsPath = joinPath(folder, 'requirements.yaml')
   // Only a chart that is the database, or depends on others, needs its values parsed.
   if (!context.byPath.get(requirementsPath) && !/dependencies|cassandra/.test(chartFile.text)) {
     for (const path of [chartFile.path, basePath]) if (context.byPath.get(path)) context.usedPaths.add(path)
     return []
   }
+
   const name = readManifestString(parseKubernetesYaml(chartFile).root, 'name')?.value ?? 'release'
   const defaults = createInstallation(name, [context.byPath.get(basePath) ?? chartFile])
   const base = expandLocalChart(chartFile, { ...defaults, values: undefined, skipped: [] }, context)
   const releases = overlays.flatMap(file => expandLocalChart(chartFile, createInstallation(name, [file]), context))
+
   const isUnchanged = (release: HelmRelease) =>
     release.skipped.length === 0 &&
     base.some(({ values, chart }) => values === release.values && chart.name.span === release.chart.name.span)
@@ -94,6 +97,7 @@ export function readStandaloneReleases(files: readonly SourceFile[], context: He
       return chart ? [[file, chart] as const] : []
     }),
   )
+
   const bases = [...charts].sort(([a], [b]) => a.path.length - b.path.length)
   return bases.flatMap(([base, chart]) => {
     if (context.usedPaths.has(base.path)) return []
@@ -103,6 +107,7 @@ export function readStandaloneReleases(files: readonly SourceFile[], context: He
         startsWithEnvironment(findOverlayName(file.path, base.path) ?? '') ||
         (/cassandra/i.test(base.path) && isInEnvironmentFolder(file.path, base.path)),
     )
+
     for (const { path } of [base, ...overlays]) context.usedPaths.add(path)
     const installations =
       overlays.length === 0

@@ -49,16 +49,19 @@ function build(
   const span = createSpan(file, 0, 0)
   throwIfOverLimit(inputLimits.kustomizeDepth, state.stack.push(kustomization), span)
   throwIfOverLimit(inputLimits.kustomizeBases, state.baseCount++, span)
+
   let objects = applyGenerators([...inherited, ...resources.flatMap(path => loadResource(path, state))], context)
   for (const path of components) objects = applyComponent(objects, path, state)
   state.objectCount += objects.length
   throwIfOverLimit(inputLimits.kustomizeObjects, state.objectCount, span)
+
   objects = applyPatches(applyPatches(objects, context, 'patchesStrategicMerge'), context, 'patches')
   objects = applyPatches(transformMetadata(objects, kustomization), context, 'patchesJson6902')
   objects = applyReplacements(
     objects.map(object => transformWorkload(object, kustomization)),
     context,
   )
+
   for (const unknown of skipUnknownKeys(root, kustomizationKeys, 'a kustomization')) {
     const key = getSpanText(unknown.span)
     const skipped = skipNodes(unknown.span, `Foretell does not apply the key \`${key}\` of a kustomization`)
@@ -67,6 +70,7 @@ function build(
     else objects = objects.map(object => markObjectUnknown(object, skipped))
   }
   state.skipped.push(...listFieldConfigurations(context), ...listDatabaseCharts(root))
+
   state.stack.pop()
   return objects.map(object => ({ ...object, file, overlays: [file.path, ...(object.overlays ?? [])] }))
 }

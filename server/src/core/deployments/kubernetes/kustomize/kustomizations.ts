@@ -32,6 +32,7 @@ export function buildKustomizations(sources: DeploymentSources, isRelevant = men
     file,
     ...[...resources.map(({ value }) => value), ...patchPaths].flatMap(path => byPath.get(path) ?? []),
   ]
+
   const users = new Map<Kustomization, Kustomization[]>()
   for (const kustomization of all) for (const base of listBases(kustomization)) addToGroup(users, base, kustomization)
   const mentioning = all.filter(kustomization => listFiles(kustomization).some(isRelevant))
@@ -40,6 +41,7 @@ export function buildKustomizations(sources: DeploymentSources, isRelevant = men
   const reached = findReachable(tops, listBases)
   // Kustomizations that only include each other have no top. Building one of them reports the cycle.
   const roots = [...tops, ...relevant.filter(kustomization => !reached.has(kustomization)).slice(0, 1)]
+
   const overlays = roots
     .filter(({ root }) => readManifestString(root, 'kind')?.value !== 'Component')
     .map(kustomization => {
@@ -49,6 +51,7 @@ export function buildKustomizations(sources: DeploymentSources, isRelevant = men
       const skipped = selectSkippedInput(overlay, listFiles(kustomization))
       return { ...overlay, path: kustomization.file.path, files, skipped }
     })
+
   return {
     objects: overlays.flatMap(({ objects }) => objects),
     overlays,
