@@ -2,9 +2,8 @@
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { getJvmFacts } from '../model/node/jvm-facts.ts'
-import type { Node } from '../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../model/node/node.ts'
 import { getBooleanSetting } from '../model/node/setting.ts'
-import { knownValue } from '../source/fact.ts'
 import type { Span } from '../source/span.ts'
 import type { ChangedCluster } from './comparison.ts'
 import { listOverriddenNodes } from './deployment/operator-changes.ts'
@@ -27,7 +26,7 @@ export function findDisabledBootstrap(node: Node): Span | undefined {
 export function listSkippedBootstraps(change: ChangedCluster): readonly SkippedBootstrap[] {
   return change.added.flatMap(node => {
     const span = listOverriddenNodes(change).has(node) ? undefined : findDisabledBootstrap(node)
-    const datacenter = knownValue(node.location.datacenter)
+    const datacenter = getNodeDatacenter(node)
     return span && datacenter !== undefined && mayHoldData(change.before, datacenter) ? { node, datacenter, span } : []
   })
 }

@@ -7,7 +7,7 @@ import { omitUndefined } from '../collections/omit-undefined.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { getClientEncryption, getInternodeEncryption } from '../model/node/encryption.ts'
 import { getJvmFacts } from '../model/node/jvm-facts.ts'
-import type { Node } from '../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../model/node/node.ts'
 import { getBooleanSetting, getClassSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
@@ -65,7 +65,7 @@ function listDatacenterCandidates({ before, after, added, removed }: ChangedClus
       .map(datacenter => createCandidate('add-datacenter', selectKeyspaces(datacenter))),
     ...[...oldNames]
       .filter(name =>
-        newNames.has(name) ? losesAllReplicas(name) : removed.some(node => getDatacenterName(node) === name),
+        newNames.has(name) ? losesAllReplicas(name) : removed.some(node => getNodeDatacenter(node) === name),
       )
       .map(datacenter => createCandidate('remove-datacenter', { datacenter })),
   ]
@@ -74,13 +74,11 @@ function listDatacenterCandidates({ before, after, added, removed }: ChangedClus
 const isJoining = ({ datacenters }: Cluster, name: string) =>
   datacenters.find(datacenter => datacenter.name === name)?.config?.state !== undefined
 
-const getDatacenterName = ({ location }: Node) => knownValue(location.datacenter) as string | undefined
-
 function listNewHosts(datacenter: string, nodes: readonly Node[]): readonly NewHost[] {
   return nodes.flatMap(node => {
     const address = knownValue(node.addresses.effectiveBroadcast)
     const rack = knownValue(node.location.rack)
-    if (getDatacenterName(node) !== datacenter || address === undefined) return []
+    if (getNodeDatacenter(node) !== datacenter || address === undefined) return []
     return [{ name: node.name, address, ...omitUndefined({ rack }) }]
   })
 }
@@ -94,9 +92,9 @@ function listNodeCandidates({
 }: ChangedCluster): readonly CandidateProcedure[] {
   const [oldNames, newNames] = [new Set(listDatacenterNames(before)), new Set(listDatacenterNames(after))]
   const grown = [...newNames].filter(
-    name => oldNames.has(name) && !isJoining(before, name) && added.some(node => getDatacenterName(node) === name),
+    name => oldNames.has(name) && !isJoining(before, name) && added.some(node => getNodeDatacenter(node) === name),
   )
-  const decommissioned = removed.filter(node => newNames.has(getDatacenterName(node) ?? ''))
+  const decommissioned = removed.filter(node => newNames.has(getNodeDatacenter(node) ?? ''))
   return [
     ...grown.map(datacenter => createCandidate('add-node', { datacenter, hosts: listNewHosts(datacenter, added) })),
     ...decommissioned

@@ -1,8 +1,9 @@
 /** Edits to the files of clients that move to another datacenter. */
+
 import type { Client } from '../model/client/client.ts'
 import { findContactNodes, getEquivalentHost } from '../model/client/contact-nodes.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { knownValue } from '../source/fact.ts'
+import { getNodeDatacenter } from '../model/node/node.ts'
 import { isRendered } from '../source/rendered-file.ts'
 import { createSpan, getSpanText } from '../source/span.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
@@ -41,7 +42,7 @@ function listContactPointEdits(cluster: Cluster, client: Client, { from, to }: C
   const candidates = targets.filter(node => !used.has(node))
   const moved = client.contactPoints.filter(point => {
     const nodes = findContactNodes(cluster.nodes, client, point)
-    const isInSource = nodes.length === 1 && knownValue(nodes[0]!.location.datacenter) === from
+    const isInSource = nodes.length === 1 && getNodeDatacenter(nodes[0]!) === from
     return isInSource && getSpanText(point.span).toLowerCase().startsWith(point.host)
   })
   return moved.flatMap(({ host, span }, index) => {

@@ -6,7 +6,7 @@
 import { formatYamlScalar } from '../format/escape.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { listInterfaceSources } from '../model/mesh/mesh-interfaces.ts'
-import { getNodeFilePaths, type Node } from '../model/node/node.ts'
+import { getNodeDatacenter, getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import { baseName, dirName } from '../source/source-file.ts'
 import { removeYamlKey, setYamlValue } from '../syntax/yaml/yaml-edits.ts'
@@ -80,7 +80,7 @@ export function draftNewNodeFiles(
  */
 export function getNewNodeFilePath(path: string, reference: Node, node: NewNode): string {
   const referenceName = reference.name.slice(reference.name.lastIndexOf('/') + 1)
-  const datacenter = knownValue(reference.location.datacenter)
+  const datacenter = getNodeDatacenter(reference)
   const folders = dirName(path)
     .split('/')
     .map(folder => {

@@ -8,7 +8,7 @@ import { code, joinSentences } from '../format/message-template.ts'
 import { formatIpAddress, type IpPrefix, parseIpPrefix } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import { formatNamedPeer, suggestPeerSection } from '../model/mesh/mesh-queries.ts'
-import type { Node } from '../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../model/node/node.ts'
 import { findPrivateKeyFile, getUsualKeyFile, hasInlineKey } from '../rules/shared/tunnel-reload.ts'
 import { knownValue } from '../source/fact.ts'
 import type { PlanFileDrafts } from './file-drafts.ts'
@@ -131,7 +131,7 @@ function buildInterfaceSection({ file, addresses }: MeshInterface, reference: No
   const start = file.interface.headers[0]!.start
   const referenceName = reference.name.slice(reference.name.lastIndexOf('/') + 1)
   const written = addresses.flatMap(({ entry }) => (entry ? [entry.text.replace(/\/\d+$/, '')] : []))
-  const datacenter = knownValue(reference.location.datacenter)
+  const datacenter = getNodeDatacenter(reference)
   const lines = text.slice(start, end).split('\n')
   // The comments at the end are about the first peer.
   return `${lines

@@ -5,8 +5,7 @@
 
 import { formatIpAddress, normalizeIpAddress } from '../ip/ip-network.ts'
 import { listInterfaceSources } from '../model/mesh/mesh-interfaces.ts'
-import type { Node } from '../model/node/node.ts'
-import { getNodeFilePaths } from '../model/node/node.ts'
+import { getNodeDatacenter, getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
 import { listEditableNodeFiles, type PlanFileDrafts, writeProjectConfig } from './file-drafts.ts'
 import type { PlanClusterState } from './procedure.ts'
@@ -30,13 +29,13 @@ export function removeFromSeedLists(drafts: PlanFileDrafts, state: PlanClusterSt
   const isLeavingNode = createNodeMatcher(leaving)
   const addresses = new Set(leaving.flatMap(listSeedNames))
   const isLeavingSeed = (seed: string) => addresses.has(normalizeIpAddress(seed) ?? seed)
-  const datacenters = new Set(leaving.map(({ location }) => knownValue(location.datacenter)))
+  const datacenters = new Set(leaving.map(getNodeDatacenter))
   writeSeeds(drafts, state, seeds => {
     const kept = seeds.filter(seed => !isLeavingSeed(seed))
     if (kept.length === seeds.length) return seeds
     const candidates = state.cluster.nodes.filter(
       node =>
-        datacenters.has(knownValue(node.location.datacenter)) &&
+        datacenters.has(getNodeDatacenter(node)) &&
         !isLeavingNode(node) &&
         !kept.some(seed => listSeedNames(node).includes(normalizeIpAddress(seed) ?? seed)),
     )

@@ -13,7 +13,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { formatDecimal, formatList, pluralize } from '../../format/text-format.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { getNumberSetting, getStringSetting } from '../../model/node/setting.ts'
 import { findWorstHourlyHintForecast } from '../../simulation/estimates/hint-forecast.ts'
 import { forecastReplacement } from '../../simulation/estimates/streaming-forecast.ts'
@@ -36,7 +36,7 @@ const describeTimeout: EffectDescriber = (value, node, cluster) => {
 const formatMinSeconds = (value: number) => formatEstimate({ value, unit: 's', relation: 'atLeast' })
 
 function findSlowestLink(node: Node, cluster: Cluster | undefined) {
-  const localDatacenter = knownValue(node.location.datacenter)
+  const localDatacenter = getNodeDatacenter(node)
   const links = (cluster?.config.links ?? []).flatMap(({ between, roundTripMillis }) => {
     const remote = between.find(name => name !== localDatacenter)
     return roundTripMillis && remote !== undefined && between.some(name => name === localDatacenter)
@@ -65,7 +65,7 @@ const createPaxosTimeoutDescriber =
  * Describes the load of one node and the time needed to stream it. Returns nothing if the project config gives no load.
  */
 const describeStreamLimit: EffectDescriber = (_value, node, cluster) => {
-  const datacenter = cluster?.datacenters.find(({ name }) => name === knownValue(node.location.datacenter))
+  const datacenter = cluster?.datacenters.find(({ name }) => name === getNodeDatacenter(node))
   const time = cluster && datacenter && forecastReplacement(cluster, datacenter)
   if (!time || time.limitedBy === 'nothing known') return []
   const duration = formatMinSeconds(time.minSeconds)
@@ -131,8 +131,7 @@ const effectDescribers: { readonly [newestName: string]: EffectDescriber } = {
     ]
   },
   compaction_throughput: (value, node, cluster) => {
-    const load = cluster?.datacenters.find(({ name }) => name === knownValue(node.location.datacenter))?.config
-      ?.loadBytes
+    const load = cluster?.datacenters.find(({ name }) => name === getNodeDatacenter(node))?.config?.loadBytes
     if (!load || value === 0) return []
     const duration = formatMinSeconds(load / value)
     const size = formatEstimate({ value: load, unit: 'B', relation: 'about' })
@@ -147,7 +146,7 @@ const effectDescribers: { readonly [newestName: string]: EffectDescriber } = {
   cas_contention_timeout: createPaxosTimeoutDescriber('cas_contention_timeout'),
   internode_tcp_connect_timeout: describeTimeout,
   inter_dc_stream_throughput_outbound: (value, node, cluster) => {
-    const localDatacenter = knownValue(node.location.datacenter)
+    const localDatacenter = getNodeDatacenter(node)
     const narrowestLink = cluster?.config.links
       .filter(
         ({ between, rateBitsPerSecond }) =>
@@ -184,7 +183,7 @@ function formatSeconds(value: number): string {
 const failuresPerCentury = 50
 
 function describeTokenCount(value: number, node: Node, cluster: Cluster | undefined): readonly string[] {
-  const datacenter = cluster?.datacenters.find(({ name }) => name === knownValue(node.location.datacenter))
+  const datacenter = cluster?.datacenters.find(({ name }) => name === getNodeDatacenter(node))
   if (!datacenter || value < 1) return []
   const nodes = datacenter.nodes.length
   const knownRf = cluster && findMaxReplicationFactor(cluster, datacenter)

@@ -4,12 +4,11 @@ import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { MachineConfig, NodeConfig, ProjectConfig } from '../../project-config/project-config.ts'
-import { knownValue } from '../../source/fact.ts'
 import type { ModelCaches } from '../model-caches.ts'
 import { createNode } from '../node/create-node.ts'
 import { resolveDraftVersion, type VersionOverride } from '../node/draft-version.ts'
 import { disambiguateNodeNames } from '../node/gather-nodes.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { listNodeInputs, type NodeDraft } from '../node/node-draft.ts'
 import { nameAfterContent } from '../node/unnamed-drafts.ts'
 import { findUnusedNodeFiles, type UnusedFile } from '../node/unused-files.ts'
@@ -39,7 +38,7 @@ const inheritMachine = memoize((outer: MachineConfig) => {
 
 /** Gives a node the memory and cores of its datacenter or of all nodes, unless foretell.yaml states its own. */
 export function applyMachineConfig(node: Node, project: ProjectConfig, caches: ModelCaches): Node {
-  const datacenter = project.datacenters.get(knownValue(node.location.datacenter) ?? '')
+  const datacenter = project.datacenters.get(getNodeDatacenter(node) ?? '')
   const config = inheritMachine(project)(datacenter ? inheritMachine(datacenter)(node.config) : node.config)
   return config === node.config ? node : getOrCreateNode({ ...node.draft, config }, node.version, caches)
 }

@@ -13,7 +13,7 @@ import { mayHaveExternalNodes } from '../cluster/further-nodes.ts'
 import type { PurposeLookup } from '../joins/file-purpose.ts'
 import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
 import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { ObservedCluster } from '../observed/observed.ts'
 import { type Client, describeClient, getApplicationKey } from './client.ts'
 import { isDevelopmentClient, mayBeDeployed, omitOtherEnvironments } from './client-gaps.ts'
@@ -34,7 +34,7 @@ const listKeyspaces = ({ schemas = [], saved }: CandidateCluster): readonly stri
 
 const listDatacenters = ({ schemas = [], nodes }: CandidateCluster): readonly string[] => [
   ...schemas.flatMap(listSchemaDatacenters),
-  ...nodes.flatMap(({ location }) => knownValue(location.datacenter) ?? []),
+  ...nodes.flatMap(node => getNodeDatacenter(node) ?? []),
 ]
 
 /**

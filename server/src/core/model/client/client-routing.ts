@@ -5,13 +5,13 @@ import { unique } from '../../collections/lists.ts'
 import { isGuessed } from '../../source/basis.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { Client, ExecutionProfile, LoadBalancing } from './client.ts'
 import { listContactNodes } from './contact-nodes.ts'
 
 /** Lists the datacenters of the nodes that a client's contact points name. */
 export function listContactDatacenters({ nodes }: Cluster, client: Client): readonly string[] {
-  return unique(listContactNodes(nodes, client).flatMap(({ location }) => knownValue(location.datacenter) ?? []))
+  return unique(listContactNodes(nodes, client).flatMap(node => getNodeDatacenter(node) ?? []))
 }
 
 /** Checks for round robin over all nodes. */

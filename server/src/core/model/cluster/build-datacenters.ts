@@ -3,12 +3,12 @@
 import { addToGroup } from '../../collections/group-by.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { DatacenterName, RackName } from '../names.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { Cluster, Datacenter, Rack } from './cluster.ts'
 
 export function buildDatacenters(
   cluster: Cluster,
-  locate = (node: Node): DatacenterName | undefined => knownValue(node.location.datacenter),
+  locate = (node: Node): DatacenterName | undefined => getNodeDatacenter(node),
 ): Datacenter[] {
   const byName = new Map<DatacenterName, Node[]>()
   for (const node of cluster.nodes) {

@@ -6,7 +6,7 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findPropertyEntry, type PropertiesFileEntry } from '../../syntax/properties/properties.ts'
 import { locationSourceBySnitch } from '../node/location.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 
 /** Returns the `dc` and `rack` lines of a node, if its snitch is known not to read them. */
 export function findIgnoredLocation(
@@ -24,7 +24,7 @@ export function findIgnoredLocation(
 export function isIgnoredDatacenterNamed(nodes: readonly Node[], files: readonly ParsedFile[]): boolean {
   const entries = nodes.flatMap(node => {
     const entry = findIgnoredLocation(node)?.dc
-    return entry && entry.value.trim() !== knownValue(node.location.datacenter) ? entry : []
+    return entry && entry.value.trim() !== getNodeDatacenter(node) ? entry : []
   })
   return [...groupBy(entries, ({ value }) => value.trim())].some(([name, own]) => {
     const origins = groupBy(

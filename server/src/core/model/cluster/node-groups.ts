@@ -4,7 +4,7 @@ import { addToGroup } from '../../collections/group-by.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isLoopbackOnlyNode } from '../node/loopback-seeds.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 
 /** A kind of value that only one node or group of a cluster can have. */
 export type ExclusiveClaimKind = 'endpoints' | 'services' | 'datacenters'
@@ -68,7 +68,7 @@ function createGroup(node: Node): CandidateClusterGroup {
     configuredCluster: node.config.cluster,
     endpoints: toSet(endpoint ?? node.broadcastHostName),
     services: toSet(service),
-    datacenters: toSet(knownValue(node.location.datacenter)?.toLowerCase()),
+    datacenters: toSet(getNodeDatacenter(node)?.toLowerCase()),
   }
 }
 

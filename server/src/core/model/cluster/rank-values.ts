@@ -4,7 +4,7 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { defaultRackdcText, getDefaultYamlFiles } from '../../catalog/default-config-files.ts'
 import type { SavedStateProperty } from '../../catalog/saved-state.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { getNodeSettingLoadErrors, getNodeStartupErrors } from '../node/settings-validation.ts'
 import { readObservedValues, type StoredValue, storedValueReaders } from '../node/stored-values.ts'
 import { groupNodesByValue, type NodeValueGroup, type NodeWithValue } from '../node/value-groups.ts'
@@ -105,7 +105,7 @@ type Judgment =
 /** Decides whether the other nodes prove that a stored value is wrong, and the new one right. */
 export const judgeCorrection = memoizeWithKey(judge, (cluster, { node, property, stored, value }) => [
   cluster,
-  JSON.stringify([property, knownValue(node.location.datacenter), stored, value]),
+  JSON.stringify([property, getNodeDatacenter(node), stored, value]),
 ])
 
 function judge(cluster: Cluster, { node, property, stored, value }: Correction): Judgment {

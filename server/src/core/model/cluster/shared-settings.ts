@@ -8,7 +8,7 @@ import type { BaseMembers } from '../members/base-members.ts'
 import { assignWireGuardByAddress } from '../mesh/wireguard-addresses.ts'
 import { createNameLookup, listCompanions, noteRival, shareFiles } from '../node/companion-owners.ts'
 import { completeDrafts } from '../node/gather-nodes.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { CompanionFile, ListedMember, NodeDraft } from '../node/node-draft.ts'
 import { addCompanionFile, createDraft, emptyNodeConfig } from '../node/node-draft.ts'
 import { namesPlace } from '../node/path-labels.ts'
@@ -38,7 +38,7 @@ export function listSupersededSettings(nodes: readonly Node[]): readonly Node[] 
   const hosts = nodes.filter(node => !shared.includes(node))
   const hasHosts = ({ location }: Node): boolean =>
     location.datacenter.kind !== 'known' ||
-    hosts.some(host => knownValue(host.location.datacenter) === knownValue(location.datacenter))
+    hosts.some(host => getNodeDatacenter(host) === knownValue(location.datacenter))
   return hosts.length > 1 ? shared.filter(hasHosts) : []
 }
 
@@ -56,7 +56,7 @@ export const listMemberDatacenters = (members: readonly Pick<ListedMember, 'data
  * copied `dc=east` is reported, and does not leave west without settings.
  */
 export function listServedDatacenters(node: Node, datacenters: readonly string[]): readonly string[] {
-  const own = datacenters.filter(name => name === knownValue(node.location.datacenter))
+  const own = datacenters.filter(name => name === getNodeDatacenter(node))
   const named = datacenters.filter(name => namesPlace(node.name, name))
   return named.length === 0 || named.includes(own[0]!) ? own : named
 }

@@ -3,12 +3,11 @@
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { formatIpAddress, getAddressWidth, isLoopback } from '../../ip/ip-network.ts'
-import { knownValue } from '../../source/fact.ts'
 import { redactMessage } from '../../source/redact-secrets.ts'
 import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { listMapDatacenters } from '../keyspace/map-replicas.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { Cluster } from './cluster.ts'
 import { fitsNodes, hasFurtherPeers } from './further-nodes.ts'
 import { findIntendedSeedName, getResolvedSeedMap, getSeedNodes } from './seed-map.ts'
@@ -107,7 +106,7 @@ function isTypo(cluster: Cluster, address: string, node: Node): boolean {
   const own = lists.get(node)!
   const named = getSeedNodes(own)
   return [...lists].some(([other, seeds]) => {
-    if (knownValue(other.location.datacenter) !== knownValue(node.location.datacenter)) return false
+    if (getNodeDatacenter(other) !== getNodeDatacenter(node)) return false
     if (seeds.length !== own.length || seeds.some(({ entry }) => entry.value.address === address)) return false
     const missing = seeds.filter(({ target }) => typeof target !== 'string' && !named.has(target))
     return (

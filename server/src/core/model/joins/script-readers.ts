@@ -4,7 +4,6 @@ import { lazy, memoize } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { type Basis, certain, type ForeignEvidence, foreign, likely, undecided } from '../../source/basis.ts'
-import { knownValue } from '../../source/fact.ts'
 import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
 import { getLanguageSigns } from '../../syntax/cql/detection.ts'
@@ -14,7 +13,7 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { listSchemaDatacenters } from '../keyspace/gather-keyspaces.ts'
 import { getCqlSchemaPath, listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
 import type { VersionOverride } from '../node/draft-version.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import {
   cassandra,
   type DeclaredDatabase,
@@ -177,7 +176,7 @@ const listSiblings = ({ file }: ParsedCql, { scripts }: Context): readonly Parse
  */
 function pointsToCassandra(script: ParsedCql, { nodes, scripts, databases }: Context): boolean {
   const names = listSchemaDatacenters(script).filter(name => name !== 'datacenter1')
-  const namesDatacenter = nodes.some(({ location }) => names.includes(knownValue(location.datacenter) ?? ''))
+  const namesDatacenter = nodes.some(node => names.includes(getNodeDatacenter(node) ?? ''))
   const creators = scripts.filter(other => listCreatedKeyspaces(other).length > 0)
   const isOnlySchema =
     nodes.length > 0 &&

@@ -14,7 +14,7 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlProperty, readReplication } from '../../validation/cql/replication-map.ts'
 import type { Client } from '../client/client.ts'
 import { getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { isOnlyObserved } from '../observed/cluster-membership.ts'
 import { listSchemaDatacenters } from './gather-keyspaces.ts'
 import { detectClusterEnvironment } from './possible-replication.ts'
@@ -52,7 +52,7 @@ export function profileClusterForSchemas(
   mayHaveOtherNodes: boolean,
 ): SchemaMatchCluster {
   const { nodes } = outline
-  const datacenters = nodes.map(node => knownValue(node.location.datacenter))
+  const datacenters = nodes.map(getNodeDatacenter)
   const namedEnvironment = detectClusterEnvironment(nodes)
   return {
     ...outline,

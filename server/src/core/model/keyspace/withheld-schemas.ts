@@ -6,12 +6,11 @@
 import { unique } from '../../collections/lists.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { listSyntaxErrors } from '../../deployments/deployment-paths.ts'
-import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { countCommonFolders } from '../cluster/gather-clusters.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { listSchemaDatacenters } from './gather-keyspaces.ts'
 import { namesCustomDatacenter } from './schema-fit.ts'
 
@@ -33,7 +32,7 @@ export function dropWithheldSchemas(
     getProximity(file.path, nodePaths) - getProximity(file.path, unreadablePaths)
   // Migrations build on each other, so the schemas that are equally close to both are kept or dropped together.
   const tied = files.filter((file): file is ParsedCql => file.kind === 'cql' && getLead(file) === 0)
-  const datacenters = new Set<string | undefined>(nodes.map(({ location }) => knownValue(location.datacenter)))
+  const datacenters = new Set<string | undefined>(nodes.map(getNodeDatacenter))
   const keepsTied =
     tied.some(namesCustomDatacenter) && tied.flatMap(listSchemaDatacenters).every(name => datacenters.has(name))
   return files.filter(file => file.kind !== 'cql' || getLead(file) >= (keepsTied ? 0 : 1))

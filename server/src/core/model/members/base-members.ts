@@ -5,10 +5,9 @@ import { knownValue } from '../../source/fact.ts'
 import { getSpanKey } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { isStatedNode } from '../cluster/cluster.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
 import { isOnlyListed } from '../node/node-draft.ts'
-import { getNodeDatacenter } from './match-stated-hosts.ts'
 
 export interface BaseMembers {
   /** The stated members that would take the place of a removed host, by `getMemberKey`. */

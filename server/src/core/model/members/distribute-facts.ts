@@ -10,10 +10,9 @@ import { findNearMiss } from '../../strings/closest-name.ts'
 import { statedClusterName } from '../cluster/cluster-name.ts'
 import { nameClusters } from '../cluster/name-clusters.ts'
 import { isSetupForDevelopers } from '../cluster/single-node.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { getDeclaringPath } from '../node/node-layout.ts'
 import { createHostLookup } from './host-lookup.ts'
-import { getNodeDatacenter } from './match-stated-hosts.ts'
 
 /** What foretell.yaml states about the members of one cluster. Each of the datacenters has `members`. */
 export interface StatedFacts extends Pick<ProjectConfig, 'datacenters' | 'nodes' | 'keyspaces'> {

@@ -14,7 +14,7 @@ import {
   listSettingsNodes,
   listSupersededSettings,
 } from '../cluster/shared-settings.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { ListedMember, NodeDraft } from '../node/node-draft.ts'
 import { getNodeDraftPath } from '../node/node-draft.ts'
 import { namesPlace } from '../node/path-labels.ts'
@@ -26,7 +26,6 @@ import type { ObservedNode } from '../observed/observed.ts'
 import { createObservedDrafts } from '../observed/observed-nodes.ts'
 import type { StatedFacts } from './distribute-facts.ts'
 import { distributeStatedFacts } from './distribute-facts.ts'
-import { getNodeDatacenter } from './match-stated-hosts.ts'
 import { listMappedDatacenters } from './place-names.ts'
 import type { StatedGroup } from './stated-members.ts'
 import { matchStatedMembers } from './stated-members.ts'

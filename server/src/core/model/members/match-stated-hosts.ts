@@ -9,7 +9,7 @@ import type { ProjectConfig, StatedMembers, StatedPlace } from '../../project-co
 import { knownValue } from '../../source/fact.ts'
 import type { Located } from '../../source/span.ts'
 import { located } from '../../source/span.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
 import type { HostLookup } from './host-lookup.ts'
 import type { StatedConflict } from './stated-outcome.ts'
@@ -30,7 +30,6 @@ interface Match {
   readonly others: readonly ListedMember[]
 }
 
-export const getNodeDatacenter = ({ location }: Node): string | undefined => knownValue(location.datacenter)
 const getRack = (node: Node | undefined): string | undefined => node && knownValue(node.location.rack)
 
 export function matchStatedHosts(

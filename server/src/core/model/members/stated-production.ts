@@ -10,8 +10,7 @@ import { fitClientToMaps, forgetLocalDatacenter } from '../client/undecided-data
 import { hasShownNodes } from '../cluster/cluster.ts'
 import { isSetupForDevelopers } from '../cluster/single-node.ts'
 import { listCreatedKeyspaces } from '../keyspace/schema-precedence.ts'
-import type { Node } from '../node/node.ts'
-import { getNodeDatacenter } from './match-stated-hosts.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 
 /** Returns the index of that cluster, if every other one is for developers, and otherwise -1. */
 export function findStatedProduction(groups: readonly (readonly Node[])[]): number {

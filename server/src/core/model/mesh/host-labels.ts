@@ -1,9 +1,8 @@
 /** What the name and the folders of a WireGuard host say about it: its datacenter, and whether it is a gateway. */
 
 import { keepBest, unique } from '../../collections/lists.ts'
-import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, getCommonFolder } from '../../source/source-file.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { countCommonFolders } from '../node/node-layout.ts'
 import type { MeshInterface } from './mesh.ts'
 import { getInterfaceHostAlias, getInventoryHost, isInHostFolder } from './mesh-interfaces.ts'
@@ -70,7 +69,7 @@ export function findNamedDatacenter(
 export function createNamingContext(nodes: readonly Node[]): NamingContext {
   const shared = getCommonFolder(nodes.map(({ span }) => span.file.path))
   return {
-    datacenters: unique(nodes.flatMap(({ location }) => knownValue(location.datacenter) ?? [])),
+    datacenters: unique(nodes.flatMap(node => getNodeDatacenter(node) ?? [])),
     sharedDepth: path => countCommonFolders(path, `${shared}/`),
   }
 }

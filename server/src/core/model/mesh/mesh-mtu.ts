@@ -15,7 +15,7 @@ import { keepBest, unique } from '../../collections/lists.ts'
 import { classifyIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isWgToolsAtLeast } from '../../validation/wireguard/wg-setconf.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { findInternodeAddress } from './forwarding-tables.ts'
 import { findAllowedRoute, getPeerHost } from './host-graph.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
@@ -51,7 +51,7 @@ const listHostDatacenters = memoizeWithKey(
         ? [other.node]
         : (indexNodesByGateway(mesh).get(mesh.standbys.get(other.interfaces[0]!)?.host ?? other) ?? [])
     const own = listNodes(host)
-    if (own.length > 0) return new Set(own.map(({ location }) => knownValue(location.datacenter)))
+    if (own.length > 0) return new Set(own.map(getNodeDatacenter))
     const spokes = unique(listSectionsFor(mesh, host).map(({ iface }) => iface.host))
     const forwards = (spoke: MeshHost): boolean =>
       spokes.some(
@@ -66,12 +66,7 @@ const listHostDatacenters = memoizeWithKey(
       const route = address && findAllowedRoute(spoke, address)
       return route !== undefined && getPeerHost(mesh, route.peer) === host
     }
-    return new Set(
-      spokes
-        .filter(forwards)
-        .flatMap(listNodes)
-        .map(({ location }) => knownValue(location.datacenter)),
-    )
+    return new Set(spokes.filter(forwards).flatMap(listNodes).map(getNodeDatacenter))
   },
   (mesh, host) => [mesh, host],
 )

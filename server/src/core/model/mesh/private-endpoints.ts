@@ -3,11 +3,11 @@
 import { memoize } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { classifyIpAddress, type IpAddress } from '../../ip/ip-network.ts'
-import { knownValue } from '../../source/fact.ts'
+import { getNodeDatacenter } from '../node/node.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 
 export function findInterfaceDatacenter({ node }: MeshInterface): string | undefined {
-  return node && knownValue(node.location.datacenter)
+  return node && getNodeDatacenter(node)
 }
 
 /**

@@ -4,8 +4,8 @@ import { type RouteDoubt, routeCodes } from '../../analysis/network/reachability
 import type { NodeRouteTable } from '../../analysis/network/route-table.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
-import { knownValue } from '../../source/fact.ts'
 import { compareNaturally } from '../../strings/compare-strings.ts'
+import { getNodeDatacenter } from '../node/node.ts'
 import { assessTunnel, findEndpointProblem } from './handshakes.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 import { findOversizedMtu } from './mesh-mtu.ts'
@@ -37,7 +37,7 @@ export function listRouteDoubts(
 function isOversized(mesh: Mesh, peer: MeshPeer, isOneDatacenter: boolean): boolean {
   const oversized = findOversizedMtu(mesh, peer)
   if (!oversized) return false
-  const [local, remote] = [peer.iface, peer.remote].map(end => end?.node && knownValue(end.node.location.datacenter))
+  const [local, remote] = [peer.iface, peer.remote].map(end => end?.node && getNodeDatacenter(end.node))
   return local === undefined || local !== remote || (isOneDatacenter && oversized.isConfigured)
 }
 

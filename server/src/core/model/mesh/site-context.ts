@@ -4,8 +4,7 @@ import { lazy, memoize } from '../../cache/memoize.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
 import type { IpAddress } from '../../ip/ip-network.ts'
 import { getAddressWidth, prefixContains } from '../../ip/ip-network.ts'
-import { knownValue } from '../../source/fact.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { countCommonFolders } from '../node/node-layout.ts'
 import { findInternodeAddress } from './forwarding-tables.ts'
 import {
@@ -54,7 +53,7 @@ export interface SiteContext {
 export function createSiteContext(mesh: Mesh, nodes: readonly Node[], former: FormerGateways | undefined): SiteContext {
   const members = nodes.flatMap((node): Member[] => {
     const address = findInternodeAddress(node)
-    return address ? [{ node, address, datacenter: knownValue(node.location.datacenter) }] : []
+    return address ? [{ node, address, datacenter: getNodeDatacenter(node) }] : []
   })
   const listDatacenters = (some: readonly Member[]) => unique(some.map(({ datacenter }) => datacenter))
   const getNaming = lazy(() => createNamingContext(nodes))

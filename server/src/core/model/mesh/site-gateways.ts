@@ -22,9 +22,8 @@ import {
 } from '../../ip/ip-network.ts'
 import type { Basis, Joined } from '../../source/basis.ts'
 import { certain, likely, onBasis, undecided } from '../../source/basis.ts'
-import { knownValue } from '../../source/fact.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import {
   type AllowedRoute,
   findAllowedRoute,
@@ -171,7 +170,7 @@ function chooseGateways(context: SiteContext, lan: Lan, lans: readonly Lan[]): C
     }
   }
   const hasNoSite = (host: MeshHost) =>
-    (!host.node || knownValue(host.node.location.datacenter) === datacenter) &&
+    (!host.node || getNodeDatacenter(host.node) === datacenter) &&
     !lans.some(other => other.datacenter !== datacenter && other.ends.includes(host))
   const isInFolder = (host: MeshHost) => datacenter !== undefined && findSite(host) === datacenter
   const hosts = listActiveHosts(mesh)
@@ -236,7 +235,7 @@ function isUnlistedGateway(
   const { members, isSummary, getTraffic, findSite } = context
   const route = routes.get(host)
   if (ends.includes(host) || !mayBeGateway(host) || (route && !isSummary(route))) return false
-  if (host.node && (ends.length > 0 || knownValue(host.node.location.datacenter) !== datacenter)) return false
+  if (host.node && (ends.length > 0 || getNodeDatacenter(host.node) !== datacenter)) return false
   const { nextHosts, datacenters } = getTraffic(host)
   if (nextHosts.size === 0) return false
   const routesAllOthers =

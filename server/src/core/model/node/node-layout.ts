@@ -10,7 +10,7 @@ import { listEnvironmentNames } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
-import type { Node } from './node.ts'
+import { getNodeDatacenter, type Node } from './node.ts'
 import { findHostInFileName, isGenericFolder } from './node-draft.ts'
 import { numberedLocationPattern } from './path-labels.ts'
 
@@ -115,7 +115,7 @@ function findVariants(segment: string): readonly string[] {
  * `us-east`.
  */
 export function isNamedAfterDatacenter(node: Node): boolean {
-  const datacenter = knownValue(node.location.datacenter)
+  const datacenter = getNodeDatacenter(node)
   if (datacenter === undefined) return false
   const parts = new Set(datacenter.toLowerCase().match(/[a-z]{2,99}\d{0,9}/g))
   parts.delete('dc')

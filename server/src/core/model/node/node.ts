@@ -8,7 +8,7 @@ import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import type { DeployedNode } from '../../deployments/deployment.ts'
 import type { NodeConfig } from '../../project-config/project-config.ts'
-import type { Fact } from '../../source/fact.ts'
+import { type Fact, knownValue } from '../../source/fact.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { ParsedEnvironmentScript, ParsedJvmOptions } from '../../syntax/jvm/jvm-options.ts'
@@ -118,6 +118,8 @@ export interface Node {
   /** The gathered files and declarations that the node was built from. */
   readonly draft: NodeDraft
 }
+
+export const getNodeDatacenter = ({ location }: Node): DatacenterName | undefined => knownValue(location.datacenter)
 
 /** Returns the paths of the files that the node starts with, including rendered files. */
 export function getNodeFilePaths({

@@ -13,7 +13,7 @@ import { listNodeHostNames } from '../cluster/seed-targets.ts'
 import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
 import { listMapDatacenters } from '../keyspace/map-replicas.ts'
 import { getSeedHost, hasReachableAddress, isLoopbackOnlyNode } from './loopback-seeds.ts'
-import type { Node } from './node.ts'
+import { getNodeDatacenter, type Node } from './node.ts'
 import { findHostInFileName, getHostFolder, isGenericFolder } from './node-draft.ts'
 import { createPositionLookup, getDeclaringPath, getNodeCassandraYamlPath, splitNameIntoWords } from './node-layout.ts'
 
@@ -168,9 +168,9 @@ function detectLoneFile(nodes: readonly Node[], files: readonly ParsedFile[]): D
     ...own,
     ...containers.flatMap(node => [...listNodeHostNames(node)]),
   ])
-  const datacenter = knownValue(lone.location.datacenter)
+  const datacenter = getNodeDatacenter(lone)
   const isMapped =
-    !containers.some(({ location }) => knownValue(location.datacenter) === datacenter) &&
+    !containers.some(node => getNodeDatacenter(node) === datacenter) &&
     files.some(
       parsed =>
         parsed.kind === 'cql' &&

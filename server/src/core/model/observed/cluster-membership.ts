@@ -3,9 +3,8 @@
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
-import { knownValue } from '../../source/fact.ts'
 import type { Cluster } from '../cluster/cluster.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
 import { isOnlyListed } from '../node/node-draft.ts'
 import type { ObservedNode } from './observed.ts'
@@ -35,7 +34,7 @@ export function listNonMembers(cluster: Cluster): readonly Node[] {
 
 /** Checks whether the output lacks the whole datacenter of a pod or container. */
 export function hasNotStarted(node: Node, members: readonly ObservedNode[]): boolean {
-  const name = getDatacenter(node)
+  const name = getNodeDatacenter(node)
   const isElsewhere = ({ datacenter }: ObservedNode): boolean => datacenter !== undefined && datacenter.value !== name
   return isDeployed(node) && name !== undefined && members.length > 0 && members.every(isElsewhere)
 }
@@ -81,8 +80,6 @@ function listUnidentified(declared: readonly Node[], members: readonly ObservedN
 
 const isDeployed = ({ deployed }: Node): boolean => deployed !== undefined
 
-const getDatacenter = ({ location }: Node): string | undefined => knownValue(location.datacenter)
-
 /**
  * Finds the datacenters in which unidentified nodes stand for members without files. A deployment declares all of
  * its nodes. Other files may be a sample, unless there is one for each member.
@@ -95,8 +92,8 @@ export function findUnpairedDatacenters(
   const unidentified = listUnidentified(declared, withoutFiles)
   // `describecluster` does not give the datacenter of a member, so its members stand for the whole deployment.
   if (members.size === 1 && members.has(undefined) && unidentified.length > 0 && unidentified.every(isDeployed))
-    return new Set([undefined, ...unidentified.map(getDatacenter)])
-  const datacenters = [...groupBy(unidentified, getDatacenter)].filter(([name, nodes]) => {
+    return new Set([undefined, ...unidentified.map(getNodeDatacenter)])
+  const datacenters = [...groupBy(unidentified, getNodeDatacenter)].filter(([name, nodes]) => {
     const count = name === undefined ? undefined : members.get(name)?.length
     return count === nodes.length || (count !== undefined && nodes.every(isDeployed))
   })
@@ -108,16 +105,16 @@ export function splitUnpairedMembers(all: readonly Node[]): Pick<Cluster, 'nodes
   const members = all.filter(isOnlyObserved).map(({ observed }) => observed!)
   const datacenters = members.length === 0 ? undefined : findUnpairedDatacenters(all, members)
   if (!datacenters?.size) return { nodes: all }
-  const isUnpaired = (node: Node) => isOnlyObserved(node) && datacenters.has(getDatacenter(node))
+  const isUnpaired = (node: Node) => isOnlyObserved(node) && datacenters.has(getNodeDatacenter(node))
   return { nodes: all.filter(node => !isUnpaired(node)), unpairedNodes: all.filter(isUnpaired) }
 }
 
 /** Lists the declared nodes that are among the cluster's unpaired members, in an unknown order. */
 export function listUnpairedDeclarations({ nodes, unpairedNodes = [] }: Cluster): readonly Node[] {
-  const datacenters = new Set(unpairedNodes.map(getDatacenter))
+  const datacenters = new Set(unpairedNodes.map(getNodeDatacenter))
   const members = unpairedNodes.flatMap(({ observed }) => observed ?? [])
   return listUnidentified(nodes, members).filter(
-    node => datacenters.has(getDatacenter(node)) || datacenters.has(undefined),
+    node => datacenters.has(getNodeDatacenter(node)) || datacenters.has(undefined),
   )
 }
 
@@ -134,8 +131,8 @@ export interface MemberCount {
 export function compareMemberCounts(cluster: Cluster): readonly MemberCount[] {
   const unpaired = listUnpairedDeclarations(cluster)
   if (!cluster.observed?.hasAllMembers || unpaired.some(({ deployment }) => deployment?.isScaled)) return []
-  return [...groupBy(cluster.unpairedNodes ?? [], getDatacenter)].flatMap(([datacenter, members]) => {
-    const declared = unpaired.filter(node => datacenter === undefined || getDatacenter(node) === datacenter)
+  return [...groupBy(cluster.unpairedNodes ?? [], getNodeDatacenter)].flatMap(([datacenter, members]) => {
+    const declared = unpaired.filter(node => datacenter === undefined || getNodeDatacenter(node) === datacenter)
     const down = members.filter(({ observed }) => observed?.state === 'down')
     const upCount = members.filter(({ observed }) => observed?.state === 'up' && observed.mode === 'normal').length
     const leftovers = upCount === declared.length && upCount + down.length === members.length ? down : []

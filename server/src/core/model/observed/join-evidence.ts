@@ -9,7 +9,7 @@ import { detectEnvironment } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isInFolder } from '../../source/source-file.ts'
 import { defaultClusterName } from '../cluster/cluster-name.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { getDeclaringPath } from '../node/node-layout.ts'
 import { findUnpairedDatacenters, hasNotStarted, lacksAddress } from './cluster-membership.ts'
 import { listNodeKeys, toHostKey } from './identity-keys.ts'
@@ -107,17 +107,16 @@ function findDescribedMembers(
   members: readonly ObservedNode[],
   isDistinctive: boolean,
 ): readonly ObservedNode[] {
-  const getDatacenter = ({ location }: Node): string | undefined => knownValue(location.datacenter)
   const datacenters = findUnpairedDatacenters(declared, members)
   const started = declared.filter(node => !hasNotStarted(node, members))
   const external = new Set<string | undefined>(declared.flatMap(node => node.deployment?.otherDatacenters ?? []))
   const own = members.filter(({ datacenter }) => !external.has(datacenter?.value))
   const areComparable = declared.some(node => node.knownAddresses.length > 0) && !members.every(lacksAddress)
-  if (areComparable || started.some(node => !datacenters.has(getDatacenter(node)))) return []
+  if (areComparable || started.some(node => !datacenters.has(getNodeDatacenter(node)))) return []
   const described = own.length === 0 ? members : members.filter(({ datacenter }) => datacenters.has(datacenter?.value))
   const sortNames = (names: readonly (string | undefined)[]) => names.toSorted().join('\n')
   const hasSameLayout =
-    sortNames(declared.slice(0, started.length).map(getDatacenter)) ===
+    sortNames(declared.slice(0, started.length).map(getNodeDatacenter)) ===
     sortNames(own.map(node => node.datacenter?.value))
   return isDistinctive || hasSameLayout ? described : []
 }

@@ -3,7 +3,7 @@
  * the output must already be known to describe the same cluster.
  */
 import { knownValue } from '../../source/fact.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { findUnpairedDatacenters, lacksAddress } from './cluster-membership.ts'
 import { findAddressKeyInName, indexByUniqueKey, toHostKey } from './identity-keys.ts'
 import type { MergedOutputs } from './merge-outputs.ts'
@@ -49,7 +49,7 @@ export function pairResolvedNames(
   if (members.size === 0 || ![...members].every(lacksAddress)) return matches
   const unmatched = declared.filter(node => !matches.has(node))
   const datacenters = findUnpairedDatacenters(unmatched, [...members])
-  const candidates = new Set(unmatched.filter(({ location }) => datacenters.has(knownValue(location.datacenter))))
+  const candidates = new Set(unmatched.filter(node => datacenters.has(getNodeDatacenter(node))))
   const mayBeMember = ({ knownAddresses }: Node) =>
     knownAddresses.some(address => unmatchedAddresses.size === 0 || unmatchedAddresses.has(address))
   const pairs = new Map(matches)

@@ -1,12 +1,11 @@
 /** Decides whether a scheduled repair fails each time it runs in a cluster. */
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { countNodesByDatacenter } from '../keyspace/keyspace-validation.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { findJobNodes } from './job-nodes.ts'
 import type { RepairRejection } from './repair-command.ts'
 import type { RepairJob } from './repair-job.ts'
@@ -30,7 +29,7 @@ export function findRepairFailure(job: RepairJob, cluster: Cluster): RepairFailu
   )
   if (newer && nodes.length > 0) return { kind: 'newer-option', ...newer }
   const datacenters = typeof command.datacenters === 'object' ? command.datacenters : []
-  const isOmitted = ({ location }: Node) => !datacenters.includes(knownValue(location.datacenter) ?? datacenters[0]!)
+  const isOmitted = (node: Node) => !datacenters.includes(getNodeDatacenter(node) ?? datacenters[0]!)
   if (datacenters.length > 0 && nodes === targets && nodes.every(isOmitted)) return { kind: 'local-datacenter-omitted' }
   const name = datacenters.find(other => countNodesByDatacenter(cluster)?.has(other) === false)
   return name !== undefined && nodes.length > 0 ? { kind: 'unknown-datacenter', name } : findMisspelling(job, cluster)

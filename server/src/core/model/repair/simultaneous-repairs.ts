@@ -5,7 +5,7 @@ import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { getReplicationFactors } from '../keyspace/replication-factors.ts'
-import type { Node } from '../node/node.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { findJobNodes } from './job-nodes.ts'
 import type { RepairCommand } from './repair-command.ts'
 import { getCronTimes, selectJobs } from './repair-schedule.ts'
@@ -49,7 +49,7 @@ export function findSimultaneousRepairs(
   return undefined
 }
 
-const getDatacenter = ({ node }: RepairStart) => knownValue(node.location.datacenter)
+const getDatacenter = ({ node }: RepairStart) => getNodeDatacenter(node)
 
 /** Groups the repairs by their data: a keyspace, its tables, and with `-local` or `-dc`, a datacenter. */
 function listCollisions(cluster: Cluster, together: readonly RepairStart[]): readonly (readonly RepairStart[])[] {

@@ -4,7 +4,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { changeValue, type EditDescription, toLines } from '../edit-description.ts'
 import { formatNodes } from '../name-lists.ts'
@@ -16,7 +16,7 @@ import { findSettingLocation, findVariable } from './setting-locations.ts'
 type Description = Omit<EditDescription, 'isManual'>
 type Addition = Extract<PendingEdit, { kind: 'add' }>
 
-const getDatacenter = ({ location }: Node) => knownValue(location.datacenter) ?? ''
+const getDatacenter = (node: Node) => getNodeDatacenter(node) ?? ''
 const getRack = ({ location }: Node) => knownValue(location.rack) ?? ''
 const isOperatorPod = (node: Node) => ['k8ssandra', 'cass-operator'].includes(getNodePlatform(node))
 const countInDatacenter = ({ nodes }: Cluster, node: Node) =>

@@ -4,9 +4,8 @@ import { err, ok, type Result } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
-import { knownValue } from '../../source/fact.ts'
 import {
   describeRepairAfterDowntime,
   pauseRepairsAction,
@@ -97,7 +96,7 @@ const createRestartStep = ({ label, nodes }: NodeSelection, isFirst: boolean): P
   preconditions: state =>
     nodes.length === 1
       ? [buildOutagePrecondition(state, `node ${nodes[0]!.name}`, [`node:${nodes[0]!.name}`])]
-      : listRestartPreconditions(state, knownValue(nodes[0]!.location.datacenter)),
+      : listRestartPreconditions(state, getNodeDatacenter(nodes[0]!)),
   actions(state) {
     const batches = listRestartBatches(state, nodes)
     const retry = describeFailedStart(state, batches[0]![0]!)

@@ -6,10 +6,9 @@ import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { adviseOnSavedState } from '../../simulation/recovery/down-node-advice.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
-import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { locateSchemaChange } from './schema-change-locations.ts'
 
@@ -77,7 +76,7 @@ function describeReplicationChange(cluster: Cluster, keyspace: Keyspace | undefi
   const replication = keyspace && getRingReplication(keyspace)
   const kept = replication && listReplicaDatacenters(cluster, replication)
   // This is how a lost datacenter is given up, so its nodes may not come back.
-  const givesUpNodes = kept && down.every(({ location }) => !kept.includes(knownValue(location.datacenter) ?? kept[0]!))
+  const givesUpNodes = kept && down.every(node => !kept.includes(getNodeDatacenter(node) ?? kept[0]!))
   const rejects = cluster.version.candidates.some(series => isSince(series, '4.0') && !isSince(series, '6.0'))
   if (givesUpNodes && !rejects) return undefined
   return {

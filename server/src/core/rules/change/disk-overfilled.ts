@@ -8,7 +8,7 @@ import { type DiskForecast, type DiskVerdict, describeDiskUse, forecastPeakUse }
 import { findEditedSize } from '../../changes/list-changes.ts'
 import { joinParagraphs } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
-import { knownValue } from '../../source/fact.ts'
+import { getNodeDatacenter } from '../../model/node/node.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule, type FindingEffect } from '../rule.ts'
 
@@ -138,7 +138,7 @@ function describeAlternative({ added, removed }: ChangedCluster, { node }: DiskF
 
 function locateCause(change: ChangedCluster, { node, datacenter }: DiskForecast): Span {
   const [raised] = listRaisedKeyspaces(change)
-  const local = change.removed.find(({ location }) => knownValue(location.datacenter) === datacenter.name)
+  const local = change.removed.find(node => getNodeDatacenter(node) === datacenter.name)
   if (!local && raised) return raised.after.replication.span
   const cause = local ?? (change.added.includes(node) ? node : (change.removed[0] ?? change.added[0]!))
   return findEditedSize(change, cause) ?? cause.span

@@ -3,6 +3,7 @@
 import { text } from '../../format/text.ts'
 import { formatSeedAddress, getResolvedSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
+import { getNodeDatacenter } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -53,7 +54,7 @@ rack=r1
   *check({ before: cluster, after, added }) {
     const existingDatacenters = new Set(cluster.datacenters.map(({ name }) => name as string))
     for (const node of added) {
-      const datacenter = knownValue(node.location.datacenter)
+      const datacenter = getNodeDatacenter(node)
       const seedList = getResolvedSeedMap(after).editableLists.get(node)
       if (
         !seedList ||

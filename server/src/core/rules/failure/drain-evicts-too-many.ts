@@ -6,7 +6,7 @@ import { sumBy, unique } from '../../collections/lists.ts'
 import type { DisruptionBudget } from '../../deployments/runtime-facts.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { assessRequest } from '../../simulation/assessment/assess-request.ts'
 import { createNodeFailure } from '../../simulation/scenario/cluster-projection.ts'
 import { asGiven } from '../../simulation/scenario/prepare-cluster.ts'
@@ -135,7 +135,7 @@ function adviseOnLimit({ deployed }: Node): string {
 /** A drain may evict any of the nodes, so it suffices that the worst choice is not certain to be survived. */
 function canDrainBreak(cluster: Cluster, nodes: readonly Node[], request: TolerantRequest): boolean {
   const { level, client, toleratedNodes } = request
-  const isLocal = (node: Node) => knownValue(node.location.datacenter) === client
+  const isLocal = (node: Node) => getNodeDatacenter(node) === client
   const choices = isLocalLevel(level) ? [nodes.filter(isLocal)] : [nodes.filter(isLocal), nodes]
   return choices.map(chooseEvictions).some(evicted => {
     if (evicted.length <= toleratedNodes) return false

@@ -3,7 +3,7 @@
 import { parseKubernetesQuantity } from '../../deployments/kubernetes/quantities.ts'
 import { getHeap } from '../../model/node/heap.ts'
 import { getJvmFacts, parseJvmSize } from '../../model/node/jvm-facts.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
@@ -28,9 +28,9 @@ export const hasConcurrentCollector = (node: Node): boolean =>
 
 /** Prefers the size that most other nodes of the datacenter have, so that the node does not differ from them. */
 function chooseHeapBytes(node: Node, clusterNodes: readonly Node[], memory: number): number {
-  const datacenter = knownValue(node.location.datacenter)
+  const datacenter = getNodeDatacenter(node)
   const sizes = clusterNodes
-    .filter(other => other !== node && knownValue(other.location.datacenter) === datacenter)
+    .filter(other => other !== node && getNodeDatacenter(other) === datacenter)
     .flatMap(other => knownValue(getHeap(other).maxBytes) ?? [])
     .filter(bytes => bytes <= Math.min(maxCompressedHeapBytes, memory / 2))
   return Number(findMostFrequent(sizes.map(String)) ?? findAdvisedHeapBytes(node, memory))

@@ -3,8 +3,8 @@
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatBytes } from '../../format/text-format.ts'
+import { getNodeDatacenter } from '../../model/node/node.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
-import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
 /** A size-tiered compaction that is due can explain less than this. */
@@ -51,7 +51,7 @@ UN  10.20.1.13  260 GiB  16      100.0%            ...      r3
   *check(datacenter) {
     const rows = listObservedNodes(datacenter.cluster).flatMap(node => {
       const { record } = node.observed?.views.find(view => view.record.loadBytes !== undefined) ?? {}
-      const isPeer = record?.mode === 'normal' && knownValue(node.location.datacenter) === datacenter.name
+      const isPeer = record?.mode === 'normal' && getNodeDatacenter(node) === datacenter.name
       return isPeer ? { node, record, load: record.loadBytes! } : []
     })
     const hasOwnership = rows.every(({ record }) => record.ownership?.value)

@@ -4,8 +4,8 @@ import { sumBy } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatPercent } from '../../format/percent.ts'
 import { text } from '../../format/text.ts'
+import { getNodeDatacenter } from '../../model/node/node.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
-import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
 /** Random tokens alone cause smaller differences in most clusters. */
@@ -75,9 +75,7 @@ UN  10.20.1.12  16 GiB  4       32.0%             ...      r1
 UN  10.20.1.13  16 GiB  4       32.0%             ...      r1
 `,
   *check(datacenter) {
-    const nodes = listObservedNodes(datacenter.cluster).filter(
-      ({ location }) => knownValue(location.datacenter) === datacenter.name,
-    )
+    const nodes = listObservedNodes(datacenter.cluster).filter(node => getNodeDatacenter(node) === datacenter.name)
     const output = nodes[0]?.observed?.views.find(
       view => view.output.isOwnershipEffective && view.record.ownership,
     )?.output

@@ -11,7 +11,7 @@ import {
   isInTunnelNetwork,
   ownsOrRoutesAddress,
 } from '../../model/mesh/mesh-queries.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -81,7 +81,7 @@ rpc_address: 10.20.1.12
       .map(node => ({
         node,
         interfaces: getNodeInterfaces(mesh, node),
-        datacenter: knownValue(node.location.datacenter),
+        datacenter: getNodeDatacenter(node),
       }))
       .filter(({ interfaces }) => interfaces.length > 0)
     const endpoints = new Map(

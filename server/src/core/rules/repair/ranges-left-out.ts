@@ -4,7 +4,7 @@ import { sumBy } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { listAutoRepairIntervals } from '../../model/repair/auto-repair.ts'
 import { findRepairFailure } from '../../model/repair/job-failures.ts'
 import { findJobNodes } from '../../model/repair/job-nodes.ts'
@@ -150,7 +150,7 @@ function describeMissingNodes(jobs: readonly RepairJob[], cluster: Cluster, keys
 /** A range is left out if none of its replicas runs a repair, which is when a read at ONE fails without the others. */
 function describeMissingRanges({ span }: RepairJob, keyspace: Keyspace, covered: ReadonlySet<Node>): Violation | false {
   const cluster = keyspace.cluster!
-  const client = knownValue([...covered][0]!.location.datacenter)
+  const client = getNodeDatacenter([...covered][0]!)
   if (client === undefined || countReplicas(keyspace) < 2) return false
   const [request] = selectKeyspaceRequests(keyspace, {
     levels: ['ONE'],

@@ -4,7 +4,7 @@ import { joinParagraphs, joinSentences, numberedList } from '../../format/messag
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -136,12 +136,12 @@ interface EncryptionConflict {
 
 function findConflicts(nodes: readonly Node[], tlsOnlyNodes: readonly Node[]): readonly EncryptionConflict[] {
   if (tlsOnlyNodes.length === 0) return []
-  const byDatacenter = groupFirstTwo(tlsOnlyNodes, findDatacenterName)
+  const byDatacenter = groupFirstTwo(tlsOnlyNodes, getNodeDatacenter)
   const byRack = groupFirstTwo(tlsOnlyNodes, findRackKey)
   /** The TLS-only nodes that a node sends plaintext to, by its internode_encryption mode. */
   const receiversByMode: { readonly [mode: string]: (node: Node) => readonly Node[] | undefined } = {
     none: () => tlsOnlyNodes.slice(0, 2),
-    dc: node => byDatacenter.get(findDatacenterName(node)),
+    dc: node => byDatacenter.get(getNodeDatacenter(node)),
     rack: node => byRack.get(findRackKey(node)),
   }
   return nodes.flatMap(node => {
@@ -152,8 +152,6 @@ function findConflicts(nodes: readonly Node[], tlsOnlyNodes: readonly Node[]): r
   })
 }
 
-const findDatacenterName = (node: Node): string | undefined => knownValue(node.location.datacenter)
-
 /** Checks for mode `all` without `optional`. The `optional` setting does not exist before 4.0. */
 function acceptsOnlyTls(node: Node): boolean {
   if (knownValue(getInternodeEncryption(node)) !== 'all') return false
@@ -161,7 +159,7 @@ function acceptsOnlyTls(node: Node): boolean {
 }
 
 function findRackKey(node: Node): string | undefined {
-  const datacenter = knownValue(node.location.datacenter)
+  const datacenter = getNodeDatacenter(node)
   const rack = knownValue(node.location.rack)
   return datacenter === undefined || rack === undefined ? undefined : `${datacenter}/${rack}`
 }

@@ -9,7 +9,7 @@ import { hasSeveralDatacenters, listDistinctDatacenters } from '../../model/clus
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { areOnOneMachine, hasOverlayAddress } from '../../model/node/exposure.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { getRawNodeSetting } from '../../model/node/setting.ts'
 import { groupByTopologyFile } from '../../model/node/topology-agreement.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
@@ -91,16 +91,14 @@ server_encryption_options:
 
     // Only traffic between datacenters is reported, so nodes without encryption must be in at least two of them.
     const plaintextDatacenters = new Set(
-      isOneSite
-        ? listDistinctDatacenters(cluster)
-        : plaintextNodes.flatMap(node => knownValue(node.location.datacenter) ?? []),
+      isOneSite ? listDistinctDatacenters(cluster) : plaintextNodes.flatMap(node => getNodeDatacenter(node) ?? []),
     )
     if (plaintextDatacenters.size < 2) return
 
     const exposedNodes = findExposedSenders(cluster, plaintextNodes)
     const [first, ...rest] = listSpansByFile(exposedNodes, node => findFactSpan(getInternodeEncryption(node)))
     if (!first) return
-    const findExample = (name: string) => exposedNodes.find(node => knownValue(node.location.datacenter) === name)
+    const findExample = (name: string) => exposedNodes.find(node => getNodeDatacenter(node) === name)
     const examples = isOneSite
       ? exposedNodes.slice(0, 2)
       : [...plaintextDatacenters].flatMap(name => findExample(name) ?? []).slice(0, 2)

@@ -6,9 +6,9 @@ import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
-import { type Fact, knownValue } from '../../source/fact.ts'
+import type { Fact } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLoopback } from '../shared/supersessions.ts'
@@ -100,7 +100,7 @@ function listDisabledBootstraps(cluster: Cluster): readonly SettingLocation[] {
   for (const node of cluster.nodes) {
     const setting = getAutoBootstrap(node)
     if (setting.kind !== 'known' || !setting.span || setting.value) continue
-    if (newDatacenters.has(knownValue(node.location.datacenter) ?? '') || mayBeOwnSeed(cluster, node)) continue
+    if (newDatacenters.has(getNodeDatacenter(node) ?? '') || mayBeOwnSeed(cluster, node)) continue
     const existing = locations.find(location => location.span.file === setting.span!.file)
     if (existing) existing.nodes.push(node)
     else locations.push({ span: setting.span, nodes: [node] })

@@ -14,6 +14,7 @@ import {
   rewriteSeedLists,
 } from '../../model/cluster/seed-map.ts'
 import { findTopologyEntry, parseTopologyLocation } from '../../model/node/location.ts'
+import { getNodeDatacenter } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Violation } from '../rule.ts'
@@ -92,7 +93,7 @@ function* checkSample(cluster: Cluster): Generator<Violation> {
   if (!seeds || seeds.length >= sites.length) return
 
   const places: readonly (string | undefined)[] = seeds.map(({ target }) =>
-    typeof target === 'string' ? undefined : knownValue(target.location.datacenter),
+    typeof target === 'string' ? undefined : getNodeDatacenter(target),
   )
   const others = sites.filter(name => !places.includes(name))
   yield {
@@ -120,7 +121,7 @@ function* checkDatacenter(datacenter: Datacenter): Generator<Violation> {
   // One seed that is local, or whose datacenter is unknown and so may be local, ends the check.
   const seedDatacenters = new Set<string>()
   for (const seed of seeds) {
-    const seedDatacenter = knownValue(seed.location.datacenter)
+    const seedDatacenter = getNodeDatacenter(seed)
     if (seedDatacenter === undefined || seedDatacenter === name) return
     seedDatacenters.add(seedDatacenter)
   }

@@ -11,7 +11,7 @@ import { getResolvedSeedMap, rewriteSeedLists } from '../../model/cluster/seed-m
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findSeedsScalar } from '../../model/node/identity-settings.ts'
 import { broadcastsLoopback, hasOnlyLoopbackSeeds } from '../../model/node/loopback-seeds.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { findYamlEntry, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
@@ -197,9 +197,8 @@ function reportDefaultSeed(cluster: Cluster, nodes: readonly Node[]): Violation 
 
 /** A node must not stay a seed in a datacenter that has others, or it would join without its data. */
 function sharesDatacenters(group: readonly Node[], main: readonly Node[]): boolean {
-  const getDatacenter = ({ location }: Node) => knownValue(location.datacenter)
-  const datacenters = new Set(main.map(getDatacenter))
-  return group.every(node => datacenters.has(getDatacenter(node)))
+  const datacenters = new Set(main.map(getNodeDatacenter))
+  return group.every(node => datacenters.has(getNodeDatacenter(node)))
 }
 
 function buildAdoptionFix(group: readonly Node[], main: readonly Node[]): readonly Fix[] {

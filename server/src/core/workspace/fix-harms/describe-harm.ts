@@ -11,7 +11,7 @@ import { judgeCorrection } from '../../model/cluster/rank-values.ts'
 import { isOwnSeed } from '../../model/cluster/seed-map.ts'
 import { findMigrationName } from '../../model/keyspace/migration-name.ts'
 import { describeResidency } from '../../model/keyspace/residency.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import type { StoredProperty } from '../../model/node/stored-values.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
 import { describeChecksumUpdate } from '../../rules/shared/migration-tools.ts'
@@ -21,7 +21,6 @@ import {
   type FreshStart,
   undecidedAdvice,
 } from '../../simulation/recovery/fresh-start-advice.ts'
-import { knownValue } from '../../source/fact.ts'
 
 export interface HarmWording {
   /** What the edit does, to follow "this". */
@@ -154,8 +153,7 @@ function adviseOnStoredValue(
   const judgment = judgeCorrection(cluster, { node: nodes[0]!, property, stored, value })
   // Starting over with a value that no other node has would move the node out of its cluster or its datacenter.
   if (judgment.kind !== 'proven') return judgment.kind === 'undecided' ? undecidedAdvice : 'keep that'
-  const alike =
-    property === 'datacenter' ? cluster.nodes.filter(({ location }) => knownValue(location.datacenter) === stored) : []
+  const alike = property === 'datacenter' ? cluster.nodes.filter(node => getNodeDatacenter(node) === stored) : []
   return adviseOnFreshStart(cluster, nodes, {
     place: placesByProperty[property],
     witness: judgment.witness,
