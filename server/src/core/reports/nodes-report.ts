@@ -31,8 +31,11 @@ import type { CqlReplication, CqlReplicationFactor } from '../validation/cql/rep
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { type ReportedMesh, toReportedMesh } from './mesh/mesh-hosts-report.ts'
 
-/** The values of `form` in the JSON, for a node without a deployment. */
-const publicForms = { files: 'files', topology: 'topology', foretell: 'foretell', 'saved-output': 'snapshot' }
+/** Returns the value of `form` in the JSON, which calls saved output `snapshot`. */
+function getPublicForm(node: Node): string {
+  const form = node.deployment?.kind ?? findListSource(node) ?? 'files'
+  return form === 'saved-output' ? 'snapshot' : form
+}
 
 export interface ReportedUnknownFact {
   readonly unknown: string
@@ -220,7 +223,7 @@ function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[
     rack: toReportedFact(location.rack),
     ...(node.zone.kind !== 'absent' && { zone: toReportedFact(node.zone) }),
     ...getStateField(node),
-    form: node.deployment?.kind ?? publicForms[findListSource(node) ?? 'files'],
+    form: getPublicForm(node),
     ...(standsForSeveral(node, cluster.nodes) && { shared: true }),
     ...(observed && {
       observed: {

@@ -30,22 +30,26 @@ export function listRestartErrors(
   cluster: Cluster,
   names: readonly string[],
 ): readonly StartupFinding[] {
-  const stopped = listStoppedNodes(cluster, names)
+  return listErrorsOf(snapshot, listStoppedNodes(cluster, names))
+}
+
+function listErrorsOf(snapshot: Snapshot, stopped: ReadonlySet<Node>): readonly StartupFinding[] {
   return snapshot.startupFindings
     .map(error => ({ ...error, nodes: error.nodes.filter(node => stopped.has(node)) }))
     .filter(({ nodes }) => nodes.length > 0)
 }
 
-/** The same for the nodes that some failure targets take down. The rules run only if there are such nodes. */
+/** Lists the startup errors of the nodes that some failure targets take down. The rules run only if there are any. */
 export function* checkLostNodes(
   snapshot: Snapshot,
   { subject, targets }: { readonly subject: AssessedCluster; readonly targets: readonly string[] },
 ): Task<readonly StartupFinding[]> {
   const { cluster } = subject.scenario
   const { nodes } = parseFailure(targets, getClusterAnalysisInput(cluster)).named
-  if (listStoppedNodes(cluster, nodes).size === 0 || !hasKnownNodes(cluster)) return []
+  const stopped = listStoppedNodes(cluster, nodes)
+  if (stopped.size === 0 || !hasKnownNodes(cluster)) return []
   yield* snapshot.check()
-  return listRestartErrors(snapshot, cluster, nodes)
+  return listErrorsOf(snapshot, stopped)
 }
 
 /** Returns one text for all the errors, or none if there are no errors. */

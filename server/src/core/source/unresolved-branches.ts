@@ -2,7 +2,8 @@
  * Finds the template conditions and loops that remain in a rendered file because they could not be evaluated.
  *
  * The text in their branches may or may not be in the deployed file. Templates themselves are not covered: all their
- * branches are unresolved, and the rules for templates allow for that.
+ * branches are unresolved, and the rules for templates allow for that, with `isInTemplateBranch`. That test cannot
+ * replace this one: without a template suffix it skips a tag in a comment, such as `# {% if x %}`, which Jinja runs.
  */
 
 import { memoize } from '../cache/memoize.ts'

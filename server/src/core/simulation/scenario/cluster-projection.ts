@@ -145,7 +145,7 @@ export const getClusterAnalysisInput: (cluster: Cluster) => ClusterAnalysisInput
   const described = getPreparation(cluster).hasAssumedNodes ? [] : nodes
   // Only reports read these, and a search for remedies projects hundreds of clusters.
   const getAssuming = lazy(() => listAssumptions(described, findJoiningNodes(cluster), keyspaces))
-  const getUnknown = lazy(() => [...listMissingFacts(cluster, described), ...missing])
+  const getUnknown = lazy(() => [...listUnknownNodeFacts(cluster, described), ...missing])
   return {
     ...getAnalysisInput(cluster),
     nodes,
@@ -182,7 +182,7 @@ function projectRing(
 }
 
 /** Lists the facts about nodes that the files should state but do not. */
-function listMissingFacts(cluster: Cluster, nodes: readonly Node[]): readonly MissingFact[] {
+function listUnknownNodeFacts(cluster: Cluster, nodes: readonly Node[]): readonly MissingFact[] {
   const isUnknown = (fact: Fact<unknown>) => fact.kind !== 'known'
   const why = cluster.observed
     ? 'the saved nodetool output may not list every node'

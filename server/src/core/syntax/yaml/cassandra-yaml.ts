@@ -23,7 +23,7 @@ const identifyingSettings = ['cluster_name', 'listen_address', 'listen_interface
 const nodeDefiningSettings = ['cluster_name', 'seed_provider', 'data_file_directories', 'commitlog_sync', 'partitioner']
 
 /** The settings that have no default in any version. */
-const requiredSettings = ['commitlog_sync', 'partitioner']
+const settingsWithoutDefault = ['commitlog_sync', 'partitioner']
 
 export const hasStandardName = ({ path }: SourceFile): boolean =>
   /^cassandra\.ya?ml$/i.test(baseName(stripTemplateSuffix(path)))
@@ -82,7 +82,7 @@ function parseUncached(file: SourceFile): ParsedCassandraYaml {
   const rootProblems = checkRootIsMapping(file, root, problems)
   const isFragment = isFragmentFile(file, mapping)
   // Even when rendered, the template would lack required settings, so the rest of the configuration must be elsewhere.
-  const isPartial = template && !isWholeFile(file) && requiredSettings.some(key => !findYamlEntry(mapping, key))
+  const isPartial = template && !isWholeFile(file) && settingsWithoutDefault.some(key => !findYamlEntry(mapping, key))
 
   return {
     kind: 'cassandra-yaml',
