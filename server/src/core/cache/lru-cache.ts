@@ -1,4 +1,9 @@
-/** A least recently used (LRU) cache that is bounded by the total size of its entries, and a memoizer based on it. */
+/**
+ * A least recently used (LRU) cache that is bounded by the total size of its entries, and a memoizer based on it.
+ *
+ * Do not key a `WeakMap` by a value from this cache: V8 moves the map's values to the old generation even when their
+ * keys are dead.
+ */
 
 interface Entry<K, V> {
   readonly key: K

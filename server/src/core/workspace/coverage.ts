@@ -1,4 +1,11 @@
-/** Collects everything in a workspace that may affect a cluster or a mesh, but was not analyzed. */
+/**
+ * Collects everything in a workspace that may affect a cluster or a mesh, but was not analyzed.
+ *
+ * A reader returns what it could not interpret beside what it read. Deployment readers have tables of the keys that
+ * they model or can ignore, and any other key is an entry. `change-review/coverage` does the same for edited lines.
+ * `formatAllClear` takes the result, so that no clean check hides a gap. This holds for every file that shows a sign of
+ * Cassandra or WireGuard in its name or at its start, and docs/limits.md says where the search ends.
+ */
 
 import { memoize } from '../cache/memoize.ts'
 import { allVersionSeries } from '../catalog/versions/version-series.ts'

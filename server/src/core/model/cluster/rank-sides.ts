@@ -4,6 +4,8 @@
  *
  * Among valid values, the evidence is, strongest first: the value in saved output, a majority of three to one,
  * membership of the saved ring, being the only seed of the others, a smaller majority, and an edited value.
+ *
+ * A tie gets no advice to delete data. That advice comes from `simulation/recovery/fresh-start-advice.ts`.
  */
 
 import { memoize } from '../../cache/memoize.ts'

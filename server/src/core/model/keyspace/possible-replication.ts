@@ -3,6 +3,8 @@
  * `add_ohio.cql` and `expand_to_lyon.cql` may have run last.
  * An ALTER in a rollback has not run, and one that is new in a `diff` runs last. One may have run if it is in source
  * code, has a placeholder for its keyspace, or is in a script that its tool skips or that is named like a cleanup.
+ *
+ * With several maps, the keyspace's own replication is unknown. Code that can try each calls `listPossibleKeyspaces`.
  */
 
 import { groupBy } from '../../collections/group-by.ts'

@@ -4,6 +4,8 @@
  *
  * `assessRequest` decides on each failure. Cut sets and replica counts only spare it work, and prove what holds for
  * any tokens or any further nodes.
+ *
+ * A caller that asks for less, or is more cautious, passes a named option of `ToleranceOptions`.
  */
 
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'

@@ -1,4 +1,4 @@
-/** Parser for foretell.yaml. The model interprets its keys. */
+/** Parser for foretell.yaml. `project-config` interprets its keys. */
 import { memoize } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { findMergeConflict } from '../merge-conflict.ts'

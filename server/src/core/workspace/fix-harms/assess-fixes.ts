@@ -1,6 +1,9 @@
 /**
  * Decides what each fix can harm once it is deployed, from what its edits change. It sees the edits as the rules write
  * them, before they are mapped to templates and manifests. `state-harms.ts` puts the result into words.
+ *
+ * A fix with a harm is never safe for `--fix`. Its title gets a condition, such as "only if the keyspace is not
+ * deployed yet", or the fix is withdrawn. No rule words such a condition itself.
  */
 
 import { lazy, memoize } from '../../cache/memoize.ts'

@@ -4,6 +4,8 @@
  * One line of a template, an anchor or a group variable reaches many nodes, and may feed other settings too. So each
  * proposal is tried: the deployments are rendered again, and every file must either stay as it is or change exactly as
  * a fix of the same rule asks. A fix without such a proposal is not offered.
+ *
+ * `workspace/translate-fixes.ts` does the same for the other formats of WireGuard.
  */
 
 import { lazy, memoize } from '../../cache/memoize.ts'
