@@ -37,6 +37,7 @@ import { describeUnknownFacts } from '../scenario-lines.ts'
 import { buildKeyspaceAnswers, type KeyspaceAnswer } from './keyspace-answers.ts'
 import type { RingAnswer } from './ring-answer.ts'
 import { listServiceAnswers, type ServiceAnswer } from './service-answers.ts'
+import { buildTimelinePhases, type TimelinePhase } from './timeline-phases.ts'
 import type { TrialAnswer } from './trial-answer.ts'
 import type { TriedRemedy } from './what-if-question.ts'
 
@@ -69,6 +70,10 @@ export interface WhatIfAnswer
   /** The keyspace that decides the verdict is first. Empty for a WireGuard mesh without Cassandra. */
   readonly keyspaces: readonly KeyspaceAnswer[]
   readonly advice: readonly OutageAdvice[]
+  /** In order of time. With nothing down, those of any one node. Empty if no timeline applies. */
+  readonly phases: readonly TimelinePhase[]
+  /** Why a phase is missing, or all of them. */
+  readonly phasesNote?: string
   readonly assumptions: readonly string[]
   /** The lines for foretell.yaml that would decide an unknown result, or replace the assumptions of another. */
   readonly missing?: FactBlock & { readonly facts: readonly UnstatedFact[] }
@@ -172,6 +177,7 @@ export function buildClusterAnswer(
     numbers,
     links,
     advice: listOutageAdvice(page),
+    ...buildTimelinePhases(page),
     ...(missing && { missing: { ...missing, facts: page.missing.facts.filter(({ assumed }) => !assumed) } }),
     assumptions: [
       // The header of the page says where the nodes come from.
@@ -250,6 +256,7 @@ export function buildMeshAnswer(failure: MeshFailureReport, lose: readonly strin
     numbers: [],
     links: [],
     advice: [],
+    phases: [],
     assumptions: assuming,
   }
 }

@@ -57,16 +57,28 @@ export function buildFailureTimeline(
   const settings = getOutageSettings(cluster, failure, keyspaces)
   const summary = summarizeFailure(topology, network, failure)
   const partition = getPartitionState(simulated, failure)
+
   const isConvicted = summary.kind !== 'way' || partition.hasSides
-  const entries = listFailureTimelineEvents(settings, until)
-    .filter(({ event, after }) => Number.isFinite(after) && (event !== 'convicted' || isConvicted))
-    .map(moment => ({ after: moment.after, event: moment.event, text: describeEvent(moment, settings, summary) }))
+  const entries = listSettingEvents(settings, summary, until).filter(
+    ({ event }) => event !== 'convicted' || isConvicted,
+  )
   const text = `${describeSilentNodes(partition)}. Requests that need the other end time out until it is connected again`
   const silence = partition.silentNodes.length > 0 ? [{ after: 0, event: 'stays-up', text } as const] : []
   const heartbeats = listHeartbeatEvents(cluster, failure, keyspaces).filter(({ after }) => after <= (until ?? after))
   return [...silence, ...entries, ...heartbeats, ...listHintEvents({ cluster, failure, settings }, until)]
     .map(entry => ({ ...entry, after: Math.round(entry.after * 10) / 10 }))
     .sort((a, b) => a.after - b.after)
+}
+
+/** Lists the events that follow from the settings alone. Their times are not rounded. */
+export function listSettingEvents(
+  settings: OutageSettings,
+  down: FailureSummary,
+  until?: number,
+): readonly ReportedTimelineEntry[] {
+  return listFailureTimelineEvents(settings, until)
+    .filter(({ after }) => Number.isFinite(after))
+    .map(moment => ({ after: moment.after, event: moment.event, text: describeEvent(moment, settings, down) }))
 }
 
 interface OutageContext {

@@ -21,7 +21,13 @@ import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { findJoiningNodes } from '../scenario/joining-nodes.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { AssessedCluster } from '../verdict/assess-failure.ts'
-import { adviseOnDownNodes, findGraceSeconds, hasOnlySingleReplicas, toArgument } from './down-node-advice.ts'
+import {
+  adviseOnDownNodes,
+  type DownNodeAdvice,
+  findGraceSeconds,
+  hasOnlySingleReplicas,
+  toArgument,
+} from './down-node-advice.ts'
 import { getOutageSettings, type OutageSettings } from './failure-timeline.ts'
 import {
   describeConflicts,
@@ -33,7 +39,7 @@ import {
 
 type RecoverySubject = Pick<AssessedCluster, 'scenario' | 'selection' | 'expected'>
 
-interface Outage {
+export interface Outage {
   readonly scenario: Scenario
   readonly failure: Failure
   readonly down: FailureSummary
@@ -94,7 +100,7 @@ export function summarizeRecovery(
 }
 
 /** A node that has not joined has no data to repair or replace. */
-function omitJoiningNodes({ cluster }: Scenario, failure: Failure): Failure {
+export function omitJoiningNodes({ cluster }: Scenario, failure: Failure): Failure {
   const { nodes } = getClusterAnalysisInput(cluster)
   const hosts = [...failure.hosts].filter(host => !findJoiningNodes(cluster).nodes.has(nodes[host]!))
   return hosts.length === failure.hosts.size ? failure : { ...failure, hosts: new Set(hosts) }
@@ -108,23 +114,23 @@ function describeRepairNeed({ down, downNodes, hintSeconds, settings }: Outage):
   return joinSentences(msg`After more than ${window}${crash}, ${needs}.`, describeTablesWithoutGrace(settings))
 }
 
-const clusterDownText = 'Nothing is written while every node is down, so a clean restart needs no repair.'
+export const clusterDownText = 'Nothing is written while every node is down, so a clean restart needs no repair.'
 
-const noRepairText = 'With RF 1, there is nothing to repair.'
+export const noRepairText = 'With RF 1, there is nothing to repair.'
 
-const needsNoRepair = ({ scenario, failure, down }: Outage): boolean =>
+export const needsNoRepair = ({ scenario, failure, down }: Outage): boolean =>
   down.kind !== 'way' && hasOnlySingleReplicas(scenario) && adviseOnDownNodes(scenario, failure).copies === 'only-here'
 
-const isClusterDown = ({ downNodes, scenario }: Outage): boolean =>
+export const isClusterDown = ({ downNodes, scenario }: Outage): boolean =>
   downNodes.length === getClusterAnalysisInput(scenario.cluster).nodes.length
 
-function describeTablesWithoutGrace({ tables = [], noHintsReason }: OutageSettings): string | false {
+export function describeTablesWithoutGrace({ tables = [], noHintsReason }: OutageSettings): string | false {
   const withoutGrace = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds === 0)
   if (withoutGrace.length === 0 || noHintsReason !== undefined) return false
   return msg`Repair [table|tables] ${withoutGrace} after any outage, because gc_grace_seconds is 0.`
 }
 
-function buildOutage(
+export function buildOutage(
   scenario: Scenario,
   failure: Failure,
   keyspaces: readonly string[] | undefined,
@@ -181,31 +187,43 @@ function adviseAnyDuration(outage: Outage): readonly string[] {
 }
 
 function adviseDuration(outage: Outage, seconds: number): readonly string[] {
-  const { down, hintSeconds, graceSeconds } = outage
-  if (seconds >= graceSeconds) return adviseAfterGrace(outage)
-  const deadline = `Finish the repair ${describeDeadline(outage)}, or deleted data can come back.`
-  if (seconds > hintSeconds)
-    return [`${describeMissingHints(outage)}, so this outage needs a repair. ${describeRepair(outage)}`, deadline]
+  if (seconds >= outage.graceSeconds) return adviseAfterGrace(outage)
+  if (seconds > outage.hintSeconds)
+    return [
+      `${describeMissingHints(outage)}, so this outage needs a repair. ${describeRepair(outage)}`,
+      describeRepairDeadline(outage),
+    ]
+
   const crash = describeCrash(outage.downNodes)
-  const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
-  const stale =
-    down.kind === 'way' ? 'each side misses the writes of the other' : `${formatList(down.names)} can return stale data`
+  const window = formatDuration(Math.round(outage.hintSeconds) * 1000, 'rounded')
   return [
     joinSentences(
       `Hints are stored for ${window}, so ${crash ? 'after a clean shutdown ' : ''}no repair is needed.`,
-      `Until the hints are delivered, ${stale}.`,
-      down.kind === 'datacenter' && 'Clients should return only after that.',
-      lostHintsText,
+      ...listHintLimits(outage),
     ),
     ...(crash ? [crash] : []),
   ]
 }
 
+/** Lists what holds even though hints cover the outage. */
+export function listHintLimits({ down }: Outage): readonly string[] {
+  const stale =
+    down.kind === 'way' ? 'each side misses the writes of the other' : `${formatList(down.names)} can return stale data`
+  return [
+    `Until the hints are delivered, ${stale}.`,
+    ...(down.kind === 'datacenter' ? ['Clients should return only after that.'] : []),
+    lostHintsText,
+  ]
+}
+
+export const describeRepairDeadline = (outage: Outage): string =>
+  `Finish the repair ${describeDeadline(outage)}, or deleted data can come back.`
+
 /**
  * Advises a repair after a crash. With periodic sync a node acknowledges a write before it is on disk, so no
  * coordinator stores a hint for it.
  */
-function describeCrash(nodes: readonly Node[]): string | false {
+export function describeCrash(nodes: readonly Node[]): string | false {
   const periodic = nodes.filter(
     node => (knownValue(getStringSetting(node, 'commitlog_sync')) ?? 'periodic') === 'periodic',
   )
@@ -216,7 +234,7 @@ function describeCrash(nodes: readonly Node[]): string | false {
   return `After a crash or power loss, repair anyway, because ${writes} may not be on disk (commitlog_sync: periodic).`
 }
 
-function describeMissingHints({ settings, hintSeconds, isHintStorageFull }: Outage): string {
+export function describeMissingHints({ settings, hintSeconds, isHintStorageFull }: Outage): string {
   if (settings.noHintsReason !== undefined)
     return `${settings.hintsEnabled ? 'Some writes get no hints' : 'No hints are stored'} (${settings.noHintsReason})`
   const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
@@ -229,7 +247,7 @@ function describeMissingHints({ settings, hintSeconds, isHintStorageFull }: Outa
 const describeDeadline = ({ graceSeconds }: Outage): string =>
   `within ${formatDuration(graceSeconds * 1000, 'rounded')} of the start of the outage (gc_grace_seconds)`
 
-function describeRepair({ down, downNodes, partition: { cutNodes } }: Outage): string {
+export function describeRepair({ down, downNodes, partition: { cutNodes } }: Outage): string {
   const run = 'Run `nodetool repair --full` on'
   if (down.kind === 'way')
     return `${run} ${cutNodes.length > 0 && cutNodes.length <= 5 ? formatList(cutNodes, 5) : 'each node of both sides'}, one at a time.`
@@ -240,32 +258,51 @@ function describeRepair({ down, downNodes, partition: { cutNodes } }: Outage): s
   return `${run} ${targets}${order}${clients}.`
 }
 
+/** What is left to do once tombstones may have been purged. */
+type LateAction = 'reconnect' | 'keep-apart' | 'keep-data' | 'rebuild' | 'replace'
+
+export function chooseLateAction({ down, partition }: Outage, { copies }: DownNodeAdvice): LateAction {
+  if (down.kind === 'way') return partition.hasSides ? 'keep-apart' : 'reconnect'
+  if (copies === 'only-here') return 'keep-data'
+  return down.kind === 'datacenter' ? 'rebuild' : 'replace'
+}
+
+export const lateAdvice = {
+  reconnect: 'Restore the connection and run a repair.',
+  expectDeleted: 'Expect some deleted data to come back.',
+  keepApart: 'Do not reconnect the two sides as they are',
+  copyOut:
+    'Writes that only one side has must be copied out before you remove that side and add it again with empty nodes.',
+  keepDisks: 'Keep the disks until you have checked that every keyspace has replicas elsewhere.',
+} as const
+
 function adviseAfterGrace(outage: Outage): readonly string[] {
   const { scenario, down, downNodes } = outage
-  const names = formatList(down.names)
-  if (down.kind === 'way' && !outage.partition.hasSides)
-    return ['Restore the connection and run a repair. Expect some deleted data to come back.']
-  if (down.kind === 'way')
-    return [
-      'Do not reconnect the two sides as they are, because deleted data can come back.',
-      'Writes that only one side has must be copied out before you remove that side and add it again with empty nodes.',
-    ]
-  const { copies, keyspacesAtRisk, fallback } = adviseOnDownNodes(scenario, outage.failure)
-  if (copies === 'only-here') return [describeRestartWithOldData(outage, keyspacesAtRisk), `${fallback}.`]
-  return [
-    joinSentences(
-      `Do not restart ${names} with the old data, because deleted data can come back.`,
-      copies === 'unverified' && 'Keep the disks until you have checked that every keyspace has replicas elsewhere.',
-    ),
-    down.kind === 'datacenter' ? describeRebuild(outage) : describeReplacement(scenario.cluster, downNodes),
-  ]
+  const advice = adviseOnDownNodes(scenario, outage.failure)
+  const warning = joinSentences(
+    `Do not restart ${formatList(down.names)} with the old data, because deleted data can come back.`,
+    advice.copies === 'unverified' && lateAdvice.keepDisks,
+  )
+
+  switch (chooseLateAction(outage, advice)) {
+    case 'reconnect':
+      return [joinSentences(lateAdvice.reconnect, lateAdvice.expectDeleted)]
+    case 'keep-apart':
+      return [`${lateAdvice.keepApart}, because deleted data can come back.`, lateAdvice.copyOut]
+    case 'keep-data':
+      return [describeRestartWithOldData(outage, advice.keyspacesAtRisk), `${advice.fallback}.`]
+    case 'rebuild':
+      return [warning, describeRebuild(outage)]
+    case 'replace':
+      return [warning, describeReplacement(scenario.cluster, downNodes)]
+  }
 }
 
 /**
  * Only the keyspaces at risk need their old files. The others can start empty if whole datacenters are down, because
  * local reads elsewhere never reach those replicas.
  */
-function describeRestartWithOldData({ scenario, down }: Outage, atRisk: readonly string[]): string {
+export function describeRestartWithOldData({ scenario, down }: Outage, atRisk: readonly string[]): string {
   const { cluster, assumedKeyspaces } = scenario
   const copied = cluster.keyspaces.flatMap(keyspace => {
     const replication = getRingReplication(keyspace)
@@ -275,7 +312,7 @@ function describeRestartWithOldData({ scenario, down }: Outage, atRisk: readonly
     return isAffected && !atRisk.includes(name) ? name : []
   })
   if (down.kind !== 'datacenter' || copied.length === 0)
-    return 'Restart with the old data and run a repair. Expect some deleted data to come back.'
+    return `Restart with the old data and run a repair. ${lateAdvice.expectDeleted}`
   return joinSentences(
     `Before the start, move the data folders of ${copied.length === 1 ? 'keyspace' : 'keyspaces'}`,
     `${formatList(copied, copied.length)} off those nodes, because other datacenters have current copies.`,
@@ -284,7 +321,7 @@ function describeRestartWithOldData({ scenario, down }: Outage, atRisk: readonly
   )
 }
 
-function describeRebuild({ scenario: { cluster }, down, downNodes }: Outage): string {
+export function describeRebuild({ scenario: { cluster }, down, downNodes }: Outage): string {
   const { joiningDatacenters } = getClusterAnalysisInput(cluster).simulated
   const datacenterLists = cluster.keyspaces
     .flatMap(keyspace => getRingReplication(keyspace) ?? [])
@@ -317,13 +354,12 @@ function describeRebuild({ scenario: { cluster }, down, downNodes }: Outage): st
  * Describes how to replace nodes. StorageService.prepareForReplacement rejects a node that is in its own seed list,
  * because seeds do not bootstrap.
  */
-function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
+export function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
   const subject = nodes.length === 1 ? getShownName(nodes[0]!) : 'the nodes one at a time'
-  const form = nodes[0]!.deployment?.kind
-  if (form === 'k8ssandra' || form === 'cass-operator')
+  if (isReplacedByOperator(nodes[0]!))
     return `Have the operator replace ${subject} (a CassandraTask with \`command: replacenode\`), then run a repair.`
-  const allSeeds = new Set([...getResolvedSeedMap(cluster).allLists.values()].flatMap(list => [...getSeedNodes(list)]))
-  const seeds = nodes.filter(node => allSeeds.has(node))
+
+  const seeds = selectSeeds(cluster, nodes)
   const addresses = nodes.map(node => knownValue(node.addresses.effectiveBroadcast))
   const isSingle = nodes.length === 1
   const flag = `\`-Dcassandra.replace_address_first_boot=${(isSingle && addresses[0]) || 'ADDRESS'}\``
@@ -339,10 +375,19 @@ function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
       msg`First remove ${seeds} from the seed lists, because a replacement node that is a seed will not start.`,
     `Replace ${subject} with an empty node started with ${flag}, then run a repair.`,
     !(isSingle && addresses[0]) && `ADDRESS is ${address}.`,
-    getKnowledge(cluster).hosts === 'files' &&
-      !isSketch(cluster) &&
-      !nodes[0]!.isAssumed &&
+    hasReplacementPlan(cluster, nodes[0]!) &&
       `For the steps, run \`foretell plan replace-node --node ${toArgument(nodes[0]!.name)}\`.`,
     'To continue with fewer nodes, use the `remove-node` plan instead.',
   )
+}
+
+const isReplacedByOperator = ({ deployment }: Node): boolean =>
+  deployment?.kind === 'k8ssandra' || deployment?.kind === 'cass-operator'
+
+export const hasReplacementPlan = (cluster: Cluster, node: Node): boolean =>
+  getKnowledge(cluster).hosts === 'files' && !isSketch(cluster) && !node.isAssumed && !isReplacedByOperator(node)
+
+export function selectSeeds(cluster: Cluster, nodes: readonly Node[]): readonly Node[] {
+  const seeds = new Set([...getResolvedSeedMap(cluster).allLists.values()].flatMap(list => [...getSeedNodes(list)]))
+  return nodes.filter(node => seeds.has(node))
 }
