@@ -174,7 +174,9 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
     (params: unknown): ClusterMapsResponse =>
       withWorkspace<ClusterMapsResponse>('cluster maps', params, { clusters: [] }, session => {
         const snapshot = getRequestedSnapshot(session, params)
-        return snapshot.ok ? handleClusterMaps(snapshot.value, params) : { clusters: [], problem: snapshot.error }
+        return snapshot.ok
+          ? handleClusterMaps(snapshot.value, params, session.main.toUri)
+          : { clusters: [], problem: snapshot.error }
       }),
   )
 
@@ -277,7 +279,15 @@ async function applyMigration(
   return applied ? response : { ...response, problem: 'The editor did not apply the changes.' }
 }
 
-function handleClusterMaps(snapshot: Snapshot, params: unknown): ClusterMapsResponse {
+function handleClusterMaps(
+  snapshot: Snapshot,
+  params: unknown,
+  toUri: (path: string) => string | undefined,
+): ClusterMapsResponse {
   const layouts = listProductionLayouts(snapshot)
-  return { clusters: buildWhatIfMaps(snapshot, parseWhatIfParams(params)), ...(layouts.length > 0 && { layouts }) }
+  const clusters = buildWhatIfMaps(snapshot, parseWhatIfParams(params)).map(map => {
+    const brokenTunnels = map.brokenTunnels?.map(tunnel => ({ ...tunnel, uri: toUri(tunnel.file) }))
+    return brokenTunnels ? { ...map, brokenTunnels } : map
+  })
+  return { clusters, ...(layouts.length > 0 && { layouts }) }
 }

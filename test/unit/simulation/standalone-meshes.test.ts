@@ -169,7 +169,15 @@ test('the map, the tree and the saved page have the hosts', () => {
     ['Hosts', ['laptop', 'nas']],
     ['Only known as peers', ['phone']],
   ])
-  expect(map!.links[0]).toEqual({ between: ['Hubs', 'Hosts'], count: 2, tunnels: ['hub/laptop', 'hub/nas'] })
+  expect(map!.links[0]).toEqual({
+    between: ['Hubs', 'Hosts'],
+    count: 2,
+    tunnels: ['hub/laptop', 'hub/nas'],
+    ends: [
+      ['hub', 'laptop'],
+      ['hub', 'nas'],
+    ],
+  })
   const [tree] = buildClusterTree(snapshot, path => `file:///${path}`).clusters
   expect(tree!.children[0]).toMatchObject({ kind: 'host', loseId: 'node:hub', children: [{ name: 'wg0.conf' }] })
   expect(runToCompletion(precomputeSimulations(snapshot, 1)).answers).toMatchObject([

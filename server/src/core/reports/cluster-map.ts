@@ -11,6 +11,7 @@ import {
   locateHosts,
   type NetworkModel,
 } from '../analysis/network/reachability.ts'
+import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
@@ -33,6 +34,7 @@ import { knownValue } from '../source/fact.ts'
 import { baseName, pastedFileName } from '../source/source-file.ts'
 import { compareNaturally } from '../strings/compare-strings.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { type BrokenTunnel, listBrokenClusterTunnels, listBrokenMeshTunnels, locateGateways } from './broken-tunnels.ts'
 import { buildMeshMap } from './mesh/mesh-map.ts'
 import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
 
@@ -42,6 +44,8 @@ export interface ClusterMap {
   readonly isMesh?: true
   readonly sites: readonly ClusterMapDatacenter[]
   readonly links: readonly ClusterMapLink[]
+  /** Set if the files break tunnels. A long list is cut. */
+  readonly brokenTunnels?: readonly BrokenTunnel[]
   /** User keyspaces whose replication is known. */
   readonly keyspaces: readonly string[]
   /** Set if the files lack some or all nodes. It says how many, and how to supply them. */
@@ -119,6 +123,8 @@ export interface ClusterMapLink {
   readonly count: number
   /** The first `maxNamedTunnels` tunnels, named as in `simulate`: `A/B`. */
   readonly tunnels: readonly string[]
+  /** The two hosts of each of `tunnels`. A name may contain a slash, so a tunnel's name cannot be split. */
+  readonly ends: readonly (readonly [string, string])[]
 }
 
 const maxNamedTunnels = 1500
@@ -138,9 +144,32 @@ export function buildClusterMaps(
   const rank = (cluster: Cluster) => Number(!snapshot.clusters.every(hasKnownNodes) && isIdleContainer(cluster))
   const clusters = listSimulatedClusters({ clusters: shown }).toSorted((a, b) => rank(a) - rank(b))
   return [
-    ...clusters.map(getRunningCluster).map(buildClusterMap),
-    ...listStandaloneMeshes(snapshot).map(mesh => buildMeshMap(mesh, maxNamedTunnels)),
+    ...clusters.map(getRunningCluster).map(cluster => markBrokenTunnels(buildClusterMap(cluster), cluster)),
+    ...listStandaloneMeshes(snapshot).map(mesh => {
+      const brokenTunnels = listBrokenMeshTunnels(mesh, snapshot.meshes)
+      return { ...buildMeshMap(mesh, maxNamedTunnels), ...(brokenTunnels.length > 0 && { brokenTunnels }) }
+    }),
   ]
+}
+
+/** Also adds the gateways that are on no route because their tunnel is broken, so that the mark has both its ends. */
+function markBrokenTunnels(map: ClusterMap, cluster: Cluster): ClusterMap {
+  const brokenTunnels = listBrokenClusterTunnels(cluster)
+  if (brokenTunnels.length === 0) return map
+
+  const drawn = new Set([...cluster.nodes.map(({ name }) => name), ...map.sites.flatMap(({ gateways }) => gateways)])
+  const siteByGateway = locateGateways(cluster)
+  const missing = unique(brokenTunnels.flatMap(({ ends }) => ends)).filter(name => !drawn.has(name))
+  const listMissing = (site: string) => missing.filter(name => (siteByGateway.get(name) ?? '') === site)
+
+  // A hub belongs to no datacenter.
+  const needsHubSite = listMissing('').length > 0 && map.sites.every(({ name }) => name !== '')
+  const sites: ClusterMap['sites'] = needsHubSite ? [{ name: '', racks: [], gateways: [] }, ...map.sites] : map.sites
+  return {
+    ...map,
+    sites: sites.map(site => ({ ...site, gateways: [...site.gateways, ...listMissing(site.name)] })),
+    brokenTunnels,
+  }
 }
 
 export function buildClusterMap(cluster: Cluster): ClusterMap {
@@ -262,11 +291,16 @@ function groupTunnelsIntoLinks(network: NetworkModel, siteByHost: readonly strin
     if (link) link.keys.push(key)
     else links.set(pair, { between: [a, b], keys: [key] })
   }
-  return [...links.values()].map(({ between, keys }) => ({
-    between,
-    count: keys.length,
-    tunnels: keys.slice(0, maxNamedTunnels).map(key => formatTunnelName(network.hosts, key)),
-  }))
+
+  const nameEnds = (key: number) =>
+    getTunnelEnds(network.hosts.length, key)
+      .map(host => network.hosts[host]!)
+      .sort() as [string, string]
+  return [...links.values()].map(({ between, keys }) => {
+    const named = keys.slice(0, maxNamedTunnels)
+    const tunnels = named.map(key => formatTunnelName(network.hosts, key))
+    return { between, count: keys.length, tunnels, ends: named.map(nameEnds) }
+  })
 }
 
 function addConfiguredLinks(
@@ -278,7 +312,7 @@ function addConfiguredLinks(
     const between = [...link.between].sort(compareNaturally) as [string, string]
     const isInCluster = datacenters.filter(({ name }) => between.includes(name)).length === 2
     if (isInCluster && !links.has(JSON.stringify(between)))
-      links.set(JSON.stringify(between), { between, count: 0, tunnels: [] })
+      links.set(JSON.stringify(between), { between, count: 0, tunnels: [], ends: [] })
   }
   return [...links.values()]
 }

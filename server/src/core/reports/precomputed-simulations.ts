@@ -64,7 +64,7 @@ export function* precomputeSimulations(
   for (const mesh of listStandaloneMeshes(snapshot)) {
     const simulate = (lose: readonly string[], target?: FailureTarget): SingleFailure => {
       const failure = buildMeshFailureReport(mesh, resolveMeshFailure(mesh, lose), snapshot.coverage)
-      answers.push(buildMeshAnswer(failure, lose))
+      answers.push(buildMeshAnswer(mesh, failure, lose))
       const impact = failure.isolated.length
       return {
         target,

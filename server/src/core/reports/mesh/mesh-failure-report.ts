@@ -103,7 +103,7 @@ function describeLosses(isolated: readonly StandaloneHost[], pairs: readonly Hos
   ].map(says => ({ status: 'FAIL', says }))
 }
 
-function describeUnknownTunnels(hosts: readonly StandaloneHost[]): readonly MeshSummaryLine[] {
+export function describeUnknownTunnels(hosts: readonly StandaloneHost[]): readonly MeshSummaryLine[] {
   const rest = hosts.length === 1 ? 'It may have others in its own' : 'They may have others in their own'
   const says = `No tunnel in these files is left for ${formatHosts(hosts)}. ${rest} configuration.`
   return hosts.length > 0 ? [{ status: 'UNKNOWN', says }] : []

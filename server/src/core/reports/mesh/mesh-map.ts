@@ -23,6 +23,7 @@ export function buildMeshMap(mesh: StandaloneMesh, maxNamedTunnels: number) {
     between: [groupNames[Number(groups[0])]!, groupNames[Number(groups[1])]!] as const,
     count: tunnels.length,
     tunnels: tunnels.slice(0, maxNamedTunnels).map(([name]) => name),
+    ends: tunnels.slice(0, maxNamedTunnels).map(([, [a, b]]) => [a.name, b.name] as const),
   }))
   return { cluster: mesh.name, isMesh: true as const, sites, links, keyspaces: [] }
 }

@@ -135,7 +135,13 @@ function describeLanTunnel({ a, b, contact }: HostPair): readonly string[] {
 }
 
 /** Says what an OK is about, because the networks behind the hosts are not simulated. */
-export const describeCoveredAddresses = memoize(({ hosts, hostByPeer }: StandaloneMesh): string => {
+export function describeCoveredAddresses(mesh: StandaloneMesh): string {
+  const { covered, excluded } = nameCoveredNetworks(mesh)
+  return `This covers the tunnel addresses${covered ? ` in ${covered}` : ''}, not ${excluded}.`
+}
+
+/** Names the networks of the tunnel addresses, if any is known, and the other networks that the tunnels carry. */
+export const nameCoveredNetworks = memoize(({ hosts, hostByPeer }: StandaloneMesh) => {
   const assigned = hosts.flatMap(({ interfaces }) => interfaces.flatMap(({ addresses }) => addresses))
   const subnets = assigned.map(({ network }) => network).filter(isShareableSubnet)
   const addresses = hosts.flatMap(host => host.addresses)
@@ -147,15 +153,22 @@ export const describeCoveredAddresses = memoize(({ hosts, hostByPeer }: Standalo
     addresses.some(address => prefixContains(prefix!, address)) ? [] : prefix!,
   )
   const excluded = others.length > 0 ? formatNetworks(others) : 'networks behind the hosts'
-  return `This covers the tunnel addresses${covered.length > 0 ? ` in ${formatNetworks(covered)}` : ''}, not ${excluded}.`
+  return { covered: covered.length > 0 ? formatNetworks(covered) : undefined, excluded }
 })
+
+/** Finds the hosts that are up and of which something is assumed: that they forward, their files, or their keys. */
+export function findAssumedHosts(mesh: StandaloneMesh, downHosts?: ReadonlySet<StandaloneHost>) {
+  const hosts = mesh.hosts.filter(host => !downHosts?.has(host))
+  return {
+    hubs: hosts.filter(host => listHubs(mesh).has(host)),
+    peerOnly: hosts.filter(isPeerOnly),
+    blanked: hosts.filter(({ interfaces }) => interfaces.some(iface => mesh.blankedInterfaces.has(iface))),
+  }
+}
 
 /** Lists the assumptions about the hosts that are up. */
 export function listMeshAssumptions(mesh: StandaloneMesh, downHosts?: ReadonlySet<StandaloneHost>): readonly string[] {
-  const hosts = mesh.hosts.filter(host => !downHosts?.has(host))
-  const hubs = hosts.filter(host => listHubs(mesh).has(host))
-  const peerOnly = hosts.filter(isPeerOnly)
-  const blanked = hosts.filter(({ interfaces }) => interfaces.some(iface => mesh.blankedInterfaces.has(iface)))
+  const { hubs, peerOnly, blanked } = findAssumedHosts(mesh, downHosts)
   const hasLikelyPeers = [...mesh.hostByPeer.keys()].some(({ matchedBy }) => matchedBy === 'likely')
   const leftovers = [...mesh.hostByPeer.keys()].filter(({ isLeftover }) => isLeftover)
   return [

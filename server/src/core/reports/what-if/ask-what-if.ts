@@ -25,6 +25,7 @@ import { buildClusterMaps } from '../cluster-map.ts'
 import { compareFailureWithBase, type NamedRevision } from '../failure-comparison.ts'
 import { renderFailureMarkdown } from '../failure-document.ts'
 import { buildFailureReportTask, type FailureTextReportData } from '../failure-report.ts'
+import { selectMeshes } from '../mesh/select-meshes.ts'
 import { selectScenarios } from '../select-scenarios.ts'
 import { addAdvice, applyTrial } from './remedy-answers.ts'
 import { buildRingAnswer } from './ring-answer.ts'
@@ -64,7 +65,8 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
   const markdown = renderFailureMarkdown(result.value, isChanged)
   const { report, pages } = result.value
   const [failure, mesh, page] = [report.clusters[0], report.meshes[0], pages[0]]
-  if (!failure || !page) return { markdown, ...(mesh && { answer: buildMeshAnswer(mesh, lose) }) }
+  const [standalone] = mesh ? selectMeshes(tried.value.snapshot, { cluster: mesh.mesh }) : []
+  if (!failure || !page) return { markdown, ...(standalone && { answer: buildMeshAnswer(standalone, mesh!, lose) }) }
   const original = getTriedCluster({ snapshot, cluster: isChanged ? question.cluster : failure.cluster })
   const simulated = page.subject.scenario.cluster
   const comparison = base && !isChanged ? yield* compareFailureWithBase(base, snapshot, failure, question) : undefined

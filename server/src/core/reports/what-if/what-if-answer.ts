@@ -10,7 +10,9 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
+import { resolveMeshFailure } from '../../simulation/mesh/mesh-failure.ts'
 import { getPartitionState } from '../../simulation/recovery/partition-state.ts'
 import { summarizeRecovery } from '../../simulation/recovery/recovery-advice.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
@@ -31,9 +33,11 @@ import { askForFacts } from '../fact-request.ts'
 import { type FailingStatement, listShownStatements } from '../failing-statements.ts'
 import { describeUnaffected, listChronicLine, selectFurtherProblems } from '../failure-document.ts'
 import type { ClusterFailureReport, ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
+import { buildMeshBanner, listMeshRemarks } from '../mesh/mesh-banner.ts'
 import type { MeshFailureReport } from '../mesh/mesh-failure-report.ts'
 import { listOutageAdvice, type OutageAdvice } from '../outage-advice.ts'
 import { describeUnknownFacts } from '../scenario-lines.ts'
+import type { Banner, Remark } from './banner.ts'
 import { buildKeyspaceAnswers, type KeyspaceAnswer } from './keyspace-answers.ts'
 import type { RingAnswer } from './ring-answer.ts'
 import { listServiceAnswers, type ServiceAnswer } from './service-answers.ts'
@@ -49,6 +53,9 @@ export interface WhatIfAnswer
   readonly result: Verdict
   /** WARN if the requests that fail only need their traffic to move. */
   readonly status: ReportStatus
+  /** The verdict as the panel shows it. */
+  readonly banner?: Banner
+  readonly remarks?: readonly Remark[]
   /** The other parts of the verdict as lines, in the order of the terminal. */
   readonly details: readonly string[]
   /** If no service fails, the worst other problem stands right below the headline, where an OK cannot hide it. */
@@ -65,6 +72,8 @@ export interface WhatIfAnswer
   readonly recovery: string
   /** The nodes that are down, whatever the cause. */
   readonly down: readonly string[]
+  /** Set for a mesh: the hosts that are up, and have lost all contact. */
+  readonly isolated?: readonly string[]
   /** The pairs of running datacenters that have lost all contact, whatever the cause. */
   readonly cutLinks?: readonly (readonly [string, string])[]
   /** The keyspace that decides the verdict is first. Empty for a WireGuard mesh without Cassandra. */
@@ -231,13 +240,18 @@ const verdictByStatus: { readonly [S in ReportStatus]: Verdict } = {
   OK: 'ok',
 }
 
-export function buildMeshAnswer(failure: MeshFailureReport, lose: readonly string[]): WhatIfAnswer {
-  const { mesh, lost, says, isolated, assuming } = failure
+export function buildMeshAnswer(
+  mesh: StandaloneMesh,
+  report: MeshFailureReport,
+  lose: readonly string[],
+): WhatIfAnswer {
+  const { lost, says, isolated, assuming } = report
+  const simulated = { mesh, report, failure: resolveMeshFailure(mesh, lose) }
   const worst = says.find(({ status }) => status !== 'NOTE')
   const result = verdictByStatus[worst?.status ?? 'UNKNOWN']
   const lines = says.filter(line => line !== worst)
   return {
-    cluster: mesh,
+    cluster: mesh.name,
     lose,
     result,
     status: getVerdictStatus({ result }),
@@ -250,7 +264,10 @@ export function buildMeshAnswer(failure: MeshFailureReport, lose: readonly strin
     recovery: '',
     closing:
       isolated.length > 0 ? msg`Without a tunnel: ${formatList(isolated, isolated.length)}.` : pointToRows([], lines),
+    banner: buildMeshBanner(simulated),
+    remarks: listMeshRemarks(simulated),
     down: lost.hosts,
+    isolated,
     keyspaces: [],
     timeline: [],
     numbers: [],

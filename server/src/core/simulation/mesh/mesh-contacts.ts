@@ -99,7 +99,7 @@ function findLanContact(
   return { kind: 'lans-only', networks: lanPeers.flatMap(({ prefixes }) => prefixes.map(({ prefix }) => prefix)) }
 }
 
-function findPeer(mesh: StandaloneMesh, host: StandaloneHost, remote: StandaloneHost): MeshPeer | undefined {
+export function findPeer(mesh: StandaloneMesh, host: StandaloneHost, remote: StandaloneHost): MeshPeer | undefined {
   if (!mesh.neighbors.get(host)!.has(remote)) return undefined
   return host.interfaces.flatMap(({ peers }) => peers).findLast(peer => mesh.hostByPeer.get(peer) === remote)
 }

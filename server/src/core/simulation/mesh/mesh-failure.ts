@@ -85,7 +85,9 @@ export interface SinglePointOfFailure {
  * Lists the hosts whose failure separates other hosts, and the tunnels whose failure separates more than their own
  * ends. The worst come first.
  */
-export function listSinglePointsOfFailure(mesh: StandaloneMesh): readonly SinglePointOfFailure[] {
+export const listSinglePointsOfFailure = memoize(findSinglePointsOfFailure)
+
+function findSinglePointsOfFailure(mesh: StandaloneMesh): readonly SinglePointOfFailure[] {
   const pairsByTarget = new Map<StandaloneHost | string, HostPair[]>()
   for (const pair of listHostPairs(mesh)) {
     if (pair.contact.kind !== 'connected') continue

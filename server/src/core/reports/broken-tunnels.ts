@@ -1,0 +1,124 @@
+/** The tunnels that the files break, as the map marks them: a few words for each, and the line to open. */
+
+import { listGateways } from '../analysis/network/reachability.ts'
+import { memoize, memoizeWithKey } from '../cache/memoize.ts'
+import { formatIpAddress } from '../ip/ip-network.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { findInternodeAddress } from '../model/mesh/forwarding-tables.ts'
+import { findAllowedRoute } from '../model/mesh/host-graph.ts'
+import type { Mesh } from '../model/mesh/mesh.ts'
+import { locateSiteGateways } from '../model/mesh/site-gateways.ts'
+import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
+import { findClusterTunnelFaults, findMeshTunnelFaults, type TunnelFault } from '../simulation/mesh/tunnel-faults.ts'
+import { getClusterAnalysisInput, listRouteFaults } from '../simulation/scenario/cluster-projection.ts'
+import { offsetToPosition } from '../source/line-index.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
+
+export interface BrokenTunnel {
+  /** The first is the host whose file is at fault. */
+  readonly ends: readonly [string, string]
+  readonly title: string
+  readonly note?: string
+  /** The path in the workspace. */
+  readonly file: string
+  /** The name of the file with that of its folder. */
+  readonly shortFile: string
+  /** From 1. */
+  readonly line: number
+  /** The language server adds it. */
+  readonly uri?: string | undefined
+}
+
+/** One missing file can break a tunnel to each of 1,000 nodes, and a partial mesh nearly all pairs. */
+const maxBrokenTunnels = 100
+
+type NamedFault = TunnelFault<{ readonly name: string }>
+
+/** Lists the tunnels among the nodes and the hosts that route for them. Those of a laptop do not affect the cluster. */
+export const listBrokenClusterTunnels = memoize((cluster: Cluster): readonly BrokenTunnel[] => {
+  const { mesh } = cluster
+  if (!mesh) return []
+
+  const { network } = getClusterAnalysisInput(cluster)
+  const routers = new Set([
+    ...cluster.nodes.map(({ name }) => name),
+    ...locateGateways(cluster).keys(),
+    ...(network ? listGateways(network).map(host => network.hosts[host]!) : []),
+    ...listRouteFaults(cluster).flatMap(({ host, next }) => [host.name, next.name]),
+  ])
+
+  // A hub whose tunnels are all broken is on no route, but nodes or gateways still send it the traffic for others.
+  const addresses = cluster.datacenters.flatMap(({ nodes }) =>
+    nodes.slice(0, 2).flatMap(node => findInternodeAddress(node) ?? []),
+  )
+  for (const host of mesh.hosts.filter(({ name }) => routers.has(name)))
+    for (const address of addresses) {
+      const next = findAllowedRoute(host, address)?.peer.remote?.host
+      if (next && !next.node) routers.add(next.name)
+    }
+
+  return describeFaults(
+    findClusterTunnelFaults(cluster),
+    ({ host, other }) => routers.has(host.name) && routers.has(other.name),
+  )
+})
+
+/** Maps the name of each site's gateway to its datacenter, even if no route through it works. */
+export function locateGateways({ mesh, nodes, datacenters, formerGateways }: Cluster): ReadonlyMap<string, string> {
+  const sites = mesh && locateSiteGateways(mesh, nodes, formerGateways)
+  return new Map(
+    datacenters.flatMap(({ name, nodes: members }) =>
+      members.flatMap(node => sites?.get(node)?.gateways ?? []).map(gateway => [gateway.name, name] as const),
+    ),
+  )
+}
+
+export const listBrokenMeshTunnels = memoizeWithKey(
+  (mesh: StandaloneMesh, meshes: readonly Mesh[]) => describeFaults(findMeshTunnelFaults(mesh, meshes), () => true),
+  mesh => [mesh],
+)
+
+/** Keeps the first fault of each tunnel. */
+function describeFaults<Fault extends NamedFault>(
+  faults: Iterable<Fault>,
+  isShown: (fault: Fault) => boolean,
+): readonly BrokenTunnel[] {
+  const tunnels = new Map<string, BrokenTunnel>()
+  for (const fault of faults) {
+    const key = JSON.stringify([fault.host.name, fault.other.name].sort())
+    if (fault.host !== fault.other && !tunnels.has(key) && isShown(fault)) tunnels.set(key, describeFault(fault))
+    if (tunnels.size === maxBrokenTunnels) break
+  }
+  return [...tunnels.values()]
+}
+
+const titles: { readonly [K in NamedFault['kind']]: (host: string, other: string, address: string) => string } = {
+  rejected: host => `An error keeps the interface of ${host} down`,
+  'no-peer': (host, other) => `${host} does not list ${other} as a peer`,
+  'no-peers': (host, other) => `${host} and ${other} do not list each other as peers`,
+  'wrong-key': (host, other) => `${host} has the wrong public key for ${other}`,
+  'preshared-key': (host, other) => `The preshared keys of ${host} and ${other} differ`,
+  'no-endpoint': (host, other) => `Neither ${host} nor ${other} has a usable endpoint for the other`,
+  'unusable-key': (host, other) => `A key of the tunnel between ${host} and ${other} cannot work`,
+  'not-allowed': (host, other, address) => `AllowedIPs of ${host} do not send ${address} to ${other}`,
+  'no-route': (host, other, address) => `${host} has no route that sends ${address} to ${other}`,
+  'own-lan': (host, other) => `${host} routes its own site's network to ${other}`,
+}
+
+const doubtNotes = {
+  keys: 'Unconfirmed: peers were matched without keys.',
+  link: 'Unconfirmed: the nodes may have another link, or other gateways.',
+} as const
+
+function describeFault({ kind, host, other, span, address, doubt }: NamedFault): BrokenTunnel {
+  // A rendered file is edited in its template or inventory.
+  const { file, start } = resolveOrigin(span)
+  return {
+    ends: [host.name, other.name],
+    title: titles[kind](host.name, other.name, address ? formatIpAddress(address) : ''),
+    ...(doubt && { note: doubtNotes[doubt] }),
+    file: file.path,
+    shortFile: file.path.split('/').slice(-2).join('/'),
+    line: offsetToPosition(file, start).line + 1,
+  }
+}
