@@ -5,6 +5,8 @@ import type {
   SimulateResponse,
   SmallestFailureResponse,
 } from '../../../server/src/lsp/custom-requests.ts'
+import { exampleMesh } from '../../support/example-mesh.ts'
+import { parseFixture } from '../../support/fixture.ts'
 import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createTwoDcFiles } from './two-datacenters.ts'
 
@@ -54,4 +56,11 @@ test('advice depends on the duration of the outage', async () => {
     [10800, expect.stringContaining('Run `nodetool repair --full` on db11')],
     [864000, expect.stringContaining('db11')],
   ])
+})
+
+test('a broken tunnel has the URI of its file', async () => {
+  const { files } = parseFixture(exampleMesh(3, { 3: { peers: { 2: undefined } } }))
+  lsp = await startLspSession(Object.fromEntries(files.map(({ path, text }) => [path, text])))
+  const { clusters } = await lsp.request<ClusterMapsResponse>('foretell/clusterMaps', {})
+  expect(clusters[0]!.brokenTunnels).toMatchObject([{ uri: expect.stringMatching(/^file:.*\/db3\/wg0\.conf$/) }])
 })

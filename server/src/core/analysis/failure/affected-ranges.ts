@@ -120,10 +120,15 @@ function testRanges(
   return position => !isAvailable[getStateByPosition()[position]!]
 }
 
-/**
- * Returns a test for the ranges of `ring` that no coordinator can serve. Undefined if the coordinators differ too much.
- */
-export function findUnavailableRanges(
+interface InspectedRanges {
+  /** No coordinator can serve the range. */
+  readonly isUnavailable: RangeTest
+  /** Counts for the best coordinator. Returns undefined if none is up. */
+  readonly countReplicas: (position: number) => readonly RequirementCount[] | undefined
+}
+
+/** Evaluates the request of an outcome for each range of `ring`. Undefined if the coordinators differ too much. */
+export function inspectRanges(
   cluster: SimulatedCluster,
   {
     ring,
@@ -131,13 +136,21 @@ export function findUnavailableRanges(
     failure,
   }: { readonly ring: RingLayout; readonly replication: RingReplication; readonly failure: Failure },
   { operation, level, commitLevel, clientDatacenter: datacenter }: Outcome,
-): RangeTest | undefined {
+): InspectedRanges | undefined {
   const live = getLiveCoordinators(cluster, failure, datacenter)
-  if (live.length === 0) return () => true
+  if (live.length === 0) return { isUnavailable: () => true, countReplicas: () => undefined }
   const request = resolveClientRequest(cluster, replication, { operation, level, commitLevel, datacenter })
   if (!request || live.length > maxUncondensedCoordinatorClasses) return undefined
-  return testRanges(ring, getPlacementParts(ring, replication), selectCoordinators(live, request), request)
+
+  const [parts, groups] = [getPlacementParts(ring, replication), selectCoordinators(live, request)]
+  const { states, getStateByPosition } = getStates(ring, parts, groups)
+  return {
+    isUnavailable: testRanges(ring, parts, groups, request),
+    countReplicas: position =>
+      findWorstRange(ring.topology, [states[getStateByPosition()[position]!]!], groups, request).required,
+  }
 }
+
 const countFields = ['datacenter', 'needed', 'alive', 'full', 'joining', 'batchlog'] as const
 
 const areCountsEqual = (a: readonly RequirementCount[], b: readonly RequirementCount[]): boolean =>

@@ -293,7 +293,10 @@ function countDownDatacenter(replication: RingReplication, datacenter: string): 
 }
 
 /** Of the requirements in other datacenters, only those that are not met are listed. */
-function listCounts({ page, replication }: RowContext, outcome: ComparedOutcome): readonly ReplicaCount[] {
+export function listCounts(
+  { page, replication }: Pick<RowContext, 'page' | 'replication'>,
+  outcome: ComparedOutcome,
+): readonly ReplicaCount[] {
   const { required, clientDatacenter } = outcome
   const hasSeveral = page.subject.scenario.cluster.datacenters.length > 1
   const shown = required.filter(

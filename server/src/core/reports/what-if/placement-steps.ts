@@ -12,24 +12,66 @@ export interface PlacementStep {
   readonly says: string
 }
 
+interface ChosenReplica {
+  readonly node: number
+  /** The position of the token at which the walk found it. */
+  readonly foundAt: number
+  /** Such as `first in rack r2`. */
+  readonly reason: string
+  /** The same as the predicate of a sentence. */
+  readonly longReason: string
+}
+
+/** Lists the replicas of the range at a position, in order. */
+export function listChosenReplicas(
+  { topology }: RingLayout,
+  { indexOf, replicas, foundAt, replicaCount, fullCount, datacenter }: ReplicaPlacementPart,
+  position: number,
+): readonly ChosenReplica[] {
+  const first = indexOf[position]! * replicaCount
+  const nodes = [...replicas.subarray(first, first + replicaCount)]
+  const racks = nodes.map(node => topology.nodes[node]!.rack)
+  const hasRacks = topology.racks.filter(rack => rack.datacenter === datacenter).length > 1
+
+  return nodes.map((node, index) => {
+    const [reason, longReason] = explainChoice(index, hasRacks ? racks : undefined)
+    const suffix = index >= fullCount ? ' (transient)' : ''
+    return { node, foundAt: foundAt[first + index]!, reason: reason + suffix, longReason: longReason + suffix }
+  })
+}
+
+/** `racks` has the rack of each replica, unless racks play no part. */
+function explainChoice(index: number, racks: readonly string[] | undefined): readonly [string, string] {
+  const rack = racks?.[index]
+  if (index === 0)
+    return ['next token', rack === undefined ? 'has the next token' : `has the next token, in rack ${rack}`]
+  if (rack === undefined) return ['next node', 'is the next node']
+  if (racks!.indexOf(rack) === index)
+    return [`first in rack ${rack}`, `is the next node, and the first in rack ${rack}`]
+  return [
+    `next node, again in rack ${rack}`,
+    `is the next node, and rack ${rack} gets another copy, because there are fewer racks than replicas`,
+  ]
+}
+
+/** Also lists the nodes that the walk skips. */
 export function listPlacementSteps(
-  { topology, owners }: RingLayout,
+  ring: RingLayout,
   part: ReplicaPlacementPart,
   position: number,
 ): readonly PlacementStep[] {
-  const { at, indexOf, replicaCount, fullCount, datacenter } = part
-  const first = indexOf[position]!
-  const replicas = [...part.replicas.subarray(first * replicaCount, (first + 1) * replicaCount)].map(
-    node => topology.nodes[node]!,
-  )
-  const hasRacks = topology.racks.filter(rack => rack.datacenter === datacenter).length > 1
+  const { topology, owners } = ring
+  const { at, indexOf } = part
+  const chosen = listChosenReplicas(ring, part, position)
+  const replicas = chosen.map(({ node }) => topology.nodes[node]!)
+
   const seen = new Set<RingNode>()
   const steps: PlacementStep[] = []
-  let offset = 0
+  let next = indexOf[position]!
   for (const [index, replica] of replicas.entries()) {
     const skipped: RingNode[] = []
     while (!seen.has(replica)) {
-      const node = topology.nodes[owners[at[(first + offset++) % at.length]!]!]!
+      const node = topology.nodes[owners[at[next++ % at.length]!]!]!
       if (!seen.has(node) && node !== replica) skipped.push(node)
       seen.add(node)
     }
@@ -41,15 +83,7 @@ export function listPlacementSteps(
       steps.push({ says: msg`${nodes.map(getShownName)} [is|are] skipped, because ${reason}` })
     }
 
-    const { name, rack } = replica
-    const ofRack = replicas.slice(0, index).some(other => other.rack === rack)
-      ? `, and rack ${rack} gets another copy, because there are fewer racks than replicas`
-      : `, and the first in rack ${rack}`
-    const reason =
-      index === 0
-        ? msg`has the next token${hasRacks && `, in rack ${rack}`}`
-        : msg`is the next node${hasRacks && ofRack}`
-    steps.push({ replica: name, says: msg`${getShownName(replica)} ${reason}${index >= fullCount && ' (transient)'}` })
+    steps.push({ replica: replica.name, says: `${getShownName(replica)} ${chosen[index]!.longReason}` })
   }
   return steps
 }
