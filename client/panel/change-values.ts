@@ -1,19 +1,66 @@
-/** Turns a changed control into the next question. Everything else keeps its value. */
+/**
+ * Turns a changed control into the next question. Everything else keeps its value.
+ *
+ * `values` has only what the user has set, and the server lays a tried remedy over it. The controls show the remedy's
+ * numbers, so these are taken out again before a change is stored.
+ */
 
 import type { KeyspaceAnswer } from '../../server/src/core/reports/what-if/keyspace-answers.ts'
+import { isSameControl } from '../../server/src/core/reports/what-if/trial-controls.ts'
 import type { TriedKeyspace, TriedSite, TriedValues } from '../../server/src/core/reports/what-if/tried-values.ts'
-import type { WhatIfQuestion } from '../../server/src/core/reports/what-if/what-if-question.ts'
+import type { OfferedRemedy } from '../../server/src/core/reports/what-if/what-if-answer.ts'
+import type {
+  ChangedControl,
+  RemedyControl,
+  TrialControl,
+  TriedRemedy,
+  WhatIfQuestion,
+} from '../../server/src/core/reports/what-if/what-if-question.ts'
 
 const noValues: TriedValues = { sites: [], keyspaces: [] }
+
+/** `lose` is the failure of the answer that offered the remedy. */
+export function tryRemedy(question: WhatIfQuestion, remedy: OfferedRemedy, lose: readonly string[]): WhatIfQuestion {
+  const { id, title, keyspace, keyspaces, sets } = remedy
+  const on = { values: question.values, trial: question.trial }
+  return { ...question, lose, weakest: undefined, trial: { id, title, keyspace, keyspaces, sets, lose, on } }
+}
+
+/** Takes back the remedy that was tried last. What the user has changed since stays. */
+export function undoRemedy(question: WhatIfQuestion): WhatIfQuestion {
+  const { on, sets = [], changed = [] } = question.trial ?? {}
+  const undone = noteChanges({ ...question, trial: on?.trial }, changed)
+
+  // An RF for all keyspaces replaces every other, so it had to take over those of the remedy.
+  const factors = parseFactors(question.replication)
+  if (factors.length === 0) return undone
+  const kept = sets.filter(set => set.value === 'rf' && !changed.some(other => isSameControl(set, other)))
+  const restored = factors.map(([name, rf]): Factor => [name, kept.find(set => set.datacenter === name)?.from ?? rf])
+  return { ...undone, replication: formatFactors(restored) }
+}
+
+export const endTrial = (question: WhatIfQuestion): WhatIfQuestion => ({
+  ...question,
+  trial: undefined,
+  values: undefined,
+  replication: undefined,
+})
 
 /** There are never more racks than nodes, and the number that was set last wins. */
 export function changeSite(question: WhatIfQuestion, site: TriedSite, change: Partial<TriedSite>): WhatIfQuestion {
   const { sites, keyspaces } = question.values ?? noValues
-  const merged = { ...site, ...sites.find(({ name }) => name === site.name), ...change }
+  const findOwn = (value: 'nodes' | 'racks') => findSet(question, { value, datacenter: site.name })?.from
+  const own = { ...site, nodes: findOwn('nodes') ?? site.nodes, racks: findOwn('racks') ?? site.racks }
+
+  const merged = { ...own, ...sites.find(({ name }) => name === site.name), ...change }
   const nodes = Math.max(merged.nodes, change.racks ?? 0)
   const next = { ...merged, nodes, racks: merged.racks && Math.min(merged.racks, nodes) }
   const all = [...sites.filter(({ name }) => name !== site.name), next].sort((a, b) => a.name.localeCompare(b.name))
-  return { ...question, trial: undefined, values: { sites: all, keyspaces } }
+
+  const controls = (['nodes', 'racks'] as const).flatMap(value =>
+    value in change ? { value, datacenter: site.name } : [],
+  )
+  return noteChanges({ ...question, values: { sites: all, keyspaces } }, controls)
 }
 
 export function changeKeyspace(
@@ -21,13 +68,12 @@ export function changeKeyspace(
   { names }: KeyspaceAnswer,
   change: Omit<TriedKeyspace, 'name'>,
 ): WhatIfQuestion {
-  const { sites, keyspaces } = question.values ?? noValues
-  const changed = names.map(name => ({ ...keyspaces.find(other => other.name === name), name, ...change }))
-  return {
-    ...question,
-    trial: undefined,
-    values: { sites, keyspaces: [...keyspaces.filter(({ name }) => !names.includes(name)), ...changed] },
-  }
+  const values = (['read', 'write'] as const).filter(value => value in change)
+  const controls = names.flatMap((keyspace): readonly TrialControl[] => [
+    ...values.map(value => ({ value, keyspace })),
+    ...('replication' in change ? [{ value: 'rf', keyspace, datacenter: '' } as const] : []),
+  ])
+  return noteChanges(setKeyspaces(question, names, change), controls)
 }
 
 export function changeFactor(
@@ -36,16 +82,68 @@ export function changeFactor(
   site: string,
   rf: number,
 ): WhatIfQuestion {
+  const { names } = keyspace
   const { factors, triedIn } = keyspace.settings!
-  const tried =
-    triedIn === 'replication' ? question : question.values?.keyspaces.find(({ name }) => name === keyspace.names[0])
-  // The answer to the previous change may still be on its way.
-  const pending = (tried?.replication?.split(',') ?? [])
+  const controls = names.map((name): TrialControl => ({ value: 'rf', keyspace: name, datacenter: site }))
+  // The answer to the previous change may still be on its way, so the question comes before what is shown.
+  const format = (shown: readonly Factor[], pending: string | undefined): string =>
+    site === '' ? String(rf) : formatFactors([...new Map([...shown, ...parseFactors(pending), [site, rf]])])
+  if (triedIn === 'replication')
+    return noteChanges({ ...question, replication: format(factors, question.replication) }, controls)
+
+  const isAdded = (datacenter: string): boolean => findSet(question, { value: 'nodes', datacenter })?.from === 0
+  if (isAdded(site))
+    return noteChanges(
+      question,
+      controls.map(control => ({ ...control, to: rf })),
+    )
+
+  // One RF cannot be taken out of a change of strategy, so the user takes over all of them.
+  const findRfSet = (datacenter: string) => findSet(question, { value: 'rf', keyspace: names[0], datacenter })
+  const [set, pending] = [findRfSet(site), question.values?.keyspaces.find(({ name }) => name === names[0])]
+  if (set && set.from === undefined && !parseFactors(pending?.replication).some(([name]) => name === site))
+    return changeKeyspace(question, keyspace, { replication: format(factors, undefined) })
+
+  const own = factors.flatMap(([name, shown]): readonly Factor[] => {
+    const from = findRfSet(name)?.from
+    return from === 0 || isAdded(name) ? [] : [[name, from ?? shown]]
+  })
+  return noteChanges(setKeyspaces(question, names, { replication: format(own, pending?.replication) }), controls)
+}
+
+type Factor = readonly [datacenter: string, rf: number]
+
+const parseFactors = (replication = ''): readonly Factor[] =>
+  replication
+    .split(',')
     .map(entry => entry.split(':'))
     .filter(({ length }) => length === 2)
-  const entries = new Map([...factors, ...pending.map(([name, value]) => [name!, Number(value)] as const), [site, rf]])
-  const replication = site === '' ? String(rf) : [...entries].map(entry => entry.join(':')).join()
-  return triedIn === 'replication'
-    ? { ...question, trial: undefined, replication }
-    : changeKeyspace(question, keyspace, { replication })
+    .map(([name, rf]) => [name!, Number(rf)])
+
+const formatFactors = (factors: readonly Factor[]): string => factors.map(factor => factor.join(':')).join()
+
+function setKeyspaces(
+  question: WhatIfQuestion,
+  names: readonly string[],
+  change: Omit<TriedKeyspace, 'name'>,
+): WhatIfQuestion {
+  const { sites, keyspaces } = question.values ?? noValues
+  const changed = names.map(name => ({ ...keyspaces.find(other => other.name === name), name, ...change }))
+  const others = keyspaces.filter(({ name }) => !names.includes(name))
+  return { ...question, values: { sites, keyspaces: [...others, ...changed] } }
+}
+
+/** Finds the first remedy that set a control, because only that one knows the number without any remedy. */
+function findSet({ trial }: Pick<WhatIfQuestion, 'trial'>, control: TrialControl): RemedyControl | undefined {
+  return trial && (findSet(trial.on ?? {}, control) ?? trial.sets?.find(set => isSameControl(set, control)))
+}
+
+function noteChanges(question: WhatIfQuestion, controls: readonly ChangedControl[]): WhatIfQuestion {
+  if (!question.trial || controls.length === 0) return question
+
+  const isRepeated = (earlier: ChangedControl): boolean =>
+    controls.some(control => isSameControl(control, earlier) && control.datacenter === earlier.datacenter)
+  const changed = [...(question.trial.changed ?? []).filter(earlier => !isRepeated(earlier)), ...controls]
+  const trial: TriedRemedy = { ...question.trial, changed }
+  return { ...question, trial }
 }

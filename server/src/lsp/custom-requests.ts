@@ -129,7 +129,8 @@ export interface ClusterMapsResponse {
 }
 
 /** Identifies one kind of client request, which is one result in the what-if panel. */
-export interface SmallestFailureParams extends Pick<WhatIfParams, 'replication' | 'output' | 'values' | 'document'> {
+export interface SmallestFailureParams
+  extends Pick<WhatIfParams, 'replication' | 'output' | 'values' | 'trial' | 'document'> {
   readonly cluster: string
   readonly keyspace: string
   readonly operation: string
@@ -326,6 +327,8 @@ export interface InitialConfigResponse {
 /** An edit of foretell.yaml, for a `StateRequest`. The request does not apply it. */
 export interface StateFactsResponse {
   readonly problem?: string
+  /** The URI of the folder that must be opened first, if the cluster's files are outside the workspace. */
+  readonly folder?: string
   /** `before` is null if the file does not exist. */
   readonly edit?: StatedText & { readonly uri: string; readonly before: string | null }
 }

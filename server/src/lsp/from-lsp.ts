@@ -60,27 +60,44 @@ const valuesSchema = z.object({
 const texts = z.optional(z.array(z.string()))
 const ringSchema = z.object({ keyspace: z.string(), position: z.optional(z.uint32()), table: text, key: texts })
 
+const control = { value: z.enum(['nodes', 'racks', 'rf', 'read', 'write']), datacenter: text, keyspace: text }
+const changedSchema = z.array(z.object({ ...control, to: z.optional(z.uint32()) }))
+
 export function parseWhatIfParams(value: unknown): WhatIfParams {
   const { cluster = '', lose, replication } = parseSimulateParams(value)
   const { trial, weakest, values, ring } = isRecord(value) ? value : {}
-  const title = findJsonStringProperty(trial, 'title')
-  const keyspace = findJsonStringProperty(trial, 'keyspace')
+  const remedy = parseTriedRemedy(trial, maxTriedRemedies)
   return {
     cluster,
     lose,
     replication,
     values: valuesSchema.safeParse(values).data,
     ring: ringSchema.safeParse(ring).data,
-    ...(title && {
-      trial: {
-        id: findJsonStringProperty(trial, 'id'),
-        keyspaces: texts.safeParse(isRecord(trial) && trial.keyspaces).data,
-        title,
-        lose: parseSimulateParams(trial).lose,
-        ...(keyspace && { keyspace }),
-      },
-    }),
+    ...(remedy && { trial: remedy }),
     ...(isRecord(weakest) && { weakest: { keyspace: findJsonStringProperty(weakest, 'keyspace') } }),
+  }
+}
+
+/** Each remedy of a trial contains the one before it, and takes a search. */
+const maxTriedRemedies = 50
+
+/** `sets` is left out, because only the panel reads it. */
+function parseTriedRemedy(trial: unknown, limit: number): WhatIfParams['trial'] {
+  const title = findJsonStringProperty(trial, 'title')
+  if (!isRecord(trial) || !title || limit === 0) return undefined
+
+  const { on } = trial
+  const keyspace = findJsonStringProperty(trial, 'keyspace')
+  return {
+    id: findJsonStringProperty(trial, 'id'),
+    keyspaces: texts.safeParse(trial.keyspaces).data,
+    title,
+    lose: parseSimulateParams(trial).lose,
+    changed: changedSchema.safeParse(trial.changed).data,
+    ...(keyspace && { keyspace }),
+    ...(isRecord(on) && {
+      on: { values: valuesSchema.safeParse(on.values).data, trial: parseTriedRemedy(on.trial, limit - 1) },
+    }),
   }
 }
 
@@ -94,6 +111,7 @@ export function parsePlanToOpen(value: unknown): Omit<PlanToOpen, 'answers'> {
 
 export function parseSmallestFailureParams(value: unknown): SmallestFailureParams {
   const getString = (name: string) => findJsonStringProperty(value, name) ?? ''
+  const { values, trial } = parseWhatIfParams(value)
   return {
     cluster: getString('cluster'),
     keyspace: getString('keyspace'),
@@ -101,7 +119,8 @@ export function parseSmallestFailureParams(value: unknown): SmallestFailureParam
     level: getString('level'),
     clientDatacenter: getString('clientDatacenter'),
     replication: findJsonStringProperty(value, 'replication'),
-    values: parseWhatIfParams(value).values,
+    values,
+    ...(trial && { trial }),
   }
 }
 

@@ -7,8 +7,9 @@ import { createCluster } from '../core/new-cluster/create-cluster.ts'
 import type { DesignRequest } from '../core/new-cluster/design.ts'
 import { networkKinds, outlineDesign, resolveDesign } from '../core/new-cluster/design.ts'
 import { sketchCluster } from '../core/new-cluster/sketch.ts'
-import { applyChange, findFactors } from '../core/remedies/remedy-change.ts'
-import { applyTrial } from '../core/reports/what-if/remedy-answers.ts'
+import { findFactors } from '../core/remedies/remedy-change.ts'
+import { applyTrial } from '../core/reports/what-if/apply-trial.ts'
+import { getTriedCluster } from '../core/reports/what-if/tried-values.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { findJsonStringProperty, isRecord, parseWhatIfParams } from './from-lsp.ts'
@@ -65,15 +66,17 @@ function findTriedDesign(
   sketch: string,
   params: unknown,
 ): Pick<DesignRequest, 'datacenters' | 'replication'> | undefined {
-  const { trial } = parseWhatIfParams(params)
+  const { trial, replication } = parseWhatIfParams(params)
   const snapshot = trial && getSketchSnapshot(sketch)
   if (!snapshot?.ok) return undefined
-  const question = { cluster: snapshot.value.clusters[0]!.name, lose: [], trial }
-  const remedy = runToCompletion(applyTrial(snapshot.value, question))?.remedy
-  if (!remedy) return undefined
-  const keyspace = applyChange(remedy.target, remedy.change)
+
+  const tried = runToCompletion(applyTrial(snapshot.value, { cluster: snapshot.value.clusters[0]!.name, trial }))
+  if (!tried.ok || tried.value.steps.length === 0) return undefined
+
+  const { datacenters, keyspaces } = getTriedCluster(tried.value)
+  const keyspace = keyspaces.find(({ isSystem }) => !isSystem)!
   return {
-    datacenters: keyspace.cluster!.datacenters.map(({ name, nodes }) => `${name}:${nodes.length}`).join(),
-    replication: [...findFactors(keyspace)!].map(([name, rf]) => `${name}:${rf}`).join(),
+    datacenters: datacenters.map(({ name, nodes }) => `${name}:${nodes.length}`).join(),
+    replication: replication ?? [...findFactors(keyspace)!].map(([name, rf]) => `${name}:${rf}`).join(),
   }
 }

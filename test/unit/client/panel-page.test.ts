@@ -21,7 +21,7 @@ test('for a schema alone, the page says once that the nodes are assumed, and tri
   expect(read('button')).toContain('Open the plan')
 })
 
-test('with all nodes up, the page has the scorecard and no remedy', () => {
+test('with all nodes up, the page has the scorecard and the remedy for its weakest point', () => {
   const { read } = openPage(lostQuorum)
   const listConditions = (selector: string) => read(selector).map(text => text.split(',')[0])
   expect(listConditions('.row:has(.fail)')).toEqual(['If any node fails', 'If any rack fails'])
@@ -29,7 +29,7 @@ test('with all nodes up, the page has the scorecard and no remedy', () => {
   expect(listConditions('.row:has(.ok)')).toEqual(['If any link fails'])
   expect(read('.dots')).toEqual(['●●', '●●'])
   expect(read('.node.lost')).toEqual([])
-  expect(read('.services')).toEqual([''])
+  expect(read('.services')).toEqual([expect.stringMatching(/^Raise carts to RF 3/)])
 })
 
 test('a click takes a node down and shows which replicas are up, and another restores it', () => {
@@ -52,7 +52,7 @@ test('a failed datacenter takes its nodes down, but not the link', () => {
 
 test('a row leads from the failure to a trial, and from there to the plan', () => {
   const { read, click, sent } = openPage(lostQuorum, { weakest: { keyspace: 'carts' } })
-  expect(read('.service > .remedy')).toEqual([expect.stringMatching(/^Raise the RF of carts to 3.*Try it$/)])
+  expect(read('.service > .remedy')).toEqual([expect.stringMatching(/^Raise carts to RF 3.*Try it$/)])
   click('Try it')
   expect(read('.dots')).toEqual(['●●○', '●●●'])
   expect(read('.headline')).toEqual([expect.stringMatching(/^OK /)])

@@ -5,7 +5,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatPlanCommand, type PlanLink } from '../format/plan-link.ts'
-import { capitalize, formatBytes, formatList } from '../format/text-format.ts'
+import { capitalize, formatAlternatives, formatBytes, formatList } from '../format/text-format.ts'
 import { type Cluster, isSketch, type Keyspace } from '../model/cluster/cluster.ts'
 import { getKnowledge } from '../model/cluster/knowledge.ts'
 import { linkFactorPlan, listRaiseNeeds } from '../rules/shared/factor-plan.ts'
@@ -29,9 +29,12 @@ import {
   listLevelChanges,
   type RemedyChange,
 } from './remedy-change.ts'
-import { listCosts } from './remedy-costs.ts'
+import { type BriefRemedy, listCosts, shortenCosts } from './remedy-costs.ts'
 import { authReadSetting, findRoleKeyspace } from './role-candidates.ts'
 import type { SideEffects } from './side-effects.ts'
+
+/** What a remedy was found for. */
+export type RemedyTarget = Pick<Goal, 'keyspace' | 'workloads' | 'requests'>
 
 export interface Remedy {
   /** An imperative phrase. */
@@ -48,7 +51,9 @@ export interface Remedy {
   readonly cautions: readonly string[]
   /** Sentences on hardware, time and latency. */
   readonly expenses: readonly string[]
-  readonly target: ChangeTarget
+  /** The same parts in fewer words, for a place that has a button for the plan. */
+  readonly brief: BriefRemedy
+  readonly target: RemedyTarget
   readonly change: RemedyChange
   /** The plan that changes the replication, or that adds the nodes for it. Undefined if no data moves,
    * and while the plan would refuse to start, because larger volumes or other levels come first. */
@@ -65,7 +70,7 @@ export function describeRemedy(
   effects: SideEffects,
   forecasts: readonly DiskForecast[],
 ): Remedy {
-  const { keyspace, workloads } = goal
+  const { keyspace, workloads, requests } = goal
   const { replication, authReplication, addNodes, disks, ...settings } = change
   const losses = listLosses(goal, change, effects)
   const title =
@@ -86,10 +91,8 @@ export function describeRemedy(
   const isWhole = !next && Object.keys(startsWithLevels(goal, change) ? afterLevels : settings).length === 0
   const needs = listNeeds(goal, change)
   const command = plan && !isSketch(keyspace.cluster!) ? describePlan(plan) : undefined
-  const conditions = [
-    ...(awaited.length > 0 ? [`Foretell names the plan once ${awaited.join(' and ')}`] : []),
-    ...needs,
-  ]
+  const delays = awaited.length > 0 ? [`Foretell names the plan once ${awaited.join(' and ')}`] : []
+  const conditions = [...delays, ...needs]
   const costs = listCosts(goal, change, effects, forecasts)
   const select = (isCaution: boolean) => costs.flatMap(cost => (cost.isCaution === isCaution ? cost.text : []))
 
@@ -101,7 +104,11 @@ export function describeRemedy(
     command: command && (isWhole ? command : `Start with ${command}`),
     cautions: [...conditions.map(text => `${text}.`), ...select(true)],
     expenses: select(false),
-    target: { keyspace, workloads },
+    brief: {
+      title: capitalize(describeAction(goal, change, effects.needsLevelsFirst, 'brief')),
+      ...shortenCosts(goal, change, { losses, needs, delays, costs }),
+    },
+    target: { keyspace, workloads, requests },
     change,
     plan,
     isWeakening: isWeakening(goal, change),
@@ -149,11 +156,18 @@ function describePlan(plan: PlanLink): string {
   return `${code(command)}, with one ${code('--new')} for each node: ${formatList(counts)}`
 }
 
+type Style = 'full' | 'brief'
+
 /** Lists the steps of a change in the order in which the user takes them, as an imperative phrase in lower case. */
-export function describeAction(goal: Goal, change: RemedyChange, protectsStrong = false): string {
+export function describeAction(
+  goal: RemedyTarget,
+  change: RemedyChange,
+  protectsStrong = false,
+  style: Style = 'full',
+): string {
   const needsLevelsFirst = protectsStrong || startsWithLevels(goal, change)
   const { disks, addNodes, authRead, serial, failover } = change
-  const phrases = listReplications(goal, change).flatMap(entry => describeFactors(entry) ?? [])
+  const phrases = listReplications(goal, change).flatMap(entry => describeFactors(entry, style) ?? [])
   const sizes = [...groupBy(Object.entries(disks ?? {}), ([, bytes]) => bytes)].map(
     ([bytes, group]) =>
       `in ${formatList(
@@ -161,7 +175,7 @@ export function describeAction(goal: Goal, change: RemedyChange, protectsStrong 
         5,
       )} to ${formatBytes(bytes)}`,
   )
-  const levels = describeLevels(goal, change)
+  const levels = describeLevels(goal, change, style)
   const steps = [
     needsLevelsFirst && levels,
     disks && `enlarge the volumes ${formatList(sizes, 5)}`,
@@ -173,7 +187,7 @@ export function describeAction(goal: Goal, change: RemedyChange, protectsStrong 
     [!needsLevelsFirst && levels, serial && `use ${serial} for transactions on ${goal.keyspace.name}`]
       .filter(Boolean)
       .join(' and '),
-    failover && describeFailover(goal, failover),
+    failover && describeFailover(goal, failover, style),
   ]
   return steps.filter(Boolean).join(', then ')
 }
@@ -231,31 +245,42 @@ function describeNewNodes(cluster: Cluster, addNodes: readonly AddedNode[]): str
 }
 
 /** The name of the keyspace stands between `verb` and `rest`, so that equal changes can share a phrase. */
-function describeFactors({ keyspace: { name, cluster }, changes, strategyRf }: NewReplication) {
-  if (strategyRf) return { verb: 'move keyspace', name, rest: `to NetworkTopologyStrategy and RF ${strategyRf}` }
+function describeFactors({ keyspace: { name, cluster }, changes, strategyRf }: NewReplication, style: Style) {
+  const isBrief = style === 'brief'
+  if (strategyRf)
+    return { verb: isBrief ? 'move' : 'move keyspace', name, rest: `to NetworkTopologyStrategy and RF ${strategyRf}` }
   if (changes.length === 0) return undefined
+  const to = isBrief ? 'to RF' : 'to'
   const isFirst = changes.every(({ from }) => from === 0)
-  const targets = [...groupBy(changes, ({ to }) => to)].map(([rf, group]) => {
+  const targets = [...groupBy(changes, change => change.to)].map(([rf, group]) => {
     const where = cluster!.datacenters.length > 1 ? ` in ${formatDatacenters(group)}` : ''
-    return `${isFirst ? 'RF' : 'to'} ${rf}${where}`
+    return `${isFirst ? 'RF' : to} ${rf}${where}`
   })
-  const verb = isFirst ? 'give' : `${changes.some(isLowering) ? 'lower' : 'raise'} the RF of`
+  const verb = isFirst ? 'give' : `${changes.some(isLowering) ? 'lower' : 'raise'}${isBrief ? '' : ' the RF of'}`
   return { verb, name, rest: formatList(targets, 5) }
 }
 
-function describeLevels({ keyspace: { name } }: ChangeTarget, change: RemedyChange): string | undefined {
+function describeLevels({ keyspace: { name } }: ChangeTarget, change: RemedyChange, style: Style): string | undefined {
   const [read, write] = (['read', 'write'] as const).map(kind => {
     const replaced = change.replaces?.[kind]
     return change[kind] && msg`${change[kind]}${replaced && msg` instead of ${replaced}`}`
   })
   if (read && read === write) return `use ${read} for ${name}`
+  if (style === 'brief' && !(read && write))
+    return read ? `read from ${name} at ${read}` : write && `write to ${name} at ${write}`
   if (read && write) return `use ${read} for reads from ${name} and ${write} for writes`
   if (read) return `use ${read} for reads from ${name}`
   return write && `use ${write} for writes to ${name}`
 }
 
 /** Names the target of each datacenter that has clients. */
-function describeFailover({ workloads, requests }: Goal, targets: readonly string[]): string {
+function describeFailover(
+  { keyspace, workloads, requests }: RemedyTarget,
+  targets: readonly string[],
+  style: Style,
+): string {
+  if (style === 'brief') return `let the clients of ${keyspace.name} fail over to ${formatAlternatives(targets)}`
+
   const clients = unique([...workloads.flatMap(({ clients }) => clients), ...requests.map(({ client }) => client)])
   const routes = clients
     .map(from => ({ from, to: targets.filter(name => name !== from).join(' or ') }))

@@ -122,16 +122,20 @@ function toReplication({ replication: { span } }: Keyspace, entries: FactorEntri
   return { kind: 'network-topology', factors, otherDatacenters: absent, span }
 }
 
+const addedNodePrefix = 'new-node-'
+
 /** A new node has the settings of its neighbors, but no address and no known tokens. A new rack has its own zone. */
 function createAddedNode({ nodes, datacenters }: Cluster, { datacenter, rack }: AddedNode, index: number): Node {
   const existing = datacenters.find(({ name }) => name === datacenter)
   const inRack = existing?.racks.find(({ name }) => name === rack)?.nodes
   const neighbors = inRack ?? existing?.nodes ?? nodes
+  // The cluster may have the new nodes of another remedy.
+  const number = nodes.filter(({ name }) => name.startsWith(addedNodePrefix)).length + index + 1
   const { declared: _, observed: __, ...reference } = neighbors[0]!
   const { state: _state, tokens: _tokens, address: _address, ...config } = reference.config
   return {
     ...reference,
-    name: toNodeName(`new-node-${index + 1}`),
+    name: toNodeName(addedNodePrefix + number),
     location: { ...reference.location, datacenter: known(toDatacenterName(datacenter)), rack: known(toRackName(rack)) },
     addresses: { listen: absent, broadcast: absent, effectiveBroadcast: absent, rpc: absent, broadcastRpc: absent },
     zone: inRack || reference.zone.kind !== 'known' ? reference.zone : known(`${datacenter}/${rack}`),

@@ -6,6 +6,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
 import { capitalize, formatList } from '../format/text-format.ts'
+import { getPreparation } from '../model/cluster/prepared-cluster.ts'
 import {
   formatDatacenters,
   hasDatacenter,
@@ -31,9 +32,15 @@ interface Cost {
   readonly text: string
   /** It is a risk or a weaker guarantee, which the title does not name. */
   readonly isCaution: boolean
+  /** What must run before the data is where the change says, such as `a full repair`. */
+  readonly tasks?: readonly string[]
+  /** What is left of the text beside the tasks. */
+  readonly rest?: string
 }
 
 const caution = (text: string): Cost => ({ text, isCaution: true })
+
+const work = (text: string, tasks: readonly string[], rest = ''): Cost => ({ text, isCaution: false, tasks, rest })
 
 export function listCosts(
   goal: Goal,
@@ -55,19 +62,22 @@ export function listCosts(
     ([percent, group]) =>
       `${percent} % more data ${addNodes.length > 0 ? 'in' : 'per node in'} ${formatDatacenters(group)}`,
   )
+  const moved = 'Replicas can move to other nodes'
+  const grown = `The keyspace has ${formatList(growth, 5)}`
+  const copied = filled.length > 0 && msg`[Datacenter|Datacenters] ${filled} [gets|get] a copy of the keyspace`
+
   const costs = [
     addNodes.length > 0 &&
       msg`Needs ${addNodes.length} new [machine|machines]${needsZones(goal, addNodes) && ', and a new zone for each new rack'}.`,
     listNewRacks(keyspace.cluster!, addNodes).length > 0 &&
       caution('The first node of a new rack can receive a full copy of the data.'),
-    growth.length > 0 && `The keyspace has ${formatList(growth, 5)}, and needs a full repair.`,
-    filled.length > 0 &&
-      msg`[Datacenter|Datacenters] ${filled} [gets|get] a copy of the keyspace, which needs a rebuild.`,
+    growth.length > 0 && work(`${grown}, and needs a full repair.`, ['a full repair'], `${grown}.`),
+    copied && work(`${copied}, which needs a rebuild.`, ['a rebuild'], `${copied}.`),
     change.replication &&
       !findFactors(keyspace) &&
-      'Replicas can move to other nodes, which needs a full repair and a cleanup.',
+      work(`${moved}, which needs a full repair and a cleanup.`, ['a full repair', 'a cleanup'], `${moved}.`),
     losesCopies(keyspace, change) && 'The data has fewer copies.',
-    factors.some(isLowering) && 'The change needs a repair and a cleanup.',
+    factors.some(isLowering) && work('The change needs a repair and a cleanup.', ['a repair', 'a cleanup']),
     change.authReplication && caution('Requests can fail until the repair of system_auth ends.'),
     change.authRead && 'The setting needs a rolling restart. A node may miss a changed password until a repair.',
     keyspace.cluster!.datacenters.length > 1 &&
@@ -84,6 +94,55 @@ export function listCosts(
     ...forecasts.map(forecast => caution(describeForecast(goal, forecast))),
   ]
   return costs.flatMap(cost => (typeof cost === 'string' ? { text: cost, isCaution: false } : cost || []))
+}
+
+export interface BriefRemedy {
+  /** It does not name a weakened guarantee, so it is never shown without `conditions`. */
+  readonly title: string
+  /** A sentence on the guarantees that it weakens. `conditions` start with it. */
+  readonly loss: string | undefined
+  /** Sentences on what must hold for the change to be safe, and on what it gives up. */
+  readonly conditions: readonly string[]
+  /** Sentences on hardware, time and latency. */
+  readonly efforts: readonly string[]
+}
+
+interface RemedyParts {
+  /** The weakened guarantees, in a few words each. */
+  readonly losses: readonly string[]
+  /** The result of `listRaiseNeeds`: the nodes, and then how to read. */
+  readonly needs: readonly string[]
+  /** Why there is no plan yet. */
+  readonly delays: readonly string[]
+  readonly costs: readonly Cost[]
+}
+
+/** Sorts the parts of a remedy into those that are always shown, and details. */
+export function shortenCosts(
+  { keyspace: { cluster }, kinds }: Goal,
+  { failover }: RemedyChange,
+  { losses, needs: [nodes, reads], delays, costs }: RemedyParts,
+): Omit<BriefRemedy, 'title'> {
+  const loss = losses.length > 0 ? `${capitalize(losses.join(', and '))}.` : undefined
+  const tasks = unique(costs.flatMap(cost => cost.tasks ?? []))
+  const select = (isCaution: boolean) =>
+    costs.flatMap(cost => (cost.isCaution === isCaution ? (cost.rest ?? cost.text) : []))
+
+  // Known nodes were counted in the search. Assumed ones may not exist, and then the larger quorum spares none.
+  const isUnproven = getPreparation(cluster).hasAssumedNodes === true
+  const conditions = [
+    loss,
+    nodes && isUnproven && `${nodes}.`,
+    tasks.length > 0 && `Needs ${formatList(tasks)}.`,
+    reads && (tasks.length === 1 ? 'Read at quorum until it ends.' : `${reads}.`),
+    // A lost datacenter takes its instances of the application along.
+    failover && kinds.includes('datacenter') && 'The application must also run there.',
+    ...select(true),
+  ]
+  const efforts = [nodes && !isUnproven && `${nodes}.`, ...select(false), ...delays.map(text => `${text}.`)]
+
+  const keepTexts = (texts: readonly (string | false | undefined)[]) => texts.flatMap(text => text || [])
+  return { loss, conditions: keepTexts(conditions), efforts: keepTexts(efforts) }
 }
 
 function describeFailoverCost(goal: Goal, change: RemedyChange): Cost | string {

@@ -16,6 +16,7 @@ import { omitUndefined } from '../collections/omit-undefined.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
 import { type Cluster, hasKnownNodes, unnamedDatacenter } from '../model/cluster/cluster.ts'
+import { chooseClusterTitle } from '../model/cluster/cluster-name.ts'
 import { listSimulatedClusters, needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { countAllRacks } from '../model/cluster/exact-counts.ts'
 import { getKnowledge } from '../model/cluster/knowledge.ts'
@@ -40,6 +41,8 @@ import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
 
 export interface ClusterMap {
   readonly cluster: string
+  /** The name to show. Not set if Foretell has made up `cluster`, as for a schema alone. */
+  readonly title?: string | undefined
   /** Set for a WireGuard mesh without Cassandra. Its sites only group the hosts, and cannot fail. */
   readonly isMesh?: true
   readonly sites: readonly ClusterMapDatacenter[]
@@ -143,13 +146,16 @@ export function buildClusterMaps(
   // The panel opens the first map, which should be the one that has the keyspaces.
   const rank = (cluster: Cluster) => Number(!snapshot.clusters.every(hasKnownNodes) && isIdleContainer(cluster))
   const clusters = listSimulatedClusters({ clusters: shown }).toSorted((a, b) => rank(a) - rank(b))
-  return [
+  const maps: readonly ClusterMap[] = [
     ...clusters.map(getRunningCluster).map(cluster => markBrokenTunnels(buildClusterMap(cluster), cluster)),
     ...listStandaloneMeshes(snapshot).map(mesh => {
       const brokenTunnels = listBrokenMeshTunnels(mesh, snapshot.meshes)
       return { ...buildMeshMap(mesh, maxNamedTunnels), ...(brokenTunnels.length > 0 && { brokenTunnels }) }
     }),
   ]
+
+  const names = maps.map(({ cluster }) => cluster)
+  return maps.map(map => ({ ...map, ...omitUndefined({ title: chooseClusterTitle(map.cluster, names) }) }))
 }
 
 /** Also adds the gateways that are on no route because their tunnel is broken, so that the mark has both its ends. */
@@ -214,7 +220,7 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
 
 const isCountedOnly = ({ draft }: Node): boolean => draft.listed?.isCounted === true && isOnlyListed(draft)
 
-function measureSite(cluster: Cluster, name: string): SiteSize | undefined {
+export function measureSite(cluster: Cluster, name: string): SiteSize | undefined {
   const datacenter = cluster.datacenters.find(other => other.name === name)
   if (!datacenter) return undefined
   const { nodes } = datacenter

@@ -7,7 +7,7 @@ import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projecti
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { computeScenarioTable } from './resilience-report.ts'
 import { type ScenarioRequest, selectScenarios } from './select-scenarios.ts'
-import { tryValues } from './what-if/tried-values.ts'
+import { applyTrial } from './what-if/apply-trial.ts'
 import type { WhatIfQuestion } from './what-if/what-if-question.ts'
 
 export interface SmallestFailure {
@@ -18,9 +18,9 @@ export interface SmallestFailure {
 
 export function findSmallestFailure(
   snapshot: Snapshot,
-  request: ScenarioRequest & Pick<WhatIfQuestion, 'values'>,
+  request: ScenarioRequest & Pick<WhatIfQuestion, 'values' | 'trial'>,
 ): SmallestFailure {
-  const tried = tryValues(snapshot, request.cluster ?? '', request.values)
+  const tried = runToCompletion(applyTrial(snapshot, { ...request, cluster: request.cluster ?? '' }))
   if (!tried.ok) return { sets: [], says: tried.error }
   return findFailingSets(tried.value.snapshot, { ...request, cluster: request.cluster && tried.value.cluster })
 }

@@ -32,6 +32,23 @@ export function formatClusterName(name: string): string {
   return name
 }
 
+/**
+ * Returns a name for a heading, or undefined if Foretell has made it up. Of a path that tells namesakes apart, only the
+ * folders that differ stay: `orders (overlays/staging/db)` becomes `orders (staging)`.
+ */
+export function chooseClusterTitle(name: string, all: readonly string[]): string | undefined {
+  if (formatClusterName(name) !== name) return undefined
+
+  const split = (text: string) => {
+    const [, stem = text, path = ''] = /^(.*?) \((.*)\)$/.exec(text) ?? []
+    return { stem, folders: path.split('/') }
+  }
+  const { stem, folders } = split(name)
+  const namesakes = all.map(split).filter(other => other.stem === stem)
+  const own = folders.filter(folder => !namesakes.every(other => other.folders.includes(folder)))
+  return own.length > 0 && folders.length > 1 ? `${stem} (${own.join('/')})` : name
+}
+
 /** Returns a cluster's name in baselines and suppressions, which store an unknown name as the default one. */
 export function toStoredClusterName(name: string): string {
   return isUnknownName(name) ? name.replace(unknownClusterName, defaultClusterName) : name

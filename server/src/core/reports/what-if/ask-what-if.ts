@@ -1,37 +1,24 @@
 /** Answers a question of the what-if panel, for any host that has a snapshot: the language server or the playground. */
 
-import { unique } from '../../collections/lists.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
-import type { Result } from '../../control-flow/result.ts'
-import { ok } from '../../control-flow/result.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { runToCompletion } from '../../control-flow/task.ts'
-import { escapeMarkdownText, renderMarkdownText } from '../../format/escape.ts'
-import { code, joinSentences, msg } from '../../format/message-template.ts'
-import type { PlanLink } from '../../format/plan-link.ts'
-import { formatPlanCommand, toPlanAnswers } from '../../format/plan-link.ts'
-import { isSketch } from '../../model/cluster/cluster.ts'
-import type { Remedy } from '../../remedies/describe-remedy.ts'
 import { verdictOrder } from '../../simulation/assessment/assess-request.ts'
-import { countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
-import { nameKeyspaces } from '../../simulation/wording/request-names.ts'
-import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { ClusterMap } from '../cluster-map.ts'
 import { buildClusterMaps } from '../cluster-map.ts'
 import { compareFailureWithBase, type NamedRevision } from '../failure-comparison.ts'
 import { renderFailureMarkdown } from '../failure-document.ts'
-import { buildFailureReportTask, type FailureTextReportData } from '../failure-report.ts'
+import { buildFailureReportTask } from '../failure-report.ts'
 import { selectMeshes } from '../mesh/select-meshes.ts'
 import { selectScenarios } from '../select-scenarios.ts'
-import { addAdvice, applyTrial } from './remedy-answers.ts'
+import { applyTrial } from './apply-trial.ts'
+import { addAdvice } from './remedy-answers.ts'
 import { buildRingAnswer } from './ring-answer.ts'
-import { describeTrial, findTrialPlan } from './trial-answer.ts'
-import type { TriedCluster } from './tried-values.ts'
-import { getTriedCluster, tryValues } from './tried-values.ts'
+import { buildTrialFields, formatTrialNote } from './trial-fields.ts'
+import { getTriedCluster } from './tried-values.ts'
 import {
   buildClusterAnswer,
   buildMeshAnswer,
@@ -56,9 +43,9 @@ export interface WhatIfResponse {
 export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: NamedRevision): Task<WhatIfResponse> {
   const question = asked.weakest ? { ...asked, lose: yield* findWeakestFailure(snapshot, asked) } : asked
   const { lose, replication, ring } = question
-  const tried = yield* applyQuestion(snapshot, question)
+  const tried = yield* applyTrial(snapshot, question)
   if (!tried.ok) return { problem: tried.error, markdown: '' }
-  const { cluster, remedy } = tried.value
+  const { cluster, steps } = tried.value
   const result = yield* buildFailureReportTask(tried.value.snapshot, { cluster, lose, replication })
   if (!result.ok) return { problem: result.error, markdown: '' }
   const isChanged = tried.value.snapshot !== snapshot
@@ -68,7 +55,6 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
   const [standalone] = mesh ? selectMeshes(tried.value.snapshot, { cluster: mesh.mesh }) : []
   if (!failure || !page) return { markdown, ...(standalone && { answer: buildMeshAnswer(standalone, mesh!, lose) }) }
   const original = getTriedCluster({ snapshot, cluster: isChanged ? question.cluster : failure.cluster })
-  const simulated = page.subject.scenario.cluster
   const comparison = base && !isChanged ? yield* compareFailureWithBase(base, snapshot, failure, question) : undefined
   const changed = comparison?.failure.outcomes.filter(({ onBase }) => onBase)
   const scorecard = lose.length === 0 ? yield* computeScorecard(page.subject) : undefined
@@ -80,53 +66,29 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
     // Real nodes are restarted, so what is only being tried does not count.
     ...(scorecard && buildRestartField(original, replication)),
     ...(comparison && (changed!.length > 0 || hasEdits(base!.snapshot, snapshot)) && { compared: comparison.note }),
-    ...omitUndefined({
-      tried: describeTrial(original, simulated, question),
-      ring: ring && buildRingAnswer(page, ring),
-    }),
+    ...buildTrialFields(original, page, question, steps),
+    ...omitUndefined({ ring: ring && buildRingAnswer(page, ring) }),
   }
-  if (!isChanged) return { answer: addAdvice(snapshot, page, answer, question.weakest?.keyspace), markdown }
-  const link = remedy ? remedy.plan : findTrialPlan(original, simulated, question)
-  return markAsTrial({ answer, markdown }, page, remedy, isSketch(original) ? undefined : link)
-}
 
-function markAsTrial(
-  { answer, markdown }: Required<Pick<WhatIfResponse, 'answer' | 'markdown'>>,
-  page: FailureTextReportData,
-  remedy: Remedy | undefined,
-  link: PlanLink | undefined,
-): WhatIfResponse {
-  const trialPlan = link && { command: formatPlanCommand(link), link, answers: toPlanAnswers(link) }
-  const note = joinSentences(
-    `**Trying:** ${escapeMarkdownText(remedy?.title ?? answer.tried!.changes.join('; '))}. The files do not have this change.`,
-    trialPlan && `Start with ${renderMarkdownText(code(trialPlan.command))}.`,
-  )
-  const trialLeaves = remedy && describeRemainingFailures(page)
+  const focus = isChanged ? undefined : question.weakest?.keyspace
   return {
-    answer: { ...answer, ...(trialPlan && { trialPlan }), ...(trialLeaves && { trialLeaves }) },
-    markdown: `${note}\n\n${markdown}`,
-    ...(remedy && { isTrial: true }),
+    answer: addAdvice(answer, { snapshot: tried.value.snapshot, page, scorecard, focus }),
+    markdown: isChanged ? `${formatTrialNote(answer)}\n\n${markdown}` : markdown,
+    ...(steps.length > 0 && { isTrial: true }),
   }
-}
-
-/** A remedy is for the cluster in the files, so it is not combined with tried values. */
-function* applyQuestion(
-  snapshot: Snapshot,
-  question: WhatIfQuestion,
-): Task<Result<TriedCluster & { readonly remedy?: Remedy }>> {
-  const withRemedy = question.values ? undefined : yield* applyTrial(snapshot, question)
-  return withRemedy ? ok(withRemedy) : tryValues(snapshot, question.cluster, question.values)
 }
 
 /** The map of the question's cluster shows what is being tried, under the name that the files give it. */
 export function buildWhatIfMaps(snapshot: Snapshot, question: WhatIfQuestion): readonly ClusterMap[] {
   const { replication } = question
   const maps = buildClusterMaps(snapshot, { cluster: question.cluster || undefined, replication })
-  const tried = runToCompletion(applyQuestion(snapshot, question))
+  const tried = runToCompletion(applyTrial(snapshot, question))
   if (!tried.ok || tried.value.snapshot === snapshot) return maps
   const { cluster } = tried.value
   const own = buildClusterMaps(tried.value.snapshot, { cluster, replication }).find(map => map.cluster === cluster)
-  return maps.map(map => (own && map.cluster === question.cluster ? { ...own, cluster: map.cluster } : map))
+  return maps.map(map =>
+    own && map.cluster === question.cluster ? { ...own, cluster: map.cluster, title: map.title } : map,
+  )
 }
 
 /** A file that is merely open, and has nothing to do with the cluster, is no edit. */
@@ -135,16 +97,6 @@ function hasEdits(base: Snapshot, { parsed }: Snapshot): boolean {
     [...base.parsed].some(([path, { file }]) => parsed.get(path)?.file.text !== file.text) ||
     [...parsed].some(([path, { kind }]) => kind !== 'unrecognised' && !base.parsed.has(path))
   )
-}
-
-function describeRemainingFailures({ assessment }: FailureTextReportData): string | false {
-  const failing = assessment.results.filter(
-    request => countsForVerdict(request) && getVerdictStatus(request) === 'FAIL',
-  )
-  const elsewhere = failing.filter(request => !losesOnlyOwnSite(request))
-  const sites = unique(failing.filter(losesOnlyOwnSite).map(({ client }) => client))
-  const parts = [elsewhere.length > 0 && nameKeyspaces(elsewhere), sites.length > 0 && msg`clients in ${sites}`]
-  return failing.length > 0 && `Still failing: ${parts.filter(Boolean).join(', and ')}.`
 }
 
 /**

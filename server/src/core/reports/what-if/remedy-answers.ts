@@ -1,93 +1,100 @@
-/** The remedies that the what-if panel offers, and the cluster in which one of them is tried. */
+/** Searches for the remedies that the what-if panel offers, and finds one of them again when it is tried. */
 
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Entity } from '../../model/entity.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
-import type { Remedy } from '../../remedies/describe-remedy.ts'
 import type { KeyspaceRemedies } from '../../remedies/failure-remedies.ts'
 import { findClientRemedies, findFailureRemedies } from '../../remedies/failure-remedies.ts'
-import { describeNeedsAndCost } from '../../remedies/finding-remedies.ts'
-import { applyChange } from '../../remedies/remedy-change.ts'
-import { assessFailure, prepareAssessment } from '../../simulation/verdict/assess-failure.ts'
+import { type AssessedCluster, assessFailure, prepareAssessment } from '../../simulation/verdict/assess-failure.ts'
+import { computeScorecard, findWeakestRow, type Scorecard } from '../../simulation/verdict/scorecard.ts'
 import { adviseOnDependency } from '../../simulation/wording/dependency-messages.ts'
+import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { FailureTextReportData } from '../failure-report.ts'
 import { buildFailureReportTask } from '../failure-report.ts'
+import { createOffer, type Offer } from './offered-remedies.ts'
 import type { TriedCluster } from './tried-values.ts'
-import { replaceCluster } from './tried-values.ts'
-import type { OfferedRemedy, WhatIfAnswer } from './what-if-answer.ts'
-import type { WhatIfQuestion } from './what-if-question.ts'
+import type { WhatIfAnswer } from './what-if-answer.ts'
+import type { TriedRemedy } from './what-if-question.ts'
 
-/** `focus` is the keyspace whose lens or hover opened the panel. */
-export function addAdvice(
-  snapshot: Snapshot,
-  page: FailureTextReportData,
-  answer: WhatIfAnswer,
-  focus: string | undefined,
-): WhatIfAnswer {
+interface AdviceContext {
+  /** It has what is being tried. */
+  readonly snapshot: Snapshot
+  readonly page: FailureTextReportData
+  readonly scorecard: Scorecard | undefined
+  /** The keyspace whose lens or hover opened the panel, unless something is being tried: its findings are stale then. */
+  readonly focus: string | undefined
+}
+
+export function addAdvice(answer: WhatIfAnswer, { snapshot, page, scorecard, focus }: AdviceContext): WhatIfAnswer {
+  const ofWeakest = scorecard && asksForWeakest(page) ? searchForWeakest(page.subject, scorecard) : []
+  if (ofWeakest.length > 0) return { ...answer, ...describeRemedies(ofWeakest) }
+
   const searches = focus === undefined ? searchForServices(page, answer) : searchRemedies(snapshot, page, focus)
   const hasAdvice = searches.some(({ remedies, firstStep, obstacle }) => remedies[0] ?? firstStep ?? obstacle)
   const hasOthers = focus !== undefined && answer.services.some(({ keyspaces }) => !keyspaces.includes(focus))
   const others =
     hasAdvice && hasOthers ? searchForServices(page, answer).filter(({ keyspace }) => keyspace !== focus) : []
+  const all = [...searches, ...others]
   const advice =
-    hasAdvice || answer.result === 'ok'
-      ? describeRemedies([...searches, ...others])
-      : describeOtherAdvice(snapshot, page, focus)
-  const shared = answer.services
-    .slice(0, maxSearchedServices)
-    .map(({ keyspaces }) => findServiceRemedy(page, keyspaces)?.offer)
+    hasAdvice || answer.result === 'ok' ? describeRemedies(all) : describeOtherAdvice(snapshot, page, focus)
+
+  // A service is first offered the one remedy that repairs all its keyspaces.
+  const shared = answer.services.slice(0, maxSearchedServices).map(({ keyspaces }) => findServiceOffer(page, keyspaces))
   const services = answer.services.map((service, index) => {
-    const { remedies = [], remedyLimits = [] } = describeRemedies(
-      [...searches, ...others].filter(({ keyspace }) => service.keyspaces.includes(keyspace)),
-    )
-    const offers = dropRepeats([shared[index], ...remedies])
+    const own = all.filter(({ keyspace }) => service.keyspaces.includes(keyspace))
+    const offers = dropRepeats([shared[index], ...listOffers(own)])
+    const limits = listLimits(own)
     return {
       ...service,
-      advice: [...offers.map(({ title }) => title), ...remedyLimits],
-      remedyIds: offers.map(({ id }) => id),
-      limits: remedyLimits.map(text => advice.remedyLimits!.indexOf(text)),
+      advice: [...offers.map(({ fullTitle }) => fullTitle), ...limits],
+      remedyIds: offers.map(({ shown }) => shown.id),
+      limits: limits.map(text => advice.remedyLimits!.indexOf(text)),
     }
   })
-  return { ...answer, ...advice, remedies: dropRepeats([...shared, ...(advice.remedies ?? [])]), services }
+
+  const remedies = dropRepeats([...shared, ...listOffers(all)]).map(({ shown }) => shown)
+  return { ...answer, ...advice, remedies, services }
 }
 
-const dropRepeats = (offers: readonly (OfferedRemedy | undefined)[]): readonly OfferedRemedy[] =>
+const dropRepeats = (offers: readonly (Offer | undefined)[]): readonly Offer[] =>
   [
     ...groupBy(
       offers.filter(offer => offer !== undefined),
-      ({ id }) => id,
+      ({ shown }) => shown.id,
     ).values(),
   ].map(([first]) => first!)
 
-/** Keyspaces that only lack their roles have the same remedy. */
-function identifyRemedy({ target, change }: Remedy): string {
-  const { authRead: _, authReplication: __, ...own } = change
-  return JSON.stringify([Object.keys(own).length > 0 && target.keyspace.name, change])
-}
-
-/** Finds one offer for all keyspaces of a service. `last` is the remedy whose target already has the other changes. */
-function findServiceRemedy(
+/** Finds one offer for all keyspaces of a service. */
+function findServiceOffer(
   { subject, assessment, targets }: FailureTextReportData,
   keyspaces: readonly string[],
-): { readonly offer: OfferedRemedy; readonly last: Remedy } | undefined {
+): Offer | undefined {
   if (keyspaces.length < 2) return undefined
   const results = assessment.results.filter(({ keyspace }) => keyspaces.includes(keyspace))
   const remedies = findClientRemedies(subject, { ...assessment, results }, targets.length > 0 ? targets : 'node')
-  const last = remedies.at(-1)
-  if (!last) return undefined
-  const offer = {
-    id: remedies.map(identifyRemedy).join(),
-    keyspace: remedies[0]!.target.keyspace.name,
-    keyspaces,
-    title: unique(remedies.map(({ title }) => title)).join('. '),
-    cost: joinSentences(msg`This changes the requests to ${keyspaces}.`, ...unique(remedies.map(describeNeedsAndCost))),
-  }
-  return { offer, last }
+  return remedies.length > 0 ? createOffer(remedies, keyspaces) : undefined
 }
+
+const asksForWeakest = ({ targets, assessment }: FailureTextReportData): boolean =>
+  targets.length === 0 && assessment.result !== 'fails'
+
+/** Each return to a map with nothing down asks again, and the scorecard depends only on the scenario. */
+const searchForWeakest = memoizeWithKey(
+  (subject: AssessedCluster, scorecard: Scorecard): readonly KeyspaceRemedies[] => {
+    const row = findWeakestRow(scorecard)
+    if (!row) return []
+
+    // Roles have their remedy with the requests that read them.
+    const worst = selectWorstResults(row.assessment).find(({ source }) => source !== 'login')
+    const results = row.assessment.results.filter(({ keyspace }) => !worst || keyspace === worst.keyspace)
+    return findFailureRemedies(subject, { ...row.assessment, results }, row.kind, 1)
+  },
+  ({ scenario }) => [scenario],
+)
 
 /** A search simulates several changes, so only the first rows get one. */
 const maxSearchedServices = 6
@@ -105,22 +112,22 @@ function searchForServices(page: FailureTextReportData, { services }: WhatIfAnsw
   return findFailureRemedies(subject, { ...assessment, results }, failure, first.length)
 }
 
-function describeRemedies(searches: readonly KeyspaceRemedies[]): Pick<WhatIfAnswer, 'remedies' | 'remedyLimits'> {
-  const all = searches.flatMap(({ keyspace, remedies }) =>
-    remedies.map(remedy => ({
-      id: identifyRemedy(remedy),
-      keyspace,
-      title: remedy.title,
-      cost: describeNeedsAndCost(remedy),
-    })),
+const listOffers = (searches: readonly KeyspaceRemedies[]): readonly Offer[] =>
+  searches.flatMap(({ remedies }) => remedies.map(remedy => createOffer([remedy])))
+
+const listLimits = (searches: readonly KeyspaceRemedies[]): readonly string[] =>
+  unique(
+    searches.flatMap(({ remedies, firstStep, obstacle = [] }) => {
+      if (firstStep) return `${firstStep}.`
+      return remedies.length > 0 ? [] : obstacle
+    }),
   )
-  const limits = searches.flatMap(({ remedies, firstStep, obstacle = [] }) => {
-    if (firstStep) return `${firstStep}.`
-    return remedies.length > 0 ? [] : obstacle
-  })
+
+function describeRemedies(searches: readonly KeyspaceRemedies[]): Pick<WhatIfAnswer, 'remedies' | 'remedyLimits'> {
+  const limits = listLimits(searches)
   return {
-    remedies: dropRepeats(all),
-    ...(limits.length > 0 && { remedyLimits: unique(limits) }),
+    remedies: dropRepeats(listOffers(searches)).map(({ shown }) => shown),
+    ...(limits.length > 0 && { remedyLimits: limits }),
   }
 }
 
@@ -159,23 +166,17 @@ function describeOtherAdvice(
   return { remedies: [], ...(limits.length > 0 && { remedyLimits: limits }) }
 }
 
-/** Returns the snapshot in which the cluster has the change of a remedy. */
-export function* applyTrial(
-  snapshot: Snapshot,
-  { trial, cluster, replication }: WhatIfQuestion,
-): Task<(TriedCluster & { readonly remedy: Remedy }) | undefined> {
-  if (!trial) return undefined
-  const offered = yield* buildFailureReportTask(snapshot, { cluster, replication, lose: trial.lose })
+/** Repeats the search that offered a remedy. Returns undefined if the files have changed, so that it no longer does. */
+export function* findOffer({ snapshot, cluster }: TriedCluster, trial: TriedRemedy): Task<Offer | undefined> {
+  const offered = yield* buildFailureReportTask(snapshot, { cluster, lose: trial.lose })
   const page = offered.ok ? offered.value.pages[0] : undefined
   if (!page) return undefined
-  const isAsked = (id: string, title: string): boolean =>
-    trial.id === undefined ? title === trial.title : id === trial.id
-  const shared = findServiceRemedy(page, trial.keyspaces ?? [])
-  const remedy =
-    shared && isAsked(shared.offer.id, shared.offer.title)
-      ? { ...shared.last, title: shared.offer.title }
-      : searchRemedies(snapshot, page, trial.keyspace)
-          .flatMap(({ remedies }) => remedies)
-          .find(other => isAsked(identifyRemedy(other), other.title))
-  return remedy && { ...replaceCluster(snapshot, applyChange(remedy.target, remedy.change).cluster!), remedy }
+
+  const isAsked = ({ shown, fullTitle }: Offer): boolean =>
+    trial.id === undefined ? [shown.title, fullTitle].includes(trial.title) : shown.id === trial.id
+  const shared = findServiceOffer(page, trial.keyspaces ?? [])
+  if (shared && isAsked(shared)) return shared
+
+  const ofWeakest = asksForWeakest(page) ? searchForWeakest(page.subject, yield* computeScorecard(page.subject)) : []
+  return listOffers(ofWeakest).find(isAsked) ?? listOffers(searchRemedies(snapshot, page, trial.keyspace)).find(isAsked)
 }

@@ -13,13 +13,16 @@ import { countMapReplicas } from '../../model/keyspace/map-replicas.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { linkReplicationPlan } from '../../remedies/replication-plan.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
-import { assumedKeyspaceName } from '../../simulation/scenario/scenario.ts'
+import { assumedKeyspaceName, buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
+import { listTrialMarks } from './trial-marks.ts'
 import type { TriedKeyspace } from './tried-values.ts'
-import type { WhatIfQuestion } from './what-if-question.ts'
+import type { TrialControl, WhatIfQuestion } from './what-if-question.ts'
 
 export interface TrialAnswer {
   readonly changes: readonly string[]
-  /** What *This is my cluster* would write. Empty if nothing can be saved. */
+  /** Each value that differs from the files, whether the user or a remedy has set it. */
+  readonly marks: readonly TrialControl[]
+  /** What *This is my cluster* would write, which is never what a remedy proposes. Empty if nothing can be saved. */
   readonly saves: readonly ('nodes' | 'replication')[]
   /** No file names the keyspace whose replication would be saved. */
   readonly needsKeyspaceName: boolean
@@ -43,11 +46,14 @@ export function listStatableKeyspaces(
   ]
 }
 
+/** `remedies` has the titles of the tried remedies. */
 export function describeTrial(
   original: Cluster,
-  simulated: Cluster,
+  scenario: Scenario,
   question: WhatIfQuestion,
+  remedies: readonly string[],
 ): TrialAnswer | undefined {
+  const simulated = scenario.cluster
   const { replication, values: { sites, keyspaces } = { sites: [], keyspaces: [] } } = question
   const describeRf = (name: string | undefined): string | undefined => {
     const keyspace = simulated.keyspaces.find(other => other.name === name)
@@ -67,12 +73,17 @@ export function describeTrial(
     ...[...groupBy(keyspaces, describe)].map(([text, group]) =>
       group[0]!.name === assumedKeyspaceName ? text : msg`${group.map(({ name }) => name)} at ${text}`,
     ),
+    ...remedies,
   ]
   if (changes.length === 0) return undefined
-  if (isSketch(original)) return { changes, saves: [], needsKeyspaceName: false }
+
+  const marks = listTrialMarks(buildScenario(original), scenario)
+  if (isSketch(original)) return { changes, marks, saves: [], needsKeyspaceName: false }
+
   const statable = listStatableKeyspaces(original, simulated, question)
   return {
     changes,
+    marks,
     saves: [
       ...(sites.length > 0 ? (['nodes'] as const) : []),
       ...(statable.length > 0 ? (['replication'] as const) : []),

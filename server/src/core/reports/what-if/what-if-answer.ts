@@ -94,20 +94,30 @@ export interface WhatIfAnswer
   readonly restart?: WhatIfRestart
   /** During a comparison with a revision, explains `onBase` of the results. */
   readonly compared?: string
-  /** Changes with which the failing keyspaces survive this failure. */
+  /** Changes with which the failing keyspaces survive this failure or, with nothing down, the weakest point. */
   readonly remedies?: readonly OfferedRemedy[]
   /** Sentences on what must be fixed first, or on why a keyspace has no remedy. */
   readonly remedyLimits?: readonly string[]
+  /** The remedy that was tried last. If the user has overridden a part of it, this is the rest, under another id. */
+  readonly triedRemedy?: OfferedRemedy
+  /** The remedies that were tried before it, and are still part of the trial. */
+  readonly earlierRemedies?: readonly OfferedRemedy[]
   /** What still fails with the remedy that is being tried. */
   readonly trialLeaves?: string
   /** The plan of the remedy or RF that is being tried, with the answers that it decides. */
   readonly trialPlan?: { readonly command: string; readonly link: PlanLink; readonly answers: object }
 }
 
-export interface OfferedRemedy extends Pick<TriedRemedy, 'title' | 'keyspaces'> {
+export interface OfferedRemedy extends Pick<TriedRemedy, 'title' | 'keyspaces' | 'sets'> {
   readonly id: string
   readonly keyspace: string
+  /** Everything in `condition` and `effort`, at length. */
   readonly cost: string
+  /** What must hold for it to be safe, and any guarantee that it weakens. It must be shown with the title. */
+  readonly condition?: string
+  /** What it costs in hardware and time. */
+  readonly effort?: string
+  readonly plan?: WhatIfAnswer['trialPlan']
 }
 
 /** The nodes that must stay up until the down nodes are back. */

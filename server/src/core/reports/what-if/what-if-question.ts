@@ -24,6 +24,30 @@ export interface TriedRemedy {
   readonly keyspace?: string
   /** Set if it repairs several keyspaces of a service. */
   readonly keyspaces?: readonly string[] | undefined
+  /** What was being tried when it was offered. An earlier remedy in there stays part of the trial. */
+  readonly on?: Pick<WhatIfQuestion, 'values' | 'trial'> | undefined
+  /** The controls that it sets. `values` never has their new numbers, so those can be undone and are never saved. */
+  readonly sets?: readonly RemedyControl[] | undefined
+  /** The controls that the user has changed since. They override the remedy. */
+  readonly changed?: readonly ChangedControl[] | undefined
+}
+
+/** A value of the panel that can be tried. */
+export interface TrialControl {
+  readonly value: 'nodes' | 'racks' | 'rf' | 'read' | 'write'
+  /** The name on the map or, for an RF, in `KeyspaceSettings.factors`. */
+  readonly datacenter?: string | undefined
+  readonly keyspace?: string | undefined
+}
+
+export interface RemedyControl extends TrialControl {
+  /** The number without the remedy. Not set for a level, or for the RF of a keyspace that gets another strategy. */
+  readonly from?: number | undefined
+}
+
+export interface ChangedControl extends TrialControl {
+  /** The RF in a datacenter that a remedy adds. `values` cannot have it, because it must hold without the remedy. */
+  readonly to?: number | undefined
 }
 
 export interface RingQuestion {

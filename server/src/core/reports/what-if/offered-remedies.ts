@@ -1,0 +1,104 @@
+/** A remedy as the panel offers it: its words, its plan, and the controls that it sets. */
+
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatPlanCommand, type PlanLink, toPlanAnswers } from '../../format/plan-link.ts'
+import { type Cluster, isSketch, type Keyspace, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { listNewRacks } from '../../remedies/change-facts.ts'
+import type { Remedy } from '../../remedies/describe-remedy.ts'
+import { describeNeedsAndCost } from '../../remedies/finding-remedies.ts'
+import { type AddedNode, type Factors, findFactors } from '../../remedies/remedy-change.ts'
+import { measureSite } from '../cluster-map.ts'
+import type { OfferedRemedy, WhatIfAnswer } from './what-if-answer.ts'
+import type { RemedyControl } from './what-if-question.ts'
+
+export interface Offer {
+  readonly shown: OfferedRemedy
+  /** The title as the terminal has it, with any weakened guarantee. */
+  readonly fullTitle: string
+  /** A service has one for each of its keyspaces, in the order in which they apply. */
+  readonly remedies: readonly Remedy[]
+}
+
+/** `keyspaces` is set for the remedies that together repair a service. */
+export function createOffer(remedies: readonly Remedy[], keyspaces?: readonly string[]): Offer {
+  const { target, plan } = remedies[0]!
+  const collect = (select: (remedy: Remedy) => string | readonly string[]) => unique(remedies.flatMap(select))
+  const scope = keyspaces && msg`This changes the requests to ${keyspaces}.`
+
+  const shown = {
+    id: remedies.map(identifyRemedy).join(),
+    keyspace: target.keyspace.name,
+    title: collect(({ brief }) => brief.title).join('. '),
+    cost: joinSentences(scope, ...collect(({ brief }) => brief.loss ?? []), ...collect(describeNeedsAndCost)),
+    sets: remedies.flatMap(listRemedyControls),
+    ...omitUndefined({
+      keyspaces,
+      condition: joinSentences(...collect(({ brief }) => brief.conditions)) || undefined,
+      effort: joinSentences(scope, ...collect(({ brief }) => brief.efforts)) || undefined,
+      plan: toPanelPlan(target.keyspace.cluster!, plan),
+    }),
+  }
+  return { shown, fullTitle: collect(({ title }) => title).join('. '), remedies }
+}
+
+/** No command can read the files of a sketch. */
+export function toPanelPlan(cluster: Cluster, link: PlanLink | undefined): WhatIfAnswer['trialPlan'] {
+  return link && !isSketch(cluster)
+    ? { command: formatPlanCommand(link), link, answers: toPlanAnswers(link) }
+    : undefined
+}
+
+/** Keyspaces that only lack their roles have the same remedy. */
+function identifyRemedy({ target, change }: Remedy): string {
+  const { authRead: _, authReplication: __, ...own } = change
+  return JSON.stringify([Object.keys(own).length > 0 && target.keyspace.name, change])
+}
+
+function listRemedyControls({ target: { keyspace }, change }: Remedy): readonly RemedyControl[] {
+  const cluster = keyspace.cluster!
+  const roles = cluster.keyspaces.find(({ name }) => name === authKeyspaceName)
+  const controls = [
+    ...listSizeChanges(cluster, change.addNodes),
+    ...listRfChanges(keyspace, change.replication),
+    ...(roles ? listRfChanges(roles, change.authReplication) : []),
+  ]
+  return [
+    ...controls.map(({ to: _, ...control }) => control),
+    ...(['read', 'write'] as const).flatMap(value => (change[value] ? { value, keyspace: keyspace.name } : [])),
+  ]
+}
+
+export interface NumberChange extends RemedyControl {
+  readonly datacenter: string
+  readonly to: number
+}
+
+export function listRfChanges(keyspace: Keyspace, replication: Factors = {}): readonly NumberChange[] {
+  const factors = findFactors(keyspace)
+  return Object.entries(replication)
+    .map(
+      ([name, to]): NumberChange => ({
+        value: 'rf',
+        keyspace: keyspace.name,
+        datacenter: name === unnamedDatacenter ? '' : name,
+        from: factors && (factors.get(name) ?? 0),
+        to,
+      }),
+    )
+    .filter(({ from, to }) => from !== to)
+}
+
+export function listSizeChanges(cluster: Cluster, addNodes: readonly AddedNode[] = []): readonly NumberChange[] {
+  return [...groupBy(addNodes, ({ datacenter }) => datacenter)].flatMap(([datacenter, added]) => {
+    const { nodes = 0, racks = 0 } = measureSite(cluster, datacenter) ?? {}
+    const changes: readonly NumberChange[] = [
+      { value: 'nodes', datacenter, from: nodes, to: nodes + added.length },
+      { value: 'racks', datacenter, from: racks, to: racks + listNewRacks(cluster, added).length },
+    ]
+    return changes.filter(({ from, to }) => from !== to)
+  })
+}
