@@ -117,11 +117,13 @@ export function buildModel(
     joinScripts(buildProvisionalPart(part, getOverride, caches, baseMembers), { getOverride, baseScripts }),
   )
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
+
   const deployments = parts.flatMap(part => part.deployments)
   const getPurpose = mergePurposes(parts, configs)
   const sources = { files, deployments, configs, getPurpose, cache: caches.deployments }
   const placed = placeClients(sources, provisional)
   const { clients, foreignClients, skipped, allSkipped, clientsByGroup, tied, hasUnreadClients } = placed
+
   const models = provisional.map(part => {
     const offset = sumBy(provisional.slice(0, provisional.indexOf(part)), ({ groups }) => groups.length)
     const partNames = names.slice(offset, offset + part.groups.length)
@@ -131,15 +133,18 @@ export function buildModel(
     const withClients = { ...part, clientsByGroup, untiedClients, getAnyPurpose: getPurpose, hasUnreadClients }
     return buildPartModel(withClients, partNames, getOverride, caches)
   })
+
   const assumed = new Set(models.flatMap(model => model.assumedClients))
   const projects = models.flatMap(model => findProjectSubject(model, caches) ?? [])
   const nodes = internNodeList('nodes', models, caches)
   const templates = internNodeList('templates', models, caches)
+
   const schemaClusters = buildSchemaClusters(models, { ...placed, skipped: allSkipped }, configs, caches.clusters)
   const clusters = [...models.flatMap(model => model.clusters), ...schemaClusters]
   // Without nodes, only a simulation depends on the clients in programs, and it gets them from its cluster.
   const checked = clients.filter(({ driver, ignoredSettings }) => names.length > 0 || !driver || ignoredSettings)
   for (const cache of Object.values(caches)) cache.endGeneration()
+
   const schemas = mergeSchemaAssignments(models)
   const modelByConfig = new Map(models.map(model => [model.config, model]))
   return {

@@ -24,6 +24,7 @@ export function buildIsolatedModel(
   const getFallbackVersion = (path: string) => getOverride(path) ?? config.release ?? unspecifiedVersion
   const renderedFiles = fileModels.flatMap(model => model.renderedFiles)
   const scriptReaders = new Map(fileModels.flatMap(model => [...model.scriptReaders]))
+
   return {
     scriptReaders,
     selectedKeyspaces: new Map(),

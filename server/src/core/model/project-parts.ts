@@ -74,6 +74,7 @@ export function splitIntoParts(
     const config = configs.getConfig(file.file.path)
     addToGroup(filesByConfig, config, file)
   }
+
   return [...filesByConfig].map(([config, partFiles]) => {
     const sources = partFiles.map(({ file }) => file)
     const declared = collectDeployments(sources, caches.deployments)
@@ -83,6 +84,7 @@ export function splitIntoParts(
         ? listBuiltServices(createDeploymentSources(sources, caches.deployments))
         : []
     const getPurpose = createPurposeLookup(partFiles, declared, config, services)
+
     const isInUse = ({ kind, schemas }: Deployment) =>
       kind !== 'source' || schemas.flatMap(listOriginFiles).every(file => isApplicationFile(file, getPurpose))
     const isUsed = ({ file }: ParsedFile) => getPurpose(file.path) !== 'fixture'
@@ -97,6 +99,7 @@ export function splitIntoParts(
       partFiles.map(file => [file.file, file.kind === 'cassandra-yaml' ? toWholeFile(file) : file]),
     )
     const deployed = createDeployedNodeDrafts(deployments, { config, getPurpose }, parsed, caches.nodes)
+
     const standaloneFiles = partFiles
       .filter(parsed => !isDeployed(parsed) && (parsed.kind !== 'saved-output' || isUsed(parsed)))
       .flatMap(withManagedInterfaces)
@@ -105,6 +108,7 @@ export function splitIntoParts(
     assignWireGuardByAddress(drafts, unowned)
     const tunnels = new Set<ParsedFile>(drafts.flatMap(({ wireguard }) => wireguard))
     const renderedFiles = listRenderedFiles(deployments, deployed)
+
     return {
       config,
       getPurpose,

@@ -47,6 +47,7 @@ export function listSetAsideFiles(model: Model, files: readonly ParsedFile[]): S
       : { name, file: yaml.file.path, why: describeNonNodeRole(role) },
   )
   const helpers = deployments.flatMap(listHelpers)
+
   // A file that nodes are rendered from is already listed among the files of those nodes.
   const usedPaths = deployments.flatMap(deployment => (hasHosts(deployment) ? listDeploymentPaths(deployment) : []))
   const listedPaths = new Set([...notNodes.map(({ file }) => file), ...usedPaths])
@@ -56,6 +57,7 @@ export function listSetAsideFiles(model: Model, files: readonly ParsedFile[]): S
       : [],
   )
 
+  // A cassandra.yaml that a Dockerfile copies is listed with the templates, because it is not one node's file.
   const imagePaths = new Set(deployments.flatMap(({ kind, usedPaths }) => (kind === 'image' ? [...usedPaths] : [])))
   for (const path of listCopiedNodeFiles(files)) imagePaths.delete(path)
   const imageFiles = files.flatMap(yaml =>

@@ -22,6 +22,7 @@ import { readStatedKeyspaces, readStatedMembers } from './read-stated-facts.ts'
 export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<ProjectConfig, 'problems'> {
   const { getValueSpan, getKeySpan } = spans
   const { network = {} } = yaml
+
   return {
     file: spans.file,
     ...optionalField('release', parseOptionalVersion(yaml.cassandra)),

@@ -98,11 +98,13 @@ function toPlainValue(
   spans.values.set(toPathKey(path), node.span)
   if (node.kind === 'sequence') return node.items.map((item, i) => toPlainValue(item, [...path, i], spans, problems))
   if (node.kind === 'scalar') return toPlainScalar(node, path)
+
   const result: { [key: string]: PlainValue } = Object.create(null)
   for (const entry of rejoinSplitNumbers(node)) {
     // In `{ password:hunter2 }` and `{ password: a,b }`, YAML takes the secret for a key.
     const key = isStrayKey(entry) && !isQuotable(entry.key.span) ? '••••' : entry.key.text
     const keyPath = [...path, key]
+
     if (isStrayKey(entry))
       problems.push({
         kind: 'foretell',
@@ -120,6 +122,7 @@ function toPlainValue(
         span: entry.key.span,
         setting: toDottedKey(keyPath),
       })
+
     if (isStrayKey(entry)) continue
     spans.keys.set(toPathKey(keyPath), entry.key.span)
     result[key] = toPlainValue(entry.value, keyPath, spans, problems)

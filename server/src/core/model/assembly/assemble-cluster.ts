@@ -65,6 +65,7 @@ export function assembleCluster({
   const unplacedContents: KeyspaceContents[] = []
   const scripts = sortSchemasByExecutionOrder(schemas)
   const tables = createTableCatalog(scripts)
+
   const cluster: Cluster = {
     kind: 'cluster',
     name,
@@ -87,6 +88,7 @@ export function assembleCluster({
     observed: nodes[0]!.draft.observedCluster,
     unpairedNodes,
   }
+
   for (const datacenter of buildDatacenters(cluster)) datacenters.push(datacenter)
   const contents = cache.getOrCompute(`\0contents ${name}`, [...scripts, serializeSelection(selected, scripts)], () =>
     gatherKeyspaceContents(scripts, selected),
@@ -95,6 +97,7 @@ export function assembleCluster({
   for (const keyspace of listKeyspaces(cluster, sources)) keyspaces.push(keyspace)
   for (const [name, content] of contents)
     if (!keyspaces.some(keyspace => keyspace.name === name)) unplacedContents.push(content)
+
   return weighMissingReplicas(cluster)
 }
 

@@ -138,6 +138,7 @@ export function buildPartModel(
   const nodes = members.flatMap(group => group.nodes)
   const templates = provisional.filter(node => !node.counted).map(node => applyMachineConfig(node, config, caches))
   const meshes = buildPartMeshes(part, nodes, caches)
+
   const users = listPossibleUsers(part.sources)
   const production = findStatedProduction(groups)
   const outlines = finalGroups.map((group, i) => ({
@@ -150,6 +151,7 @@ export function buildPartModel(
   const assignment = assignSchemas(dropWithheldSchemas(files, deployments, nodes), outlines, part, users)
   const { standaloneSchemas } = assignment
   const schemasByCluster = lendSchemas(assignment.schemasByCluster, production)
+
   const getObserved = ([first]: readonly Node[]) => first!.draft.observedCluster
   const candidates = groups.map((nodes, i) => ({ nodes, schemas: schemasByCluster.get(i), saved: getObserved(nodes) }))
   const assumedClients = listAssumedClients(part.untiedClients, candidates, part.getAnyPurpose)
@@ -160,8 +162,10 @@ export function buildPartModel(
   })
   const existing = [records, ...candidates.map(({ saved }) => saved?.keyspaces ?? [])].flat()
   const selected = addSampleFolders(addToolRuns(placed, part, existing), part, nodes)
+
   const joined = { outlines, members, schemasByCluster, assumedClients, selected, meshes, templates, production }
   const clusters = assembleClusters(part, joined, caches)
+
   const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion
   return {
     config,
@@ -204,18 +208,21 @@ function assembleClusters(part: PartWithClients, joined: JoinedPart, caches: Mod
   const groups = outlines.map(({ nodes }) => nodes)
   const templates = joined.templates.filter(({ role }) => role === 'template' || role === 'alternative')
   const untied = production < 0 ? [] : part.untiedClients.filter(({ span }) => !isExampleFile(span, part.getAnyPurpose))
+
   const shared = {
     ...findOtherClients(part, [...assumedClients.flat(), ...untied]),
     meshes,
     isOnlyCluster: groups.length === 1,
   }
   const sharedInputs = [...Object.values(shared).flat(), part.config, groups.length]
+
   const listCreated = (i: number): readonly string[] =>
     (schemasByCluster.get(i) ?? []).flatMap(listCreatedKeyspaces).map(({ text }) => text)
   const elsewhere =
     part.config.keyspaces.size === 0 || groups.length === 1 || production >= 0
       ? []
       : groups.flatMap((nodes, i) => (isSetupForDevelopers(nodes) ? [] : listCreated(i)))
+
   return outlines.map(({ nodes: group, ...outline }, i) => {
     const further =
       i === production
@@ -226,6 +233,7 @@ function assembleClusters(part: PartWithClients, joined: JoinedPart, caches: Mod
           )
         : assumedClients[i]!.map(toAssumedClient)
     const clients = [...outline.clients, ...further]
+
     const schemas = addClientSchemas(schemasByCluster.get(i) ?? [], clients)
     const ownTemplates = templates.filter(({ yaml }) =>
       production < 0 ? findNearestClusterIndexes(yaml, groups).includes(i) : i === production,
@@ -244,6 +252,7 @@ function assembleClusters(part: PartWithClients, joined: JoinedPart, caches: Mod
       elsewhere,
       isBesideContainer,
     }
+
     return caches.clusters.getOrCompute(
       outline.name,
       [...inputs, ...clients, ...repairJobs, namesIgnoredDatacenter, production, serializeSelection(selected, schemas)],

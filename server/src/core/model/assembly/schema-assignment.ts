@@ -69,15 +69,18 @@ export function assignSchemas(
     schemas.length === 0
       ? []
       : outlines.map((outline, i) => profileClusterForSchemas(outline, i, mayHaveExternalNodes(outline.nodes)))
+
   const matches: SchemaMatches = new Map(schemas.map(schema => [schema, new Map()]))
   /** The reason why each schema is omitted, unless it simply fits no cluster. */
   const reasons = new Map<ParsedCql, string>()
   const matcher = createSchemaMatcher(schemas, clusters, users)
+
   const eligible = schemas.filter(schema => {
     const reason = explainExclusion(schema, schemas, clusters, project)
     if (reason !== undefined) reasons.set(schema, reason)
     return reason === undefined
   })
+
   const [creators, followers] = [eligible.filter(leadsOthers), eligible.filter(schema => !leadsOthers(schema))]
   for (const schema of creators) {
     const fit = [...matcher.match(schema)]
@@ -86,8 +89,10 @@ export function assignSchemas(
     if (fitting.length === 0 && fit.length > 0)
       reasons.set(schema, 'the running cluster that it fits has none of its keyspaces')
   }
+
   shareBeyondSingleNodes(creators, clusters, matches)
   for (const cluster of clusters) dropSuperseded(cluster, matches, reasons)
+
   const placed = new Map(
     creators.flatMap(schema => (reasons.has(schema) ? [] : [[schema, [...matches.get(schema)!.keys()]]])),
   )
@@ -215,9 +220,11 @@ function shareBeyondSingleNodes(
         ({ schema, evidence }) => evidence === 'guess' || listCreatedKeyspaces(schema).length === 0,
       ),
   )
+
   for (const schema of schemas) {
     const matched = matches.get(schema)!
     const [onlyCluster] = matched.keys()
+    // Only a schema that has just one cluster is extended, if that is a lone node and foretell.yaml did not choose it.
     if (
       matched.size !== 1 ||
       matched.get(onlyCluster!) === 'stated' ||
@@ -226,12 +233,18 @@ function shareBeyondSingleNodes(
       !schemaNeedsSeveralNodes(schema)
     )
       continue
+
     const fitsNode = filterClustersByDatacenters(schema, [onlyCluster!]).length > 0
     const others = clusters.filter(({ nodes }) => nodes.length > 1)
     const fitting = filterClustersByDatacenters(schema, withoutSchema)
-    // What the node certainly runs stays its own mistake, even if an unrelated cluster has such datacenters.
+
+    // If the schema's datacenters fit neither the node nor a cluster without a schema, they may have typos. But a
+    // script that a command runs on the node stays the node's own mistake, even if an unrelated cluster has such
+    // datacenters.
     const staysOwn = matched.get(onlyCluster!) === 'run' && filterClustersByDatacenters(schema, others).length > 0
     const larger = fitting.length > 0 || fitsNode || staysOwn ? fitting : findIntendedClusters(schema, others, schemas)
+
+    // The node keeps the schema only if it has the schema's datacenters, or if no larger cluster was found.
     if (larger.length > 0 && !fitsNode) matched.clear()
     for (const cluster of larger) matched.set(cluster, 'guess')
   }

@@ -59,6 +59,7 @@ export function buildSchemaClusters(
 ): readonly Cluster[] {
   const outlines = sources.flatMap(listOutlines)
   if (outlines.length === 0) return []
+
   const others = sources.flatMap(source => source.clusters)
   const names = nameOutlines(outlines, others)
   const getPurpose = mergePurposes(sources, configs)
@@ -66,6 +67,7 @@ export function buildSchemaClusters(
     ({ span }) => !isExampleFile(span, getPurpose) && getPurpose(span.file.path) !== 'fixture',
   )
   const isOnlyCluster = outlines.length + others.length === 1
+
   const nodeNames: string[] = others.flatMap(({ nodes }) => nodes.map(({ name }) => name))
   const clusters = outlines.map((outline, index) => {
     const cluster = assemble(
@@ -76,6 +78,7 @@ export function buildSchemaClusters(
     nodeNames.push(...completeCluster(cluster).nodes.map(({ name }) => name))
     return cluster
   })
+
   const real = others.filter(cluster => !isDevelopmentCluster(cluster))
   const taken = new Set(real.flatMap(cluster => cluster.clients.filter(client => !isGuessed(client))))
   const joins = clients
@@ -90,6 +93,7 @@ export function buildSchemaClusters(
       // A client for a developer's machine may add requests, but replaces none.
       return { client: isDevelopmentClient(client) ? toAssumedClient(client) : client, chosen }
     })
+
   return clusters.map(cluster =>
     copyCluster(cluster, {
       mayHaveOtherClients: hasUnreadClients || joins.some(({ chosen }) => chosen.length === 0),
@@ -130,6 +134,7 @@ export function dropSimulatedScripts(
 
 function listOutlines(source: SchemaSource): readonly Outline[] {
   const { getPurpose, clusters, standaloneSchemas, standaloneKeyspaces, records, selected, config } = source
+  // foretell.yaml describes production. If no cluster of the files takes its facts, they are about these schemas.
   const isProduction = !clusters.some(takesStatedFacts)
   const statedConfig =
     config.clusters.size === 1 && clusters.length === 0
@@ -137,6 +142,7 @@ function listOutlines(source: SchemaSource): readonly Outline[] {
       : config
   const isStated = isProduction && statedConfig.keyspaces.size > 0
   if (standaloneKeyspaces.length === 0 && !isStated) return []
+
   const own = standaloneSchemas.filter(
     ({ file }) => getEmbedding(file) !== 'notes' && getPurpose(file.path) !== 'fixture',
   )
@@ -147,6 +153,7 @@ function listOutlines(source: SchemaSource): readonly Outline[] {
       )
     : listBorrowedSchemas(own, clusters)
   const schemas = [...borrowed, ...own]
+
   const version = standaloneKeyspaces[0]?.version ?? config.release ?? unspecifiedVersion
   const getContents = lazy(() => gatherKeyspaceContents(sortSchemasByExecutionOrder(schemas), selected))
   const gather = (some: readonly ParsedCql[]): readonly Keyspace[] => {
@@ -158,6 +165,7 @@ function listOutlines(source: SchemaSource): readonly Outline[] {
       ? applyStatedKeyspaces(shown, { ...owner, singleReplica, getContents: name => getContents().get(name) })
       : shown
   }
+
   // A script that repeats a keyspace of a real cluster is a leftover or an alternative, and not a cluster of its own.
   const real = clusters.filter(cluster => !isDevelopmentCluster(cluster))
   const deployed = new Set(real.flatMap(({ keyspaces }) => keyspaces.map(({ name }) => name)))
@@ -165,6 +173,7 @@ function listOutlines(source: SchemaSource): readonly Outline[] {
     .filter(group => isStated || group.some(({ statement }) => !borrowed.some(({ file }) => file === statement.file)))
     .filter(group => clusters.length === 0 || group.some(countMapReplicas))
   if (groups.length === 0) return []
+
   const defined = new Set<string | undefined>(
     gather(borrowed.length > 0 ? schemas : standaloneSchemas).map(({ name }) => name),
   )

@@ -41,6 +41,16 @@ export interface SchemaMatcher {
   readonly follow: (schema: ParsedCql, placed: ReadonlyMap<ParsedCql, Clusters>) => Match
 }
 
+/**
+ * `match` tries the evidence in the order above. A command that runs the script only on a developer's single node does
+ * not end the search, because the script may be written for another cluster too.
+ *
+ * `follow` sends a script where its keyspaces are: `add_index.cql` for `shop` goes to the clusters of the script that
+ * creates `shop`, unless foretell.yaml, an operator or a command says otherwise.
+ *
+ * A script that bypasses the clusters gets none, and neither do its followers. An example is a schema for two
+ * datacenters beside a developer's container that does not run it.
+ */
 export function createSchemaMatcher(
   schemas: readonly ParsedCql[],
   clusters: Clusters,
@@ -61,11 +71,13 @@ export function createSchemaMatcher(
   const match = (schema: ParsedCql, candidates: Clusters = clusters): Match => {
     const stated = matchStated(schema, clusters, isOnlyCreator)
     if (stated.size > 0) return stated
+
     // With one cluster, the search for commands only matters if it has to choose between scripts.
     const targets =
       clusters.length > 1 || !isOnlyCreator(schema) ? findTargets(schema) : { clusters: [], isExact: true }
     const run = targets.isExact ? targets.clusters : []
     if (!run.every(isSandbox)) return toMatch(run, () => 'run')
+
     const pool = narrow(
       candidates,
       targets.isExact ? [] : candidates.filter(cluster => targets.clusters.includes(cluster)),
@@ -96,17 +108,21 @@ export function createSchemaMatcher(
 
   const follow: SchemaMatcher['follow'] = (schema, placed) => {
     const isTied = clusters.some(({ nodes }) => isOperatorScript(schema, nodes))
+
     if (isTied || listStatedClusters(schema, clusters).length > 0) return match(schema)
     if (clusters.length < 2) return followsBypassing(schema, listScripts(placed)) ? new Map() : match(schema)
+
     const creators = findKeyspaceCreators(schema, listScripts(placed))
     const homes = unique(creators.flatMap(creator => placed.get(creator)!))
     if (homes.length === 0) return matchFollower(schema)
+
     const { clusters: run, isExact } = findTargets(schema)
     if (isExact && !run.every(isSandbox)) return match(schema)
     const chosen = creators.length > 1 ? narrow(homes, [...matchFollower(schema, homes).keys()]) : homes
     const fitting = narrow(chosen, filterClustersByDatacenters(schema, chosen))
     return toMatch([...narrowByEnvironment(schema, fitting), ...(isExact ? run : [])], () => 'identified')
   }
+
   const matchCreator: SchemaMatcher['match'] = schema => (getBypassing().includes(schema) ? new Map() : match(schema))
   return { match: matchCreator, follow }
 }

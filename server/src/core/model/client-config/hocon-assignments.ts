@@ -68,6 +68,7 @@ export function flattenHocon(
   const assignedPaths = new Set<string>()
   let memberCount = 0
   let overridableCount = 0
+
   const addMembers = (members: readonly HoconMember[], prefix: readonly string[], includes: IncludeChain): void => {
     for (const member of members) {
       const span = member.kind === 'field' ? member.keySpan : member.span
@@ -77,6 +78,7 @@ export function flattenHocon(
       else addField(member, [...prefix, ...member.path], includes)
     }
   }
+
   const addInclude = (include: HoconInclude, prefix: readonly string[], includes: IncludeChain): void => {
     const file = findIncludedFile(include, sources)
     if (file && !includes.files.includes(file) && !parseHocon(file).errorSpan) {
@@ -84,6 +86,7 @@ export function flattenHocon(
       addMembers(parseHocon(file).members, prefix, { files: [...includes.files, file], scope: prefix })
       return
     }
+
     skipped.push({
       span: include.span,
       reason: 'The included file was not read. It may change the settings of a client.',
@@ -96,6 +99,7 @@ export function flattenHocon(
       assignments.push({ path, value: unknown('the included file may replace it', span) })
     }
   }
+
   const addField = (
     { value, isAppended, keySpan }: HoconField,
     path: readonly string[],
@@ -106,6 +110,7 @@ export function flattenHocon(
     fields.push({ path, keySpan })
     const assign = (parts: readonly HoconPart[], span = value.span) =>
       assignments.push({ path, scope, expression: { parts, span } })
+    // `a += b` is short for `a = ${?a} [b]`.
     if (isAppended)
       assign([
         { kind: 'substitution', path: path.slice(scope.length), isOptional: true, span: keySpan },
@@ -120,6 +125,7 @@ export function flattenHocon(
           addMembers(part.members, path, includes)
         } else if (part.kind === 'substitution') assign([part], part.span)
   }
+
   for (const root of roots) addMembers(listMembers(root), [], { files: [root], scope: [] })
   return { assignments, fields, files, skipped, overridableCount }
 }

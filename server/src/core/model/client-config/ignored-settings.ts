@@ -94,6 +94,7 @@ export function listIgnoredDriverOptions(
 ): readonly IgnoredSetting[] {
   const ignored: IgnoredSetting[] = []
   const reported = new Set<string>()
+
   for (const { path, keySpan } of fields) {
     if (path[0] !== driverConfigRoot) continue
     const depth = path[1] === 'profiles' ? 3 : 1
@@ -103,13 +104,16 @@ export function listIgnoredDriverOptions(
       .replace(/\.\d{1,9}$/, '')
     const prefix = `${path.slice(0, depth).join('.')}.`
     const name = prefix + option
+
     const meant = suggestDriverOption(option)
     const isInReported = path.some((_, length) => reported.has(path.slice(0, length).join('.')) && length < path.length)
     if (meant === undefined || isInReported || isReadBy(keysInCode, name)) continue
+
     const replacement = prefix + meant
     const target = replacement.slice(driverConfigRoot.length + 1)
     const isSubstituted = [...files].some(({ text }) => text.includes(`\${${name}`))
     if (options.has(target) || options.has(`${target}.0`) || isSubstituted) continue
+
     reported.add(path.join('.'))
     ignored.push({
       span: keySpan,

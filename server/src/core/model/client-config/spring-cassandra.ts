@@ -39,7 +39,12 @@ export interface FrameworkProperties extends Pick<Client, 'format' | 'schemaActi
   readonly options: ReadonlyMap<string, Span>
 }
 
-/** Returns undefined if no property is for Cassandra. */
+/**
+ * Returns undefined if no property is for Cassandra. Most properties become an option of the driver, as
+ * `spring.cassandra.request.consistency` becomes `basic.request.consistency`. A value that Spring cannot convert is
+ * added to `problems`, and its setting is unknown. `revise` adds what no option holds: the port of the contact points
+ * without one, TLS and the credentials.
+ */
 export function readSpringCassandra(
   environment: SpringEnvironment,
   application: Application | undefined,
@@ -47,13 +52,16 @@ export function readSpringCassandra(
 ): FrameworkProperties | undefined {
   const properties = listProperties(environment, isSpringCassandraName)
   if (properties.length === 0) return undefined
+
   const binding = selectPrefix(properties, application, problems)
   const { prefix, version } = binding
   problems.invalidValues.push(...listRejectedKeys(environment, application))
+
   const getValue = (name: string) => {
     const value = getSpringValue(environment, `${prefix}.${name}`)
     return value?.kind === 'string' && value.text.trim() === '' ? undefined : value
   }
+
   const bind = (name: string, type: PropertyType): SpringValue | undefined => {
     const value = getValue(name)
     if (value?.kind !== 'string') return value
@@ -64,10 +72,12 @@ export function readSpringCassandra(
     problems.invalidValues.push({ span: value.span!, option, expected, replacement: suggest?.(value.text) })
     return unknown(`it is not ${expected}`, value.span)
   }
+
   const readRemoved = (name: string) => {
     const value = prefix === currentPrefix || (version && isBootSince(version, 2, 4)) ? undefined : getValue(name)
     return value && unknown(`only old versions of Spring Boot 2 read \`${name}\``, value.span)
   }
+
   const port = bind('port', portType)
   const hosts = getSpringList(environment, `${prefix}.contact-points`) ?? []
   const items = hosts.map(host => addPort(host, port))
@@ -86,15 +96,18 @@ export function readSpringCassandra(
     [heartbeatOptions.defaultTimeout, bind('connection.init-query-timeout', durationType)],
     [driverOptions.username, getSpringValue(environment, `${prefix}.username`)],
   ]
+
   const [flag, enabled] = [bind('ssl', booleanType), bind('ssl.enabled', booleanType)]
   const tls = readTls({ flag, enabled, bundle: getValue('ssl.bundle') }, version, problems)
   const username = getSpringValue(environment, `${prefix}.username`)
+
   // The items of a list with placeholders share one span.
   const isPortless = ({ host, span }: ContactPoint) =>
     hosts.some(
       item => item.kind === 'string' && item.span === span && item.text.toLowerCase().replace(/^\[|\]$/g, '') === host,
     )
   const sharedPort = port?.kind === 'string' ? toKnownSetting(Number(port.text), port) : (port ?? known(defaultPort))
+
   return {
     assignments: values.flatMap(([option, value]) => (value ? assignDriverOption(option, value) : [])),
     format: 'spring',

@@ -113,12 +113,14 @@ function loadFile(
   return listFileDocuments(file).flatMap(({ properties, profiles }) => {
     const source = toFileSource(properties)
     const own: SpringEnvironment = { sources: [source], container: undefined }
+
     const expressions = getSpringList(own, 'spring.config.activate.on-profile') ?? getSpringList(own, 'spring.profiles')
     const [platform = parent.platform] = listTexts([getSpringValue(own, 'spring.config.activate.on-cloud-platform')])
     const condition = expressions ? listTexts(expressions) : profiles
     for (const { length } of condition ?? [])
       throwIfOverLimit(inputLimits.profileExpressionLength, length, createSpan(file, 0, 0))
     const conditions = [...parent.conditions, ...(condition ? [condition] : [])]
+
     const skipped: SkippedInput[] = []
     const document = { ...parent, source, conditions, platform, skipped }
     const toVariant = (fileProfile: string) => ({
@@ -127,6 +129,7 @@ function loadFile(
       conditions: [...conditions, ...(parent.fileProfile === undefined ? [] : [[parent.fileProfile]])],
       rank: parent.rank | 1,
     })
+
     const imported = (getSpringList(own, 'spring.config.import') ?? []).flatMap(location => {
       const targets = findFiles(location, file, origin)
       const reason = 'The imported configuration was not read. It may change the settings of a client.'
@@ -135,6 +138,7 @@ function loadFile(
         .filter(target => !seen.has(target.file) && seen.add(target.file))
         .flatMap(target => loadFile(target.file, target.profile ? toVariant(target.profile) : document, origin))
     })
+
     return [document, ...imported]
   })
 }
@@ -159,10 +163,14 @@ function findFiles(
   { application, container, byPath, listPaths }: SpringOrigin,
 ): readonly SpringConfigFile[] {
   if (location.kind !== 'string') return []
+  // A location is a file, such as `config/db.yml`, or a folder, in which Spring looks for `application.*`.
   const target = toImportPath(location.text).replace(/^\/\/\//, '/')
   const extension = /\.(?:ya?ml|properties)$/.exec(target)?.[0]
   if (!extension && !target.endsWith('/') && target !== '') return []
   const stem = extension ? target.slice(0, -extension.length) : `${target}application`
+
+  // What follows the stem of a path decides: `db.yml` is the file itself, and `db-prod.yml` its variant for the profile
+  // `prod`.
   const select = (files: Iterable<readonly [string, SourceFile]>, findRest: (path: string) => string | undefined) =>
     [...files].flatMap(([path, file]) => {
       const [, profile, ending] = /^(?:-([\w.-]{1,99}))?(\.ya?ml|\.properties)$/.exec(findRest(path) ?? '') ?? []
@@ -175,6 +183,7 @@ function findFiles(
     const paths = listPaths(dirName(start)).filter(path => path.startsWith(start))
     return select(new Map(paths.map(path => [path, byPath.get(path)!])), after(start))
   }
+
   // The working folder of a container is unknown, so a relative path may start anywhere.
   const mounted = select(
     container?.mountedFiles ?? [],
@@ -182,6 +191,8 @@ function findFiles(
   )
   const outside = mounted.length > 0 ? mounted : selectIn(importer && dirName(importer.path))
   const files = location.text.includes('classpath:') ? selectIn(application?.folder) : outside
+
+  // A location that names a file needs that file. Its variants alone are not enough.
   const isReadable = ({ file }: SpringConfigFile) => file.readError === undefined && !parseSpringFile(file).errorSpan
   return files.every(isReadable) && files.some(({ profile }) => !extension || !profile) ? files : []
 }
@@ -205,10 +216,12 @@ export function activateSpringConfig(
   const onPlatform = all.filter(
     ({ platform }) => platform === undefined || platform.toLowerCase() === container?.platform,
   )
+
   const toEnvironment = (documents: readonly SpringDocument[]): SpringEnvironment => ({
     sources: [...(container ? listLaunchSources(container) : []), ...documents.map(({ source }) => source).reverse()],
     container,
   })
+
   const ranks = unique(all.map(({ rank }) => rank)).sort((a, b) => a - b)
   const select = (profiles: readonly string[], includesConditional: boolean) =>
     ranks.flatMap(rank =>
@@ -221,16 +234,19 @@ export function activateSpringConfig(
         ),
       ),
     )
+
   const base = toEnvironment(select([], false))
   const named = requested ? [] : profileProperties.flatMap(name => getSpringList(base, name) ?? [])
   const included = base.sources.flatMap(source =>
     listTexts(getSpringList({ sources: [source], container }, 'spring.profiles.include')),
   )
+
   const active = [...included, ...(requested ?? listTexts(named))]
   const isQuarkus = listProperties(toEnvironment(all), name => name.startsWith('quarkus.')).length > 0
   const declaredDefaults = getSpringList(base, 'spring.profiles.default')
   const defaults = declaredDefaults ? listTexts(declaredDefaults) : [isQuarkus ? 'prod' : 'default']
   const profiles = expandGroups(base, active.length > 0 ? active : defaults)
+
   const documents = select(profiles, true)
   const dependsOnProfiles = all.some(
     ({ fileProfile, conditions }) => fileProfile !== undefined || conditions.length > 0,

@@ -81,25 +81,32 @@ export function listIgnoredProperties(
     version && !isBootSince(version, 3, 1) ? ['ssl'] : ['ssl.enabled', 'ssl.bundle', 'ssl.verify-hostname', 'ssl']
   const names = [...springPropertyNames, ...tlsNames]
   const boundNames = mayBeOld ? [...names, ...removedNames] : names
+
   const placeholders = listReferencedKeys(environment)
   const show = (name: string) =>
     getSpringList(environment, name)
       ?.map(value => (value.kind === 'string' ? value.text : value.span && getSpanText(value.span)))
       .join()
+
   return properties.flatMap(property => {
     const { uniformName, isVariable, text } = property
     const name = property.name.replace(/\[\d{1,9}\]$/, '')
     if (text === '' || !/^[\w.-]{1,120}$/.test(name) || isReadBy([...keysInCode, ...placeholders], name)) return []
+
+    // Skip a property that Spring Boot binds. One under the other prefix is wrong only if the version is known.
     const written = getPrefix(uniformName)
     const tail = uniformName.slice(written.length + 1).replace(/\.\d{1,9}\.?$/, '')
     const normalize = isVariable ? toVariableKey : toUniformName
     const bound = boundNames.find(known => normalize(known) === normalize(tail))
     if (written === prefix ? bound : !version) return []
+
+    // Find what was meant: in Spring Boot 3, `spring.data.cassandra.port` should be `spring.cassandra.port`.
     const meant = bound ?? suggestName(tail, names)
     const target = meant && `${prefix}.${meant}`
     const value = target && show(target)
     // Many applications keep both spellings, to work with any version.
     if (value !== undefined && (!bound || value === show(`${written}.${bound}`))) return []
+
     const wrongPrefix = version && written !== prefix && bound ? { written, expected: prefix, version } : undefined
     return [describeIgnored(property, name, { target, isSet: value !== undefined, wrongPrefix })]
   })

@@ -45,14 +45,17 @@ export function listApplications(files: readonly ParsedFile[]): readonly Applica
     .map(({ file }) => file)
     .filter(({ readError }) => readError === undefined)
     .filter(({ path }) => !buildOutputPattern.test(path))
+
   const isHocon = (file: SourceFile) => file.path.endsWith('.conf') || isOtherDriverFile(file)
   const byFolder = groupBy(
     candidates.filter(file => isSpringConfigName(file.path) || isHocon(file)),
     ({ path }) => getClasspathRoot(path),
   )
+
   const buildFiles = candidates.filter(({ path }) => isBuildFile(path))
   const code = candidates.filter(({ path }) => detectProgrammingLanguage(path) !== undefined)
   const modules = new Set([...byFolder.keys()].map(getModule))
+
   return [...byFolder].map(([folder, members]) => {
     const module = getModule(folder)
     // A module without settings of its own may be a library that any application uses.
@@ -60,6 +63,7 @@ export function listApplications(files: readonly ParsedFile[]): readonly Applica
       const owner = path.slice(0, Math.max(0, `/${path}`.indexOf('/src/main/') - 1))
       return owner === module || !modules.has(owner)
     })
+
     const springFiles = members.filter(
       ({ path }) => isSpringConfigName(path) && [folder, `${folder}/config`].includes(dirName(path)),
     )
@@ -67,6 +71,7 @@ export function listApplications(files: readonly ParsedFile[]): readonly Applica
       .flatMap(file => parseSpringFile(file).documents.flat())
       .flatMap(({ name, text }) => (name === 'spring.application.name' && /^[\w.-]{1,99}$/.test(text) ? text : []))
     const names = [baseName(module), ...declaredNames].filter(name => name !== '')
+
     return {
       folder,
       module,

@@ -49,19 +49,24 @@ export function markClientsOnNodes(
   const groups = parts.flatMap(part => part.groups)
   const hasContainer = groups.some(([node, second]) => !second && node!.deployment?.kind === 'compose')
   if (hasContainer || !clients.some(isDevelopmentClient)) return clients
+
   const schemas = parts.flatMap(({ files }) => files.filter(file => file.kind === 'cql'))
   const candidates = [
     { nodes: [], schemas, saved: undefined },
     ...groups.map(nodes => ({ nodes, schemas: [], saved: nodes[0]!.draft.observedCluster })),
   ]
   const [keyspaces, datacenters] = [candidates.flatMap(listKeyspaces), unique(candidates.flatMap(listDatacenters))]
+
   const elsewhere = new Set(clients.filter(client => !isDevelopmentClient(client)).map(getApplicationKey))
   const isExplained = (client: Client): boolean =>
     detectEnvironment(client.variant ?? '') !== 'production' &&
     (isForDevelopers(client.variant ?? '') || elsewhere.has(getApplicationKey(client)))
+
   return clients.map(client => {
     if (tied.has(client) || mayBeDeployed(client) || isExplained(client) || isProbe(client)) return client
+    // A client that creates its own keyspace, or names one that no file has, shows no tie to these clusters.
     if (client.schemas?.length || !keyspaces.some(name => name === (knownValue(client.keyspace) ?? name))) return client
+
     const local = knownValue(client.profiles[0].loadBalancing.localDatacenter)
     return markOnNode(client, local === undefined || findNearMiss(local, datacenters) ? undefined : local)
   })

@@ -73,10 +73,12 @@ function listForProfile(cluster: Cluster, source: ClientProfile): readonly Assum
   const { keyspace, clients, failover, write: level, serial } = workload
   const { client, profile } = source
   const { localDatacenter, maxNodesPerRemoteDc, allowsLocalLevels } = profile.loadBalancing
+
   const declared = cluster.config.workloads.filter(config => config.keyspace === keyspace)
   // What foretell.yaml states is no assumption.
   const isUnstated = (isStated: (config: (typeof declared)[number]) => boolean) =>
     declared.length === 0 || !declared.every(isStated)
+
   const describe = (noun: AssumedClientSetting['noun'], setting: ClientSetting<unknown>, isUsed: boolean) => {
     if (!isUsed || setting.kind !== 'known' || setting.unlessVariable === undefined) return []
     const override = describeOverride(setting.unlessVariable)
@@ -87,6 +89,7 @@ function listForProfile(cluster: Cluster, source: ClientProfile): readonly Assum
       : undefined
     return [{ noun, keyspace, clients, level, text, variable, ...onBasis(likely({ kind: 'default-requests' })) }]
   }
+
   const failsOver = failover.length > 0 && isUnstated(({ spans }) => spans.has('failover'))
   return [
     ...describe('keyspace', client.keyspace, declared.length === 0),

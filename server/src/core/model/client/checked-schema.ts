@@ -61,6 +61,7 @@ function checkStatement(
   catalog: TableCatalog,
 ): readonly SchemaRejection[] {
   const { code, statement } = subject
+
   const error = validateCqlSyntax(statement, series)
   if (error.accepted === false) {
     const isMistake =
@@ -69,8 +70,10 @@ function checkStatement(
       classifySyntaxError(script.file.text, error, { isWhole: code.isWhole, mayBeSql: false }) === 'mistake'
     return isMistake ? [{ ...subject, kind: 'syntax', error }] : []
   }
+
   const operation = listScriptedOperations(script).find(({ span }) => span.start === statement.span.start)
   if (!operation) return []
+
   // A program often alters a table only after it has asked for the version.
   const versions = operation.verb === 'alter' ? allVersionSeries : candidates
   const tableErrors = isTableStatement(statement)
@@ -83,6 +86,7 @@ function checkStatement(
         .map(error => ({ code, statement, kind: 'table', error }) as const)
     : []
   if (tableErrors.length > 0) return tableErrors
+
   return listReplayErrors(operation, catalog)
     .filter(({ kind }) => versions.every(other => raisesSchemaError(kind, other)))
     .map(error => ({ ...subject, kind: 'schema', error }))

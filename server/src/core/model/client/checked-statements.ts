@@ -159,15 +159,20 @@ function checkStatement(statement: CodeStatement, subject: Subject, keyspace?: s
   const text = isSkipped ? undefined : getStatementText(statement)?.text
   const result = text === undefined ? undefined : parseCqlQuery(text, version.series)
   if (text === undefined || !result) return undefined
+
   const names = listSingleQueries(correctKeyword(text, result, version.series)).flatMap(({ table }) => table ?? [])
   const recipient = findStatementRecipient(
     statement,
     names.map(({ name }) => name.text),
     tables!.signs,
   )
+
   // A function of the application's own may be called `query` too.
   const isWhole = statement.isWhole && recipient !== 'unopposed'
   if (!isWhole && isProse(text, result.query)) return undefined
+
+  // A string without a known table needs other signs of being a query for Cassandra. "Update failed, id=1" has none:
+  // its verb is not in capitals, and it has no SET.
   const position = { keyspace, codePath: parsed.file.path }
   const resolved = names.map(name => resolveTable(tables!, name, position))
   const isDefined = resolved.some(({ definitions, variants }) => definitions.length + variants.length > 0)
@@ -180,10 +185,12 @@ function checkStatement(statement: CodeStatement, subject: Subject, keyspace?: s
     /[a-z]/.test(text.slice(result.query.verb.start, result.query.verb.end))
   )
     return undefined
+
   if (recipient === 'undecided') return { statement, text, uncheckedBecause: 'undecided-recipient' }
   // A migration that is written in code runs before the later ones.
   if (/migrat|upgrade/i.test(parsed.file.path) && resolved.some(({ variants }) => variants[0]?.droppedAt))
     return { statement, text, uncheckedBecause: 'old-migration' }
+
   const tableDoubt = findTableDoubt(names, resolved)
   const typos = tableDoubt ? findMisspelledQueryNames(text, tables!, version.series, keyspace) : []
   const isComplete = isNeverExtended(statement, tables!)
@@ -219,17 +226,22 @@ function checkQuery(query: JoinedQuery, subject: Subject): Outcome {
   const { text, result, names, position, recipient, tableDoubt } = query
   const tables = subject.tables!
   if (hasOtherProductSyntax(text)) return { uncheckedBecause: 'other-product' }
+
+  // Where the query is only guessed to be for Cassandra, a syntax error may be valid SQL.
   const isWhole = query.isWhole && !hasAttachedField(text)
   const isGuess = recipient === 'unopposed' || (recipient === 'probable' && tableDoubt !== undefined)
   const mayBeSql = isGuess && (hasSqlDatabase(tables.signs) || (tableDoubt !== undefined && !isWhole))
   const error = result.error && classifySyntaxError(text, result.error, { isWhole, mayBeSql })
   if (error === 'doubtful' || containsControlStructure(text)) return { uncheckedBecause: tableDoubt ?? 'incomplete' }
+
+  // If the table is in doubt, the query is checked without one. Otherwise each of its definitions is tried.
   const lookups = tableDoubt ? [() => undefined] : createVariantLookups(tables, names, position)
   const isComplete = query.isComplete && !hasAttachedField(text) && !mayBeSql && (isWhole || !text.endsWith('_'))
   const { rejection, uncheckedBecause } = findCommonRejection(text, subject, lookups, {
     isComplete,
     hasGap: error === 'gap',
   })
+
   if (!rejection) return { uncheckedBecause: tableDoubt ?? uncheckedBecause ?? (error && 'incomplete') }
   return omitExplainedErrors(rejection, tables, subject.parsed.file)
 }

@@ -70,6 +70,7 @@ export function listClientsWithoutCluster({
 export function listClientGaps(whole: ModelClients, isFixture: (path: string) => boolean): readonly NotAnalyzed[] {
   const model = { ...whole, clusters: listClustersWithNodes(whole) }
   const tied = model.clusters.flatMap(({ clients }) => clients.filter(client => !isGuessed(client)))
+
   // One node on a developer's machine has no failures to simulate, and the driver's default contact point leads to it.
   const simulated = model.clusters.filter(cluster => !isDevelopmentCluster(cluster)).map(completeCluster)
   const isDevelopmentProject = model.clusters.length > 0 && simulated.length === 0
@@ -78,10 +79,12 @@ export function listClientGaps(whole: ModelClients, isFixture: (path: string) =>
     isDevelopmentProject &&
     !hasUnknownContactPoints &&
     (contactPoints.every(({ host }) => isLocalHost(host)) || (!deployment && checked.has(application ?? id)))
+
   const unconnected = omitOtherEnvironments(listClientsWithoutCluster(model), tied).filter(
     client => mayBeDeployed(client) && !needsNoEntry(client),
   )
   const isReal = ({ span }: SkippedInput) => !isFixture(span.file.path) && !isExampleFile(span, model.getPurpose)
+
   // Beside a real cluster, a client of a schema without nodes may use that cluster too.
   const assumed = simulated.length === 0 ? listSimulatedClusters(whole).filter(cluster => !hasKnownNodes(cluster)) : []
   const describe = (client: Client): readonly SkippedInput[] => {
@@ -92,6 +95,7 @@ export function listClientGaps(whole: ModelClients, isFixture: (path: string) =>
       ? joined.flatMap(cluster => listGapsInCluster(cluster, cluster.clients.filter(isSame)))
       : entries
   }
+
   return toClientGaps([
     ...[...settleUnread(model.skippedClients, model.clusters), ...unconnected.flatMap(describe)].filter(
       entry => entry.kind === 'limit' || isReal(entry),
@@ -171,6 +175,9 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
       { span: at, reason: `The requests of ${describeClient(client)} are not simulated, because ${cause}.` },
       canSettle,
     )
+
+  // Each profile gets at most one entry, for the first thing that is missing: its datacenter, its level, or a policy
+  // whose failover is known.
   const unknownDatacenter = `no ${getPreparation(cluster).hasAssumedNodes ? 'replica' : 'node'} is known to be in its local datacenter`
   const gaps = client.profiles.flatMap(profile => {
     const { policy, localDatacenter } = profile.loadBalancing
@@ -181,6 +188,7 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
       return localDatacenter.kind === 'known'
         ? notSimulated(unknownDatacenter, localDatacenter.span)
         : notSimulated('the files do not show its local datacenter')
+
     const { consistency, serialConsistency: serial } = profile
     const level = serial.kind === 'unknown' && serial.span ? serial : consistency
     if (level.kind === 'unknown' && (client.driver || profile.origin))
@@ -193,12 +201,16 @@ function listSimulationGaps(cluster: Cluster, client: Client): readonly SkippedI
         [cluster],
       )
     if (profile.consistency.kind !== 'known') return notSimulated('its consistency level is unknown')
+
     const reason = `${capitalize(describeClient(client))} has its own load balancing, so its failover is not simulated.`
     return policy === 'custom' ? skip({ span, reason }) : []
   })
+
+  // The keyspace belongs to the whole client, so its entry comes once.
   if (keyspace.kind === 'known' && !cluster.keyspaces.some(({ name }) => name === keyspace.value))
     gaps.push(...notSimulated('no schema in these files creates its keyspace', keyspace.span))
   if (showsKeyspace(cluster, client)) return gaps
+
   // Without a keyspace, the workloads of foretell.yaml may describe the client.
   const inferred = inferKeyspace(cluster, client)
   const canSettle = cluster.config.workloads.length > 0 || undefined

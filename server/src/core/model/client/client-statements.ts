@@ -125,15 +125,20 @@ function readStatement(cluster: Cluster, client: Client, code: CodeStatement): r
   const { query, error } = parseStatement(code) ?? {}
   const parts = query ? listSingleQueries(query) : []
   const tables = parts.length > 0 ? parts.map(({ table }) => table) : [findTruncatedTable(code)]
+
   return [...groupBy(tables, table => findKeyspaceName(cluster, client, table))].flatMap(([name, [table]]) => {
     const keyspace = cluster.keyspaces.find(candidate => candidate.name === name)
     const findTable = keyspace && createTableLookup(cluster.tables, { keyspace: name })
+    // The code's own form, such as a transaction, decides if the text cannot be parsed or lacks its condition.
     const queryClass =
       code.form && (!query || error || code.hasImportedCondition)
         ? classesByForm[code.form]
         : query && classifyQuery(query, findTable)
+
     const isKnown = keyspace && table && (hasTable(keyspace, table) || findTable!(table))
     if (!queryClass || !isForCassandra(code, !!isKnown) || isSystemName(name)) return []
+
+    // A transaction is shown at its IF clause, and any other statement at its verb.
     const span = locateInStatement(code, parts.find(({ clauses }) => clauses.IF)?.clauses.IF ?? query?.verb)
     return {
       code,

@@ -167,18 +167,24 @@ export function toWorkloadConfig(
   const clients = listLocalDatacenters(cluster, client, profile)
   const isPlaced = clients.length > 0 || hasUndecidedDatacenter(cluster, client, profile)
   if (keyspace === undefined || consistency.kind !== 'known' || !isPlaced || client.isSetupJob) return undefined
+
   const level = consistency.value
-  // Unless the code shows it, a statement is taken to be of any kind that accepts its level.
+
+  // Unless the code shows it, a statement is taken to be of any kind that accepts its level. So one at ANY only writes,
+  // and one at SERIAL only reads.
   const onlyFor = origin?.setting === 'consistency' ? origin.onlyFor : requests
   const reads = onlyFor !== 'writes' && (requests !== 'statements' || level !== 'ANY')
   const writes = onlyFor !== 'reads' && (requests !== 'statements' || !isSerialLevel(level))
   if (!reads && !writes) return undefined
+
+  // Each key of the workload points to the client's setting, so that findings are shown there.
   const span = (client.keyspace.kind === 'known' && client.keyspace.span) || client.span
   const serial = findUsedSerialLevel(cluster, source)
   const spans = new Map<string, Span>([['keyspace', span]])
   if (consistency.span) spans.set('read', consistency.span).set('write', consistency.span)
   if (serial?.span) spans.set('serial', serial.span)
   if (isStated(loadBalancing.localDatacenter)) spans.set('clients[0]', loadBalancing.localDatacenter.span)
+
   return {
     keyspace,
     ...(reads && { read: level }),
@@ -234,6 +240,9 @@ function completeWorkload(
         keyspace === config.keyspace &&
         (config.clients.length === 0 || clients.every(name => config.clients.includes(name))),
     )
+
+  // The entry stays as it is unless the clients cover all its datacenters and have something to add, such as their
+  // levels or their failover.
   const isCovered = config.clients.every(name => matching.some(({ clients }) => clients.includes(name)))
   const isComplete = hasLevels(config) && config.clients.length > 0 && config.spans.has('failover')
   const changesNothing = (merged: EffectiveWorkloadConfig) =>
@@ -241,6 +250,7 @@ function completeWorkload(
   if (matching.length === 0 || !isCovered || isComplete) return [config]
   const merged = removeDuplicates(matching.map(fromClient => mergeWorkloads(cluster, config, fromClient)))
   if (merged.every(changesNothing)) return [config]
+
   // The rates in foretell.yaml are totals.
   const rates = (['writesPerSecond', 'readsPerSecond'] as const).flatMap(key => {
     const total = config[key]

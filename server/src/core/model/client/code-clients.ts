@@ -43,6 +43,7 @@ export function addCodeClients(
   const found = files
     .flatMap(file => findDriverUse(file) ?? [])
     .filter(({ span }) => isApplicationFile(span.file, getPurpose))
+
   const loaded = found.map(use => listLoadedStatements(use, sources.queryFiles))
   const markCondition = createConditionMarker(files)
   const uses = found.map((use, index) => ({
@@ -50,10 +51,15 @@ export function addCodeClients(
     values: resolveLevelSources(use.values, { ...sources, file: use.span.file }),
     statements: [...use.statements.map(markCondition), ...loaded[index]!.statements],
   }))
+
+  // A file that sets up a session creates clients. They replace the configured clients that the session overrides.
   const created = new Map(uses.map(use => [use, createClients(use, configured, sources)]))
   const inCode = [...created.values()].flatMap(list => list ?? [])
   const replaced = sources.ownSessions.filter(({ file }) => inCode.some(({ codeFile }) => codeFile === file))
   const clients = [...configured.filter(client => !replaced.some(session => isReplacedBy(client, session))), ...inCode]
+
+  // Any other file adds its levels and statements to the nearest clients. If those belong to different keyspaces or
+  // applications, its levels are left out and reported.
   const added = new Map<Client, DriverUse[]>()
   const skipped = loaded.flatMap(({ skipped }) => skipped)
   const withoutClient: DriverUse[] = []
@@ -67,6 +73,7 @@ export function addCodeClients(
     if (isAmbiguous) skipped.push(skipClient(level.span, 'It sets a consistency level for one of several clients.'))
     for (const client of nearest) addToGroup(added, client, isAmbiguous ? withoutLevels(use) : use)
   }
+
   const builders = groupBy(
     uses.filter(use => created.get(use)?.length),
     use => getResourceFolder(use),
@@ -82,6 +89,7 @@ export function addCodeClients(
       return addRequests(result, { ...use, values }, listEnvironments(use, containers, files))
     }, base.client)
   }
+
   return { clients: clients.map(complete), skipped: [...skipped, ...skipProjects(withoutClient)] }
 }
 
@@ -141,11 +149,13 @@ function createClients(
   const has = (...settings: readonly DriverSetting[]) => values.some(({ setting }) => settings.includes(setting))
   if (!driver || !has('session', 'hosts', 'datacenter', 'cloud')) return undefined
   if (has('cloud') && !has('hosts')) return []
+
   // The Java driver loads application.conf, and its builder takes precedence.
   const folder = getResourceFolder(use)
   const base = configured.find(({ format, application }) => format === 'hocon' && folder && application === folder)
   const own = ownSessions.find(({ file }) => file === use.span.file)?.configurations
   if (base && !own && !has('hosts', 'datacenter', 'keyspace')) return undefined
+
   const configurations: readonly SessionConfiguration[] =
     own ??
     listEnvironments(use, containers, files).map((environment, _, { length }) => ({
@@ -153,6 +163,7 @@ function createClients(
       base,
       variant: length > 1 ? `in ${environment.container!.name}` : undefined,
     }))
+
   const sessions = splitSessions({ ...use, driver })
   return configurations.flatMap(({ environment, variant, base, complete }) =>
     sessions.map((session, index) => {

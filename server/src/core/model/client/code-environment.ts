@@ -57,10 +57,12 @@ export function listEnvironments(
   const names = values.flatMap(({ variable, port, source }) =>
     [variable, port?.variable, source !== 'table' && source?.variable].flatMap(name => name || []),
   )
+
   // Other programs have variables such as PORT too.
   const isAboutConnection = (name: string) =>
     connectionSettingPattern.test(name) ||
     values.some(({ setting, variable }) => variable === name && setting === 'datacenter')
+
   const helm = containers.filter(({ isFromValues }) => isFromValues)
   const named = findRunningContainers(file, helm)
   const running = [
@@ -73,6 +75,7 @@ export function listEnvironments(
     names.some(name => (!container.isFromValues || isAboutConnection(name)) && findVariable(container, name)),
   )
   if (running.length === 0) return [unknownEnvironment]
+
   const getKey = (container: ApplicationContainer) =>
     JSON.stringify([container.scope, names.map(name => findVariable(container, name)?.text)])
   const isInEnvFile = (name: string) =>

@@ -77,8 +77,10 @@ export function applyBuilders(
 ): { readonly client: Client; readonly applied: readonly CodeValue[] } {
   const values = uses.flatMap(use => use.values)
   const policy = readPolicyClass(values)
+
   // A file on the classpath is read as a client of its own.
   const loader = select(values, 'options').find(({ span }) => !getSpanText(span).includes('fromClasspath('))
+
   // With several sessions, each has only some of the calls.
   const isShared = select(values, 'session').length > 1
   const routed = addRouting(
@@ -88,6 +90,8 @@ export function applyBuilders(
       : values,
     omitUndefined({ policy, maxNodesPerRemoteDc: loader && unknown('it may be set elsewhere', loader.span) }),
   )
+
+  // The builder's levels and datacenter become those of the main profile.
   const [main, ...others] = routed.profiles
   const [level, serial] = (['level', 'serialLevel'] as const).map(setting =>
     isShared ? undefined : select(values, setting)[0],
@@ -96,12 +100,15 @@ export function applyBuilders(
   const { localDatacenter } = main.loadBalancing
   const moves = datacenter && datacenter.kind === 'known' && localDatacenter.kind === 'known'
   if (!level && !serial && !moves) return { client: routed, applied: [] }
+
   const consistency = level ? toLevel(toSetting(level)) : main.consistency
   const serialConsistency = serial ? toLevel(toSetting(serial)) : main.serialConsistency
   const loadBalancing = { ...main.loadBalancing, consistency, localDatacenter: moves ? datacenter : localDatacenter }
+  // A profile that inherited the main profile's load balancing follows it to the new level and datacenter.
   const sharing = others.map(profile =>
     profile.loadBalancing.consistency === main.loadBalancing.consistency ? { ...profile, loadBalancing } : profile,
   )
+
   return {
     client: { ...routed, profiles: [{ ...main, consistency, serialConsistency, loadBalancing }, ...sharing] },
     applied: [level ?? [], serial ?? []].flat(),

@@ -74,6 +74,7 @@ export function createFrameworkClient(origin: ClientOrigin, spring: ActiveSpring
     readQuarkusCassandra(spring) ??
     readMicronautCassandra(spring, problems)
   if (!properties) return undefined
+
   const { assignments, driverFile, options, revise, ignoredSettings = [], ...rest } = properties
   const [span = listProperties(spring, isMicronautCassandraName)[0]!.span] = options.values()
   const file = driverFile && findDriverFile(origin, driverFile)
@@ -81,6 +82,8 @@ export function createFrameworkClient(origin: ClientOrigin, spring: ActiveSpring
     const reason = "The driver's configuration file was not read. It may change the settings of a client."
     problems.skipped.push({ span: driverFile.span, reason })
   }
+
+  // Spring Boot loads only the driver file that a property names. The other frameworks load the usual ones.
   const isSpring = rest.format === 'spring'
   // Quarkus keeps application.properties for itself.
   const mainFiles = listMainFiles(origin).filter(
@@ -89,17 +92,22 @@ export function createFrameworkClient(origin: ClientOrigin, spring: ActiveSpring
   const files = isSpring ? [file ?? []].flat() : mainFiles
   const resolved = resolveDriverConfig(origin, { files, overrides: assignments, span }, problems)
   const { config } = resolved
+
   const overriding = findUnreadOverride(spring, problems)
   // Only the JSON takes precedence over a variable that the container sets itself.
   const { variables = [], systemProperties = [], programArguments = [] } = origin.container ?? {}
   const winning = [...(overriding === jsonVariable ? [] : variables), ...systemProperties, ...programArguments]
   const launchSpans = winning.map(value => value.span)
+
+  // So an application.conf beside Spring's files has no effect. Its place is kept for a finding.
   const ownFile = isSpring && !driverFile ? mainFiles.findLast(parseClientConfig) : undefined
   const start = ownFile?.text.indexOf(driverConfigRoot) ?? -1
+
   const settings = readDriverSettings(
     overriding === undefined ? config : markAll(config, overriding, launchSpans),
     problems,
   )
+
   return assembleClient(origin, {
     ...(revise?.(settings) ?? settings),
     ...problems,

@@ -52,6 +52,8 @@ export function translateMethod(
     const key = field.column ? undefined : findEntityClass(catalog, field.type, span.file.path)
     return key && !key.table ? key.fields.map(inner => ({ ...inner, name: field.name + inner.name })) : field
   })
+
+  // One part of the name, such as `AgeGreaterThan`, is the longest property that it starts with, and then a keyword.
   const translate = (part: string, templates: typeof restrictions): string | undefined => {
     const written = toComparableName(part)
     const [property] = properties
@@ -59,17 +61,21 @@ export function translateMethod(
       .sort((a, b) => b.name.length - a.name.length)
     const column = property && findColumn(table, property, catalog.mapping)
     if (!column || (!property.isStated && catalog.mapping.hasOwnNaming)) return undefined
+
     const keyword = written.slice(toComparableName(property.name).length).replace(/^is/, '')
     // For text, Spring Data writes LIKE instead.
     if (!Object.hasOwn(templates, keyword) || (keyword.startsWith('contain') && column.type.kind !== 'collection'))
       return undefined
     return templates[keyword]!.replaceAll('#', formatCqlIdentifier(column.name))
   }
+
+  // `findByCityAndAgeGreaterThanOrderByNameAsc` has the criteria `City` and `AgeGreaterThan`, and the order `NameAsc`.
   const name = getSpanText(span)
   const [criteria, order] = name.slice(name.search(/By[A-Z]/) + 2).split('OrderBy')
   const where = criteria ? criteria.split(/And(?=[A-Z])/).map(part => translate(part, restrictions)) : []
   const orderBy = order?.split(/(?<=Asc|Desc)(?=[A-Z])/).map(part => translate(part, orderings)) ?? []
   if ([...where, ...orderBy].includes(undefined) || name.includes('Distinct')) return undefined
+
   const deletes = /^(?:delete|remove)/.test(name)
   return [
     `${deletes ? 'DELETE' : 'SELECT *'} FROM ${formatCqlIdentifier(table.name)}`,

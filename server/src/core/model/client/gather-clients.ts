@@ -93,6 +93,7 @@ export function gatherClients(sources: ClientSources, hasClusters: boolean): Gat
       findDriverUse(file),
   )
   if (!first) return noClients
+
   const queryFiles = selectQueryFiles(sources.files)
   return cache.getOrCompute(
     'clients',
@@ -133,6 +134,7 @@ function readClients(
   const { byPath } = sources
   const allContainers = reuseEqual(cache, 'application containers', listApplicationContainers(sources))
   const containers = omitNodes(allContainers, deployments)
+
   const mounted = new Set(containers.flatMap(({ mountedFiles }) => [...mountedFiles.values()]))
   // A file that a container mounts belongs to that container, unless it is among the sources of an application.
   const ownFiles = files.filter(({ file }) => !mounted.has(file) || file.path.includes('src/main/resources/'))
@@ -140,12 +142,14 @@ function readClients(
     ownFiles.filter(({ file }) => !['fixture', 'vendored'].includes(getPurpose(file.path))),
   )
   const applications = reuseEqual(cache, 'applications', found)
+
   const clientFiles = new Set(files.flatMap(({ kind, file }) => (kind === 'client-config' ? file : [])))
   const isClient = (application: Application) =>
     [...application.springFiles, ...application.hoconFiles].some(file => clientFiles.has(file)) ||
     listSpringDocuments({ ...sources, application, container: undefined }).some(hasCassandraProperties)
   const matches = matchContainers(applications, containers, isClient)
   const listRunning = (application: Application) => containers.filter(other => matches.get(other) === application)
+
   const real = [...byPath.values()].filter(({ path }) => !isForTests(getPurpose(path)))
   const values = joinValuesToApplications(real, deployments, applications, isClient)
   const results = applications.flatMap(application => {
@@ -157,6 +161,7 @@ function readClients(
       readApplication({ ...tracked, application, container: undefined }, running, released),
     )
   })
+
   const imageOnly = containers.filter(container => !matches.has(container) && configuresClient(container))
   const { clients } = readContainers({ ...sources, application: undefined, container: undefined }, imageOnly, false)
   const configured = [...results.flatMap(result => result.clients), ...splitDrafts(clients)]
@@ -164,6 +169,7 @@ function readClients(
   const usedContainers = [...results.flatMap(result => result.usedContainers), ...imageOnly]
   const released = [...[...values.byApplication.values()].flat(), ...values.forCode]
   if (!hasClusters) return { clients: markClientsOfValues(configured, released), skipped }
+
   const packaged = readPackagedClients(containers, [...byPath.values()])
   const code = { files: [...byPath.values()], containers: [...containers, ...values.forCode] }
   const ownSessions = applications.flatMap(application => {
@@ -172,6 +178,7 @@ function readClients(
   })
   const withCode = addCodeClients(configured, { ...code, getPurpose, queryFiles, ownSessions })
   const all = [...markClientsOfValues(withCode.clients, released), ...packaged.clients]
+
   const usedValues = released.filter(({ scope }) => all.some(({ deployment }) => deployment?.scope === scope))
   const usedFiles = new Set([...results, ...ownSessions].flatMap(result => result.usedFiles))
   const used = [...usedContainers, ...usedValues, ...containers.filter(findPackagedApplication)]
@@ -331,16 +338,21 @@ function readUndeployed(origin: Origin, running: readonly ApplicationContainer[]
   const [main, ...variants] = usesSpring
     ? readSpringProfiles(origin, documents, running)
     : readHoconFiles(origin, running)
+
   const others = variants.filter(client => client !== undefined)
+  // With containers, keep only the variants that set their contact points elsewhere than the main configuration.
   if (running.length > 0)
     return others.filter(({ span }) => span.file !== main?.span.file || span.start !== main.span.start)
+
   // Settings that the variants share are not a configuration by themselves.
   const isComplete =
     main && main.contactPoints.length > 0 && main.profiles[0].loadBalancing.localDatacenter.kind !== 'absent'
   if (main && others.length === 0) return [main]
+
   // Tests and developers supply their own contact points, even if their profile inherits those of the cluster.
   const inheritsContactPoints = ({ span }: Client) => span.file === main?.span.file && span.start === main.span.start
   const complete = others.filter(client => !inheritsContactPoints(client) || !isForDevelopers(client.variant!))
+
   const isExample = ({ profiles }: Client) => knownValue(profiles[0].loadBalancing.localDatacenter) === 'datacenter1'
   // If a profile replaces the datacenter of the examples, the application probably does not run without it.
   const needsProfile =

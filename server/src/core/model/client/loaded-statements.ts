@@ -50,6 +50,7 @@ export function listLoadedStatements(use: DriverUse, { holders, cqlNames }: Quer
   const { namedFiles = [], span } = use
   const code = span.file
   const named = namedFiles.flatMap(({ name }) => findNamedFiles(code, name, holders))
+
   // A framework can inject a statement, and a module without any sign of the driver can load one.
   const beside = holders.filter(
     ({ kind, file: { path } }) =>
@@ -58,6 +59,7 @@ export function listLoadedStatements(use: DriverUse, { holders, cqlNames }: Quer
       (isSpringConfigName(path) || queryNamePattern.test(baseName(path))) &&
       isInSameProject(code.path, path),
   )
+
   // `com.shop.cql` is the name of a package or a metric, and a missing schema has no queries.
   const isUnread = ({ name }: NamedFile): boolean =>
     name.endsWith('.cql')
@@ -66,6 +68,7 @@ export function listLoadedStatements(use: DriverUse, { holders, cqlNames }: Quer
         !cqlNames.includes(name) &&
         !/cassandra|schema|migrat|init|create|keyspace|table/i.test(name)
       : /\.(?:json|xml|toml)$/.test(name) && queryNamePattern.test(name)
+
   return {
     // Only CQL has these conditions, but SQL has TRUNCATE too.
     statements: unique([...named, ...beside]).flatMap(parsed =>

@@ -34,11 +34,15 @@ export function locateInContainer<C extends Client>(
   hasVariants: boolean,
 ): C {
   const { platform, network, variables } = container
+  // On the host's network, or through the name of the Docker host, a container reaches the ports that are published.
   const isOnHost = network === 'host' && (isDevelopmentClient(client) || dialsDefault(client))
   if (platform === 'compose' && (isOnHost || dialsDockerHost(client))) return { ...client, usesPublishedPorts: true }
+
+  // On a network of its own, localhost is the container itself, so the client cannot reach a node there.
   const { contactPoints: points, hasUnknownContactPoints } = client
   const isLoopback = points.length > 0 && points.every(({ host }) => host !== dockerHost && isLocalHost(host))
   if (network !== 'own' || hasUnknownContactPoints || !isLoopback) return client
+
   const isSetHere = variables.some(
     ({ span }) => span.file === client.span.file && span.start <= client.span.start && client.span.end <= span.end,
   )

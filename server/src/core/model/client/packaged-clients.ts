@@ -74,23 +74,30 @@ export function readPackagedClients(
   const inContainers = containers.flatMap((container): readonly Installation[] => {
     const row = findPackagedApplication(container)
     if (!row) return []
+
     const { name, span, variables, programArguments, systemProperties, mountedFiles, mountPaths } = container
     const { prefix } = row
+    // The settings come from a mounted properties file, the variables, the arguments and the system properties.
     const mounted = [...mountedFiles].filter(([, { text }]) => prefix && text.includes('storage.backend'))
     const properties = mounted.length === 1 ? mounted[0]! : undefined
     if (properties) unmounted.delete(properties[1])
+
     const values = indexValues([
       ...(properties ? readProperties(properties[1]) : []),
       ...variables.map(value => (prefix && value.name.startsWith(prefix) ? rename(value, '', prefix.length) : value)),
       ...programArguments.map(value => rename(value, '--')),
       ...systemProperties.map(value => rename(value, '-D')),
     ])
+
+    // An unknown version, or a mount that may replace any setting, makes the settings unreliable. Such a container is
+    // listed as not analyzed if anything points to Cassandra.
     const installation = { row, container, name, span, values }
     const otherMounts = mountPaths.filter(path => !properties?.[0].startsWith(path))
     const isUnread =
       matchesAny(row.unreadImages, normalizeImage(container)) ||
       [...otherMounts, ...values.keys()].some(key => matchesAny(row.overrides, key))
     if (!isUnread) return usesCassandra(installation) ? [installation] : []
+
     const isSelected =
       Object.keys(row.usesCassandra ?? {}).some(key => values.has(key)) &&
       holds(installation, row.usesCassandra) !== false
@@ -99,6 +106,8 @@ export function readPackagedClients(
       skipped.push(skipClient(span, `It runs ${row.name} in a version or with a configuration that is not read.`))
     return []
   })
+
+  // A properties file of JanusGraph that no container mounts is a client of its own.
   const inFiles = [...unmounted].map(
     (file): Installation => ({
       row: janusGraphFile,
@@ -108,6 +117,7 @@ export function readPackagedClients(
       values: indexValues(readProperties(file)),
     }),
   )
+
   const clients = [...inContainers, ...inFiles.filter(usesCassandra)].map(installation => {
     const client = createClient(installation)
     return installation.container ? locateInContainer(client, installation.container, false) : client
@@ -189,6 +199,7 @@ function createClient(installation: Installation): Client {
   const port = toPort(read(installation, row.port))
   const contactPoints =
     hosts.kind === 'known' ? parseHostList({ value: hosts.value, span: hosts.span ?? anchor }, port) : []
+
   const keyspace = read(installation, row.keyspace)
   const datacenter = read(installation, row.datacenter && `<${row.datacenter}>`)
   const routing = {
@@ -197,6 +208,7 @@ function createClient(installation: Installation): Client {
   } as const
   const toProfile = (level: string) => createProfile(toLevel(read(installation, level)), routing, row.driver)
   const option = row.datacenter?.startsWith('--') && !values.has(row.datacenter) && row.defaults[row.datacenter]
+
   return {
     ...unreadSettings,
     ...readSuperuser(read(installation, row.user)),
@@ -214,6 +226,7 @@ function createClient(installation: Installation): Client {
       keyspace.kind === 'known'
         ? { ...keyspace, value: toStoredName(keyspace.value) }
         : unknown('the files do not show its value'),
+    // One level serves all requests, unless the application has one for reads and one for writes.
     profiles:
       row.write === undefined
         ? [toProfile(row.read)]

@@ -78,6 +78,7 @@ export function splitByStore(
     if (value?.kind === 'unknown') return value
     return value?.kind === 'string' ? toKnownSetting(value.text, value) : known(fallback)
   }
+
   const [main, ...others] = client.profiles
   const taken = new Set<ExecutionProfile | undefined>()
   const parts = used.map((store): Client => {
@@ -87,6 +88,7 @@ export function splitByStore(
       return others.find(profile => name.kind === 'known' && profile.name === name.value) ?? main
     })
     for (const profile of [write, readProfile, others.find(({ name }) => name === store.profile)]) taken.add(profile)
+
     const keyspace = read(`${store.section}.keyspace`, store.keyspace)
     return {
       ...client,
@@ -96,6 +98,7 @@ export function splitByStore(
       profiles: [{ ...write!, name: undefined }, ...(readProfile === write ? [] : [readProfile!])],
     }
   })
+
   if (parts.length > 0 && client.keyspace.kind === 'absent') return parts
   return [{ ...client, profiles: [main, ...others.filter(profile => !taken.has(profile))] }, ...parts]
 }

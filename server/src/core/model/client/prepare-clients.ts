@@ -78,8 +78,10 @@ function identifyRequests(cluster: Cluster, copies: readonly Client[]): unknown 
     setsEveryLevel,
     showsEveryRequest,
   } = client
+
   if (skipped.some(({ option }) => !['contact-points', 'port', 'local-datacenter'].includes(option ?? '')))
     return copies
+
   // Of a statement about an unknown table, only its kind matters.
   const tables = new Set(
     cluster.keyspaces.flatMap(keyspace => keyspace.tables.map(({ name }) => name.value.toLowerCase())),
@@ -91,6 +93,7 @@ function identifyRequests(cluster: Cluster, copies: readonly Client[]): unknown 
       [form, abridge(getSpanText(span).toLowerCase().split(/\W+/)), levels.map(getSpanText)].join(),
     ),
   )
+
   const places = [copies.map(({ keyspace }) => keyspace), listContactDatacenters(cluster, client), triedIn]
   const traits = [profiles, driver, isSuperuser, hasCredentials, setsEveryLevel, showsEveryRequest]
   return JSON.stringify([sent, places, traits], (_, value) => (value?.file ? true : value))

@@ -109,6 +109,7 @@ function createProfiles(
   const consistency = level ? readLevel(level, environment) : toLevel(readSetting(use, environment, 'level'))
   const datacenter = readDatacenter(use, environment)
   const localDatacenter = inherit(datacenter, inherited?.loadBalancing.localDatacenter)
+
   const profile = {
     ...createProfile(
       inherit(inherit(consistency, inherited?.consistency), known(driver.defaultLevel)),
@@ -123,6 +124,7 @@ function createProfiles(
       ? readLevel(serial, environment)
       : inherit(toLevel(readSetting(use, environment, 'serialLevel')), inherited?.serialConsistency),
   }
+
   // Fixes and renames edit each place that names the datacenter.
   const places = listValues(use, 'datacenter').map(value => toSetting(value, environment))
   const distinct = new Map(places.map(place => [place.kind === 'known' && place.span?.start, place]))
@@ -146,6 +148,7 @@ export function createClient(
     span: { file },
   } = use
   const { container } = environment
+
   const hosts = listValues(use, 'hosts').map(value => readHost(use, environment, value))
   const ownPoints = [
     ...new Map(
@@ -153,6 +156,7 @@ export function createClient(
     ).values(),
   ]
   const keyspace = readSetting(use, environment, 'keyspace')
+
   const client: Client = {
     ...unreadSettings,
     ...(base?.isSuperuser && { isSuperuser: base.isSuperuser }),
@@ -186,6 +190,7 @@ export function createClient(
         ]
       : [],
   }
+
   const defaults = [listValues(use, 'level')[0], listValues(use, 'serialLevel')[0]]
   const others = values.filter(value => !defaults.includes(value))
   return addRequests(addRouting(locateOnHost([client], true)[0]!, values), { ...use, values: others }, [environment])

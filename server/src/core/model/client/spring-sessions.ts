@@ -87,6 +87,7 @@ function listConfigurations(use: DriverUse, parts: ApplicationParts): readonly S
   const active = listActiveConfigs(use, parts)
   const ignoredSettings = active.flatMap(({ spring }) => listUnusedProperties(use, spring, origin))
   const options = configured.flatMap(client => [...client.options])
+
   const configurations = selectDistinct(use, active)
   return configurations.map(({ spring, variant }) => {
     const { container } = spring
@@ -95,6 +96,7 @@ function listConfigurations(use: DriverUse, parts: ApplicationParts): readonly S
     const own = configured.find(client => client.variant === variant || client.name === container?.name)
     const skipped = spring.documents.flatMap(document => document.skipped)
     findUnreadOverride(spring, { skipped, invalidValues: [] })
+
     const complete = (client: Client): Client => ({
       ...client,
       application: folder,
@@ -105,6 +107,7 @@ function listConfigurations(use: DriverUse, parts: ApplicationParts): readonly S
       skipped: [...client.skipped, ...(base?.skipped ?? []), ...(listKeys(use).length > 0 ? skipped : [])],
       ...(own?.schemaAction && !ignoredSettings.some(isSchemaAction) && { schemaAction: own.schemaAction }),
     })
+
     const mayBeSet = () => !container || !isEnvironmentComplete(container)
     const shown = configurations.length > 1 ? variant : undefined
     return { environment: { container, spring, mayBeSet }, variant: shown, base, complete }

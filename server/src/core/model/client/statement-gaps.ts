@@ -48,11 +48,18 @@ export function classifySyntaxError(
   const found = tokens.findIndex(({ end }) => end > error.start)
   const index = found < 0 ? tokens.length : found
   const isAtEnd = index === tokens.length || (tokens[index]!.kind === 'refused' && tokens[index]!.end === text.length)
+
+  // An error at or just after text that the program fills in proves nothing, and neither does one at the end of a
+  // string that may be continued.
   const isAfterValue = tokens[index - 2]?.kind === 'symbol' && /^[<>!]?=$|^[<>]$/.test(tokens[index - 2]!.text)
   const isAfterField = isUnknownText(tokens[index - 1]) && !(isAfterValue && tokens[index]?.kind === 'word')
   if (tokens.slice(0, index).some(token => hidesKeyword(text, token))) return 'gap'
   if (isUnknownText(tokens[index]) || isAfterField || (isAtEnd && !isWhole)) return 'gap'
+
   if (isUnknownText(tokens[index + 1]) && mayStartValue(tokens, index)) return 'doubtful'
+
+  // In a whole query for Cassandra, any other error is a mistake. Otherwise only an evident one is, such as a
+  // misspelled keyword or a stray comma.
   if (isWhole && !mayBeSql) return 'mistake'
   if (isAtEnd) return 'doubtful'
   const isMisspelled = index > 0 && findIntendedKeyword(text, error) !== undefined && text.includes('=')

@@ -106,6 +106,7 @@ function listUnreadContainers({ containers, deployments }: WorkspaceParts, read:
 
 function listUnreadFiles({ files, containers, deployments }: WorkspaceParts, read: ReadParts): readonly SkippedInput[] {
   const optionFiles = read.clients.flatMap(({ options }) => [...options.values()].map(span => resolveOrigin(span).file))
+
   // A file that declares containers may have others, such as a service in a profile. So its names are compared.
   const passedByPath = new Map<string, string[]>()
   for (const { span, build, variables, systemProperties, programArguments, mountedFiles } of containers) {
@@ -120,6 +121,7 @@ function listUnreadFiles({ files, containers, deployments }: WorkspaceParts, rea
     for (const path of new Set([...paths, ...mountedPaths, build?.dockerfile ?? '']))
       addToGroup(passedByPath, path, text)
   }
+
   const ofNodes = new Set(deployments.filter(hasHosts).flatMap(listDeploymentPaths))
   return files.flatMap(({ file, problems }) => {
     const { path, text } = file
@@ -127,6 +129,7 @@ function listUnreadFiles({ files, containers, deployments }: WorkspaceParts, rea
     // The variables of an .env file may reach a container under other names.
     const isPassedOn = passed !== undefined && !/\.ya?ml$/.test(path)
     const mentions = listClientMentions(file)
+    // Skip a file that was read as a client, or that is reported in another way.
     if (
       mentions.length === 0 ||
       read.usedFiles.has(file) ||
@@ -136,6 +139,7 @@ function listUnreadFiles({ files, containers, deployments }: WorkspaceParts, rea
     )
       return []
     if (!passed && optionFiles.includes(file)) return []
+
     const span = mentions.find(mention => {
       const name = getSpanText(mention).replace(/^-[-D]/, '')
       if (passed?.some(values => values.includes(name))) return false
@@ -145,12 +149,14 @@ function listUnreadFiles({ files, containers, deployments }: WorkspaceParts, rea
         !(ofNodes.has(path) || /^FROM \S{0,200}cassandra/im.test(text))
       )
     })
+
     // Kafka Connect may well run on a node.
     const isLocal =
       !isKafkaSink(path, text) &&
       mentions.some(({ start }) =>
         /^[^\n]{0,40}contact[-_]?points?\W{1,20}(?:localhost|127\.0\.0\.1)/i.test(text.slice(start, start + 99)),
       )
+
     return span && !isLocal ? skipClient(span, 'It looks like the settings of a client, and they were not read.') : []
   })
 }

@@ -21,10 +21,15 @@ import { isIsolated, listUnmatchedSeeds } from './unmatched-seeds.ts'
 export function mayHaveExternalNodes(nodes: readonly Node[], ignoredSeeds?: ReadonlySet<string>): boolean {
   if (nodes[0]?.draft.observedCluster?.hasAllMembers) return false
   if (isListedInTopology(nodes) || areAllStated(nodes)) return false
+
   if (nodes.length === 1 && (nodes[0]!.yaml?.isExcerpt || listensToPeers(nodes[0]!))) return true
+
   const mayHideSeeds = ({ seeds, yaml, draft }: Node): boolean =>
     seeds.kind === 'unknown' && (!!yaml || !(draft.ownPath ?? draft.listed))
   if (nodes.some(node => node.deployment?.isScaled || mayHideSeeds(node) || standsForSeveral(node, nodes))) return true
+
+  // A seed that matches no node may be a known node whose address the files do not show. With two such nodes, only a
+  // third unmatched seed points to a further one.
   const unmatched = listUnmatchedSeeds(nodes).filter(seed => !ignoredSeeds?.has(seed))
   const unaddressed = nodes.filter(
     ({ deployed, addresses, broadcastHostName }) =>

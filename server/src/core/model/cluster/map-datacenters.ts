@@ -33,16 +33,19 @@ export const listUnmatchedDatacenters = memoize((cluster: Cluster): readonly Unm
   const ofClients = cluster.clients.flatMap(
     ({ profiles }) => knownValue(profiles[0].loadBalancing.localDatacenter) ?? [],
   )
+
   const uses = groupBy(
     [...maps.flat(), ...ofClients, ...cluster.config.workloads.flatMap(({ clients }) => clients)],
     String,
   )
+
   // The spelling of a node comes first, then the most frequent one, and then the earliest.
   const ranked = unique(maps.flat())
     .sort(
       (a, b) => Number(ofNodes.includes(b)) - Number(ofNodes.includes(a)) || uses.get(b)!.length - uses.get(a)!.length,
     )
     .slice(0, inputLimits.designNodes.max)
+
   const unmapped = ofNodes.filter(name => !ranked.includes(name))
   const withoutNodes = ranked.filter(name => !ofNodes.includes(name))
   const typos = withoutNodes.flatMap((name): UnmatchedDatacenter | [] => {
@@ -55,6 +58,7 @@ export const listUnmatchedDatacenters = memoize((cluster: Cluster): readonly Unm
     const other = inMap ?? findNearMiss(name, unmapped)
     return other === undefined ? [] : { kind: inMap === undefined ? 'node-typo' : 'map-typo', name, other }
   })
+
   const other = unmapped.find(name => !typos.some(typo => typo.other === name))
   const aliases = withoutNodes.flatMap((name): UnmatchedDatacenter | [] =>
     other === undefined || typos.some(typo => typo.name === name) ? [] : { kind: 'alias', name, other },

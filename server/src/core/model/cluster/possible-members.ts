@@ -25,14 +25,17 @@ export function listPossibleMembers(
 ): readonly PossibleMember[] {
   const completed = completeCluster(cluster)
   if (!getPreparation(completed).hasAssumedNodes) return []
+
   const seeds = listSeedsWithoutFiles(cluster).filter(seed => !listMistakenSeeds(cluster).has(seed))
   const isSeed = ({ name, addresses }: StandaloneHost): boolean =>
     [name, ...addresses.map(formatIpAddress)].some(alias => seeds.includes(alias))
   const isServer = (host: StandaloneHost): boolean =>
     host.endpoints.length > 0 || host.hasUnknownEndpoint || isSeed(host)
+
   // A VPN for the staff has one or two servers.
   const mayCarry = ({ hosts }: StandaloneMesh): boolean => hosts.some(isSeed) || hosts.filter(isServer).length >= 3
   const meshes = cluster.mesh ? [buildStandaloneMesh('', [cluster.mesh])] : standalone.filter(mayCarry)
+
   const taken = new Set<string>(cluster.nodes.flatMap(({ knownAddresses }) => knownAddresses))
   const hosts = meshes.flatMap(mesh =>
     mesh.hosts
@@ -44,6 +47,7 @@ export function listPossibleMembers(
         mayRelay: mayRelay(mesh, host),
       })),
   )
+
   const inMesh = new Set(
     meshes.flatMap(mesh => mesh.hosts.flatMap(({ name, addresses }) => [name, ...addresses.map(formatIpAddress)])),
   )

@@ -41,11 +41,14 @@ export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster
     const address = knownValue(node.addresses.effectiveBroadcast)
     if (address !== undefined && isLoopback(address)) addToGroup(loopbacks, address, node)
   }
+
   const editableLists = new Map<Node, readonly ResolvedSeed[]>()
   const allLists = new Map<Node, readonly ResolvedSeed[]>()
   let isComplete = true
   const resolveHostName = createHostNameResolver(cluster.nodes)
   const findByEndpoint = createEndpointLookup(cluster.nodes)
+
+  // A host name may stand for several nodes, and then has an entry for each.
   const resolve = (node: Node, seeds: readonly Located<SeedEntry>[]) => {
     const seedList: ResolvedSeed[] = []
     for (const entry of seeds) {
@@ -56,12 +59,14 @@ export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster
     // A grown array has spare room, and these are kept for every node.
     return seedList.slice()
   }
+
   const resolveTarget = (node: Node, { value }: Located<SeedEntry>): ResolvedSeed['target'] => {
     if (value.text === '') return 'empty'
     const [atEndpoint, second] = findByEndpoint(value)
     if (atEndpoint && !second && !atEndpoint.deployed?.container) return atEndpoint
     if (value.host === 'localhost') return node
     if (value.address === undefined) return 'name'
+    // A loopback address means the node itself, unless exactly one node listens there, as in a cluster on one machine.
     if (isLoopback(value.address)) {
       const listeners = loopbacks.get(value.address)
       return listeners?.length === 1 ? listeners[0]! : node
@@ -70,6 +75,7 @@ export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster
     if (!owners) return 'stranger'
     return owners.find(owner => knownValue(owner.addresses.effectiveBroadcast) === value.address) ?? owners[0]!
   }
+
   for (const node of cluster.nodes) {
     const seeds = knownValue(node.seeds)
     if (!seeds) {
@@ -78,12 +84,14 @@ export const getResolvedSeedMap: (cluster: Cluster) => SeedMap = memoize(cluster
     }
     const seedList = resolve(node, seeds)
     allLists.set(node, seedList)
+
     const isGenerated =
       node.seeds.kind === 'known' && node.seeds.span !== undefined && isDeploymentDefault(node.seeds.span)
     if (isGenerated || seedList.some(seed => typeof seed.target === 'string' && seed.target !== 'empty'))
       isComplete = false
     if (!isGenerated) editableLists.set(node, seedList)
   }
+
   return { editableLists, allLists, isComplete }
 })
 

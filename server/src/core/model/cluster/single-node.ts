@@ -20,7 +20,9 @@ export function isSingleNodeCluster(cluster: Cluster): boolean {
   if (isOnlyCluster && (config.nodes.size > 1 || config.datacenters.size > 1)) return false
   const { mayHaveOtherNodes, isScaled, otherDatacenters } = node.deployment ?? {}
   if (mayHaveOtherNodes || isScaled || otherDatacenters?.length) return false
+
   if (getKnowledge(cluster).extent !== 'open') return true
+  // The files leave the size open, so the seeds decide: a lone node lists only itself.
   if (node.yaml?.isExcerpt) return false
   if (node.seeds.kind === 'known') return node.seeds.value.every(({ value }) => isOwnHostName(node, value))
   if (node.seeds.kind !== 'unknown' || node.seeds.span === undefined) return false

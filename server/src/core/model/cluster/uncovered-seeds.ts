@@ -28,24 +28,29 @@ export interface UncoveredSeed {
 
 export const listUncoveredSeeds = memoize(({ mesh, nodes }: Cluster): readonly UncoveredSeed[] => {
   if (!mesh) return []
+
   // The routes between known nodes are traced hop by hop, which gives more detail.
   const saved = nodes.filter(node => node.observed?.isMember && node.wireguard.length === 0 && findListSource(node))
   // An address in a list is no file of that host, so it shows no route to it.
   const hosts = nodes.filter(node => !saved.includes(node) && (node.wireguard.length > 0 || !isOnlyListed(node.draft)))
   const ofNodes = new Set(hosts.map(node => knownValue(node.addresses.effectiveBroadcast)))
+
   return nodes.flatMap(node => {
     const interfaces = getNodeInterfaces(mesh, node)
     if (interfaces.length === 0 || hasUnknownAllowedIps(interfaces) || !interfaces.every(showsAllPeers)) return []
+
     const seeds = (knownValue(node.seeds) ?? []).map(
       ({ value: { address }, span }) => ({ address, span, noun: 'seed' }) as const,
     )
     const members = saved
       .map(({ observed }) => ({ address: observed!.address, span: interfaces[0]!.span, noun: 'ring member' }) as const)
       .filter(member => !seeds.some(({ address }) => address === member.address))
+
     return [...seeds, ...members].flatMap(({ address, span, noun }) => {
       if (address === undefined || ofNodes.has(address)) return []
       const parsed = parseIpAddress(address)
       if (!parsed || ownsOrRoutesAddress(interfaces, parsed)) return []
+      // An address in a tunnel network needs a peer. Any other does only if the node has no other way to it.
       const isCertain = isInTunnelNetwork(mesh, parsed)
       return isCertain || dependsOnTunnel(node, address, hosts) ? { node, address, span, noun, isCertain } : []
     })

@@ -25,6 +25,7 @@ export function joinValuesToApplications(
 ): JoinedValues {
   const ofNodes = new Set(deployments.filter(hasHosts).flatMap(listDeploymentPaths))
   const all = listValuesContainers(files.filter(({ path, text }) => !ofNodes.has(path) || /^cassandra:/m.test(text)))
+
   const code = all.length > 0 ? files.filter(file => findDriverUse(file)?.values.some(({ variable }) => variable)) : []
   const isNamedAfterCode = (container: ApplicationContainer) =>
     code.some(file => findRunningContainers(file, [container]).length > 0)
@@ -35,6 +36,7 @@ export function joinValuesToApplications(
     all.filter(container => isNamedAfterApplication(container) || !isNamedAfterCode(container)),
     isClient,
   )
+
   // Any Spring application reads `SPRING_CASSANDRA_…`, so such a variable needs the application's name too.
   const joined = [...matches].filter(([container, application]) => {
     const variables = container.variables.filter(
@@ -42,6 +44,7 @@ export function joinValuesToApplications(
     )
     return usesVariables({ ...container, variables }, application)
   })
+
   return {
     byApplication: new Map(
       applications.map(application => [

@@ -46,6 +46,7 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
   const requested = lazy(() => (options.requestedPaths ?? []).filter(path => getPurpose(`${path}/`) === 'fixture'))
   const isFixture = (path: string) =>
     getPurpose(path) === 'fixture' && !requested().some(folder => isInFolder(path, folder))
+
   const getByPath = lazy(() => new Map(files.map(parsed => [parsed.file.path, parsed])))
   const getKind = ({ path }: SourceFile) => getByPath().get(path)?.kind
   const getScriptBasis = createScriptJoin(model, files, options)
@@ -57,6 +58,7 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
       .filter(parsed => parsed.kind === 'image-script')
       .filter(({ isDockerfile, file: { path } }) => !isDockerfile && !getDeployedPaths().has(path) && !isFixture(path)),
   )
+
   const getReaderBases = lazy(() => {
     const rendered = model.nodes.flatMap(({ deployed }) =>
       [deployed?.cassandraYaml, deployed?.rackdc].flatMap(file => (file ? [[file, getBasis(deployed)] as const] : [])),
@@ -70,6 +72,8 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
     if (parsed.kind === 'cql') return getScriptBasis(parsed)
     if (getDeployedPaths().has(path)) return certain
     if (model.deployments.some(({ image }) => image?.installedPaths.has(path))) return certain
+
+    // A cassandra.yaml among a program's resources, or a template that no task installs, may never reach a server.
     if (parsed.kind === 'cassandra-yaml' && `/${path}`.includes('/src/main/resources/'))
       return likely({ kind: 'packaged-file' })
     if (!('template' in parsed && parsed.template)) return certain
@@ -88,16 +92,19 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
     return reader.kind === 'certain' && parsed ? getWorkspaceFileBasis(parsed) : reader
   }
 
+  // A value may be replaced later: in cassandra.yaml by a script that edits it, and in a deployment by another file.
   const findReplacingFile = (origin: Span, settings: readonly string[]): string | undefined => {
     const kind = getKind(origin.file)
     if (kind === 'cassandra-yaml') return findEditingScript(origin.file.path, settings, getEditingScripts())
     const isDeclaration = kind === 'unrecognised' && getDeployedPaths().has(origin.file.path)
     return isDeclaration ? findOverridingFile(origin, getSources(), getDeployedPaths()) : undefined
   }
+
   const getValueBasis = (span: Span, settings: readonly string[]): Basis => {
     const path = findReplacingFile(resolveOrigin(span), settings)
     return path === undefined ? certain : likely({ kind: 'replaceable-value', path })
   }
+
   const getAssignmentBasis = (script: SourceFile) => model.scriptClusters.get(script) ?? certain
   return { getFileBasis, getValueBasis, getAssignmentBasis, getKind, getPurpose, isFixture }
 }

@@ -60,6 +60,7 @@ export function createPurposeLookup(
 ): PurposeLookup {
   const base = dirName(config.file?.path ?? '')
   const judge = (path: string) => judgeByFolders(toRelative(path, base))
+
   const getUses = lazy(() => {
     const uses = [
       ...deployments.map(deployment => ({
@@ -75,6 +76,7 @@ export function createPurposeLookup(
         .flatMap(({ paths }) => paths.filter(path => judge(`${path}/`) !== 'real'))
     return { real: new Set(listUsed('real')), 'test-setup': new Set(listUsed('test-setup')) }
   })
+
   const running = services
     .filter(
       ({ scope }) =>
@@ -84,16 +86,20 @@ export function createPurposeLookup(
       ({ command, context }) => isInFolder(`${context}/`, base) && !command.some(word => testRunnerPattern.test(word)),
     )
     .sort((a, b) => b.context.length - a.context.length)
+
   return path => {
     if (judgePath(toRelative(path, base)) === 'real') return 'real'
+
     // With `build: services/vendor`, that folder is a service. With `build: .`, it is still third-party code.
     const builders = running.filter(({ context }) => isInFolder(path, context))
     // In the image, the context is in a folder such as `/app`.
     const isStarted = builders.some(({ context, command }) =>
       command.some(word => `/${word}`.endsWith(`/${toRelative(path, context)}`)),
     )
+
     const byPath = judgePath(toRelative(path, builders[0]?.context ?? base))
     if (byPath === 'real' || (isStarted && byPath !== 'generated') || isStatedFile(path, config, base)) return 'real'
+
     // A deployment that mounts a folder of fixtures does not run the tests in it.
     if (!isForTests(byPath) || detectProgrammingLanguage(path)) return byPath
     const places = [path, ...listAncestorFolders(path)]

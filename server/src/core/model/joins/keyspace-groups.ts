@@ -46,6 +46,7 @@ export function groupKeyspaces(
   const distinct = [...groupBy(all, ({ name, statement }) => `${name} ${getSpanKey(statement)}`).values()].map(
     ([first]) => first!,
   )
+
   const unknown = distinct.filter(keyspace => !countMapReplicas(keyspace))
   const keyspaces = [...groupBy(distinct.filter(countMapReplicas), ({ name }) => name).values()]
     .flatMap(variants => variants.toSorted(compareStrength))
@@ -55,6 +56,7 @@ export function groupKeyspaces(
         unknownRival: unknown.find(({ name }) => name === keyspace.name)?.statement,
       }),
     )
+
   const groups = joinUnits(listUnits(keyspaces, config)).map(units => {
     // A map that is not fully known keeps the verdicts unknown wherever it may belong.
     const mayBelong = (keyspace: Keyspace): boolean => {
@@ -67,6 +69,7 @@ export function groupKeyspaces(
     const members = new Set(units.flatMap(unit => unit.keyspaces))
     return [...keyspaces.filter(keyspace => members.has(keyspace)), ...unknown.filter(mayBelong)]
   })
+
   return groups.length > 0
     ? groups
     : joinUnits(listUnits(unknown, config)).map(units => units.flatMap(unit => unit.keyspaces))

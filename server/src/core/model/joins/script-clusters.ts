@@ -40,6 +40,7 @@ export function createTargetFinder(
       }
     return byPath
   })
+
   const listTargets = ({ file }: ParsedCql): readonly Clusters[] => {
     if (!isRendered(file) || file.embedding) return getByPath().get(file.path) ?? []
     const origin = resolveOrigin(file.declaration)
@@ -51,6 +52,7 @@ export function createTargetFinder(
     const candidates = managed.length > 0 && !command?.text.includes('cqlsh') ? managed : clusters
     return command ? [findAddressedClusters(command, origin.file, candidates)] : []
   }
+
   return memoize((script: ParsedCql) => {
     const targets = listTargets(script)
     return { clusters: unique(targets.flat()), isExact: targets.every(({ length }) => length < 2) }

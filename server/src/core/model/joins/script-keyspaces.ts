@@ -74,6 +74,7 @@ export function joinScriptsToKeyspaces(surroundings: KeyspaceSurroundings): Sele
     const observed = (saved?.keyspaces ?? []).map(({ name }) => name.value).filter(name => !isInternalKeyspace(name))
     return { members: new Set(schemas), names: [...listCreatedNames(schemas), ...observed] }
   })
+
   const sequences = [...groupBy(scripts, ({ file }) => getSequence(file.path))]
     .filter(([, members]) => members.some(needsKeyspace))
     .map(([key, members]): Sequence => {
@@ -88,6 +89,7 @@ export function joinScriptsToKeyspaces(surroundings: KeyspaceSurroundings): Sele
       }
     })
   if (sequences.length === 0) return new Map()
+
   const context: Context = {
     ...surroundings,
     getCommandKeyspaces: lazy(() => indexCommandKeyspaces(scripts, users)),
@@ -102,6 +104,7 @@ export function joinScriptsToKeyspaces(surroundings: KeyspaceSurroundings): Sele
       ),
     ),
   }
+
   const named = sequences.map(sequence => findNamedKeyspaces(sequence, context))
   // If one history is for the only keyspace, another is probably for one that the files do not create.
   const claimed = new Set(
@@ -109,6 +112,7 @@ export function joinScriptsToKeyspaces(surroundings: KeyspaceSurroundings): Sele
       isNumberedScript(path) && named[i]!.some(name => keyspaces.has(name)) ? homes : [],
     ),
   )
+
   return new Map(
     sequences.map(({ key, path, homes, keyspaces }, i) => {
       const isClaimed = isNumberedScript(path) && homes.some(home => claimed.has(home))

@@ -57,6 +57,7 @@ export function joinScriptsToReaders(
   surroundings: ScriptSurroundings,
 ): ReadonlyMap<SourceFile, Basis> {
   if (scripts.length === 0) return new Map()
+
   const users = listPossibleUsers(surroundings.files)
   const getMentionedImage = lazy(() =>
     surroundings.databases.length > 0 ? undefined : findMentionedImage(surroundings.files.map(({ file }) => file)),
@@ -66,13 +67,16 @@ export function joinScriptsToReaders(
     scripts.some(script => hasOtherSyntax(script) || isSql(script)) ||
     users.some(mentionsOtherReader)
   if (!isUnusual && getMentionedImage() === undefined) return new Map()
+
   const listRecipients = indexRecipients(scripts, users, surroundings.databases)
   const groups = groupBy(scripts, ({ file }) => getScriptGroup(file.path))
   const listGroup = ({ file }: ParsedCql) => groups.get(getScriptGroup(file.path))!
   const claimable = new Set(listClaimedScripts(scripts))
   const context = { ...surroundings, scripts, listRecipients, getMentionedImage, claimable, listGroup }
+
   const own = new Map(scripts.map(script => [script, judgeAlone(script, context)]))
   const creators = scripts.filter(script => listCreatedKeyspaces(script).length > 0)
+
   return new Map(
     scripts.flatMap(script => {
       const isDecided = creators.includes(script) || listRecipients(script).length > 0
@@ -113,6 +117,7 @@ function indexRecipients(
 }
 
 function judgeAlone(script: ParsedCql, context: Context): Basis {
+  // The strongest evidence is a command that runs the script. The databases beside it and its syntax come next.
   const recipients = context.listRecipients(script)
   if (recipients.includes(cassandra)) return certain
   const shareWith = (program: string) => likely({ kind: 'shared-script', program })
@@ -135,6 +140,7 @@ function judgeAlone(script: ParsedCql, context: Context): Basis {
     const isOddOne = isBesideNodes(script, context) && !listGroup(script).every(hasOtherSyntax)
     return isOddOne ? shareWith(program) : giveTo(program, 'syntax')
   }
+
   if (neighbor !== undefined) return giveTo(neighbor, 'neighbors')
   const mentioned = context.getMentionedImage()
   return findSqlBasis(script, context) ?? (mentioned === undefined ? certain : shareWith(mentioned))

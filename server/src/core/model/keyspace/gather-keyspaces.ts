@@ -232,6 +232,8 @@ function applyKeyspaceStatement(
     draft.statements.push({ statement, before: draft.replication, applied: false })
     return
   }
+
+  // Cassandra applies neither an invalid statement nor the CREATE of a keyspace that exists.
   const isCreate = statement.kind === 'create-keyspace'
   const previous = isCreate && draft.statements.length === 0 ? 'none' : draft.replication
   const exists = draft.statements.some(({ applied }) => applied)
@@ -242,6 +244,9 @@ function applyKeyspaceStatement(
     ? ({ kind: 'unrecognised', className: '', span: statement.span } as const)
     : (readReplication(property, version.series) ?? readPlaceholderReplication(property))
   draft.statements.push({ statement, before: previous, applied })
+
+  // A rejected statement leaves an existing keyspace as it is. If there is none yet, its map is the only sign of what
+  // was meant, so it is kept.
   if (exists && !applied) return
   if (replication) {
     draft.replication = resolveReplication(
@@ -253,6 +258,7 @@ function applyKeyspaceStatement(
     draft.statement = statement.span
     draft.nameSpan = statement.name!.span
   }
+
   const durable = findCqlProperty(statement.properties, 'durable_writes')
   if (durable?.value?.kind === 'constant') draft.durableWrites = readDurableWrites(durable.value)
 }
@@ -285,6 +291,7 @@ function buildKeyspace(
 ): Keyspace {
   const replication = draft.replication ?? { kind: 'unrecognised', className: '', span: draft.statement }
   const name = toKeyspaceName(draft.name.text)
+
   // Without a CREATE, as for system_auth, no file shows what is in effect if the scripts have not run.
   const mayBeUnset =
     possible.length > 0 &&
@@ -292,6 +299,7 @@ function buildKeyspace(
       ({ isOptional, statement }) =>
         isOptional && statement.kind === 'alter-keyspace' && !getEmbedding(statement.span.file),
     )
+
   const correct = (map: CqlReplication, statement: Span): CqlReplication => {
     const preempted = findPreemptedCreation({ ...draft, ...contents, name, statement })
     const doubt =
@@ -303,6 +311,7 @@ function buildKeyspace(
       : map
   }
   const rivals = possible.map(map => ({ ...map, replication: correct(map.replication, map.statement.span) }))
+
   return {
     kind: 'keyspace',
     name,

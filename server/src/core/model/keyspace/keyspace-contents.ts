@@ -71,6 +71,7 @@ export function gatherKeyspaceContents(
     if (!drafts.has(name)) drafts.set(name, { tables: new Map(), operations: [], features: [] })
     return drafts.get(name)!
   }
+
   for (const script of sortByStage(scripts)) {
     applyStatements(script, findSelectedKeyspace(selected, script.file.path), getDraft)
     for (const operation of listPlacedOperations(script, selected)) {
@@ -79,6 +80,7 @@ export function gatherKeyspaceContents(
         getDraft(keyspace).operations.push(operation)
     }
   }
+
   const toolScripts = [...new Map(scripts.map(({ file: { path } }) => [findToolRun(selected, path), path]))]
   const listRuns = (name: string | undefined) =>
     toolScripts.flatMap(([run, path]) => {
@@ -86,6 +88,7 @@ export function gatherKeyspaceContents(
       const names = stated.length > 0 ? stated : [findSelectedKeyspace(selected, path)]
       return run && names.includes(name) ? run : []
     })
+
   return new Map(
     [...drafts].map(([name, draft]) => [
       name,

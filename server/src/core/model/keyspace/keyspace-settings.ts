@@ -56,6 +56,7 @@ export function getKeyspaceRelatedSettings(cluster: Cluster | undefined): Keyspa
 function readSettings(cluster: Cluster): KeyspaceValidationSettings {
   const nodeWithoutYaml = cluster.nodes.find(node => !node.yaml?.root)
   if (nodeWithoutYaml) return createUnknownSettings(`no cassandra.yaml was found for node ${nodeWithoutYaml.name}`)
+
   const perNode = cluster.nodes.map(getNodeKeyspaceSettings)
   return {
     defaultRf: mergeFacts(

@@ -154,6 +154,7 @@ export function findMisspelledNames(
       end: start + found.end,
     })),
   )
+
   // What the script creates itself needs no index of the catalog, which is rebuilt after each keystroke.
   const checkName = (
     kind: MisspelledName['kind'],
@@ -163,6 +164,7 @@ export function findMisspelledNames(
     name && !indexScript(script).has(`${kind} ${name.text}`)
       ? check(catalog, kind, { ...name.span, text: name.text }, keyspace)
       : []
+
   // It is common to drop a table that had a typo in its name.
   const operations = listScriptedOperations(script).filter(({ verb, conditional }) => verb !== 'drop' || !conditional)
   const inOperations = operations.flatMap(operation => {
@@ -178,6 +180,7 @@ export function findMisspelledNames(
       ...checkTypes(operation, catalog),
     ]
   })
+
   const inUses = script.statements.flatMap(each => (each.kind === 'use' ? checkName('keyspace', each.name) : []))
   return [...inUses, ...inOperations, ...inQueries]
 }

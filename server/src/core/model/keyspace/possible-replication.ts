@@ -100,12 +100,18 @@ function listEndings(history: History, replay: Replay): readonly Ending[] {
 /** Checks whether one ending is certain to replace that of another history. */
 function runsAfter({ step, history }: Ending, earlier: Ending, cluster: Cluster | undefined): boolean {
   if (step.isOptional || isInitial(step) || history === earlier.history) return false
+
   const [own, other] = [step, earlier.step].map(getEnvironment)
   if (!cluster && own && other && own !== other) return false
+
   // Two scripts that both create the keyspace are alternatives, whatever else they do.
   if (isInitial(earlier.step)) return !history.some(isCreation) || !isCreation(earlier.step)
+
+  // An ALTER that is new in a `diff` runs after the old ones, and one in a script that foretell.yaml lists after the
+  // rest.
   if (step.script.isNew || earlier.step.script.isNew) return !earlier.step.script.isNew
   if (cluster && isStated(step, cluster) && !isStated(earlier.step, cluster)) return true
+
   // A plan continues the statements of a manifest or a program in `schema_001_….cql` beside it.
   const continued = joinPath(dirName(getCqlSchemaPath(earlier.step.script)), 'schema.cql')
   return (

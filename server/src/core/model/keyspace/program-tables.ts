@@ -153,6 +153,7 @@ const readSchema = memoizeByKey((file: SourceFile, key: string): ProgramSchema =
     .filter(({ statement }) => !isMessage(statement))
   const own = all.flatMap(({ statement, kind }) => (kind === 'cassandra' || kind === 'probable' ? statement : []))
   const read = new Set(origin === 'own' ? own.filter(isRead) : [])
+
   const changes = [...read]
     .flatMap(statement => listChanges(statement).map(operation => ({ statement, operation })))
     .sort((a, b) => getRank(a.operation) - getRank(b.operation))
@@ -161,6 +162,7 @@ const readSchema = memoizeByKey((file: SourceFile, key: string): ProgramSchema =
       verb === 'alter' ? attributes.map(({ name }) => name) : [],
     ),
   )
+
   const texts = changes
     // Dropping a column that the same file adds is a rollback.
     .filter(({ operation }) => !operation.droppedColumns.some(({ value }) => added.has(value)))
@@ -171,6 +173,7 @@ const readSchema = memoizeByKey((file: SourceFile, key: string): ProgramSchema =
       ]),
     )
   const distinct = [...new Map(texts.map(text => [text.text, text])).values()]
+
   const unread = all.flatMap(({ statement, kind }) => (read.has(statement) || kind === 'sql' ? [] : statement))
   const builderCalls = listBuilderCalls(file)
   return {

@@ -54,22 +54,26 @@ const replayHistory = memoizeByKey((catalog: TableCatalog, sequence: string): Re
   const history = buildHistory(groupNumberedFiles(catalog).get(sequence) ?? [])
   const isTrusted = ({ script }: ScriptOperation) =>
     history.trusted.has(script) && !hasTemplatedChange && !catalog.isPartial
+
   const isChangedElsewhere = (operation: ScriptOperation, name: string) =>
     history.unorderedNames.has(name) ||
     unreplayedNames.has(name.toLowerCase()) ||
     namesChangedByPrograms.has(name) ||
     selectForeign(indexByName(catalog).changes.get(name), operation).length > 0
+
   const operations = history.scripts
     .flatMap(script => listPlacedOperations(script, catalog.selected))
     .filter(operation => operation.role === 'forward' && !isInternalKeyspace(getKeyspaceText(operation) ?? ''))
   const groups = [...groupBy(operations, getKeyspaceText).values()]
   const schemas = groups.map(group => replaySchema(group, isTrusted))
+
   const isExplained = (error: ReplayError) => listNames(error).some(name => isChangedElsewhere(error.operation, name))
   const found = [
     ...schemas.flatMap(({ errors }) => errors),
     ...listWrittenTables(history, catalog).filter(({ operation }) => isTrusted(operation)),
   ].filter(error => !isExplained(error))
   const byScript = groupBy(selectMistakes(found, operations, history, catalog), ({ operation }) => operation.script)
+
   const errors = history.scripts.map(script => {
     const placed = new Map(
       listPlacedOperations(script, catalog.selected).map(operation => [operation.span.start, operation]),
@@ -80,6 +84,7 @@ const replayHistory = memoizeByKey((catalog: TableCatalog, sequence: string): Re
     })
     return [script, [...(byScript.get(script) ?? []), ...own]] as const
   })
+
   return {
     ...history,
     schemas,
@@ -155,21 +160,25 @@ function selectMistakes(
   const isBefore = (a: ScriptOperation, b: ScriptOperation) =>
     (positions.get(a.script)! - positions.get(b.script)! || a.span.start - b.span.start) < 0
   const listCreations = (name: string) => indexByName(catalog).creations.get(name) ?? []
+
   const isCreated = ({ name, operation }: ReplayError) =>
     selectForeign(listCreations(name), operation).length > 0 ||
     listCreations(name).some(other => getGroupKey(other) === getGroupKey(operation) && isBefore(other, operation))
   const unknown = errors
     .filter(error => error.kind === 'missing-object' && !isCreated(error))
     .filter(({ name }) => !containsPlaceholder(name) && !cqlTypeByForeignName.has(name) && !toolTablePattern.test(name))
+
   // Another definition of the table may have run first.
   const hasColumn = ({ name, other = '', operation }: ReplayError) =>
     selectForeign(listCreations(other), operation).some(({ attributes }) => attributes.some(part => part.name === name))
+
   const creations = operations.filter(({ verb, objectKind }) => verb === 'create' && objectKind !== 'keyspace')
   const firstCreations = new Map(creations.toReversed().map(operation => [getGroupKey(operation), operation]))
   const hasOwnSchema = ({ operation }: ReplayError) => {
     const first = firstCreations.get(getGroupKey(operation))
     return first !== undefined && isBefore(first, operation)
   }
+
   return [
     ...errors.filter(
       error => error.kind !== 'missing-object' && !(error.kind === 'missing-column' && hasColumn(error)),

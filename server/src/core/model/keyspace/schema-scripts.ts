@@ -44,18 +44,22 @@ export const classifySchemaScript = memoize(
     const name = baseName(path)
     if (migrationTools.Flyway.rollbackPattern!.test(name) || rollbackWords.has(baseName(dirName(path))))
       return 'rollback'
+
     const migration = findMigrationName(path)
     if (migration && migrationTools['golang-migrate'].rollbackPattern!.test(name)) return 'rollback'
     // A tool runs these whatever they are called, as in `V7__undo_rename.cql` and `008_cleanup.up.cql`.
     if (migration?.tool) return 'forward'
+
     const words = listWords(path)
     const isRollback =
       migration && numberPattern.test(name)
         ? countRollbackWords(path) > 0 && !isOwnStep
         : words.some(word => rollbackWords.has(word))
     if (isRollback) return 'rollback'
+
     const removes = (word: string) => cleanupWords.has(word) || rollbackWords.has(word)
     if (!words.some(removes)) return 'forward'
+
     // `003_drop_legacy_orders.cql` is a migration, and `99_drop_all.cql` is not.
     const namesObject = words.some(word => !removes(word) && !generalWords.has(word))
     const isStep = isTrackedMigration(path) && !words.some(word => wholeSchemaWords.has(word))

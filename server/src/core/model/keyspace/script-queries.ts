@@ -30,12 +30,16 @@ export const listRejectedQueries = memoize(({ parsed, version, tables }: FileSub
   if (parsed.kind !== 'cql' || !tables) return []
   if (parsed.problems.length > 0) return []
   const { text } = parsed.file
+
   const listOperations = ({ query }: RejectedQuery) =>
     listSingleQueries(query).flatMap(
       ({ table }) => (table && indexTableCatalog(tables).operationsByTable.get(table.name.text)?.[0]) ?? [],
     )
+
   const rejected = [...checkQueries(parsed, version, tables), ...checkCopies(parsed, version, tables)]
   if (!rejected.some(({ syntaxError }) => syntaxError)) return rejected
+
+  // A syntax error counts only if the text is meant to be CQL. Notes between the statements are not.
   const isCql = parsed.statements.some(statement => 'tree' in statement) || hasCqlOnlyClause(text)
   return rejected.filter(rejection => {
     const { syntaxError, span } = rejection
@@ -43,14 +47,17 @@ export const listRejectedQueries = memoize(({ parsed, version, tables }: FileSub
     // Some libraries load named queries from a file without any semicolons.
     if (syntaxError.mistake === 'missing-semicolon' && !text.includes(';')) return false
     if (syntaxError.start < (prosePattern.exec(text.slice(span.start, span.end))?.[0].length ?? 0)) return false
+
     const operations = listOperations(rejection)
     if (findConsistencyClauses(text, span.start, span.end).length > 0) return false
+    // In CQL, double quotes make a name. Around a value they are a mistake, although some dialects of SQL accept them.
     if (
       hasCqlExtension(parsed.file.path) &&
       syntaxError.expected === 'a value' &&
       text[span.start + syntaxError.start] === '"'
     )
       return true
+
     // Otherwise it may be SQL for another database, but a misspelled keyword is wrong in every dialect.
     return (
       isCql || operations.length > 0 || findIntendedKeyword(text.slice(span.start, span.end), syntaxError) !== undefined

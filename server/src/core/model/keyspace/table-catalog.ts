@@ -220,14 +220,19 @@ export const indexTableCatalog = memoize(({ files, selected, foreignPrograms, si
   )
   const programOperations = programs.flatMap(({ operations }) => operations)
   const scripted = files.flatMap(parsed => (parsed.kind === 'cql' ? listPlacedOperations(parsed, selected) : []))
+
+  // A program that creates a keyspace, or repeats a definition of the scripts, changes no table.
   const getDefinitions = lazy(() => new Set(scripted.filter(({ verb }) => verb === 'create').map(summarizeDefinition)))
   const changes = programOperations.filter(
     operation =>
       operation.verb !== 'create' ||
       !(isKeyspaceCreation(operation) || getDefinitions().has(summarizeDefinition(operation))),
   )
+
   const getStatements = lazy(() => new Set(scripted.map(({ span }) => normalizeStatement(getSpanText(span)))))
   const unreadCreations = programs.flatMap(({ unreadText }) => listNamesAfter(unreadText, /\bcreate\s{1,99}table\s/gi))
+
+  // Each operation is filed under its table. One that can affect any table, such as a change of a type, is shared.
   const operationsByTable = new Map<string, ScriptedOperation[]>()
   const sharedOperations: ScriptedOperation[] = []
   for (const operation of [...scripted, ...changes]) {
@@ -238,11 +243,13 @@ export const indexTableCatalog = memoize(({ files, selected, foreignPrograms, si
     else if (objectKind === 'index')
       addToGroup(operationsByTable, parseIndexDefinition(operation)?.table.text ?? '', operation)
   }
+
   const hasTemplatedChange = [...operationsByTable].some(
     ([name, operations]) =>
       containsPlaceholder(name) &&
       operations.every(({ verb, objectKind }) => verb === 'alter' || objectKind === 'index'),
   )
+
   return {
     operationsByTable,
     sharedOperations,

@@ -100,13 +100,18 @@ const hasHiddenChanges = memoize(
 function replayTable(catalog: TableCatalog, name: string, position: QueryPosition): ResolvedTable {
   const { operationsByTable, sharedOperations, hasTemplatedChange, looseColumns } = indexTableCatalog(catalog)
   const own = operationsByTable.get(name)!
+
   // A schema without a keyspace does not describe `system.local`.
   if (own.length + sharedOperations.length > maxOperations || /^system(?:_|$)/.test(position.keyspace ?? ''))
     return unknownTable
+
   const creations = own.filter(operation => isCreation(operation) && mayBeIn(operation, position.keyspace))
   const bases = creations.flatMap(creation => parseViewDefinition(creation)?.baseTable.text ?? [])
   const names = [...new Set([name, ...bases])]
   const operations = [...names.flatMap(table => operationsByTable.get(table) ?? []), ...sharedOperations]
+
+  // Each script or history that creates the table is an origin, and is replayed by itself. A query inside one of them
+  // sees only that one.
   const origins = [
     ...groupBy(creations, creation => `${getSequence(getPath(creation))}\n${getOperationKeyspace(creation)}`).values(),
   ].map(([first]) => first!)
@@ -118,6 +123,7 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
     const related = operations
       .filter(operation => mayBeIn(operation, keyspace) && follows(operation))
       .sort((a, b) => compareScriptPaths(getPath(a), getPath(b)) || a.span.start - b.span.start)
+
     const { history, isOrderKnown } = orderHistory(related, origin, position)
     const drop = findFinalDrop(history, origin, catalog)
     const built = buildQueryTable(
@@ -130,12 +136,16 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
       isCertain: built?.isCertain && isOrderKnown && !history.some(({ script }) => hasHiddenChanges(script)),
     }
   })
+
+  // The definitions are always returned, but queries are checked against them only if nothing else may change the
+  // table.
   const tables = results.flatMap(({ table }) => table ?? [])
   const definitions = tables.filter(({ droppedAt }) => !droppedAt)
   const isPartlyDropped = definitions.length > 0 && definitions.length < tables.length
   const mayBeChanged = looseColumns.has(anyColumn) && (position.codePath !== undefined || origins.some(isInProgram))
   if (hasTemplatedChange || mayBeChanged || isPartlyDropped || !results.every(({ isCertain }) => isCertain))
     return { definitions, variants: [] }
+
   if (tables.length === 1) return { definitions, variants: tables }
   return { definitions, variants: [...groupBy(tables, serializeQueryTable).values()].map(([first]) => first!) }
 }

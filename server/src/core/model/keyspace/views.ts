@@ -28,6 +28,7 @@ export const findKeyspaceViews: (keyspace: Keyspace) => KeyspaceViews | undefine
     !keyspace.operations.some(({ objectKind }) => objectKind === 'view')
   )
     return undefined
+
   const { tables } = getKeyspaceSchema(keyspace)
   const views = [...tables.values()].flatMap(({ isView, baseTable, creation }) => {
     if (!isView) return []
@@ -38,6 +39,7 @@ export const findKeyspaceViews: (keyspace: Keyspace) => KeyspaceViews | undefine
     return { name: creation.name, baseTable, perInsert: base && key ? 1 : 0, perUpdate: isKeyFixed ? 1 : 2 }
   })
   if (views.length === 0) return undefined
+
   const byTable = [...groupBy(views, ({ baseTable }) => baseTable).values()]
   const count = (field: keyof ViewFanOut): number =>
     Math.max(...byTable.map(group => sumBy(group, view => view[field])))

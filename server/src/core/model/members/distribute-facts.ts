@@ -62,6 +62,8 @@ export function distributeStatedFacts<C extends Shown>(
     isReal: topLevel.nodeCount === 1 || !isSetupForDevelopers(cluster.nodes),
   }))
 
+  // The facts outside `clusters` go to clusters of the files that they fit, or else to clusters that only foretell.yaml
+  // describes. If none of those inherits them, they form a cluster of their own.
   const takers = chooseTopLevelTakers(candidates, topLevel, config)
   const withoutFiles = listClustersWithoutFiles(candidates, entries, config)
   const heirs = takers.length > 0 ? [] : withoutFiles.filter(name => inheritsTopLevel(name, config))

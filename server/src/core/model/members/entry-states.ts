@@ -84,6 +84,7 @@ function listScopeEntries(scope: ProjectConfig | ClusterConfig, prefix: string):
       why: notTaken,
     })),
   ]
+
   if (authentication)
     entries.push({
       key: 'authentication',

@@ -32,6 +32,10 @@ interface Match {
 
 const getRack = (node: Node | undefined): string | undefined => node && knownValue(node.location.rack)
 
+/**
+ * A place is one node that foretell.yaml names or counts. With `nodes: 3` and the files of db1, db1 takes one place,
+ * and the two others become members without files. Returns a conflict if the files contradict what is stated.
+ */
 export function matchStatedHosts(
   datacenter: Located<string>,
   members: StatedMembers,
@@ -45,16 +49,22 @@ export function matchStatedHosts(
   const racks = assignRacks(datacenter.value, members, nodes, hosts.sharedRacks)
   if (!racks.ok) return racks
 
+  // A place with neither files nor a name gets a made-up one, such as `east-1`.
   const taken = new Set([...hosts.nodes.map(({ name }) => name), ...members.places.map(({ host }) => host)])
   const names = generateNames(`${datacenter.value}-`, taken)
   const listed = members.places.map(({ host, span }, i): ListedMember => {
     const node = nodes[i]
+    // An entry gives its address only to the host that it names, and not to one that merely took its place.
     const isIdentified = host !== undefined && (!node || hosts.find(host) === node)
     const address = isIdentified ? normalizeIpAddress(config.nodes.get(host)?.address?.value ?? host) : undefined
+
+    // A copy of /etc/cassandra has no name of its own, so it takes that of its entry.
     const isLone = node?.draft.hasNoHostName && host && !normalizeIpAddress(host)
     const isNameGuessed = node !== undefined && filled.value.guessed.has(node)
+    // The member is only counted if its name or its rack may not be the real one.
     const isCounted =
       isNameGuessed || (!node && !host) || (getRack(node) === undefined && (!host || members.rackCount !== undefined))
+
     return {
       source: 'foretell',
       name: (isLone ? host : (node?.name ?? host)) ?? names.next().value,
@@ -85,11 +95,13 @@ interface FilledPlaces {
   readonly guessed: ReadonlySet<Node>
 }
 
+/** Gives each host of the datacenter one of the stated places. */
 function fillPlaces(
   datacenter: string,
   { places, span }: StatedMembers,
   hosts: ShownHosts,
 ): Result<FilledPlaces, StatedConflict> {
+  // First, each entry that names a host takes that host. Its files must not show another datacenter or rack.
   const filled = new Map(
     places.flatMap(place => [hosts.find(place.host ?? '') ?? []].flat().map(node => [place, node] as const)),
   )
@@ -102,16 +114,19 @@ function fillPlaces(
     if (stated !== undefined) return err({ kind: 'place', node: node.name, stated, found: found!, span: place.span })
   }
 
+  // The other hosts of the datacenter need places too. If the files show all members, no place may stay empty.
   const named = new Set(filled.values())
   const rest = [
     ...hosts.nodes.filter(node => !named.has(node) && getNodeDatacenter(node) === datacenter),
     ...hosts.unplaced,
   ]
   const found = named.size + rest.length
-  // One host may be listed by its name and by its address.
+
+  // Fewer hosts than filled places means that one host is listed twice, by its name and by its address.
   if (found > places.length || named.size < filled.size || (hosts.isFixed && found < places.length))
     return err({ kind: 'nodes', datacenter, stated: places.length, found, span })
 
+  // Hosts with a known rack choose first, because fewer places fit them. Each prefers a place that is only counted.
   const guessed = new Set<Node>()
   for (const node of rest.sort((a, b) => Number(!getRack(a)) - Number(!getRack(b)))) {
     const free = places.filter(
@@ -137,18 +152,23 @@ export const mayBe = ({ knownAddresses, name, draft }: Node, host: string): bool
     ? knownAddresses.length === 0
     : draft.hasNoHostName === true || normalizeIpAddress(name) !== undefined
 
-/** A real host gets the rack of a count only if the choice makes no difference. */
+/**
+ * Returns the rack of each place, or undefined where it would be a guess about a real host. `nodes` has the host in
+ * each place, if there is one.
+ */
 function assignRacks(
   datacenter: string,
   { places, rackCount }: StatedMembers,
   nodes: readonly (Node | undefined)[],
   sharedRacks: readonly string[],
 ): Result<readonly StatedPlace['rack'][], StatedConflict> {
+  // The racks are named. If there are several, a host that took a counted place may be in any of them, so it gets none.
   if (!rackCount) {
     const hasChoice = unique(places.map(({ rack }) => rack?.value)).length > 1
     return ok(places.map(({ rack, host }, i) => (hasChoice && nodes[i] && !host ? undefined : rack)))
   }
 
+  // The racks are only counted. Those that the files show must not exceed the count, and must be able to reach it.
   const { value: stated, span } = rackCount
   const given = places.map(({ rack }, i) => getRack(nodes[i]) ?? rack?.value)
   const sizes = new Map([...groupBy(given.filter(Boolean), String)].map(([name, { length }]) => [name, length]))
@@ -156,6 +176,8 @@ function assignRacks(
   if (sizes.size > stated || sizes.size + unfilled.length < stated)
     return err({ kind: 'racks', datacenter, stated, found: sizes.size, span })
 
+  // With 6 nodes in 3 racks, nothing shows which real hosts share a rack, so nobody gets one. With one rack, a rack for
+  // each node, or a single real host, every choice gives the same result.
   const real = places.filter(({ host }, i) => host ?? nodes[i])
   if (stated > 1 && stated < places.length && real.length > 1 && real.some(place => unfilled.includes(place)))
     return ok(places.map(() => undefined))
@@ -165,7 +187,7 @@ function assignRacks(
   const names = generateNames('rack', new Set(sizes.keys()))
   while (sizes.size < stated) sizes.set(names.next().value, 0)
 
-  // Each round gives a node to every rack that has not yet got as many.
+  // Fill the smallest racks first. If r1 has one node and r2 none, the next three nodes go to r2, r1 and r2.
   const rounds = Array.from({ length: Math.ceil(places.length / stated) }, (_, round) =>
     [...sizes].filter(([, size]) => size <= round),
   )

@@ -80,26 +80,34 @@ export const createBlankKeyspace = (
   ...owner,
 })
 
+/** Decides between the replication map that the files show and the one that foretell.yaml states. */
 function applyStatedMap(keyspace: Keyspace, { config, cluster, singleReplica }: StatedContext): Keyspace {
   const stated = findStatedKeyspace(config, keyspace.name)?.replication
   const sites = cluster?.datacenters.map(({ name }): string => name) ?? []
   const named = [...sites, ...(stated?.value.kind === 'networkTopology' ? stated.value.rfByDatacenter.keys() : [])]
+  // A script with one replica, in no datacenter of this cluster, is probably for a developer's machine.
   const isForDevelopers =
     singleReplica !== 'real' &&
     !keyspace.isObserved &&
     isDevelopmentKeyspace(keyspace) &&
     !listMapDatacenters(keyspace).some(name => named.includes(name))
+
+  // The map of a developer's container says nothing about production, so without a stated one it is unknown.
   if (!stated) {
     const replication = { kind: 'unrecognised', className: '', span: keyspace.replication.span } as const
     return isForDevelopers && singleReplica === 'for-container'
       ? { ...keyspace, replication, statements: [] }
       : keyspace
   }
+
+  // The stated map completes one that agrees with it but is not fully known, and replaces one for developers. Any other
+  // map wins over foretell.yaml.
   const agrees = agreesWithStatedMap(keyspace, stated.value)
   const replication = toCqlReplication(stated.value, stated.span, sites)
   const isShown =
     countMapReplicas(keyspace) !== undefined && !dependsOnVersion(keyspace) && !hasUndecidedNames(keyspace)
   if (agrees ? isShown : !isForDevelopers) return keyspace
+
   const source = agrees || singleReplica === 'for-container' ? 'alone' : 'over-script'
   const version = narrowVersion({ keyspaces: [{ ...keyspace, replication }], version: keyspace.version })
   return {

@@ -119,6 +119,7 @@ function matchDatacenters(
   const possibleSites = listPossibleSites(sites, survey)
   for (const site of sites) {
     const { name, members } = site
+    // A host of unknown datacenter takes a place here only if it cannot be in any other.
     const visitors = survey.unplaced.filter(node => possibleSites.get(node)!.includes(site))
     const isUndecided = visitors.some(node => survey.hasUnstatedDatacenter || possibleSites.get(node)!.length > 1)
     const hosts = {
@@ -134,6 +135,7 @@ function matchDatacenters(
       continue
     }
 
+    // In a `diff`, the place of a removed host stays empty, so that the count does not hide the removal.
     const remaining = match.value.others.filter(member => !base?.vacated.has(getMemberKey(member)))
     sizes.set(name.value, match.value.placed.size + remaining.length)
     for (const [node, member] of match.value.placed) placed.set(node, member)

@@ -26,11 +26,13 @@ export function createAddressIndex(addresses: readonly (IpAddress | undefined)[]
     sorted[family] = unique(defined.filter(address => address.family === family).map(({ bits }) => bits)).sort(
       compareAscending,
     )
+
   const familyOffset = { 4: 0, 6: sorted[4].length }
   const toKey = (address: IpAddress) => getIpPrefixMapKey(toIpPrefix(address, getAddressWidth(address.family)))
   for (const family of [4, 6] as const)
     for (const [index, bits] of sorted[family].entries())
       indexByKey.set(toKey({ family, bits }), familyOffset[family] + index)
+
   return {
     size: indexByKey.size,
     indexOf: address => (address && indexByKey.get(toKey(address))) ?? -1,
@@ -42,6 +44,7 @@ export function createAddressIndex(addresses: readonly (IpAddress | undefined)[]
         if (index !== undefined) row[index] = value
         return
       }
+
       const limit = bits + (1n << BigInt(width - length))
       const start = countLeading(sorted[family], address => address < bits)
       const end = countLeading(sorted[family], address => address < limit)

@@ -61,11 +61,13 @@ export function buildMeshes(
     const members = new Set<MeshInterface>(group)
     const selectOwn = <V>(all: ReadonlyMap<MeshInterface, V>): ReadonlyMap<MeshInterface, V> =>
       new Map([...all].filter(([iface]) => members.has(iface)))
+
     const withKeys = group.filter(({ publicKey }) => publicKey !== undefined)
     const arePeers = (a: MeshInterfaceDraft, b: MeshInterfaceDraft) =>
       [...peersByInterface.get(a)!, ...peersByInterface.get(b)!].some(
         peer => (peer.remote === a || peer.remote === b) && (peer.matchedBy === 'key' || peer.reverse),
       )
+
     return {
       interfaces: group,
       hosts: groupInterfacesIntoHosts(group, arePeers),
@@ -235,6 +237,7 @@ function joinNamedGateways(
   components: UnionFind,
 ): void {
   if (naming.datacenters.length < 2 || new Set(interfaces.map(components.find)).size <= 1) return
+
   const listNamed = (group: readonly MeshInterfaceDraft[]): readonly MeshInterfaceDraft[] => {
     const sites = group.map(iface => findNamedDatacenter(iface, group, naming))
     const isNamed = (iface: MeshInterface, i: number) =>
@@ -242,18 +245,22 @@ function joinNamedGateways(
       (findNamedRole(iface, sites[i]) ?? (enablesForwarding(iface) && 'gateway')) === 'gateway'
     return new Set(sites.filter((_, i) => isNamed(group[i]!, i))).size > 1 ? group.filter(isNamed) : []
   }
+
   const join = (group: readonly MeshInterfaceDraft[]): void => {
     const addresses = group.flatMap(iface => iface.addresses.map(({ address }) => formatIpAddress(address)))
     if (new Set(addresses).size === addresses.length) for (const iface of group) components.union(group[0]!, iface)
   }
+
   const candidates = interfaces.filter(iface => !iface.node && !standbys.has(iface) && iface.addresses.length > 0)
   for (const group of groupBy(candidates, ({ addresses }) => getIpPrefixMapKey(addresses[0]!.network)).values())
     join(listNamed(group))
+
   // Servers that only have clients in common are no redundant set.
   const sets = [...groupBy(candidates, components.find).values()]
     .map(listNamed)
     .filter(set => set.some(({ peers }) => peers.some(({ remote }) => set.some(other => other === remote))))
     .flat()
+
   const listClusters = (iface: MeshInterface) =>
     unique(listNearestNodes(iface, nodes).map(({ clusterName }) => knownValue(clusterName)))
   for (const group of groupBy(sets, iface => listClusters(iface).join()).values())

@@ -103,9 +103,11 @@ function computeNextHops(
     interfaces.some(mayHaveCustomRouting) || hasUnknownAllowedIps(interfaces)
       ? specialNextHops.unknown
       : specialNextHops.dropped
+
   const hops = new Int32Array(addresses.size)
   for (let index = 0; index < hops.length; index++)
     hops[index] = tunneled[index] ? unroutedHop : specialNextHops.underlay
+
   const longestMatch = new Int32Array(addresses.size).fill(-1)
   for (const iface of interfaces) {
     const lengths = fillByLongestPrefix(
@@ -121,6 +123,7 @@ function computeNextHops(
       hops[index] = peers[index]! >= 0 ? peers[index]! : noPeerHop
     }
   }
+
   return hops
 }
 

@@ -33,10 +33,12 @@ export function pairLeftovers(
 ): ReadonlyMap<MeshPeer, MeshInterfaceDraft> {
   const { listUnmatched, listCandidates, listWaysBack, isListed, couldBePeers } = indexLeftovers(interfaces)
   const pairs = interfaces.flatMap(iface => {
+    // The file must have exactly one unmatched section, and exactly one other file must fit it and have a way back.
     const [peer, ...further] = listUnmatched(iface)
     if (!peer || peer.prefixes.length === 0 || further.length > 0) return []
     // The fix for a prefix that two sections list takes the address from the matched file.
     if (iface.peers.some(({ prefixes }) => prefixes.some(({ isOverridden }) => isOverridden))) return []
+
     const findWayBack = (other: MeshInterface): MeshPeer | undefined =>
       listWaysBack(other, iface).find(back => back.remote || allowsAddress(back, iface))
     const [remote, ...rivals] = listCandidates(iface).filter(
@@ -44,9 +46,12 @@ export function pairLeftovers(
     )
     const back = remote && rivals.length === 0 && findWayBack(remote)
     if (!back || namesAnother(peer, remote) || routesNodes(peer, nodes)) return []
+
+    // If the section for the way back is unmatched too, both are paired.
     if (back.remote) return [[peer, remote] as const]
     return namesAnother(back, iface) ? [] : [[peer, remote] as const, [back, iface] as const]
   })
+
   // A section that two files claim belongs to neither.
   const claims = groupBy(pairs, ([peer]) => peer)
   const disputed = new Set(pairs.flatMap(([peer, remote]) => (claims.get(peer)![0]![1] === remote ? [] : peer.iface)))
@@ -106,17 +111,20 @@ function indexLeftovers(interfaces: readonly MeshInterfaceDraft[]): Leftovers {
   const getEndpoints = memoize(
     ({ peers }: MeshInterface) => new Set(peers.map(peer => readPeerValue(peer, 'Endpoint'))),
   )
+
   const getOwnKeys = memoize((iface: MeshInterface): readonly string[] =>
     iface.publicKey
       ? [iface.publicKey]
       : (getListers().get(iface) ?? []).flatMap(({ section }) => knownValue(section.publicKey) ?? []),
   )
+
   // A key or endpoint that both files list is that of a third host.
   const mayReferTo = (peer: MeshPeer, other: MeshInterface): boolean => {
     const key = knownValue(peer.section.publicKey)
     if (key !== undefined && (getPeerKeys(other).has(key) || getOwnKeys(other).some(own => own !== key))) return false
     return !dials(peer) || (listens(other) && !getEndpoints(other).has(readPeerValue(peer, 'Endpoint')))
   }
+
   return {
     listUnmatched,
     listCandidates: iface => {

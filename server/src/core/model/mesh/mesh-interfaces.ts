@@ -172,6 +172,7 @@ export function groupInterfacesIntoHosts(
     else if (isInHostFolder(iface)) addToGroup(byFolder, dirName(iface.file.file.path), iface)
     else put(iface, iface)
   }
+
   const namedByFolder = new Set<MeshInterfaceDraft>()
   for (const [folder, siblings] of byFolder) {
     const areSeparateHosts = siblings.some((a, i) => siblings.some((b, j) => j > i && arePeers(a, b)))
@@ -180,6 +181,7 @@ export function groupInterfacesIntoHosts(
       put(areSeparateHosts ? iface : `folder ${folder}`, iface)
     }
   }
+
   const namedGroups = [...groups.values()].map(group => ({
     group,
     name: chooseHostName(group, namedByFolder.has(group[0]!)),

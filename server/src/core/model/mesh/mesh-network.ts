@@ -47,11 +47,13 @@ export interface MeshNetwork {
 export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): MeshNetwork | undefined {
   const { mesh } = cluster
   if (!mesh) return undefined
+
   const notes = createNetworkNoteCollector()
   const hostByNode = new Map(mesh.hosts.flatMap(host => (host.node ? [[host.node, host] as const] : [])))
   const nodeSet = new Set(nodes)
   const otherHosts = mesh.hosts.filter(({ node }) => !node || !nodeSet.has(node))
   const hosts = [...nodes.map(node => hostByNode.get(node)), ...otherHosts]
+
   const tables = getForwardingTables(cluster)
   const sites = locateSiteGateways(mesh, cluster.nodes, cluster.formerGateways)
   const attachments = nodes.map((node, i): NodeNetworkAttachment => {
@@ -59,10 +61,12 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
     const gateway = host ? undefined : findGateway(node, site, notes)
     return { host, gateway, site, addressIndex: tables.addresses.indexOf(findInternodeAddress(node)) }
   })
+
   const chains: GatewayChain[] = []
   const context = { mesh, tables, attachments, hosts, chains, notes }
   const traced = traceRoutes(groupEquivalentNodes(attachments, tables), createRouteFinder(context))
   const faultyNodes = findFaultyNodes(cluster, mesh, nodes, notes)
+
   const groups = traced.groups.map(
     (group): NodeGroup => ({
       ...attachments[group[0]!]!,
@@ -72,14 +76,17 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
   const assumed = assumeUnprovenRoutes(traced, groups, notes)
   const listFaults = lazy(() => explainBrokenRoutes(cluster, groups, traced, assumed))
   const proven = assumed === traced ? traced : cutUnprovenRoutes(groups, { traced, assumed }, listFaults())
+
   const isolate = (table: NodeRouteTable) => isolateNodes(table, faultyNodes, routeCodes.none)
   const routes = isolate(assumed)
   const doubts = listRouteDoubts(context, cluster.datacenters.length === 1, { assumed, proven }).map(doubt => ({
     ...doubt,
     routes: isolate(doubt.routes),
   }))
+
   for (const { host } of mesh.interfaces.filter(iface => !iface.node && isInterfaceDown(mesh, iface)))
     if (attachments.some(({ site }) => site?.gateways.includes(host))) notes.add('refused-files', host.name)
+
   const names = nameHosts(nodes, hosts)
   const hostIndexes = new Map(hosts.map((host, index) => [host, index]))
   const configuredTunnels = new Set(

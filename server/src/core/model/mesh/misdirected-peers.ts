@@ -25,12 +25,14 @@ export function findMisdirectedPeers(
     peersByInterface.get(iface)!.filter(peer => !peer.remote && peer.section.publicKey.kind === 'known'),
   )
   if (unresolvedPeers.length === 0) return []
+
   const byAddress = new Map<string | number, MeshInterfaceDraft[]>()
   for (const iface of interfaces)
     for (const { address } of iface.addresses) {
       const key = getIpPrefixMapKey(toIpPrefix(address, getAddressWidth(address.family)))
       addToGroup(byAddress, key, iface)
     }
+
   const findKeyOwner = createPrivateKeyLookup(interfaces.map(iface => iface.file))
   const interfaceByFile = new Map(interfaces.map(iface => [iface.file, iface]))
   const misdirected: { peer: MeshPeer; intended: MeshInterface; reason: 'address' | 'private-key' }[] = []
@@ -41,6 +43,7 @@ export function findMisdirectedPeers(
       misdirected.push({ peer, intended: owner, reason: 'private-key' })
       continue
     }
+
     const addressOwners = new Set(
       prefixes.flatMap(({ prefix }) =>
         prefix.length === getAddressWidth(prefix.family) ? (byAddress.get(getIpPrefixMapKey(prefix)) ?? []) : [],
@@ -53,6 +56,7 @@ export function findMisdirectedPeers(
     if (intended.length === 1 && !iface.peers.some(other => other.remote === intended[0] && other.matchedBy === 'key'))
       misdirected.push({ peer, intended: intended[0]!, reason: 'address' })
   }
+
   return misdirected
 }
 

@@ -86,6 +86,7 @@ function findMissingPeers(cluster: Cluster): ReadonlyMap<MeshMember, readonly Me
   const missingBySender = new Map<MeshMember, readonly MeshMember[]>()
   const { mesh } = cluster
   if (!mesh) return missingBySender
+
   const { addresses, sourcePeers } = getForwardingTables(cluster)
   const members = cluster.nodes.flatMap((node): MeshMember[] => {
     const interfaces = getNodeInterfaces(mesh, node)
@@ -95,6 +96,7 @@ function findMissingPeers(cluster: Cluster): ReadonlyMap<MeshMember, readonly Me
   const targets = members
     .filter(({ address }) => isInTunnelNetwork(mesh, address))
     .map(member => ({ member, addressIndex: addresses.indexOf(member.address) }))
+
   for (const sender of members) {
     const { interfaces } = sender
     if (hasUnknownAllowedIps(interfaces) || !interfaces.every(showsAllPeers)) continue
@@ -105,6 +107,7 @@ function findMissingPeers(cluster: Cluster): ReadonlyMap<MeshMember, readonly Me
         peerRows.every(row => row[addressIndex]! < 0) &&
         !interfaces.some(iface => hasAddress(iface, member.address) || hasIncompletePeer(iface, member.node)),
     )
+
     if (missing.length > 0)
       missingBySender.set(
         sender,

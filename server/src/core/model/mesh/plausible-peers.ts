@@ -28,6 +28,9 @@ export function createPeerTest(interfaces: readonly MeshInterfaceDraft[]): PeerT
         .filter(other => other !== iface),
     ),
   )
+
+  // A twin is another interface with the same address. Two interfaces are peers in spite of twins only if no twin is
+  // nearer in the folder tree: `prod/a.conf` goes with `prod/b.conf`, and not with `staging/b.conf`.
   const countFolders = (a: MeshInterface, b: MeshInterface) => countCommonFolders(a.file.file.path, b.file.file.path)
   const isNearest = (a: MeshInterface, b: MeshInterface) =>
     listTwins(a).every(twin => twin === b || countFolders(twin, b) <= countFolders(a, b))
@@ -35,10 +38,12 @@ export function createPeerTest(interfaces: readonly MeshInterfaceDraft[]): PeerT
     isNearest(a, b) &&
     isNearest(b, a) &&
     (countFolders(a, b) > 0 || [a, b].every(isTopLevelHost) || haveCommonPeer(a, b))
+
   return (a, b) => {
     if (a.node && b.node && areInSameCluster(a.node, b.node)) return true
     const [hostA, hostB] = [getInventoryHost(a), getInventoryHost(b)]
     if (hostA && hostB) return hostA.inventory === hostB.inventory && hostA.name !== hostB.name
+
     const sharesFolder = countFolders(a, b) > 0
     const fit =
       shareSubnet(a, b) ||

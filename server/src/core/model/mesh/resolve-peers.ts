@@ -62,6 +62,7 @@ export function resolvePeers(
     }
     iface.peers = peers
   }
+
   const active = interfaces.filter(iface => !standbys.has(iface))
   resolveByHeuristics(active, interfacesByKey, peersByInterface)
   const leftovers = pairLeftovers(active, nodes)
@@ -71,6 +72,7 @@ export function resolvePeers(
       peer.matchedBy = 'likely'
       peer.isLeftover = true
     }
+
   linkReversePeers(interfaces, peersByInterface)
   for (const [standby, active] of standbys)
     for (const peer of peersByInterface.get(standby)!)

@@ -95,11 +95,13 @@ export function findRouteFaults(
     },
     ({ kind, host, next }) => [host, next, kind],
   )
+
   const findGaps = createGapFinder(
     mesh,
     ends,
     (a, b) => Boolean(formerGateways?.has(a) && formerGateways.has(b)) || areGatewaysLinked(mesh, a, b),
   )
+
   for (const pair of pairs)
     for (const gap of findGaps(pair)) {
       const fault = getFault(gap)
@@ -129,17 +131,23 @@ function createGapFinder(
   )
   const carriesNodes = memoize((host: MeshHost) => ends.some(({ address }) => findAllowedRoute(host, address)))
   const isReadable = memoize(({ interfaces }: MeshHost) => interfaces.length > 0 && !hasUnknownAllowedIps(interfaces))
+
   return ({ a, b }) => {
     const ownLans = [...findOwnLanGap(mesh, a, b), ...findOwnLanGap(mesh, b, a)]
+
     const isRouted = findAllowedRoute(a.host, b.address) ?? findAllowedRoute(b.host, a.address)
     const isRedundant = [a, b].some(({ site }) => site && site.gateways.length > 1)
+    // A pair without any route, or with redundant gateways, can be meant to connect only through a hub.
     const relays = isRouted && !isRedundant ? unique([...getRelays(), ...getHubs()]) : getHubs()
     const hasSite = a.site ?? b.site
+
     // Two nodes that simply do not list each other are the subject of missing-peers.ts.
     if (!hasSite && !isRouted && relays.length === 0) return []
     if (!isRouted && hasOtherLink(a, b) && hasOtherLink(b, a)) return ownLans
     // Bastions let clients into their sites, and are not meant to connect them.
     if (a.site && b.site && !carriesNodes(a.host) && !carriesNodes(b.host) && !isLinked(a.host, b.host)) return []
+
+    // If no path over existing tunnels is found, the fault is the missing tunnel between the two ends.
     const tunnel: Gap[] =
       (hasSite || isRouted) && !isRedundant && isReadable(b.host)
         ? [{ kind: 'tunnel', host: a.host, next: b.host, source: a, target: b }]

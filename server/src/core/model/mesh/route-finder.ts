@@ -123,14 +123,18 @@ function createStepFunction(
     notes.add('unread-peers', name)
     return 'outside'
   }
+
   /** Decides on a packet that no route sends into a tunnel. */
   const leaveTunnels = (current: MeshHost, target: NodeNetworkAttachment): HopResult => {
     if (listPossibleGateways(target).length === 0) return 'outside'
+    // The target is behind a gateway. The packet is lost if the interface that allows its address is down, and strays
+    // if no route was ever meant for it.
     const allowing = current.interfaces.filter(iface => tables.sourcePeers.get(iface)![target.addressIndex]! >= 0)
     if (allowing.some(iface => isInterfaceDown(mesh, iface))) return 'lost'
     if (hasNoTunnel(current)) return isUnread(current) ? 'lost' : 'stray'
     return isUnread(current) || isDynamic(current) ? leaveUnread(current) : 'stray'
   }
+
   const forward = (current: MeshHost, target: NodeNetworkAttachment, sourceAddress: number): HopResult => {
     const next = tables.nextHops.get(current)![target.addressIndex]!
     if (next === specialNextHops.dropped) return 'lost'
@@ -138,6 +142,7 @@ function createStepFunction(
     if (next === specialNextHops.unknown || (target.site && isDynamic(current))) return leaveUnread(current)
     return crossTunnel(tables.peers[next]!, sourceAddress, target)
   }
+
   return (current, target, sourceAddress) => {
     if (current === target.host) return 'there'
     if (target.site?.gateways.includes(current)) return arriveAtSite(target.site)

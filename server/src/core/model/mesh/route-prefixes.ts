@@ -27,6 +27,8 @@ export function chooseRouteChange(
   const addresses = [...targetNodes].flatMap(node => findInternodeAddress(node) ?? [])
   const findRoute = (address: IpAddress) => findAllowedRoute(host, address)
   const leadsToNext = (route: AllowedRoute | undefined) => route !== undefined && getPeerHost(mesh, route.peer) === next
+
+  // A prefix is exclusive if it contains none of the addresses that must keep their present route.
   const others = [
     ...nodes
       .flatMap(node => (targetNodes.has(node) || node === host.node ? [] : (findInternodeAddress(node) ?? [])))
@@ -35,22 +37,28 @@ export function chooseRouteChange(
   ]
   const isExclusive = (prefix: IpPrefix) =>
     prefix.length > 1 && !others.some(address => prefixContains(prefix, address))
+
   const removed = unique(addresses.flatMap(address => findRoute(address) ?? [])).filter(
     ({ prefix, peer }) =>
       isExclusive(prefix) && !peer.remote?.addresses.some(({ address }) => prefixContains(prefix, address)),
   )
+
+  // For each address, add the prefix that most other hosts use for it, or else its LAN, or else the address alone.
   const usesHostRoutes = mesh.lanAddresses.some(
     address => findRoute(address)?.prefix.length === toHostPrefix(address).length,
   )
   const added: IpPrefix[] = []
   for (const address of addresses) {
     const current = findRoute(address)
+    // A wrong entry that stays, such as 10.0.0.0/16, must be beaten by a longer prefix.
     const minLength = current && !removed.includes(current) ? current.prefix.length + 1 : 0
     if (added.some(prefix => prefix.length >= minLength && prefixContains(prefix, address))) continue
+
     const isTunneled = isInTunnelNetwork(mesh, address)
     // Only a spoke sends a whole tunnel network to one peer.
     const fits = (prefix: IpPrefix) =>
       prefix.length >= minLength && isExclusive(prefix) && (!isTunneled || ![...targets].some(end => end.host === next))
+
     const used = groupBy(
       mesh.hosts.flatMap(other => findAllowedRoute(other, address)?.prefix ?? []),
       getIpPrefixMapKey,
@@ -62,6 +70,7 @@ export function chooseRouteChange(
     const guess = isTunneled || usesHostRoutes ? undefined : [toUsualLan(address)].find(fits)
     added.push(usual?.[0] ?? guess ?? toHostPrefix(address))
   }
+
   return { added, removed }
 }
 

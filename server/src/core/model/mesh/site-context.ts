@@ -56,6 +56,8 @@ export function createSiteContext(mesh: Mesh, nodes: readonly Node[], former: Fo
     return address ? [{ node, address, datacenter: getNodeDatacenter(node) }] : []
   })
   const listDatacenters = (some: readonly Member[]) => unique(some.map(({ datacenter }) => datacenter))
+
+  // A name such as `gw-east` places a gateway only if the cluster has several datacenters and the mesh is its own.
   const getNaming = lazy(() => createNamingContext(nodes))
   const getLabel = memoize(({ interfaces: [iface], node }: MeshHost) => {
     if (!iface || node) return undefined
@@ -72,11 +74,13 @@ export function createSiteContext(mesh: Mesh, nodes: readonly Node[], former: Fo
         : !role && mayBeGateway(host) && actsAsGateway(mesh, host)
     return former?.get(host) ?? (site !== undefined && isGateway() && trustsNames() ? site : undefined)
   })
+
   const findFolderSite = ({ interfaces }: MeshHost) => {
     const path = interfaces[0]?.file.file.path ?? ''
     const nearest = listDatacenters(keepBest(members, ({ node }) => countCommonFolders(path, node.span.file.path)))
     return nearest.length === 1 && listDatacenters(members).length > 1 ? nearest[0] : undefined
   }
+
   return {
     mesh,
     members,

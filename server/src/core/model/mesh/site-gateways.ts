@@ -161,6 +161,7 @@ function followRoutes(
 function chooseGateways(context: SiteContext, lan: Lan, lans: readonly Lan[]): Choice {
   const { mesh, isSummary, findSite } = context
   const { ends, loop, routes, datacenter } = lan
+  // Other nodes of the datacenter may show the gateway. That is certain only if these share their network.
   const neighbor = findNeighborLan(context, lan, lans)
   if (neighbor) {
     const networks = new Set(neighbor.members.map(({ address }) => toUsualLan(address).bits))
@@ -169,13 +170,16 @@ function chooseGateways(context: SiteContext, lan: Lan, lans: readonly Lan[]): C
       isInferred: !lan.members.every(({ address }) => networks.has(toUsualLan(address).bits)),
     }
   }
+
   const hasNoSite = (host: MeshHost) =>
     (!host.node || getNodeDatacenter(host.node) === datacenter) &&
     !lans.some(other => other.datacenter !== datacenter && other.ends.includes(host))
   const isInFolder = (host: MeshHost) => datacenter !== undefined && findSite(host) === datacenter
   const hosts = listActiveHosts(mesh)
+
   // Wherever the nodes are, these routes are wrong.
   const isCircular = ends.length === 0 && loop.some(host => !isSummary(routes.get(host)!))
+  // Next comes the only host that is set up as this LAN's gateway, and then the hosts that are named after it.
   const unlisted = keepBest(
     hosts.filter(
       host => isUnlistedGateway(context, lan, host, hasNoSite(host)) && !isOutsider(context, lan, lans, host),
@@ -185,6 +189,9 @@ function chooseGateways(context: SiteContext, lan: Lan, lans: readonly Lan[]): C
   if (unlisted.length === 1) return { gateways: unlisted, isInferred: !isCircular }
   const named = isCircular ? [] : listNamedGateways(context, lan, lans)
   if (named.length > 0) return { gateways: named, isInferred: true }
+
+  // Otherwise the routes decide. If they run in a circle, a host with at most one other gateway as its peer is more
+  // likely at a site than a hub is.
   const isLeaf = (host: MeshHost) => [...getPeersByHost(mesh, host).keys()].filter(mayBeGateway).length <= 1
   const leaves = keepBest(loop, hasNoSite, isLeaf)
   if (ends.length === 0) return { gateways: isCircular ? keepBest(leaves, isInFolder) : loop, isInferred: !isCircular }
@@ -234,14 +241,20 @@ function isUnlistedGateway(
 ): boolean {
   const { members, isSummary, getTraffic, findSite } = context
   const route = routes.get(host)
+  // A host with a specific route for this LAN sends that traffic elsewhere, so the LAN is not behind it.
   if (ends.includes(host) || !mayBeGateway(host) || (route && !isSummary(route))) return false
   if (host.node && (ends.length > 0 || getNodeDatacenter(host.node) !== datacenter)) return false
   const { nextHosts, datacenters } = getTraffic(host)
   if (nextHosts.size === 0) return false
+
+  // A host without a site that routes to every datacenter but this one is probably in this one.
   const routesAllOthers =
     !datacenters.has(datacenter) &&
     members.every(other => other.datacenter === datacenter || datacenters.has(other.datacenter))
   if (hasNoSite && routesAllOthers && ends.every(end => nextHosts.has(end))) return true
+
+  // Otherwise its name or folder must put it here, and the hosts at which the routes end must be elsewhere or only pass
+  // the traffic on.
   if (datacenter === undefined || findSite(host) !== datacenter) return false
   return ends.every(end => {
     const site = findSite(end)

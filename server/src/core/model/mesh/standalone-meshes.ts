@@ -82,6 +82,7 @@ function joinMeshesWithCommonPeers(meshes: readonly Mesh[]): readonly (readonly 
   )
   const isAlternative = ({ interfacesByKey }: Mesh) =>
     [...interfacesByKey.keys()].some(key => ownKeys.get(key)!.length > 1)
+
   const listKeys = memoize((mesh: Mesh) =>
     (isAlternative(mesh) ? [] : mesh.interfaces)
       .flatMap(({ peers }) => peers.filter(({ remote }) => !remote))
@@ -90,6 +91,7 @@ function joinMeshesWithCommonPeers(meshes: readonly Mesh[]): readonly (readonly 
   )
   const meshesByKey = new Map<string, Mesh[]>()
   for (const mesh of meshes) for (const key of listKeys(mesh)) addToGroup(meshesByKey, key, mesh)
+
   const visited = new Set<Mesh>()
   return meshes.flatMap(start => {
     if (visited.has(start)) return []
@@ -164,10 +166,12 @@ export function buildStandaloneMesh(name: string, group: readonly Mesh[]): Stand
   const peers = listInterfaces(group).flatMap(iface => iface.peers)
   const peersByHost = groupBy(peers, peer => (peer.remote ?? intended.get(peer))?.host ?? identifyPeer(peer))
   const keys = unique([...group.flatMap(({ hosts }) => hosts), ...peersByHost.keys()])
+
   const drafts = keys.map(key => describeHost(typeof key === 'string' ? undefined : key, peersByHost.get(key) ?? []))
   const names = makeUnique(drafts)
   const hosts = drafts.map(({ qualifier: _, ...draft }, index): StandaloneHost => ({ ...draft, name: names[index]! }))
   const hostByPeer = new Map(keys.flatMap((key, i) => (peersByHost.get(key) ?? []).map(peer => [peer, hosts[i]!])))
+
   const neighbors = new Map(hosts.map(host => [host, new Set<StandaloneHost>()]))
   for (const host of hosts)
     for (const peer of host.interfaces.flatMap(iface => iface.peers)) {
@@ -176,6 +180,7 @@ export function buildStandaloneMesh(name: string, group: readonly Mesh[]): Stand
       neighbors.get(host)!.add(other)
       neighbors.get(other)!.add(host)
     }
+
   const meshByInterface = new Map(group.flatMap(mesh => mesh.interfaces.map(iface => [iface, mesh])))
   const rejected = group.flatMap(mesh =>
     mesh.interfaces.filter(iface => isInterfaceRejected(mesh, iface) && !hasOnlyBlankedKeys(mesh, iface)),

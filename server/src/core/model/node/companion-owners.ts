@@ -37,11 +37,13 @@ export function assignCompanionFiles(
     ]
     for (const folder of unique(folders)) addToGroup(byFolder, folder, draft)
   }
+
   // A file such as conf/cassandra.yaml gets the files that no other node claims, except the WireGuard files of several
   // hosts.
   const rootDrafts = drafts.filter(draft => draft.yaml && isInFolder(root, draft.hostFolder))
   const isMesh = companions.filter(({ kind }) => kind === 'wireguard').length > 1
   const findByName = createNameLookup(drafts)
+
   const loose = companions.filter(companion => {
     const folders = listAncestorFolders(companion.file.path).slice(0, mayBeForeign(companion) ? 1 : undefined)
     const nearest = byFolder.get(folders.find(folder => byFolder.has(folder))!) ?? []
@@ -50,6 +52,7 @@ export function assignCompanionFiles(
     if (owner) addCompanionFile(owner, companion)
     return !owner
   })
+
   const shared = shareFiles(
     drafts.filter(({ role }) => role === 'node'),
     loose,

@@ -45,12 +45,14 @@ export function createNode(draft: NodeDraft, version: CassandraVersion): Node {
   const addresses = addListedAddress(readNodeAddresses(getAddress, draft.wireguard), listed)
   const snitch = getRawSettingClassName(settings, 'endpoint_snitch')
   const provider = getRawSettingClassName(settings, 'initial_location_provider')
+
   const parsed = [yaml, fragment, draft.rackdc, draft.topology, draft.environmentScript, ...draft.jvmOptions]
   const wireguardFiles = new Set(draft.wireguard.flatMap(listInterfaceSources))
   const ownFiles = [...parsed.map(file => file?.file), ...wireguardFiles, draft.tokenFile].filter(
     file => file !== undefined,
   )
   const files = draft.deployed ? unique(ownFiles.flatMap(listOriginFiles)) : ownFiles
+
   const knownAddresses = listKnownAddresses(draft, addresses)
   const tokens = readNodeTokens(draft, version, new Set([...knownAddresses, draft.name]))
   return addObservedFacts({

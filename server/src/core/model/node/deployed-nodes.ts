@@ -67,6 +67,7 @@ function createDeployedDraft(
     tokenFile: undefined,
     config: config.nodes.get(name) ?? emptyNodeConfig,
   }
+
   const { rackdc, topology, environmentScript, jvmOptions = [], wireguard = [] } = deployed
   for (const file of [rackdc, topology, environmentScript, ...jvmOptions]) {
     const companion = file && parseDeployed(file, parsed)
@@ -74,6 +75,7 @@ function createDeployedDraft(
   }
   for (const file of parseDeployedWireGuard(wireguard, parsed).flatMap(withManagedInterfaces))
     if (file.kind === 'wireguard') addCompanionFile(draft, file)
+
   return draft
 }
 

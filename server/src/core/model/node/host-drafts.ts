@@ -46,12 +46,16 @@ export function listHostDrafts(
 ): readonly NodeDraft[] {
   const ofYamls = createYamlDrafts(markFragments(files.filter(file => file.kind === 'cassandra-yaml')), project)
   const whole = ofYamls.filter(({ role }) => role !== 'fragment' && role !== 'test')
+  // A fragment with its own address, or a rack file, may stand for a host. A single one is not enough.
   const hostFiles = [
     ...ofYamls.flatMap(({ yaml }) => (yaml!.isFragment && findOwnAddress(yaml!) ? yaml! : [])),
     ...files.filter((file): file is ParsedSnitchProperties => file.kind === 'rackdc'),
   ].filter(({ file, template }) => !template && project.getPurpose(file.path) !== 'fixture')
   const hosts = listHostsWithoutYaml(hostFiles, [...whole, ...others], project.listDatacenters)
   if (hosts.length < 2) return ofYamls
+
+  // Each such host gets its settings from a shared cassandra.yaml, its base. Hosts whose bases have the same cluster
+  // name form a family, and only a family of several becomes nodes.
   const bases = whole.filter(({ yaml, role }) => !yaml!.template && role !== 'alternative')
   const rackFolders = new Set(
     files.flatMap(({ kind, file: { path } }) => (kind === 'rackdc' && !findFileLabel(path) ? dirName(path) : [])),
@@ -61,11 +65,13 @@ export function listHostDrafts(
     const base = baseByHost.get(host)
     return base && (readSetting(base.yaml!, 'cluster_name') ?? '')
   })
+
   // Without any settings, rack files beside other nodes are more likely leftovers or spares.
   const isAlone = others.length === 0 && whole.every(({ role, yaml }) => role !== 'node' || !findOwnAddress(yaml!))
   const members = [...families]
     .map(([name, family]) => family.filter(host => name !== undefined || (isAlone && !host.hasNoHostName)))
     .flatMap(family => (family.length > 1 ? family : []))
+
   // Two equal candidates are no nodes either.
   const used = new Set(members.flatMap(host => baseByHost.get(host) ?? listCandidates(host, bases, rackFolders)))
   return [
@@ -111,22 +117,27 @@ function createYamlDrafts(all: readonly ParsedCassandraYaml[], { config, getPurp
     const original = findHostSuffix(yaml.file.path) && getByPath().get(stripHostSuffix(yaml.file.path))
     return !original || ![undefined, findOwnAddress(original)].includes(findOwnAddress(yaml))
   })
+
   const byFolder = groupBy(
     yamls.filter(({ isFragment }) => !isFragment),
     ({ file }) => dirName(file.path),
   )
+
   return yamls.map(yaml => {
     const { path } = yaml.file
     const hostFolder = getHostFolder(path)
     const isAlone = !yaml.isFragment && byFolder.get(dirName(path))!.length === 1
+
     // ds-collector names the folder of a host `HOST_artifacts_DATE`.
     const folderName = baseName(hostFolder).replace(/_artifacts_\d[\d_]{7,40}$/, '')
     const name =
       (isAlone && /cassandra/i.test(baseName(path)) && !findHostSuffix(path) && folderName) ||
       findHostInFileName(path) ||
       ''
+
     const role = getPurpose(path) === 'fixture' ? 'test' : classifyYaml(yaml, isAlone)
     const hasNoHostName = (isAlone || name !== '') && isCommon(name)
+
     return createDraft({
       name,
       hostFolder,
@@ -157,6 +168,7 @@ function listHostsWithoutYaml(
     known.flatMap(({ yaml, deployed }) => (yaml && !deployed ? listAncestorFolders(yaml.file.path) : [])),
   )
   const byName = groupBy(known, ({ name }) => name)
+
   const loose = files.filter(({ file: { path } }) => {
     if (findFileLabel(path) === undefined && (folders.has(dirName(path)) || folders.has(getScopeFolder(path))))
       return false
@@ -164,6 +176,7 @@ function listHostsWithoutYaml(
     const isTaken = byName.get(label)?.some(draft => !areInOtherEnvironments(getNodeDraftPath(draft), path))
     return label !== '' && !isTaken && !namesEnvironment(label)
   })
+
   const fragments = loose.filter(file => file.kind === 'cassandra-yaml')
   const ofFragments = fragments.map(fragment => createHost(fragment, { fragment }))
   if (fragments.length > 0) {
@@ -177,6 +190,7 @@ function listHostsWithoutYaml(
       ),
     ]
   }
+
   const hosts = loose.flatMap(rackdc => (rackdc.kind === 'rackdc' ? createHost(rackdc, { rackdc }) : []))
   markPlaces(hosts, listDatacenters)
   return hosts

@@ -87,17 +87,24 @@ function createLaunch(node: Node, runtime: Runtime, allFlags: readonly JvmFlag[]
   const unreadSpan = outline?.unreadSpan ?? flags.find(mayBeAnyFlag)?.span ?? findUnreadLine(runtime.files)
   const hasUnreadInput = unreadSpan !== undefined || hasUnreadDeployment(node)
   const shipped = listShippedCollectors(node, runtime, hasUnreadInput)
+
+  // First, what the script finds when it searches the flags so far.
   const enabling = searched.filter(({ text }) => !text.startsWith('-XX:-'))
   const found = {
     ...readSizes(searched.filter(({ text }) => text.startsWith('-Xm'))),
     collectors: selectCollectors(enabling, shipped),
   }
   const usesCms = found.collectors?.some(({ name }) => name === 'CMS') ?? false
+
+  // Then, what Java gets. A flag after the search wins. The script passes MAX_HEAP_SIZE only if it found no size,
+  // unless its line for that has no condition.
   const variables = { max: readVariable(outline, 'MAX_HEAP_SIZE'), young: readVariable(outline, 'HEAP_NEWSIZE') }
   const later = readSizes(flags.filter(flag => !searched.includes(flag)))
   const passesVariable = outline?.heapFlag?.unconditional || !(found.max ?? found.initial)
+
   const own = outline && replacesShippedScript(node, outline) ? outline : undefined
   const formula = own ? own.formula : getHeapFormula(runtime.series, node.version.patch)
+
   return {
     ...runtime,
     flags,

@@ -92,6 +92,7 @@ export function chooseSharedFile<T>(
       Number(isInFolder(path, dirName(other))),
     ]
   }
+
   const compare = (a: T, b: T): number => {
     const other = rank(a)
     return (
@@ -100,6 +101,7 @@ export function chooseSharedFile<T>(
         .find(Boolean) ?? 0
     )
   }
+
   const [best, next] = candidates.filter(candidate => !areInOtherEnvironments(getPath(candidate), path)).sort(compare)
   return next === undefined || compare(best!, next) < 0 ? best : undefined
 }

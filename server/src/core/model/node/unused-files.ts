@@ -134,13 +134,19 @@ function detectUnmountedCopies(nodes: readonly Node[]): Detector {
   for (const node of nodes.filter(runsInContainer))
     addToGroup(containersByFolder, getHostFolder(getDeclaringPath(node)), node)
   if (containersByFolder.size === 0) return detectNothing
+
   const isLinked = indexSeedLinks(nodes.filter(node => !node.deployed))
   const containerSeeds = new Set(nodes.filter(runsInContainer).flatMap(listSeeds))
+
   return node => {
     const path = getNodeCassandraYamlPath(node)
     const containers = containersByFolder.get(getHostFolder(path))
+    // A file that shares addresses or seeds with other nodes, or that a container lists as a seed, is a real node.
     if (!containers || !/^cassandra\.ya?ml$/i.test(baseName(path)) || isLinked(node)) return undefined
     if (hasReachableAddress(node) && listEndpoints(node).some(host => containerSeeds.has(host))) return undefined
+
+    // The file is unused if it repeats a container's cluster name, still has the defaults of a lone node, or has
+    // neither seeds nor a reachable address.
     const name = knownValue(node.clusterName)
     const namesake = containers.find(other => name !== undefined && knownValue(other.clusterName) === name)
     const isCopy = namesake && (dirName(getDeclaringPath(namesake)) === dirName(path) || !hasReachableAddress(node))
@@ -148,6 +154,7 @@ function detectUnmountedCopies(nodes: readonly Node[]): Detector {
     const lacksSeeds = node.yaml?.isExcerpt ? listSeeds(node).length === 0 : node.seeds.kind === 'absent'
     const isIncomplete = lacksSeeds && node.yaml?.root !== undefined && !hasReachableAddress(node)
     if (!isCopy && !isDefault && !isIncomplete) return undefined
+
     const container = namesake ?? containers[0]!
     const unit = container.deployment?.kind === 'compose' ? 'service' : 'pod'
     return { name: baseName(path), why: `is not used by any ${unit} in ${baseName(getDeclaringPath(container))}` }

@@ -39,6 +39,8 @@ export function weighJoinEvidence(
   const names = (matches.size > 0 ? [...matches.keys()] : declared).flatMap(node => knownValue(node.clusterName) ?? [])
   const hasSameName = name !== undefined && names.includes(name)
   const hasOtherName = name !== undefined && names.length > 0 && !hasSameName
+
+  // No node matches by its address or name, so only the datacenters can tie the members to the files.
   if (matches.size === 0) {
     // Beside `status -r`, the addresses of describecluster identify the cluster, though not its nodes.
     const addressed = unmatchedAddresses.size > 0 ? declared.filter(node => node.knownAddresses.length > 0) : []
@@ -49,22 +51,26 @@ export function weighJoinEvidence(
     const isOther = hasOtherName || (addressed.length > 0 && !hasSameAddresses)
     const described = isOther ? [] : findDescribedMembers(declared, members, isDistinctive)
     if (described.length === 0) return undefined
+
     // Files that have only the datacenters of the output fit better.
     const disagreements = Number(declared.some(node => hasNotStarted(node, members)))
     return { members: described, hasSameName, disagreements, hasSameNodes: false, isInNodeFolder: false }
   }
+
   // A down node may be shown in a default datacenter.
   const datacenterMatches = [...matches].flatMap(([{ location }, { datacenter, state }]) =>
     location.datacenter.kind === 'known' && datacenter && state !== 'down'
       ? location.datacenter.value === datacenter.value
       : [],
   )
+
   const comparable = declared.filter(node => matches.has(node) || node.knownAddresses.length > 0)
   const disagreements = [
     hasOtherName,
     datacenterMatches.length > 0 && !datacenterMatches.includes(true),
     matches.size * 2 <= Math.min(comparable.length, members.length),
   ]
+
   const folders = [...matches.keys()].map(({ draft }) => draft.hostFolder).filter(folder => folder !== '')
   return {
     members: [...matches.values()],

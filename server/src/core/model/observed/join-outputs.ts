@@ -48,14 +48,17 @@ export function joinOutputs(
     const inputs = group.flatMap(({ output, keys }) => [output, keys.length === 1 && keys[0]!.join()])
     return cache.getOrCompute(`${file.path} ${start} ${group.length}`, inputs, () => mergeOutputs(group))
   }
+
   const drafts = groups.map((declared): ClusterDraft => ({ declared, outputs: [], hasMembers: false }))
   const outputGroups = [...groupBy(keyed, output => isNearerToFiles(output, keyed, drafts)).values()]
     .flatMap(groupOutputs)
     .map(group => ({ group, merged: merge(group) }))
   const leftovers = assignToDeclaredClusters(outputGroups, drafts)
+
   const isCluster = ({ merged }: OutputGroup) =>
     [...merged.nodes.keys()].some(node => node.isMember || node.logSettings || node.tableSettings)
   for (const { group } of leftovers.filter(isCluster)) drafts.push({ declared: [], outputs: group, hasMembers: true })
+
   const notAnalyzed: NotAnalyzed[] = []
   const standaloneKeyspaces: KeyspaceRecord[] = []
   for (const { group, merged } of leftovers.filter(leftover => !isCluster(leftover))) {
@@ -65,6 +68,7 @@ export function joinOutputs(
       standaloneKeyspaces.push(...merged.cluster.keyspaces)
     else notAnalyzed.push(notAnalyzedAt(group[0]!.output.span, unassignedReason, allAspects))
   }
+
   const clusters = drafts.flatMap(({ declared, outputs: own }): readonly JoinedCluster[] => {
     if (own.length === 0)
       return declared.length === 0 ? [] : [{ declared, observed: undefined, matches: new Map(), withoutFiles: [] }]
@@ -78,6 +82,7 @@ export function joinOutputs(
     )
     return [{ declared, observed: merged.cluster, matches, withoutFiles }]
   })
+
   return { clusters: markSeparateRings(clusters), standaloneKeyspaces, notAnalyzed }
 }
 
@@ -158,6 +163,7 @@ function assignToDeclaredClusters(outputGroups: readonly OutputGroup[], drafts: 
   const described = listCandidates(drafts, weighJoinEvidence)
   const unlisted = drafts.filter(draft => !described.some(other => other.draft === draft && listsMembers(other)))
   const possible = [...described, ...listCandidates(unlisted, weighSeedEvidence)]
+
   const candidates = possible
     .filter(candidate =>
       isPlausibleJoin(
@@ -166,6 +172,7 @@ function assignToDeclaredClusters(outputGroups: readonly OutputGroup[], drafts: 
       ),
     )
     .sort(compareCandidates)
+
   const accepted: Candidate[] = []
   for (const candidate of candidates) {
     const { draft, group } = candidate
@@ -174,6 +181,7 @@ function assignToDeclaredClusters(outputGroups: readonly OutputGroup[], drafts: 
       other => compareCandidates(other, candidate) <= 0 && areRivals(other, candidate),
     )
     if (isContested || (hasMembers && draft.hasMembers) || draft.declared.length === 0) continue
+
     const earlier = accepted.find(other => other.group === group)
     accepted.push(candidate)
     draft.hasMembers ||= hasMembers
@@ -184,6 +192,7 @@ function assignToDeclaredClusters(outputGroups: readonly OutputGroup[], drafts: 
       Object.assign(draft, { declared: [], outputs: [] })
     }
   }
+
   return outputGroups.filter(({ group }) => !accepted.some(candidate => candidate.group === group))
 }
 

@@ -29,10 +29,13 @@ export function matchRecords(outputs: readonly KeyedOutput[]): readonly NodeReco
   const nodes: NodeRecords[] = []
   const byKey = new Map<IdentityKey, NodeRecords>()
   const byShortName = new Map<IdentityKey, NodeRecords[]>()
+
+  // A short name such as `db1` matches `db1.example.com`, unless several nodes have it.
   const findByKey = (key: IdentityKey) => {
     const namesakes = byShortName.get(key)
     return byKey.get(key) ?? (namesakes?.length === 1 ? namesakes[0] : undefined)
   }
+
   const addKey = (node: NodeRecords, key: IdentityKey) => {
     if (byKey.has(key)) return
     byKey.set(key, node)
@@ -40,6 +43,7 @@ export function matchRecords(outputs: readonly KeyedOutput[]): readonly NodeReco
     const shortName = findShortNameKey(key)
     if (shortName) addToGroup(byShortName, shortName, node)
   }
+
   // Two records of one output are two nodes, so those that are already `matched` are skipped.
   const findOrAddNode = (output: CassandraOutput, keys: readonly IdentityKey[], matched: ReadonlySet<NodeRecords>) => {
     const hints = keys.length === 0 && isLocalOutput(output) ? listHostHints(output) : []
@@ -49,6 +53,7 @@ export function matchRecords(outputs: readonly KeyedOutput[]): readonly NodeReco
     nodes.push({ keys: new Set(), views: [], settings: [] })
     return nodes.at(-1)
   }
+
   for (const { output, keys: keysByRecord } of outputs.toSorted((a, b) => getRank(a) - getRank(b))) {
     const matched = new Set<NodeRecords>()
     for (const [index, keys] of keysByRecord.entries()) {
@@ -60,6 +65,7 @@ export function matchRecords(outputs: readonly KeyedOutput[]): readonly NodeReco
       else node.views.push({ record: output.nodes[index]!, output })
     }
   }
+
   return nodes
 }
 

@@ -41,6 +41,7 @@ export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
   const allRecords = matchRecords(keyed)
   const fullList = findFullList(clusterOutputs)
   const { members, replacements, unmatched, unmatchedDown } = selectMembers(allRecords, fullList)
+
   const replaced = new Set(allRecords.flatMap(listReplacedKeys))
   const others = allRecords.filter(records => !isListed(records, fullList))
   const shown = new Map<ObservedNode, readonly IdentityKey[]>(
@@ -50,6 +51,7 @@ export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
       return [isReplaced && node.mode !== 'joining' ? { ...node, state: 'down' as const } : node, [...records.keys]]
     }),
   )
+
   const shownMembers = [...shown.keys()].filter(({ isMember }) => isMember)
   const doubts = findStateDoubts({ outputs: clusterOutputs, members: shownMembers, allRecords, unmatchedDown })
   const nodes = new Map(
@@ -58,12 +60,14 @@ export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
       return [doubt ? { ...node, state: 'unknown' as const, doubt } : node, keys]
     }),
   )
+
   const findSetting = (name: string) =>
     outputs.filter(isSettingsOutput).flatMap(output => findPrintedSetting(output, name)?.value ?? [])[0]
   const findClass = (field: 'snitch' | 'partitioner', setting: string) => {
     const name = findFirst(clusterOutputs, field) ?? findSetting(setting)
     return name && located(name.value.slice(name.value.lastIndexOf('.') + 1), name.span)
   }
+
   const counts = clusterOutputs.map(({ datacenters = [] }) => sumBy(datacenters, ({ nodes }) => nodes))
   const hasMemberList = fullList !== undefined && counts.every(count => count <= members.length)
   const cluster: ObservedCluster = {
@@ -80,6 +84,7 @@ export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
       clusterOutputs.flatMap(output => findFirst(output.nodes, 'version') ?? [])[0] ??
       findFirst(outputs.filter(isSettingsOutput), 'version'),
   }
+
   const reason =
     'Its nodes cannot be matched to those of the other output, because their names differ. ' +
     'Run every nodetool command with -r, or none.'
@@ -91,6 +96,7 @@ export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
     ...anonymous.map(({ span }) => notAnalyzedAt(span, anonymousSettingReason, allAspects)),
     ...listConflictingOutputs(clusterOutputs, members),
   ]
+
   const unmatchedAddresses = new Set([...unmatched, ...unmatchedDown].flatMap(({ keys }) => listHosts(keys, 'ip')))
   return { cluster, nodes, unmatchedAddresses, notAnalyzed }
 }
@@ -135,14 +141,17 @@ function selectMembers(allRecords: readonly NodeRecords[], fullList: ClusterOutp
   const replacements = new Map<NodeRecords, string>()
   if (!fullList || fullList.kind === 'system-peers')
     return { members: listed, replacements, unmatched: [], unmatchedDown: [] }
+
   const isInFullList = ({ views }: NodeRecords) => views.some(({ output }) => output === fullList)
   const certain = listed.filter(isInFullList)
   const hasKind = ({ keys }: NodeRecords, kind: string) => [...keys].some(key => getKeyKind(key) === kind)
   const comparableKinds = ['id', 'ip', 'name'].filter(kind => certain.every(records => hasKind(records, kind)))
   const isDistinct = (records: NodeRecords) => comparableKinds.some(kind => hasKind(records, kind))
+
   const extras = listed.filter(records => !isInFullList(records))
   const joining = certain.filter(({ views }) => views[0]!.record.mode === 'joining')
   const ringKeys = new Set(listed.filter(isInRing).flatMap(({ keys }) => [...keys]))
+
   // describecluster keeps a node as UNREACHABLE while it is replaced, and for three days after it was removed.
   const unreachable = extras.filter(
     ({ views }) =>
@@ -154,6 +163,7 @@ function selectMembers(allRecords: readonly NodeRecords[], fullList: ClusterOutp
     const dead = [...records.views.map(({ record }) => record.replaces), ...suspects].find(Boolean)
     if (dead !== undefined && !ringKeys.has(toHostKey(dead))) replacements.set(records, dead)
   }
+
   const deadKeys = new Set([...replacements.values()].map(toHostKey))
   const remaining = extras.filter(
     records => !unreachable.includes(records) && ![...records.keys].some(key => deadKeys.has(key)),
@@ -174,6 +184,7 @@ function mergeRecords({ keys, views, settings }: NodeRecords, isMember: boolean,
   // A node that sees another one as down may not have its gossip, and then shows a default location for it.
   const byTrust = [...records.filter(({ state }) => state?.value === 'up'), ...records]
   const states = records.map(({ state }) => state?.value)
+
   const printed = [
     ...records.flatMap(({ address }) => address?.value ?? []),
     ...settings.flatMap(output => findSettingsAddress(output) ?? []),
@@ -181,6 +192,7 @@ function mergeRecords({ keys, views, settings }: NodeRecords, isMember: boolean,
   const printedIp = printed.map(toHostKey).find(key => getKeyKind(key) === 'ip')
   const tokens = findTokens(records)
   const datacenter = findFirst(byTrust, 'datacenter')
+
   return {
     span: (records[0] ?? settings[0]!).span,
     address: printedIp?.slice('ip '.length) ?? printed[0],

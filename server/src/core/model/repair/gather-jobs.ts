@@ -192,6 +192,8 @@ function readCall(word: MappedText, context: JobContext): readonly RepairJob[] {
 
 function readCommand(words: readonly MappedText[], context: JobContext): readonly RepairJob[] {
   const texts = words.map(({ text }) => text)
+  // The repair is run by nodetool itself, by a quoted command line, or by a script of the workspace. The words before
+  // that are wrappers, such as `ssh db1` or `flock`.
   const start = texts.findIndex(
     text => /^nodetool$|^\$\{?\w{0,20}nodetool\w{0,20}\}?$/i.test(baseName(text)) && !text.includes(' '),
   )
@@ -203,21 +205,25 @@ function readCommand(words: readonly MappedText[], context: JobContext): readonl
     0,
     [start, scriptIndex, callIndex, 0].find(index => index >= 0),
   )
+
   // The first word of a system crontab is a user.
   const programs = start < 0 ? texts.slice(0, 2).map(baseName) : prefix.filter(text => text !== 'find')
   const isPassive = programs.some(text => passiveProgramPattern.test(text))
   if (isPassive || !texts.some(text => mayRepair(text, context.callees))) return []
+
   const place = findRemotePlace(prefix) ?? context.place
   const mayWait = context.mayWait || hasWaitingWrapper(prefix)
   // The argument of `sh -c` or `ssh`.
   if (start < 0 && scriptIndex > 0) return readScript(words[scriptIndex]!, { ...context, place, mayWait })
   if (start < 0 && callIndex >= 0) return readCall(words[callIndex]!, { ...context, place, mayWait })
+
   // The span leaves out the arguments before `repair`, which may hold a password.
   const word = words[texts.indexOf('repair')] ?? words.find(({ text }) => mentionsRepair(text))
   const span = word && findMappedSpan(word)
   const command = start < 0 ? undefined : parseRepairCommand(texts.slice(start + 1))
   // Other commands of nodetool mention repair too, such as `repair_admin`.
   if (!span || (start >= 0 && !texts.includes('repair'))) return []
+
   return [
     {
       span,

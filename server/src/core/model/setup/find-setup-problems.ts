@@ -130,14 +130,18 @@ function listMissingKeyspaces(
 ): readonly SetupProblem[] {
   const { nodes, clients, keyspaces } = cluster
   if (clients.length === 0 || cluster.observed) return []
+
   const deployment = deployments.find(
     candidate => candidate.kind === 'compose' && candidate.nodes.includes(nodes[0]!.deployed!),
   )
   if (!deployment || deployment.notAnalyzed?.length || !(isDevelopmentCluster(cluster) || isLabCluster(cluster)))
     return []
+
   return clients.flatMap(client => {
     const { keyspace } = client
     if (!isStated(keyspace) || !hasVisibleCode(client) || isGuessed(client)) return []
+
+    // A client cannot create its keyspace through a session that already needs it, so such a CREATE does not count.
     const blocked = evidence.getBlockedFiles(client)
     const isCreatedLate = blocked.some(file =>
       listKeyspaceCreations(file).some(name => name === undefined || name === keyspace.value),
@@ -148,6 +152,8 @@ function listMissingKeyspaces(
         !(isCreatedLate && statements.every(({ statement }) => blocked.includes(resolveOrigin(statement.span).file))),
     )
     if (keyspace.value.startsWith('system') || isDefined) return []
+
+    // Stay silent if anything else may create the keyspace: old data, another file, or a container that was not read.
     const runsClient = ({ build }: ApplicationContainer) =>
       isCreatedLate && build && isInFolder(client.codeFile!.path, build.context)
     const mayExist =
@@ -163,6 +169,7 @@ function listMissingKeyspaces(
           container =>
             container.scope === deployment.scope && !runsClient(container) && isOpaque(container, deployment, clients),
         )
+
     const others = keyspaces.flatMap(({ name, isSystem }) => (isSystem ? [] : name))
     return mayExist
       ? []
