@@ -19,7 +19,7 @@ import { precomputeSimulations } from '../core/reports/precomputed-simulations.t
 import { buildResilienceReportTask, limitResilienceRows } from '../core/reports/resilience-report.ts'
 import { sortLargestClusterFirst } from '../core/reports/scenario-lines.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
-import { buildWhatIfScorecard, type WhatIfScorecard } from '../core/reports/what-if/what-if-answer.ts'
+import { buildWhatIfScorecard, type WhatIfScorecard } from '../core/reports/what-if/scorecard-answer.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import { summarizeCheckScope } from '../core/workspace/snapshot.ts'

@@ -115,7 +115,9 @@ test('the page holds the same answers as the panel in the editor', async () => {
   const question = { cluster: now.cluster, lose: ['node:db1'] }
   const { remedies: _, ...expected } = runToCompletion(askWhatIf(snapshot, question)).answer!
   const services = expected.services.map(({ advice: __, remedyIds: _ids, limits: _limits, ...service }) => service)
-  expect(answers.find(({ lose }) => lose[0] === 'node:db1')).toEqual({ ...expected, services })
+  // The page has no remedies to try, so the notes of its scorecard list them.
+  const scorecard = { ...expected.scorecard, notes: expect.arrayContaining([...expected.scorecard!.notes]) }
+  expect(answers.find(({ lose }) => lose[0] === 'node:db1')).toEqual({ ...expected, services, scorecard })
   expect(now.answer!.scorecard!.rows[0]).toMatchObject({ result: 'fails', target: 'node:db1' })
 })
 

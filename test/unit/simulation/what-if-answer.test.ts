@@ -38,8 +38,28 @@ test('starts on the keyspace, level and datacenter that decide the verdict, and 
   const { keyspace, row, cell } = select(twoKeyspaces, ['node:west2'])
   expect([keyspace.label, row.label, row.use, cell.client]).toEqual(['sessions', 'LOCAL_QUORUM', 'assumed', 'west'])
   expect(row.cells.map(({ counts }) => counts)).toEqual([
-    [{ alive: 2, total: 2, needed: 2, text: '2 up, 2 needed' }],
-    [{ alive: 1, total: 2, needed: 2, text: '1 up, 2 needed' }],
+    [
+      {
+        datacenter: 'east',
+        alive: 2,
+        total: 2,
+        needed: 2,
+        isMet: true,
+        text: '2 up, 2 needed',
+        longText: '2 replicas up, 2 needed',
+      },
+    ],
+    [
+      {
+        datacenter: 'west',
+        alive: 1,
+        total: 2,
+        needed: 2,
+        isMet: false,
+        text: '1 up, 2 needed',
+        longText: '1 replica up, 2 needed',
+      },
+    ],
   ])
   expect(keyspace.clients.map(({ datacenter, result }) => `${datacenter} ${result}`)).toEqual(['east ok', 'west fails'])
 })
@@ -55,7 +75,8 @@ test('a failure at a level that nobody uses is not marked as expected', () => {
 
 test('a failed link leaves replicas up, but not reachable', () => {
   const { cell, keyspace } = select(atQuorum, ['link:east/west'])
-  expect(cell.counts).toEqual([{ alive: 3, total: 6, needed: 4, text: '3 reachable in the cluster, 4 needed' }])
+  const text = '3 reachable in the cluster, 4 needed'
+  expect(cell.counts).toEqual([{ datacenter: null, alive: 3, total: 6, needed: 4, isMet: false, text, longText: text }])
   expect(keyspace.clients).toMatchObject([{ label: 'Clients at QUORUM', result: 'fails', text: 'unavailable' }])
 })
 

@@ -151,17 +151,16 @@ const maxDrawnReplicas = 12
 
 /**
  * Draws the replicas of the worst range, such as `●●○`, with one group for each requirement. The counts are those of
- * the best coordinator. If requests time out, another coordinator misses the spare replicas and one more.
+ * the best coordinator.
  */
 export function drawReplicas(
   counts: readonly RequirementCount[],
   replication: RingReplication,
   timesOut: boolean,
 ): ReportTableCell {
-  const spare = Math.min(...counts.map(({ alive, needed }) => alive - needed))
   const groups = counts.map(count => ({
     alive: count.alive,
-    silent: timesOut && spare >= 0 && count.alive - count.needed === spare ? Math.min(count.alive, spare + 1) : 0,
+    silent: timesOut ? countSilentReplicas(count, counts) : 0,
     total: countPlacedReplicas(count, replication),
   }))
   const ascii = `${timesOut ? 'at best ' : ''}${groups.map(({ alive, total }) => `${alive} of ${total}`).join(', ')}`
@@ -172,6 +171,12 @@ export function drawReplicas(
     ({ alive, silent, total }) => '●'.repeat(alive - silent) + '◐'.repeat(silent) + '○'.repeat(total - alive),
   )
   return { text: dots.join(' '), ascii }
+}
+
+/** If requests time out, some coordinator misses the spare replicas of the tightest requirement, and one more. */
+export function countSilentReplicas({ alive, needed }: RequirementCount, all: readonly RequirementCount[]): number {
+  const spare = Math.min(...all.map(count => count.alive - count.needed))
+  return spare >= 0 && alive - needed === spare ? Math.min(alive, spare + 1) : 0
 }
 
 /** Counts the replicas, live or not, that a requirement is about. */

@@ -20,13 +20,8 @@ import { buildFailureReport } from './failure-report.ts'
 import { type FailureTarget, listClusterFailureTargets } from './failure-target-list.ts'
 import { buildMeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { listMeshFailureTargets } from './mesh/mesh-map.ts'
-import {
-  buildClusterAnswer,
-  buildMeshAnswer,
-  buildRestartField,
-  type WhatIfAnswer,
-  type WhatIfScorecard,
-} from './what-if/what-if-answer.ts'
+import type { WhatIfScorecard } from './what-if/scorecard-answer.ts'
+import { buildClusterAnswer, buildMeshAnswer, buildRestartField, type WhatIfAnswer } from './what-if/what-if-answer.ts'
 
 export interface PrecomputedReport {
   readonly answers: readonly WhatIfAnswer[]
@@ -53,13 +48,14 @@ export function* precomputeSimulations(
       const result = buildFailureReport(snapshot, { lose, cluster: cluster.name })
       const [failure, page] = result.ok ? [result.value.report.clusters[0], result.value.pages[0]] : []
       if (!failure || !page) return undefined
-      const current = lose.length === 0 && { ...(scorecard && { scorecard }), ...buildRestartField(cluster) }
-      answers.push({ ...buildClusterAnswer(failure, page), lose, ...current })
+      const current = lose.length === 0 && buildRestartField(cluster)
+      answers.push({ ...buildClusterAnswer(failure, page, { scorecard }), lose, ...current })
       return summarizeClusterFailure(target, page.lines)
     }
     overviews.push(yield* simulateTargets({ name: cluster.name, isMesh: false, targets }, maxTargets, simulate))
     for (const { target } of scorecard?.rows ?? [])
-      if (!answers.some(answer => answer.cluster === cluster.name && answer.lose[0] === target)) simulate([target])
+      if (target !== '' && !answers.some(answer => answer.cluster === cluster.name && answer.lose[0] === target))
+        simulate([target])
   }
   for (const mesh of listStandaloneMeshes(snapshot)) {
     const simulate = (lose: readonly string[], target?: FailureTarget): SingleFailure => {

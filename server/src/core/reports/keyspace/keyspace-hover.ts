@@ -103,7 +103,7 @@ function describeEffect(answer: KeyspaceTolerance, unit: FailureUnit, worst: Req
     return msg`${left} ${unit.kind === 'link' || isMeshKind(unit.kind) ? 'in reach' : 'left'}${place}`
   }
   if (worst.outcome.failsWith === 'timeout') return 'some requests time out'
-  return `it fails because of ${renderMarkdownText(describeWeakestPoint(subject.scenario, unit, assessment))}`
+  return `it fails because of ${renderMarkdownText(describeWeakestPoint(subject.scenario, unit, assessment).text)}`
 }
 
 function listNotes({ keyspace, survival, scorecard, subject }: KeyspaceTolerance): readonly (string | false)[] {

@@ -17,15 +17,10 @@ import { selectScenarios } from '../select-scenarios.ts'
 import { applyTrial } from './apply-trial.ts'
 import { addAdvice } from './remedy-answers.ts'
 import { buildRingAnswer } from './ring-answer.ts'
+import { getScorecard } from './scorecard-answer.ts'
 import { buildTrialFields, formatTrialNote } from './trial-fields.ts'
 import { getTriedCluster } from './tried-values.ts'
-import {
-  buildClusterAnswer,
-  buildMeshAnswer,
-  buildRestartField,
-  buildWhatIfScorecard,
-  type WhatIfAnswer,
-} from './what-if-answer.ts'
+import { buildClusterAnswer, buildMeshAnswer, buildRestartField, type WhatIfAnswer } from './what-if-answer.ts'
 import type { WhatIfQuestion } from './what-if-question.ts'
 
 /** Either an answer or, in `problem`, an error message for the user. */
@@ -57,22 +52,26 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
   const original = getTriedCluster({ snapshot, cluster: isChanged ? question.cluster : failure.cluster })
   const comparison = base && !isChanged ? yield* compareFailureWithBase(base, snapshot, failure, question) : undefined
   const changed = comparison?.failure.outcomes.filter(({ onBase }) => onBase)
-  const scorecard = lose.length === 0 ? yield* computeScorecard(page.subject) : undefined
+  const { computed, scorecard } = yield* getScorecard(snapshot, question, page.subject)
   const answer: WhatIfAnswer = {
-    ...buildClusterAnswer(failure, page, changed),
+    ...buildClusterAnswer(failure, page, {
+      scorecard,
+      changed,
+      original: isChanged || replication ? original : undefined,
+    }),
     cluster: original.name,
     lose,
-    ...(scorecard && { scorecard: buildWhatIfScorecard(page.subject, scorecard) }),
     // Real nodes are restarted, so what is only being tried does not count.
-    ...(scorecard && buildRestartField(original, replication)),
+    ...(lose.length === 0 && buildRestartField(original, replication)),
     ...(comparison && (changed!.length > 0 || hasEdits(base!.snapshot, snapshot)) && { compared: comparison.note }),
     ...buildTrialFields(original, page, question, steps),
     ...omitUndefined({ ring: ring && buildRingAnswer(page, ring) }),
   }
 
   const focus = isChanged ? undefined : question.weakest?.keyspace
+  const context = { snapshot: tried.value.snapshot, page, scorecard: lose.length === 0 ? computed : undefined, focus }
   return {
-    answer: addAdvice(answer, { snapshot: tried.value.snapshot, page, scorecard, focus }),
+    answer: addAdvice(answer, context),
     markdown: isChanged ? `${formatTrialNote(answer)}\n\n${markdown}` : markdown,
     ...(steps.length > 0 && { isTrial: true }),
   }

@@ -6,7 +6,12 @@
 import { createRangeLocator } from '../../analysis/failure/affected-ranges.ts'
 import { isDatacenterDown } from '../../analysis/failure/failure-summary.ts'
 import { type AvailabilityVerdict, hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
-import type { ConsistencyLevel, RequestOperation } from '../../analysis/requests/consistency-level.ts'
+import {
+  type ConsistencyLevel,
+  computeBlockFor,
+  isLocalLevel,
+  type RequestOperation,
+} from '../../analysis/requests/consistency-level.ts'
 import { consistencyLevelOrder, listCommonLevels } from '../../analysis/requests/level-order.ts'
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
@@ -26,7 +31,7 @@ import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/su
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
 import type { CellResult } from '../outcome-tables.ts'
-import { countPlacedReplicas, createCellJudge } from '../outcome-tables.ts'
+import { countPlacedReplicas, countSilentReplicas, createCellJudge } from '../outcome-tables.ts'
 import { formatLevelLabel } from '../table-selection.ts'
 import {
   type ClientAnswer,
@@ -77,7 +82,7 @@ export interface ResultCell {
   readonly text: string
   readonly because: string
   readonly onBase?: AvailabilityVerdict | undefined
-  /** The replicas of the worst range, for each requirement. */
+  /** The replicas of the worst range, for each requirement. That of the clients' own datacenter is first. */
   readonly counts: readonly ReplicaCount[]
   /** The nodes behind `counts`. With unknown tokens, they are an example. */
   readonly range?: { readonly replicas: readonly string[]; readonly isExample: boolean } | undefined
@@ -86,11 +91,20 @@ export interface ResultCell {
 }
 
 export interface ReplicaCount {
+  /** Whose replicas these are. Null for the whole cluster. */
+  readonly datacenter: string | null
   readonly alive: number
+  /** Those of `alive` that only some coordinators reach. */
+  readonly partly?: number
   readonly total: number
   readonly needed: number
+  readonly isMet: boolean
+  /** The missing replicas may be up, depending on the real nodes or tokens. */
+  readonly isUncertain?: true
   /** Such as `2 up, 2 needed`. */
   readonly text: string
+  /** Such as `2 replicas up, 2 needed`. */
+  readonly longText: string
 }
 
 export function buildKeyspaceAnswers(
@@ -261,7 +275,7 @@ function createCellBuilder(context: RowContext): (summary: CellSummary) => Resul
         ? `These requests ${describeUnmetDependency(judged)}.`
         : explainResult(client, final, expected && statedShare),
       onBase,
-      counts: isDown ? [countDownDatacenter(replication, client)] : listCounts(context, outcome),
+      counts: isDown ? [countDownDatacenter(replication, outcome)] : listCounts(context, outcome),
       range: replicas.length > 0 ? { replicas, isExample: !simulated.ring } : undefined,
       ring: located?.slices?.map(share => Math.ceil(share * 9 - 1e-6)).join(''),
     }
@@ -287,10 +301,15 @@ function explainResult(client: string, outcome: ComparedOutcome, statedShare: st
   )
 }
 
-function countDownDatacenter(replication: RingReplication, datacenter: string): ReplicaCount {
-  const total = replication.kind === 'simple' ? 0 : getDatacenterRf(replication, datacenter)
-  return { alive: 0, total, needed: 0, text: 'no node is up' }
+function countDownDatacenter(replication: RingReplication, { level, clientDatacenter }: ComparedOutcome): ReplicaCount {
+  const total = replication.kind === 'simple' ? 0 : getDatacenterRf(replication, clientDatacenter)
+  // Any other level needs no replica of this datacenter in particular.
+  const needed = total > 0 && isLocalLevel(level) ? computeBlockFor(level, replication, clientDatacenter) : 0
+  const text = 'no node is up'
+  return { datacenter: clientDatacenter, alive: 0, total, needed, isMet: false, text, longText: text }
 }
+
+const nameReplicas = (count: number): string => (count === 1 ? 'replica ' : 'replicas ')
 
 /** Of the requirements in other datacenters, only those that are not met are listed. */
 export function listCounts(
@@ -299,18 +318,39 @@ export function listCounts(
 ): readonly ReplicaCount[] {
   const { required, clientDatacenter } = outcome
   const hasSeveral = page.subject.scenario.cluster.datacenters.length > 1
-  const shown = required.filter(
-    ({ datacenter, alive, needed }) =>
-      required.length === 1 || datacenter === null || datacenter === clientDatacenter || alive < needed,
-  )
-  return shown.map(count => {
+  const timesOut = hasHiddenTimeouts(outcome)
+  const prefix = timesOut ? 'at best ' : ''
+  const state = page.isPartitioned ? 'reachable' : 'up'
+  const shown = required
+    .filter(
+      ({ datacenter, alive, needed }) =>
+        required.length === 1 || datacenter === null || datacenter === clientDatacenter || alive < needed,
+    )
+    .sort((a, b) => Number(b.datacenter === clientDatacenter) - Number(a.datacenter === clientDatacenter))
+
+  return shown.map((count): ReplicaCount => {
     const { datacenter, alive, needed, full, batchlog } = count
     const kind = (batchlog && 'batchlog nodes ') || (full && 'full replicas ') || ''
     const scope = hasSeveral && datacenter !== clientDatacenter ? ` in ${datacenter ?? 'the cluster'}` : ''
-    const text = `${hasHiddenTimeouts(outcome) ? 'at best ' : ''}${alive} ${kind}${page.isPartitioned ? 'reachable' : 'up'}${scope}, ${needed} needed`
     const total = countPlacedReplicas(count, replication)
-    return total === 0 && kind === ''
-      ? { alive, total, needed: 0, text: `no replicas${scope}` }
-      : { alive, total, needed, text }
+    if (total === 0 && kind === '') {
+      const text = `no replicas${scope}`
+      return { datacenter, alive, total, needed: 0, isMet: needed === 0, text, longText: text }
+    }
+
+    const describe = (noun: string): string => `${prefix}${alive} ${noun}${state}${scope}, ${needed} needed`
+    const partly = timesOut ? countSilentReplicas(count, required) : 0
+    return {
+      datacenter,
+      alive,
+      total,
+      needed,
+      isMet: alive >= needed && !count.joining,
+      text: describe(kind),
+      // The name of a datacenter leaves no room for the noun.
+      longText: describe(kind || (scope === '' ? nameReplicas(alive) : '')),
+      ...(partly > 0 && { partly }),
+      ...(alive < needed && outcome.verdict === 'unknown' && { isUncertain: true }),
+    }
   })
 }

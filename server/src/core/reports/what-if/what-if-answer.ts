@@ -17,17 +17,11 @@ import { getPartitionState } from '../../simulation/recovery/partition-state.ts'
 import { summarizeRecovery } from '../../simulation/recovery/recovery-advice.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
-import { type AssessedCluster, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import type { UnstatedFact } from '../../simulation/verdict/missing-facts.ts'
 import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
-import type { Scorecard } from '../../simulation/verdict/scorecard.ts'
-import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
-import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
-import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
 import { describeOwnSiteClients, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { listVerdictDetails, type VerdictText } from '../../simulation/wording/verdict-text.ts'
-import { formatStep, type ReportStep } from '../document.ts'
 import type { FactBlock } from '../fact-request.ts'
 import { askForFacts } from '../fact-request.ts'
 import { type FailingStatement, listShownStatements } from '../failing-statements.ts'
@@ -38,12 +32,17 @@ import type { MeshFailureReport } from '../mesh/mesh-failure-report.ts'
 import { listOutageAdvice, type OutageAdvice } from '../outage-advice.ts'
 import { describeUnknownFacts } from '../scenario-lines.ts'
 import type { Banner, Remark } from './banner.ts'
+import { buildClusterBanner } from './cluster-banner.ts'
+import { listClusterRemarks } from './cluster-remarks.ts'
 import { buildKeyspaceAnswers, type KeyspaceAnswer } from './keyspace-answers.ts'
 import type { RingAnswer } from './ring-answer.ts'
+import type { WhatIfScorecard } from './scorecard-answer.ts'
 import { listServiceAnswers, type ServiceAnswer } from './service-answers.ts'
 import { buildTimelinePhases, type TimelinePhase } from './timeline-phases.ts'
 import type { TrialAnswer } from './trial-answer.ts'
 import type { TriedRemedy } from './what-if-question.ts'
+
+export type { WhatIfScorecard }
 
 export interface WhatIfAnswer
   extends VerdictText,
@@ -54,8 +53,8 @@ export interface WhatIfAnswer
   /** WARN if the requests that fail only need their traffic to move. */
   readonly status: ReportStatus
   /** The verdict as the panel shows it. */
-  readonly banner?: Banner
-  readonly remarks?: readonly Remark[]
+  readonly banner: Banner
+  readonly remarks: readonly Remark[]
   /** The other parts of the verdict as lines, in the order of the terminal. */
   readonly details: readonly string[]
   /** If no service fails, the worst other problem stands right below the headline, where an OK cannot hide it. */
@@ -88,7 +87,7 @@ export interface WhatIfAnswer
   readonly missing?: FactBlock & { readonly facts: readonly UnstatedFact[] }
   readonly tried?: TrialAnswer
   readonly ring?: RingAnswer
-  /** Set if `lose` is empty. */
+  /** Set for a cluster. It is about single failures, which do not add to `lose`. */
   readonly scorecard?: WhatIfScorecard
   /** Set if `lose` is empty, and saved output shows that nodes are down. */
   readonly restart?: WhatIfRestart
@@ -134,27 +133,29 @@ export interface WhatIfStatement extends FailingStatement {
   readonly uri?: string | undefined
 }
 
-export interface WhatIfScorecard {
-  /** The size of the cluster, and the assumptions. */
-  readonly summary: string
-  /** `target` is the failure that decides the row. */
-  readonly rows: readonly {
-    readonly result: Verdict
-    readonly status: ReportStatus
-    readonly says: string
-    readonly target: string
-  }[]
-  readonly notes: readonly string[]
-  /** The keyspaces that a row breaks, starting with that of the weakest point. */
-  readonly weakKeyspaces: readonly string[]
+interface AnswerContext {
+  readonly scorecard?: WhatIfScorecard | undefined
+  /** The outcomes that differ in the base revision. */
+  readonly changed?: readonly ComparedOutcome[] | undefined
+  /** In a trial, the cluster in the files. */
+  readonly original?: Cluster | undefined
 }
 
-/** `changed` has the outcomes that differ in the base revision. */
 export function buildClusterAnswer(
   failure: ClusterFailureReport,
   page: FailureTextReportData,
-  changed: readonly ComparedOutcome[] = [],
+  { scorecard, changed = [], original }: AnswerContext,
 ): WhatIfAnswer {
+  const answer = { ...describeFailure(failure, page, changed), ...(scorecard && { scorecard }) }
+  const banner = buildClusterBanner(page, answer, original)
+  return { ...answer, banner, remarks: listClusterRemarks(page, failure, banner.status) }
+}
+
+function describeFailure(
+  failure: ClusterFailureReport,
+  page: FailureTextReportData,
+  changed: readonly ComparedOutcome[],
+): Omit<WhatIfAnswer, 'banner' | 'remarks'> {
   const { cluster, result, timeline, numbers, links, headline, reason, doubt, conditions, decidingAssumptions } =
     failure
   const { scenario } = page.subject
@@ -285,39 +286,5 @@ export function buildMeshAnswer(
     advice: [],
     phases: [],
     assumptions: assuming,
-  }
-}
-
-/** The state without any further failure is left out, because the headline of the answer gives it. */
-export function buildWhatIfScorecard(
-  subject: AssessedCluster,
-  scorecard: Scorecard,
-  steps: readonly ReportStep[] = [],
-): WhatIfScorecard {
-  const { size, assumptions, warning, lines, caveat, weakestPoint, notes } = describeScorecard(subject, scorecard)
-  const broken = scorecard.rows.flatMap(({ assessment }) =>
-    [...selectWorstResults(assessment), ...assessment.results].filter(
-      request => getVerdictStatus(request) === 'FAIL' && countsForVerdict(request),
-    ),
-  )
-  return {
-    summary: joinSentences(`${size}.`, formatAssumptions(assumptions)),
-    rows: lines.flatMap(line =>
-      line.unit
-        ? {
-            result: line.result,
-            status: getVerdictStatus(line),
-            says: formatScorecardLine(line),
-            target: formatFailureTarget(line.unit),
-          }
-        : [],
-    ),
-    notes: [
-      ...[warning, caveat].flatMap(text => text || []),
-      ...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []),
-      ...steps.map(formatStep),
-      ...notes,
-    ],
-    weakKeyspaces: unique(broken.map(({ keyspace }) => keyspace)),
   }
 }

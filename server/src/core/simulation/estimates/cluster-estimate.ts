@@ -36,6 +36,8 @@ export interface ClusterEstimate extends DerivedEstimate {
   readonly datacenter?: string
   /** For `extraLoad`, the nodes that receive the extra load. */
   readonly nodes?: readonly string[]
+  /** For `extraLoad`, set if the value is the average of those nodes, because their tokens are unknown. */
+  readonly isMean?: true
 }
 
 export function createEstimate(value: number, unit: Estimate['unit'], relation: Estimate['relation']) {

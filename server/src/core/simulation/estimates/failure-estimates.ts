@@ -169,6 +169,7 @@ function estimateExtraLoad({
     keyspace,
     datacenter,
     nodes,
+    ...(isMean && { isMean }),
     ...createEstimate(growth, 'share', 'about'),
     limitedBy: 'the remaining replicas',
     formula: 'share of all reads now ÷ share before − 1',

@@ -15,7 +15,7 @@ import { isSplitDoubt } from '../verdict/network-doubts.ts'
 import type { WorkingLevels } from '../verdict/working-levels.ts'
 import { describeRouteFault } from './route-messages.ts'
 
-interface DoubtText {
+export interface DoubtText {
   /** A clause that can follow "because". */
   readonly cause: string
   /** The first word must keep its case. */
@@ -47,9 +47,11 @@ export function listStatedDoubts({ result, results, doubts }: Assessment): reado
 export const formatDoubt = ({ cause, help, startsWithName }: DoubtText): string =>
   joinSentences(`${startsWithName ? cause : capitalize(cause)}.`, help)
 
-/** Names the first split of the network. Returns undefined if there is none. */
-export const describeSplit = (doubts: readonly Doubt[]): string | undefined =>
-  describeDoubts(doubts.filter(isSplitDoubt).slice(0, 1))[0]?.cause
+/** Names the first split of the network, without its help. Returns undefined if there is none. */
+export function describeSplit(doubts: readonly Doubt[]): DoubtText | undefined {
+  const [split] = describeDoubts(doubts.filter(isSplitDoubt).slice(0, 1))
+  return split && { ...split, help: '' }
+}
 
 const seeFinding = 'Replicas diverge while they are apart. `foretell check` shows what to change.'
 const addKeyspaces = 'Add the output of `nodetool describecluster` or `SELECT * FROM system_schema.keyspaces`.'

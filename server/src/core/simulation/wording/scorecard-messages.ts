@@ -1,6 +1,6 @@
 /** The lines of a scorecard, each of the form "if this fails, then that". Every front end shows these. */
 
-import { isMeshKind } from '../../analysis/network/failure-kinds.ts'
+import { type FailureKind, isMeshKind } from '../../analysis/network/failure-kinds.ts'
 import { type FailureUnit, resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
@@ -53,6 +53,8 @@ export interface ScorecardLine extends MovedTraffic {
   readonly target?: string
   /** The failure that decides the line, even if it is tolerated. */
   readonly unit?: FailureUnit | undefined
+  /** The kinds of the rows that share the line. */
+  readonly kinds?: readonly FailureKind[]
 }
 
 export interface ScorecardText {
@@ -77,7 +79,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const { cluster, savedState } = subject.scenario
   const { leftOut } = subject.expected
   const down = savedState?.down ?? []
-  const split = describeSplit(current.doubts)
+  const split = describeSplit(current.doubts)?.cause
   const problems = [split, describePresentProblem(subject, current)].filter(Boolean)
   if (current.trafficMovesTo) problems.push(`the application ${describeTrafficMove(current.trafficMovesTo)}`)
   const condition = down.length > 0 ? msg`Now, with ${down} down` : 'Now, with all nodes up'
@@ -108,7 +110,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
     weakestPoint:
       weakest?.unit &&
       (weakest.assessment.result === 'fails'
-        ? describeWeakestPoint(subject.scenario, weakest.unit, weakest.assessment)
+        ? describeWeakestPoint(subject.scenario, weakest.unit, weakest.assessment).text
         : `a ${weakest.kind} that the tokens decide`),
     notes: [
       ...[
@@ -169,7 +171,8 @@ function describeRows(
       article === undefined || article === group[index - 1]?.article ? units : `${article} ${units}`,
     )
     const condition = `If ${formatAlternatives(units)} ${isMore ? 'also ' : ''}fails`
-    return { result, condition, effect, unit, ...(target && { target }), ...(trafficMovesTo && { trafficMovesTo }) }
+    const line = { result, condition, effect, unit, kinds: group.map(({ kind }) => kind) }
+    return { ...line, ...(target && { target }), ...(trafficMovesTo && { trafficMovesTo }) }
   })
 }
 

@@ -17,7 +17,7 @@ export interface SuccessClause {
 }
 
 /** TRUNCATE has no level. */
-const listLeveledRequests = ({ results }: Assessment): readonly RequestResult[] =>
+export const listLeveledRequests = ({ results }: Assessment): readonly RequestResult[] =>
   results.filter(({ source, operation }) => source !== 'login' && operation !== 'truncate')
 
 /** Returns a clause such as `LOCAL_QUORUM on keyspace shop works in london`. */
@@ -62,7 +62,10 @@ function findCommonLevels({ selection }: AssessedCluster, requests: readonly Req
 }
 
 /** Names the datacenters, unless the result holds for clients in all of them. */
-function nameWorkingClients({ scenario, selection }: AssessedCluster, requests: readonly RequestResult[]): string {
+export function nameWorkingClients(
+  { scenario, selection }: AssessedCluster,
+  requests: readonly RequestResult[],
+): string {
   if (selection.clientDatacenters) return msg` for clients in ${selection.clientDatacenters}`
 
   const listSites = (some: readonly RequestResult[]) => unique(some.map(({ outcome }) => outcome.clientDatacenter))
@@ -78,9 +81,12 @@ function nameOmittedKeyspaces({ selection, expected }: AssessedCluster): string 
   return omitted.length > 0 ? ` (not counting ${nameKeyspaces(omitted)})` : ''
 }
 
+export const listSwitchingRequests = ({ results }: Assessment): readonly RequestResult[] =>
+  results.filter(request => request.source !== 'login' && isAssumedToSwitch(request))
+
 /** Says what the clients that no file declares must do. */
-export function describeSwitch({ results }: Assessment): string | false {
-  const switching = results.filter(request => request.source !== 'login' && isAssumedToSwitch(request))
+export function describeSwitch(assessment: Assessment): string | false {
+  const switching = listSwitchingRequests(assessment)
   const targets = unique(switching.map(({ outcome }) => outcome.clientDatacenter))
   const target = targets.length === 1 ? targets[0]! : 'a datacenter with their keyspace'
   return (

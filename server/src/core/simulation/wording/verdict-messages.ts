@@ -177,6 +177,12 @@ export interface Problem {
   /** A clause that can follow "because". Missing if too few replicas are up. */
   readonly cause?: string | undefined
   readonly namesLevels: boolean
+  /** Set if the effect is only that the requests lack replicas, so that a front end can word it more briefly. */
+  readonly shortage?: {
+    /** Such as `about 67 %` or `part`. Not set if all of the data is affected, or if the result is unknown. */
+    readonly share?: string | false
+    readonly dependsOnTokens?: true
+  }
 }
 
 export const formatProblem = ({ effect, cause }: Problem): string => (cause ? `${effect}, because ${cause}` : effect)
@@ -240,17 +246,23 @@ function describeFailingLevel(
 
   const pending = explainPendingReplicas(outcome)
   if (outcome.verdict === 'unknown' && outcome.ring.basis !== 'bounds')
-    return { effect: `${mayFail}, depending on the tokens${pending}` }
+    return {
+      effect: `${mayFail}, depending on the tokens${pending}`,
+      ...(!pending && { shortage: { dependsOnTokens: true } }),
+    }
   const verb = conjugateFailure(first, isPlural)
   if (outcome.verdict === 'survives') return { effect: `${text} ${verb}${where} on some coordinators${pending}` }
 
   // The share differs from unit to unit.
   const isPartial = result !== 'unknown' && outcome.verdict !== 'fails' && !general
-  const share = isPartial && ` for ${formatUnavailableShare(outcome.ring) ?? 'part'} of the data`
-  return { effect: msg`${text} ${verb}${where}${share}${pending}` }
+  const share = isPartial && (formatUnavailableShare(outcome.ring) ?? 'part')
+  return {
+    effect: msg`${text} ${verb}${where}${share && ` for ${share} of the data`}${pending}`,
+    ...(!pending && { shortage: { share } }),
+  }
 }
 
-function conjugateFailure({ outcome, result }: RequestResult, isPlural: boolean): string {
+export function conjugateFailure({ outcome, result }: RequestResult, isPlural: boolean): string {
   const timesOut = outcome.failsWith === 'timeout' && outcome.verdict !== 'survives'
   const [base, singular] = timesOut ? ['time out', 'times out'] : ['fail', 'fails']
   if (result === 'unknown') return `may ${base}`

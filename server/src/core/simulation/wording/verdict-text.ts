@@ -10,12 +10,11 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { type AssessedCluster, type Assessment, canWork, countsForVerdict } from '../verdict/assess-failure.ts'
 import { losesOnlyOwnSite } from '../verdict/lost-sites.ts'
-import { isSplitDoubt } from '../verdict/network-doubts.ts'
 import type { GateInput } from '../verdict/outage-gate.ts'
 import { awaitsLogin, hasOnlyLoginProblems, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
 import { findWorkingLevels } from '../verdict/working-levels.ts'
 import { describeIndexQueries, describeUnknownRoles } from './dependency-messages.ts'
-import { describeDoubts, describeWorkingLevels, formatDoubt } from './doubt-messages.ts'
+import { describeDoubts, describeSplit, describeWorkingLevels, formatDoubt } from './doubt-messages.ts'
 import { describeDriverFailover } from './gate-messages.ts'
 import { nameKeyspaces } from './request-names.ts'
 import { describeEnoughReplicas, describeScope, describeSuccess, describeSwitch } from './success-messages.ts'
@@ -51,10 +50,10 @@ export function listVerdictDetails({ reason, doubt, conditions, decidingAssumpti
 export function describeVerdict(situation: string, input: GateInput): VerdictText {
   const { subject, assessment, failure } = input
   const { text, reason, namesLevels = false } = describeResult(input)
-  const [split] = describeDoubts(assessment.doubts.filter(isSplitDoubt).slice(0, 1))
+  const split = describeSplit(assessment.doubts)
   const reasons = joinSentences(
     reason,
-    assessment.result === 'fails' && split && formatDoubt({ ...split, help: '' }),
+    assessment.result === 'fails' && split && formatDoubt(split),
     describeIndexQueries(assessment.results),
   )
   const doubt = assessment.result === 'unknown' && describeFirstDoubt(subject, assessment)
@@ -78,24 +77,45 @@ function listConditions(input: GateInput): readonly VerdictCondition[] {
   return candidates.flatMap(([kind, text]) => (text ? { kind, text } : []))
 }
 
+/** What a verdict is about. With `doubt`, no request is known to have a problem, but the input is in doubt. */
+export type VerdictTopic = 'success' | 'logins' | 'doubt' | 'own-site' | 'problem'
+
+export function findVerdictTopic(assessment: Assessment): VerdictTopic {
+  if (assessment.result === 'ok') return 'success'
+  if (lacksOnlyLogins(assessment)) return 'logins'
+
+  const [first] = selectWorstResults(assessment)
+  if (!first || (hasOnlyLoginProblems(assessment) && assessment.doubts.length > 0)) return 'doubt'
+  return losesOnlyOwnSite(first) && first.chronic !== 'same' ? 'own-site' : 'problem'
+}
+
 interface ResultClause {
   readonly text: string
   readonly reason?: string | false
   readonly namesLevels?: boolean
 }
 
-function describeResult(input: GateInput): ResultClause {
+/** Returns what follows the situation in the headline. */
+export function describeResult(input: GateInput): ResultClause {
   const { subject, assessment } = input
-  if (assessment.result === 'ok') return describeSuccess(subject, assessment)
-  if (lacksOnlyLogins(assessment)) {
-    const replicas = describeEnoughReplicas(subject, assessment)
-    return { ...replicas, text: `${replicas.text}, but logins may fail` }
+  switch (findVerdictTopic(assessment)) {
+    case 'success':
+      return describeSuccess(subject, assessment)
+    case 'logins': {
+      const replicas = describeEnoughReplicas(subject, assessment)
+      return { ...replicas, text: `${replicas.text}, but logins may fail` }
+    }
+    case 'doubt':
+      return describeKnownPart(input)
+    case 'own-site':
+      return describeOnlyOwnSite(subject, assessment)
+    case 'problem':
+      return describeProblem(subject, assessment)
   }
+}
 
-  const [first] = selectWorstResults(assessment)
-  if (!first || (hasOnlyLoginProblems(assessment) && assessment.doubts.length > 0)) return describeKnownPart(input)
-  if (losesOnlyOwnSite(first) && first.chronic !== 'same') return describeOnlyOwnSite(subject, assessment)
-
+function describeProblem(subject: AssessedCluster, assessment: Assessment): ResultClause {
+  const first = selectWorstResults(assessment)[0]!
   const { effect, cause, namesLevels } = describeWorstProblem(subject, assessment)!
   const reason = joinSentences(
     cause !== undefined && !(awaitsLogin(first) && assessment.result === 'unknown') && `That is because ${cause}.`,
@@ -105,7 +125,6 @@ function describeResult(input: GateInput): ResultClause {
   return { text, reason, namesLevels }
 }
 
-/** No request is known to have a problem, but the input is in doubt. */
 function describeKnownPart({ subject, assessment, failure }: GateInput): ResultClause {
   const { levels, clientDatacenters } = subject.selection
   const chosen = msg`${levels && msg` at ${levels}`}${clientDatacenters && msg` for clients in ${clientDatacenters}`}`

@@ -17,16 +17,35 @@ import { describeTopologyChanges } from './topology-changes.ts'
 import { describeFailureUnit, toShownUnit } from './unit-names.ts'
 import { selectWorstResults } from './verdict-messages.ts'
 
-/** Returns a noun phrase such as `RF 2 of keyspace sessions`. `assessment` is that of the failure of `unit`. */
-export function describeWeakestPoint(scenario: Scenario, unit: FailureUnit, assessment: Assessment): string {
+export interface WeakestPoint {
+  /** A noun phrase such as `RF 2 of keyspace sessions`. */
+  readonly text: string
+  /** Set if the level needs every replica of this RF. `datacenter` is null if it counts the whole cluster. */
+  readonly lowFactor?: { readonly rf: number; readonly datacenter: string | null }
+  /** Set if the unit holds too many of the replicas of some range. */
+  readonly sharedReplicas?: { readonly count: number; readonly rf: number }
+}
+
+/** `assessment` is that of the failure of `unit`. */
+export function describeWeakestPoint(scenario: Scenario, unit: FailureUnit, assessment: Assessment): WeakestPoint {
   const results = selectWorstResults(assessment)
   const down = scenario.savedState?.down ?? []
   return down.length > 0 && assessAlone(scenario, unit, results[0]!)?.result === 'ok'
-    ? msg`[node|nodes] ${down}, which [is|are] down now`
+    ? { text: msg`[node|nodes] ${down}, which [is|are] down now` }
     : describeCause(scenario, unit, results)
 }
 
-function describeCause(scenario: Scenario, unit: FailureUnit, results: readonly RequestResult[]): string {
+function describeCause(scenario: Scenario, unit: FailureUnit, results: readonly RequestResult[]): WeakestPoint {
+  const text = describeOtherCause(scenario, unit, results)
+  return text === undefined ? describeReplicaCause(scenario, unit, results) : { text }
+}
+
+/** Returns undefined if the requests only lack replicas. */
+function describeOtherCause(
+  scenario: Scenario,
+  unit: FailureUnit,
+  results: readonly RequestResult[],
+): string | undefined {
   const request = results[0]!
   const { source, unmet, hasNoCoordinator, client, outcome } = request
   if (unit.kind === 'gateway' || unit.kind === 'tunnel') return `${describeFailureUnit(unit)}, which has no backup`
@@ -36,7 +55,7 @@ function describeCause(scenario: Scenario, unit: FailureUnit, results: readonly 
     return 'logging in as `cassandra`, whose role is read at QUORUM'
   if (source === 'login' || unmet?.dependency.kind === 'role') return 'the replication of system_auth'
   if (unmet) return `the materialized views of ${nameKeyspaces(results)}`
-  if (!hasNoCoordinator) return describeReplicaCause(scenario, unit, results)
+  if (!hasNoCoordinator) return undefined
   if (unit.kind !== 'datacenter')
     return `the only ${unit.kind} of datacenter ${client}${refusesClients(scenario, client) ? ' that accepts clients' : ''}`
   return describeStrandedClients(scenario, unit, request)
@@ -64,33 +83,42 @@ function describeStrandedClients(scenario: Scenario, unit: FailureUnit, request:
   const [first] = elsewhere
   if (!first || elsewhere.some(({ result, hasNoCoordinator }) => result !== 'fails' || hasNoCoordinator))
     return stranded
-  return `${describeCause(scenario, unit, [first])}, and ${stranded}`
+  return `${describeCause(scenario, unit, [first]).text}, and ${stranded}`
 }
 
-function describeReplicaCause({ cluster }: Scenario, unit: FailureUnit, results: readonly RequestResult[]): string {
+function describeReplicaCause(
+  { cluster }: Scenario,
+  unit: FailureUnit,
+  results: readonly RequestResult[],
+): WeakestPoint {
   const { level, replication, outcome } = results[0]!
   const keyspaces = nameKeyspaces(results)
   const { datacenter, needed, alive, batchlog } = findTightestReplicaRequirement(outcome.required)
   const isSimple = replication.kind === 'simple'
   const rf = datacenter === null || isSimple ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
   const nodes = cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? cluster.nodes
-  if (outcome.freshness === 'empty') return `the empty replicas of ${keyspaces} in ${outcome.clientDatacenter}`
-  if (batchlog) return `the logged batches of ${keyspaces}, which are first stored on other nodes`
-  if (level === 'ALL') return `consistency level ALL on ${keyspaces}`
-  if (rf === 0) return `${keyspaces} without replicas in ${datacenter}`
+
+  if (outcome.freshness === 'empty')
+    return { text: `the empty replicas of ${keyspaces} in ${outcome.clientDatacenter}` }
+  if (batchlog) return { text: `the logged batches of ${keyspaces}, which are first stored on other nodes` }
+  if (level === 'ALL') return { text: `consistency level ALL on ${keyspaces}` }
+  if (rf === 0) return { text: `${keyspaces} without replicas in ${datacenter}` }
   if (needed >= rf) {
     // A higher RF alone repairs nothing where no node is left to hold the new replica.
     const isFull = !cluster.hasAssumedNodes && nodes.length <= rf
-    return msg`RF ${rf} of ${keyspaces}${isFull && msg` on only ${nodes.length} [node|nodes]`}`
+    const text = msg`RF ${rf} of ${keyspaces}${isFull && msg` on only ${nodes.length} [node|nodes]`}`
+    return { text, lowFactor: { rf, datacenter } }
   }
 
-  const shortage = msg`only ${nodes.length} [node|nodes] for RF ${rf} of ${keyspaces}`
+  const shortage = { text: msg`only ${nodes.length} [node|nodes] for RF ${rf} of ${keyspaces}` }
   if (unit.kind === 'node' && needed >= cluster.nodes.length) return shortage
-  if (spansDatacenters(unit)) return describeDatacenterCause(cluster, unit, results)
-  if (isSimple && (unit.kind !== 'node' || datacenter !== null)) return `SimpleStrategy in ${keyspaces}`
+  if (spansDatacenters(unit)) return { text: describeDatacenterCause(cluster, unit, results) }
+  if (isSimple && (unit.kind !== 'node' || datacenter !== null)) return { text: `SimpleStrategy in ${keyspaces}` }
   if (needed >= nodes.length) return shortage
-  if (unit.kind === 'node' || alive >= needed) return describeFailureUnit(toShownUnit(cluster, unit))
-  return `${rf - alive} of the ${rf} replicas of ${keyspaces} in one ${unit.kind}`
+  if (unit.kind === 'node' || alive >= needed) return { text: describeFailureUnit(toShownUnit(cluster, unit)) }
+
+  const count = rf - alive
+  return { text: `${count} of the ${rf} replicas of ${keyspaces} in one ${unit.kind}`, sharedReplicas: { count, rf } }
 }
 
 function describeDatacenterCause(

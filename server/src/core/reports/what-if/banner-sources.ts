@@ -1,0 +1,130 @@
+/** The sentences of the panel's verdict that say what it rests on: assumptions, a trial, assumed nodes, saved output. */
+
+import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { getRingReplication } from '../../model/client/workload.ts'
+import { type Cluster, isSketch, type Keyspace } from '../../model/cluster/cluster.ts'
+import { completeCluster } from '../../model/cluster/complete-cluster.ts'
+import { getRunningCluster } from '../../model/observed/running-cluster.ts'
+import { formatReplication } from '../../simulation/scenario/replication-option.ts'
+import { nameSavedFile } from '../../simulation/scenario/saved-state.ts'
+import { buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
+import { countAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
+import type { VerdictAssumption } from '../../simulation/wording/verdict-assumptions.ts'
+import { baseName } from '../../source/source-file.ts'
+import type { Phrase } from './banner.ts'
+
+const briefTexts: { readonly [K in VerdictAssumption['kind']]?: string } = {
+  'ordinary-role': 'that nobody logs in as cassandra',
+}
+
+/** Returns `extent`, a sentence without its end, with the assumptions. Empty if there is neither. */
+export function phraseAssumptions(
+  assumptions: readonly VerdictAssumption[],
+  extent: readonly Phrase[] = [],
+): readonly Phrase[] {
+  const listed = assumptions.flatMap(({ kind, text }, index): readonly Phrase[] => {
+    const start = extent.length > 0 ? ', assuming ' : 'Assuming '
+    const separator = index === assumptions.length - 1 ? ' and ' : ', '
+    return [
+      { text: index === 0 ? start : separator },
+      { text: briefTexts[kind] ?? text, style: 'assumed', subject: kind },
+    ]
+  })
+  return extent.length + listed.length > 0 ? [...extent, ...listed, { text: '.' }] : []
+}
+
+/** Names the saved output and the assumed nodes. `namesNodes` is set if another sentence says that those are assumed. */
+export function listSourceSentences(
+  { cluster, savedState }: Scenario,
+  namesNodes: boolean,
+): readonly (readonly Phrase[])[] {
+  const files = unique((savedState?.files ?? []).map(path => nameSavedFile(baseName(path))))
+  const saved: readonly Phrase[] = [
+    { text: 'Based on ' },
+    { text: formatList(files, 2), style: 'assumed', subject: 'state' },
+    { text: ', which may be out of date.' },
+  ]
+  return [
+    ...(cluster.hasAssumedNodes && !namesNodes ? [phraseAssumedNodes(cluster)] : []),
+    ...(savedState ? [saved] : []),
+    ...(isSketch(cluster) ? [[{ text: 'This is a sketch.' }]] : []),
+  ]
+}
+
+function phraseAssumedNodes(cluster: Cluster): readonly Phrase[] {
+  const sites = cluster.datacenters.filter(({ nodes }) => nodes.some(({ isAssumed }) => isAssumed))
+  const [first] = sites
+  if (!first) return [{ text: countAssumedNodes(cluster)! }]
+
+  const areAll = sites.every(({ nodes }) => nodes.every(({ isAssumed }) => isAssumed))
+  const text = sites.length < cluster.datacenters.length ? msg`nodes of ${sites}` : 'nodes'
+  return [
+    { text: areAll ? 'The ' : 'Some ' },
+    { text, style: 'assumed', subject: 'nodes', datacenter: first.name },
+    { text: ' are assumed.' },
+  ]
+}
+
+export interface TriedFactors {
+  /** Such as `RF 3 in zurich`. */
+  readonly assumptions: readonly VerdictAssumption[]
+  /** Such as `Your schema has RF 2.` */
+  readonly sentences: readonly string[]
+}
+
+/** Compares the replication in a trial with that in the files, so that its verdict is not taken for the real one. */
+export function describeTriedFactors(original: Cluster, { cluster, substitute }: Scenario): TriedFactors {
+  // Files with neither nodes nor an RF have no scenario to compare with.
+  if (completeCluster(getRunningCluster(original)).nodes.length === 0) return { assumptions: [], sentences: [] }
+
+  const real = buildScenario(original)
+  const before = new Map(real.cluster.keyspaces.map(keyspace => [keyspace.name, keyspace]))
+  const changes = cluster.keyspaces.flatMap(keyspace => {
+    const old = before.get(keyspace.name)
+    // The verdict has an assumption of its own for a replication that no file states.
+    const [from, to] = [
+      old && !real.assumedKeyspaces.has(old.name) && getRingReplication(old),
+      getRingReplication(keyspace),
+    ]
+    if (!from || !to || formatReplication(from) === formatReplication(to)) return []
+    return { name: keyspace.name, source: nameSource(old!), ...compareFactors(cluster, from, to) }
+  })
+
+  const groups = [...groupBy(changes, ({ tried, real, source }) => [tried, real, source].join()).values()]
+  const hasOthers = cluster.keyspaces.filter(({ isSystem }) => !isSystem).length > changes.length || groups.length > 1
+  const nameOwners = (group: readonly { readonly name: string }[]): string | false =>
+    msg` for ${group.map(({ name }) => name)}`
+  return {
+    assumptions: substitute
+      ? []
+      : groups.map(group => ({ kind: 'replication', text: msg`${group[0]!.tried}${hasOthers && nameOwners(group)}` })),
+    sentences: isSketch(original)
+      ? []
+      : groups.map(group => msg`${group[0]!.source} has ${group[0]!.real}${groups.length > 1 && nameOwners(group)}.`),
+  }
+}
+
+function nameSource({ stated, isObserved }: Keyspace): string {
+  if (isObserved) return 'Your cluster'
+  return stated ? 'foretell.yaml' : 'Your schema'
+}
+
+/** Leaves out the datacenters whose RF stays, if only one differs. */
+function compareFactors(
+  { datacenters }: Cluster,
+  from: RingReplication,
+  to: RingReplication,
+): { readonly tried: string; readonly real: string } {
+  const whole = { tried: formatReplication(to), real: formatReplication(from) }
+  if (from.kind === 'simple' || to.kind === 'simple') return whole
+
+  const names = unique([...from.rfByDatacenter.keys(), ...to.rfByDatacenter.keys()])
+  const [site, ...others] = names.filter(name => getDatacenterRf(from, name) !== getDatacenterRf(to, name))
+  if (site === undefined || others.length > 0) return whole
+  const place = datacenters.length > 1 ? ` in ${site}` : ''
+  return { tried: `RF ${getDatacenterRf(to, site)}${place}`, real: `RF ${getDatacenterRf(from, site)}` }
+}

@@ -1,0 +1,126 @@
+/** Arranges the parts of a cluster's verdict for the panel. It may shorten names, but leaves out no part. */
+
+import { unique } from '../../collections/lists.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { canWork, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
+import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
+import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
+import { nameKeyspaces } from '../../simulation/wording/request-names.ts'
+import type { ReportStatus, SimulationSummaryLine } from '../../simulation/wording/summary-lines.ts'
+import { listVerdictAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
+import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
+import type { VerdictText } from '../../simulation/wording/verdict-text.ts'
+import type { FailureTextReportData } from '../failure-report.ts'
+import type { Banner, Phrase } from './banner.ts'
+import { chooseHeadline, listSituationForms, toTargetUnit } from './banner-names.ts'
+import { type BriefResult, describeBriefResult } from './banner-result.ts'
+import { describeTriedFactors, listSourceSentences, phraseAssumptions } from './banner-sources.ts'
+import type { WhatIfScorecard } from './scorecard-answer.ts'
+import type { ServiceAnswer } from './service-answers.ts'
+
+/** The fields of the panel's answer that the banner is made of. */
+interface BannerParts extends VerdictText {
+  readonly status: ReportStatus
+  readonly services: readonly ServiceAnswer[]
+  readonly lines: readonly Pick<SimulationSummaryLine, 'status' | 'says'>[]
+  readonly caveat?: BannerParts['lines'][number]
+  readonly scorecard?: WhatIfScorecard
+}
+
+type Sentence = readonly Phrase[] | string | false | undefined
+
+/** `original` is the cluster in the files, if `page` is about a trial. */
+export function buildClusterBanner(page: FailureTextReportData, answer: BannerParts, original?: Cluster): Banner {
+  const { subject, assessment, failure, targets } = page
+  const outlook = targets.length === 0 ? answer.scorecard?.outlook : undefined
+  // With nothing taken down and nothing wrong, the news is what a single failure would do.
+  const forecast = assessment.result === 'ok' ? outlook?.forecast : undefined
+  const result = describeBriefResult(page)
+
+  const tried = original && describeTriedFactors(original, subject.scenario)
+  const assumptions = [
+    // The terminal's `that consistency level` would refer to a headline with the level.
+    ...(forecast?.assumptions ?? listVerdictAssumptions(subject, [assessment], { failure })),
+    ...(tried?.assumptions ?? []),
+  ]
+  const namesNodes =
+    assumptions.some(({ kind }) => kind === 'nodes') || !!result.question?.some(({ subject }) => subject === 'nodes')
+
+  const sentences: readonly Sentence[] = [
+    ...(forecast?.details ?? result.details ?? []),
+    result.question,
+    answer.doubt && describeDoubt(page, answer.doubt),
+    ...answer.conditions.map(({ kind, text }) => !(kind === 'switch' && result.statesSwitch && !forecast) && text),
+    phraseAssumptions(assumptions, result.extent),
+    ...(tried?.sentences ?? []),
+    answer.reason,
+    describeOtherFailures(page, answer),
+    ...unique([answer.caveat?.says, ...(outlook?.warnings ?? [])]),
+    !forecast && outlook?.weakestPoint,
+    ...(result.asides ?? []),
+    countFurtherLines(answer),
+    ...listSourceSentences(subject.scenario, namesNodes),
+  ]
+  return {
+    status: forecast?.status ?? answer.status,
+    headline: forecast?.headline ?? buildHeadline(page, result),
+    sentences: sentences.flatMap(sentence => {
+      if (!sentence || sentence.length === 0) return []
+      return [typeof sentence === 'string' ? [{ text: sentence }] : sentence]
+    }),
+  }
+}
+
+function buildHeadline({ subject, targets }: FailureTextReportData, { clauses, place }: BriefResult): string {
+  const { cluster, savedState } = subject.scenario
+  const dead = (savedState?.down ?? []).map(({ name }) => `node:${name}`).filter(target => !targets.includes(target))
+  const listForms = (down: readonly string[], also = false): readonly string[] =>
+    listSituationForms(cluster, down.map(toTargetUnit), place, also)
+
+  let situations: readonly string[] = ['With all nodes up']
+  if (targets.length > 0) situations = listForms(targets, dead.length > 0)
+  else if (dead.length > 0) situations = listForms(dead).map(situation => `${situation} now`)
+
+  // The map shows what is down, so those names give way first.
+  return chooseHeadline(clauses.flatMap(clause => situations.map(situation => `${situation}, ${clause}`)))
+}
+
+/** The help of the first doubt is a next step, so the remarks have it. */
+function describeDoubt({ assessment }: FailureTextReportData, whole: string): string {
+  const [first] = describeDoubts(assessment.doubts)
+  return first ? formatDoubt({ ...first, help: '' }) : whole
+}
+
+/** Names the services that fail, and the failing requests that the headline is not about. */
+function describeOtherFailures({ assessment }: FailureTextReportData, { services }: BannerParts): string {
+  const stated = selectWorstResults(assessment)
+  const others = assessment.results.filter(
+    request =>
+      request.result === 'fails' && countsForVerdict(request) && !stated.includes(request) && !canWork(assessment),
+  )
+  const stranded = stated.some(losesOnlyOwnSite)
+    ? []
+    : unique(others.filter(losesOnlyOwnSite).map(({ client }) => client))
+  const requests = others.filter(request => !losesOnlyOwnSite(request) && request.source !== 'login')
+  const elsewhere = requests.filter(({ keyspace }) => !stated.some(request => request.keyspace === keyspace))
+
+  const parts = [
+    elsewhere.length > 0 && nameKeyspaces(elsewhere),
+    elsewhere.length < requests.length && 'other requests',
+    others.some(({ source }) => source === 'login') && `${stated[0]?.source === 'login' ? 'other ' : ''}logins`,
+    stranded.length > 0 && msg`clients in ${stranded}`,
+  ].filter(part => part !== false)
+  const names = services.flatMap(({ name, isClient }) => (isClient ? name : []))
+  return joinSentences(
+    parts.length > 0 && `Also failing: ${parts.join(', ')}.`,
+    names.length > 0 && `This affects ${formatList(names)}.`,
+  )
+}
+
+/** The next steps may be out of view. Failures are named, so only the other bad news is counted. */
+function countFurtherLines({ lines }: BannerParts): string | false {
+  const count = lines.filter(({ status }) => status === 'WARN' || status === 'UNKNOWN').length
+  return count > 0 && msg`${count} more [warning is|warnings are] below.`
+}

@@ -1,0 +1,121 @@
+/** What the panel's verdict says while nothing is taken down: the weakest point, or what the cluster survives. */
+
+import { unique } from '../../collections/lists.ts'
+import { msg } from '../../format/message-template.ts'
+import { capitalize, formatAlternatives } from '../../format/text-format.ts'
+import type { Scenario } from '../../simulation/scenario/scenario.ts'
+import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts'
+import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
+import { findWeakestRow, type Scorecard, type ScorecardRow } from '../../simulation/verdict/scorecard.ts'
+import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
+import {
+  formatScorecardLine,
+  listScorecardDoubts,
+  type ScorecardText,
+} from '../../simulation/wording/scorecard-messages.ts'
+import type { VerdictAssumption } from '../../simulation/wording/verdict-assumptions.ts'
+import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
+import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
+import type { Banner } from './banner.ts'
+import { chooseHeadline, listDatacenterForms, listKeyspaceForms, listSituationForms, nameUnit } from './banner-names.ts'
+
+export interface Outlook {
+  /** Takes the place of the verdict if all requests work now. Not set if there is no single failure to simulate. */
+  readonly forecast?: Forecast & { readonly assumptions: readonly VerdictAssumption[] }
+  /** A sentence for a verdict that has no room for the forecast. */
+  readonly weakestPoint?: string
+  readonly warnings: readonly string[]
+}
+
+interface Forecast extends Pick<Banner, 'status' | 'headline'> {
+  readonly details: readonly string[]
+}
+
+export function describeOutlook(subject: AssessedCluster, scorecard: Scorecard, text: ScorecardText): Outlook {
+  const { assumptions, weakestPoint, warning, caveat } = text
+  const hasForecast = scorecard.current.result === 'ok' && scorecard.rows.length > 0
+  return {
+    ...(hasForecast && { forecast: { ...describeForecast(subject.scenario, scorecard, text), assumptions } }),
+    ...(weakestPoint && { weakestPoint: `Weakest point: ${weakestPoint}.` }),
+    warnings: [warning, caveat].flatMap(sentence => sentence || []),
+  }
+}
+
+function describeForecast(scenario: Scenario, scorecard: Scorecard, text: ScorecardText): Forecast {
+  const weakest = findWeakestRow(scorecard)
+  if (weakest) return describeRisk(scenario, weakest, text)
+
+  const { rows } = scorecard
+  const unknown = rows.filter(({ result }) => result === 'unknown')
+  if (unknown.length > 0) {
+    const [doubt] = describeDoubts(listScorecardDoubts(scorecard))
+    const line = text.lines.find(({ kinds }) => kinds?.includes(unknown[0]!.kind))!
+    const losses = [`a ${nameKinds(unknown)}`, `a ${unknown[0]!.kind}`]
+    return {
+      status: 'UNKNOWN',
+      headline: buildHeadline(
+        scenario,
+        losses.map(loss => `losing ${loss} may break requests`),
+      ),
+      details: [doubt ? formatDoubt({ ...doubt, help: '' }) : `${formatScorecardLine(line)}.`],
+    }
+  }
+
+  const conditions = [
+    rows.some(({ trafficMovesTo }) => trafficMovesTo) && 'traffic moves',
+    rows.some(({ needsSwitch }) => needsSwitch) && 'clients switch',
+  ].filter(condition => condition !== false)
+  const condition = conditions.length > 0 && `, if ${conditions.join(' and ')}`
+  const losses = [`losing a ${nameKinds(rows)}`, 'each failure below']
+  return {
+    status: rows.some(({ trafficMovesTo }) => trafficMovesTo) ? 'WARN' : 'OK',
+    headline: buildHeadline(
+      scenario,
+      losses.map(loss => msg`requests survive ${loss}${condition}`),
+    ),
+    details: rows.some(({ needsDriver }) => needsDriver)
+      ? ['A driver fails over, so its application must outlive its site.']
+      : [],
+  }
+}
+
+const nameKinds = (rows: readonly ScorecardRow[]): string => formatAlternatives(rows.map(({ kind }) => kind))
+
+function describeRisk(scenario: Scenario, { kind, unit, assessment }: ScorecardRow, text: ScorecardText): Forecast {
+  const { cluster } = scenario
+  const status = 'AT RISK'
+  if (!unit || assessment.result !== 'fails') {
+    const headline = buildHeadline(scenario, [`losing a certain ${kind} would break requests`])
+    return { status, headline, details: [`The tokens decide which ${kind} that is.`] }
+  }
+
+  const results = selectWorstResults(assessment)
+  const keyspaces = listKeyspaceForms(results)
+  const { lowFactor } = describeWeakestPoint(scenario, unit, assessment)
+  if (lowFactor && kind === 'node') {
+    const place = lowFactor.datacenter !== null && cluster.datacenters.length > 1 && ` in ${lowFactor.datacenter}`
+    const clauses = keyspaces.map(names => msg`RF ${lowFactor.rf}${place} leaves ${names} no node to spare`)
+    return { status, headline: buildHeadline(scenario, clauses), details: [] }
+  }
+
+  const clients = unique(results.map(({ client }) => client))
+  const places =
+    clients.length < cluster.datacenters.length ? listDatacenterForms(clients).map(sites => ` in ${sites}`) : ['']
+  const victims = results[0]!.source === 'login' ? ['logins'] : keyspaces
+  const effects =
+    kind === 'datacenter' && losesOnlyOwnSite(results[0]!)
+      ? ['stop its clients']
+      : victims.flatMap(names => places.map(place => `break ${names}${place}`))
+  const losses = [nameUnit(cluster, unit, clients.length === 1 ? clients[0] : undefined), `one ${kind}`]
+  const clauses = effects.flatMap(effect => losses.map(loss => `losing ${loss} would ${effect}`))
+  return { status, headline: buildHeadline(scenario, clauses), details: [`Weakest point: ${text.weakestPoint}.`] }
+}
+
+/** The failures of a scorecard add to the nodes that saved output shows as down, so those come first. */
+function buildHeadline({ cluster, savedState }: Scenario, clauses: readonly string[]): string {
+  const down = (savedState?.down ?? []).map(({ name }) => ({ kind: 'node', name }) as const)
+  if (down.length === 0) return chooseHeadline(clauses.map(capitalize))
+
+  const situations = listSituationForms(cluster, down)
+  return chooseHeadline(clauses.flatMap(clause => situations.map(situation => `${situation}, ${clause}`)))
+}

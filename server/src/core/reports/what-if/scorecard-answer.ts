@@ -1,0 +1,135 @@
+/** The scorecard of the what-if panel: a button for each kind of failure, and the verdict while nothing is down. */
+
+import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
+import { LruCache } from '../../cache/lru-cache.ts'
+import { memoize } from '../../cache/memoize.ts'
+import { unique } from '../../collections/lists.ts'
+import type { Task } from '../../control-flow/task.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import type { Verdict } from '../../simulation/assessment/assess-request.ts'
+import { type AssessedCluster, canWork, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
+import {
+  computeScorecard,
+  findWeakestRow,
+  type Scorecard,
+  type ScorecardRow,
+} from '../../simulation/verdict/scorecard.ts'
+import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
+import { getVerdictStatus, nameTrafficTargets, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
+import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
+import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
+import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { formatStep, type ReportStep } from '../document.ts'
+import { describeOutlook, type Outlook } from './outlook.ts'
+import type { WhatIfQuestion } from './what-if-question.ts'
+
+export interface WhatIfScorecard {
+  /** The size of the cluster, and the assumptions. */
+  readonly summary: string
+  /** One for each kind of failure that the cluster has. */
+  readonly rows: readonly WhatIfScorecardRow[]
+  readonly notes: readonly string[]
+  /** The keyspaces that a row breaks, starting with that of the weakest point. */
+  readonly weakKeyspaces: readonly string[]
+  /** Set if all requests work now, and a single failure would break those from these datacenters. */
+  readonly weakest?: { readonly keyspace: string; readonly datacenters: readonly string[] }
+  /** What the banner takes from the scorecard while nothing is taken down. */
+  readonly outlook: Outlook
+}
+
+export interface WhatIfScorecardRow {
+  readonly kind: FailureKind
+  readonly result: Verdict
+  readonly status: ReportStatus
+  /** Kinds with the same effect share a sentence. */
+  readonly says: string
+  /** What limits a result that is no failure, such as `if its clients switch` and `if clients switch`. */
+  readonly condition?: { readonly long: string; readonly short: string }
+  /** The failure that decides the row. Empty if there is none to play, as in an assumed network. */
+  readonly target: string
+}
+
+interface CachedScorecard {
+  readonly computed: Scorecard
+  readonly scorecard: WhatIfScorecard
+}
+
+const getRecent = memoize((_: Snapshot) => new LruCache<string, CachedScorecard>(4))
+
+/** The scorecard does not depend on what is down, so clicks share it. A canceled task stores nothing. */
+export function* getScorecard(
+  snapshot: Snapshot,
+  { cluster, replication, values, trial }: WhatIfQuestion,
+  subject: AssessedCluster,
+): Task<CachedScorecard> {
+  const recent = getRecent(snapshot)
+  const key = JSON.stringify([cluster, subject.scenario.cluster.name, replication, values, trial])
+  const cached = recent.get(key)
+  if (cached) return cached
+
+  const computed = yield* computeScorecard(subject)
+  return recent.set(key, { computed, scorecard: buildWhatIfScorecard(subject, computed) })
+}
+
+/** The state without any further failure is left out, because the headline of the answer gives it. */
+export function buildWhatIfScorecard(
+  subject: AssessedCluster,
+  scorecard: Scorecard,
+  steps: readonly ReportStep[] = [],
+): WhatIfScorecard {
+  const text = describeScorecard(subject, scorecard)
+  const { size, assumptions, warning, lines, caveat, weakestPoint, notes } = text
+  const rows = scorecard.rows.map((row): WhatIfScorecardRow => {
+    const condition = describeCondition(row)
+    return {
+      kind: row.kind,
+      result: row.result,
+      status: getVerdictStatus(row),
+      says: formatScorecardLine(lines.find(({ kinds }) => kinds?.includes(row.kind))!),
+      ...(condition && { condition }),
+      target: row.unit ? formatFailureTarget(row.unit) : '',
+    }
+  })
+
+  const broken = scorecard.rows.flatMap(({ assessment }) =>
+    [...selectWorstResults(assessment), ...assessment.results].filter(
+      request => getVerdictStatus(request) === 'FAIL' && countsForVerdict(request),
+    ),
+  )
+  const weakest = scorecard.current.result === 'ok' ? locateWeakestPoint(scorecard) : undefined
+  return {
+    summary: joinSentences(`${size}.`, formatAssumptions(assumptions)),
+    rows,
+    notes: [
+      ...[warning, caveat].flatMap(note => note || []),
+      ...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []),
+      ...steps.map(formatStep),
+      ...notes,
+    ],
+    weakKeyspaces: unique(broken.map(({ keyspace }) => keyspace)),
+    ...(weakest && { weakest }),
+    outlook: describeOutlook(subject, scorecard, text),
+  }
+}
+
+function locateWeakestPoint(scorecard: Scorecard): WhatIfScorecard['weakest'] {
+  const row = findWeakestRow(scorecard)
+  const results = row ? selectWorstResults(row.assessment) : []
+  const [first] = results
+  return first && { keyspace: first.keyspace, datacenters: unique(results.map(({ client }) => client)) }
+}
+
+function describeCondition(row: ScorecardRow): WhatIfScorecardRow['condition'] {
+  const { kind, trafficMovesTo, needsSwitch, needsDriver, failingDefaults = [] } = row
+  const conditions = [
+    trafficMovesTo && [`if its traffic moves to ${nameTrafficTargets(trafficMovesTo)}`, 'if traffic moves'],
+    needsSwitch && [`if ${kind === 'datacenter' ? 'its ' : ''}clients switch`, 'if clients switch'],
+    needsDriver && ['if its application survives', 'if the app survives'],
+    failingDefaults.length > 0 && ['but not at LOCAL_QUORUM', 'not at LOCAL_QUORUM'],
+  ].flatMap(forms => (forms ? [forms] : []))
+  if (!canWork(row) || conditions.length === 0) return undefined
+
+  const join = (index: number): string => conditions.map(forms => forms[index]).join(', ')
+  return { long: join(0), short: join(1) }
+}
