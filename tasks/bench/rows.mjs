@@ -10,7 +10,6 @@ export const rows = {
   changeAmongMany: ['Editing a setting with 1,000 nodes loaded', 'yaml-language-server with one file'],
   hover: ['Hover', 'yaml-language-server'],
   completion: ['Completion', 'yaml-language-server'],
-  memory: ['Memory with one file', 'yaml-language-server'],
   coldStart: ['Cold start on 1,000 nodes with full-size files (CPU time)', 'parsing the files with `yaml`'],
   firstAt5000: ['First pass over 5,000 nodes without comments (CPU time)', '1,000 nodes'],
   changeAt5000: ['Editing a setting with 5,000 nodes loaded', '1,000 nodes'],

@@ -75,6 +75,10 @@ async function timed(work) {
   return { took: performance.now() - start, value }
 }
 
+// The servers of the benchmarks have their own compile cache, which the part `memory` empties.
+export const compileCache = join(cache, 'compile-cache')
+process.env.XDG_CACHE_HOME = compileCache
+
 const ours = [join(root, 'dist/server.cjs'), '--stdio']
 
 async function openStockFile(editor, text) {
@@ -210,6 +214,8 @@ function peerSettings(folder) {
   }
 }
 
+export const ownConversation = (folder = oneFile()) => conversation(ours, folder, {})
+
 export function peerConversation(folder = oneFile()) {
   return conversation([peerServer(), '--stdio'], folder, peerSettings(folder))
 }
@@ -244,7 +250,7 @@ async function conversationsBesidePeer(folder) {
   const [other, own] = [[], []]
   for (let start = 0; start < 7; start++) {
     other.push(await peerConversation(folder))
-    own.push(await conversation(ours, folder, {}))
+    own.push(await ownConversation(folder))
   }
   return [other, own].map(runs =>
     Object.fromEntries(Object.keys(runs[0]).map(name => [name, middle(runs.map(run => run[name]))])),
@@ -261,7 +267,7 @@ async function besidePeer() {
     taken.push({ own, other, hovers: await hoversBesidePeer(folder) })
   }
   const found = { hover: ratioOf(taken.map(({ hovers }) => hovers)) }
-  for (const name of ['initialise', 'open', 'change', 'completion', 'memory'])
+  for (const name of ['initialise', 'open', 'change', 'completion'])
     found[name] = ratioOf(taken.map(({ own, other }) => [own[name], other[name]]))
   const { keystrokes, cold, memory } = await oneLargeWorkspace(many)
   found.changeAmongMany = ratioOf(taken.map(({ other }, i) => [keystrokes[i], other.change]))

@@ -30,6 +30,11 @@ export interface Editor {
   close(): Promise<void>
 }
 
+interface Conversation extends Pick<Usage, 'memory'> {
+  /** The time in milliseconds from a keystroke to its diagnostics. */
+  readonly change: number
+}
+
 /** The exports of tasks/bench/table.mjs. */
 interface BenchTools {
   readonly rounds: number
@@ -43,8 +48,12 @@ interface BenchTools {
   processorOf(argv: readonly string[], times?: number, folder?: string): number
   /** Returns the CPU milliseconds of Foretell's command line in a folder. */
   processorOfCommand(folder: string, argv: readonly string[]): number
-  /** `change` is the time in milliseconds from a keystroke to yaml-language-server's diagnostics. */
-  peerConversation(): Promise<{ readonly change: number }>
+  /** The folder of the compile cache that Foretell's servers use in a benchmark. */
+  readonly compileCache: string
+  /** Starts yaml-language-server, and edits one file. */
+  peerConversation(): Promise<Conversation>
+  /** The same with the server that VS Code starts. */
+  ownConversation(): Promise<Conversation>
 }
 
 /** The tasks locate files relative to themselves, so they must not be bundled. */
