@@ -23,6 +23,7 @@ export function createClientFileAccess(
     }
   }
   /** Returns undefined if the editor failed to list the folder. */
+
   const list = async (folder: string): Promise<readonly string[] | undefined> => {
     const params: ListFilesParams = { folder, include: allFilesGlob, exclude: excludedFoldersGlob }
     try {
@@ -33,7 +34,9 @@ export function createClientFileAccess(
     }
   }
   /** The first file beyond a limit, and each folder without a list. They are listed, and reading them says why. */
+
   const readErrors = new Map<string, string>()
+
   // Each file costs a request to the editor, and often a download.
   const applyLimit = (uris: readonly string[], limit: InputLimit): readonly string[] => {
     for (const uri of uris) readErrors.delete(uri)
@@ -41,6 +44,7 @@ export function createClientFileAccess(
     if (uris.length > limit.max) readErrors.set(uris[limit.max]!, reason)
     return uris.slice(0, limit.max + 1)
   }
+
   return {
     async listFiles(folder, scope = folder) {
       const toPath = (uri: string) => canonicalizeUri(uri).slice(canonicalizeUri(folder).length + 1)
@@ -50,8 +54,10 @@ export function createClientFileAccess(
         readErrors.set(`${scope}/*`, 'the editor could not list its files')
         return [`${scope}/*`]
       }
+
       // The editor does not tell which files Git ignores.
       const uris = listed.filter(uri => shouldReadFile(toPath(uri)) && !isPrivateKeyName(uri))
+
       // Two limits, so that source files cannot push out configuration files.
       const configuration = uris.filter(uri => !isContentCandidate(toPath(uri)))
       const candidates = uris.filter(uri => isContentCandidate(toPath(uri)))
@@ -63,12 +69,14 @@ export function createClientFileAccess(
         ]),
       ]
     },
+
     async readFile(uri, folder) {
       const readError = readErrors.get(uri)
       if (readError !== undefined) return { text: '', readError }
       const contents = await read(uri, false)
       return contents?.readError === undefined || isLikelyConfigPath(uri.slice(folder.length)) ? contents : undefined
     },
+
     async readReferencedFile(uri) {
       // A client cannot tell where the repository ends.
       if (uri.includes('/../')) return { text: '', readError: 'it is outside the workspace' }

@@ -55,23 +55,29 @@ function writeFolder(folder: string, files: readonly NewFile[]): string | undefi
     mkdirSync(path)
     undoSteps.unshift(() => rmdirSync(path))
   }
+
   try {
     const exists = lstatSync(folder, { throwIfNoEntry: false }) !== undefined
     if (exists && !isFolder(folder)) return 'it is not a folder'
+
+    // A run that was killed leaves its staging folder behind, which must not make the folder count as not empty.
     const prefix = exists
       ? join(folder, '.foretell-')
       : join(dirname(folder), `.foretell-${basename(folder).slice(0, 50)}-`)
     removeLeftovers(prefix)
     if (exists && readdirSync(folder).some(name => name !== '.git'))
       return 'it is not empty. Choose a new or empty folder'
+
     const staging = prefix + randomUUID()
     makeFolder(dirname(staging))
     mkdirSync(staging)
     removeOnFailure(staging)
+
     // With all folders made first, a write fails if another run has removed the staging folder.
     for (const { path } of files) mkdirSync(dirname(join(staging, path)), { recursive: true })
     for (const { path, text, isSecret } of files)
       writeFileSync(join(staging, path), text, { flag: 'wx', mode: isSecret ? 0o600 : 0o666 })
+
     if (!exists) renameSync(staging, folder)
     else {
       for (const name of readdirSync(staging).sort()) {

@@ -62,6 +62,7 @@ export function readFilesAtPaths(
     explicitFiles: new Set(),
     outputCandidates: [],
   }
+
   const folders: string[] = []
   for (const requested of paths) {
     const absolute = resolveRealPath(workingFolder, requested)
@@ -77,9 +78,12 @@ export function readFilesAtPaths(
       collected.openErrors.push({ path: requested, reason: describeFileError(error) })
     }
   }
+
+  // A source file may matter only because it queries a table, which is known once the schemas have been read.
   const tables = listSearchedTables([...collected.files.values()])
   for (const folder of tables.size > 0 ? folders : [])
     collectTableUsers(folder, base, exclude, { ...collected, tables })
+
   return { ...collected, files: [...collected.files.values()] }
 }
 

@@ -129,11 +129,15 @@ function* visitFolder(parent: Folder, walk: Walk): Generator<WalkResult> {
 
 function* visitEntry(entry: Entry, folder: Folder, walk: Walk): Generator<WalkResult> {
   const { name, path, isFolder, target, linkError, readError } = entry
+
+  // Git applies .gitignore only to untracked files, so a listed file that is tracked is still read.
   const isListed = isListedInIgnoreFile(entry, folder)
   const tracking = isListed ? walk.getTracking(path) : undefined
   const isGitIgnored = isListed && tracking === undefined
+
   // A private key that stays out of Git is where it belongs.
   if (!isFolder && isPrivateKeyName(name) && (!walk.isInRepository || isGitIgnored)) return
+
   // Linux allows any bytes in a name, but such a file cannot be opened by its decoded name.
   if (name.includes('\ufffd') && getEntryKind(path) === undefined)
     yield { kind: 'unreadable', path, reason: 'its name is not valid UTF-8' }
@@ -147,6 +151,7 @@ function* visitEntry(entry: Entry, folder: Folder, walk: Walk): Generator<WalkRe
   else if (target === undefined) yield* visitFolder({ ...folder, path, isIgnored: tracking === 'parent' }, walk)
   else {
     const linkParents = [...folder.linkParents, realpathSync.native(folder.path)]
+    // A link to a folder that the walk is already inside, such as `db1/all -> ..`, would never end.
     const isLoop = linkParents.some(linkParent => isBelow(linkParent, target))
     if (!isLoop) yield* visitFolder({ ...folder, path, linkParents, isIgnored: false }, walk)
   }

@@ -56,6 +56,7 @@ function createRevision(
     links: new Map(linkTexts.map(({ path, text }) => [path, text])),
     workspace: relativePath(root, resolveWorkspaceRoot(folder, '.')),
   })
+
   // Without `core.symlinks`, git checks a link out as a stub: a plain file that holds the path of the target.
   const stubs = linkTexts.filter(file => isOnDisk(root, file)).map(({ path }) => path)
   const unreachable: { readonly stub: string; readonly realPath: string }[] = []
@@ -65,6 +66,8 @@ function createRevision(
     else if (isLikelyConfigPath(path)) unreachable.push({ stub, realPath })
   }
   for (const path of stubs) objects.set(path, linkObjects.get(path)!)
+
+  // The user may have edited the target behind a stub, and the working tree cannot show that under the link's name.
   const targets = readObjects(
     objects,
     unreachable.map(({ realPath }) => realPath),
@@ -72,6 +75,7 @@ function createRevision(
   const editedStubs = unique(
     targets.flatMap((target, i) => (target.ok && isOnDisk(root, target.value) ? [] : unreachable[i]!.stub)),
   )
+
   const addLink = (file: SourceFile): SourceFile => {
     const link = linkedFiles.get(file.path)?.link
     return link && !stubs.includes(file.path) ? { ...file, link } : file

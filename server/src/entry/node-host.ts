@@ -40,6 +40,7 @@ export type ProcessIo = Pick<
 export function createNodeJsCliHost(folder: string, io: ProcessIo): CliHost {
   const workingFolder = resolveRealPath(folder)
   const resolveArgument = (path: string): string => resolveRealPath(workingFolder, path)
+
   return {
     ...io,
     openComparison: (base, path) => openComparison(workingFolder, base, path, io),

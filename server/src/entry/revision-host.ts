@@ -46,6 +46,7 @@ function* loadRevision(name: string, folder: string): Task<Result<RevisionConten
   const opened = openGitRevision(folder, name)
   if (!opened.ok) return opened
   const revision = opened.value
+
   const folderInRepository = relativePath(revision.root, folder)
   const findIgnoredPart = createIgnoreMatcher(revision.root)
   const paths = [...revision.objects.keys()].filter(
@@ -54,12 +55,14 @@ function* loadRevision(name: string, folder: string): Task<Result<RevisionConten
       shouldReadFile(path) &&
       !isSkippedByWalk(revision.root, path, findIgnoredPart),
   )
+
   const configurations: FileResult[] = []
   const configurationPaths = paths.filter(path => !isContentCandidate(path))
   for (let start = 0; start < configurationPaths.length; start += configurationsPerBatch) {
     yield 'Reading the configuration files'
     configurations.push(...revision.read(configurationPaths.slice(start, start + configurationsPerBatch)))
   }
+
   const texts = [
     ...configurations.filter(result => result.ok || mayMatter(revision, result.error.path)),
     ...revision.unavailable
@@ -75,16 +78,21 @@ function* loadRevision(name: string, folder: string): Task<Result<RevisionConten
         ]),
     ...(yield* readContentCandidates(revision, paths.filter(isContentCandidate), file => !isIrrelevantFile(file))),
   ]
+
   yield 'Reading the ignored files'
   const ignored = readIgnoredFiles(folder, revision, findIgnoredPart)
   const files = [...texts.flatMap(result => (result.ok ? [result.value] : [])), ...ignored.values()]
+
+  // A file that another one names, such as an `env_file`, counts whatever its own name is.
   const named = collectNamedFiles(files, path =>
     isInFolder(path, folderInRepository) ? readNamedFile(path, revision, findIgnoredPart) : undefined,
   )
+
   const tables = listSearchedTables(files)
   const read = new Set(texts.map(result => (result.ok ? result.value : result.error).path))
   const unread = tables.size > 0 ? paths.filter(path => isSchemaCandidate(path) && !read.has(path)) : []
   const users = yield* readContentCandidates(revision, unread, file => isTableUser(file, tables))
+
   const stubs = revision.editedStubs
     .filter(path => isInFolder(path, folderInRepository))
     .map(path => err({ path, reason: editedStubReason }))
@@ -170,10 +178,13 @@ export function createGitComparisonHosts(
   const loaded = runToCompletion(loadRevision(name, folder))
   if (!loaded.ok) return loaded
   const { revision, texts, ignored } = loaded.value
+
   const toRepositoryPath = (path: string) => relativePath(revision.root, resolve(folder, path))
   const missing = [...texts].flatMap(([path, result]) =>
     result.ok ? [] : [{ path: relativePath(folder, join(revision.root, path)), reason: result.error.reason }],
   )
+
+  // Files that were not loaded in advance, such as a baseline, are read from Git when they are asked for.
   const readAtRevision = (path: string): FileResult => {
     const result = texts.get(path)
     if (result) return result
@@ -181,6 +192,8 @@ export function createGitComparisonHosts(
     if (file) return ok(file)
     return revision.objects.has(path) ? revision.read([path])[0]! : err({ path, reason: fileNotFoundError })
   }
+
+  // The base has its own workspace: foretell.yaml may have been added or moved since.
   const findConfigFolder = (path: string) => {
     for (
       let current = toRepositoryPath(path);
@@ -192,6 +205,7 @@ export function createGitComparisonHosts(
       if (current === '') return undefined
     }
   }
+
   const before: CliHost = {
     ...currentHost,
     readPaths: (root, _, exclude) => {
@@ -222,6 +236,7 @@ export function createGitComparisonHosts(
         : { root: relativePath(folder, configFolder), name: 'foretell.yaml' }
     },
   }
+
   return ok({ before, after: hideMissingFiles(currentHost, folder, missing), missing })
 }
 

@@ -33,10 +33,12 @@ function createSandboxedHost(root: string, streams: Pick<CliHost, 'write' | 'wri
     startLanguageServer: async () => undefined,
     startMcpServer: async () => undefined,
   })
+
   const validatePath = (base: string, path: string): FileAccessError | undefined => {
     const reason = validateInsideFolder(root, resolveRealPath(root, base, path))
     return reason === undefined ? undefined : { path, reason }
   }
+
   return {
     ...host,
     readPaths(base, paths, exclude) {
