@@ -6,11 +6,12 @@ import { rulePagesFolder } from '../../server/src/core/help/documentation-url.ts
 import { getForetellSchema } from '../../server/src/core/help/foretell-schema.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { readSource } from '../../test/support/source-files.ts'
-import { renderFeaturesPage } from '../../test/unit/lsp/protocol/features-page.ts'
+import { renderFeatureList } from '../../test/unit/lsp/protocol/feature-list.ts'
+import { fillSection } from './fill-section.ts'
 import { generateChangesPage } from './generated-changes.ts'
 import { generateRulePages } from './generated-rule-pages.ts'
 import { generateVersionFiles } from './generated-versions.ts'
-import { generateSourcesPage } from './sources-page.ts'
+import { generateSourcesTable } from './sources-table.ts'
 
 /** Folders that contain only generated files, so that any other file in them is stale. */
 export const generatedFolders: readonly string[] = [rulePagesFolder]
@@ -25,8 +26,11 @@ export const generateFiles = (): ReadonlyMap<string, string> =>
 /** All but the pages of the rules, which take long because they run every example. */
 export function generateSingleFiles(): ReadonlyMap<string, string> {
   const files = new Map([
-    ['docs/features.md', renderFeaturesPage()],
-    ['docs/sources.md', generateSourcesPage()],
+    ['docs/editors.md', fillSection(readSource('docs/editors.md'), 'features', `\n\n${renderFeatureList()}\n\n`)],
+    [
+      'docs/verification.md',
+      fillSection(readSource('docs/verification.md'), 'sources', `\n\n${generateSourcesTable()}\n\n`),
+    ],
     ['docs/changes.md', generateChangesPage()],
     ['docs/foretell.schema.json', `${JSON.stringify(getForetellSchema(), undefined, 2)}\n`],
     ...generateVersionFiles(),

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { repositoryRoot } from '../../test/support/source-files.ts'
+import { fillSection } from './fill-section.ts'
 
 interface ListedVersion {
   readonly series: string
@@ -94,8 +95,5 @@ function generateManifest(): string {
 /** Returns a page with the text between `<!-- releases -->` and `<!-- /releases -->` replaced by the version list. */
 function insertVersionList(path: string): string {
   const versionList = listedVersions.map(({ series }) => series).join(', ')
-  return readFileSync(join(repositoryRoot, path), 'utf8').replaceAll(
-    /(<!-- releases -->).*?(<!-- \/releases -->)/g,
-    `$1${versionList}$2`,
-  )
+  return fillSection(readFileSync(join(repositoryRoot, path), 'utf8'), 'releases', versionList)
 }

@@ -1,8 +1,8 @@
-/** Checks every feature listed in docs/features.md against a running language server. */
+/** Checks every feature listed in docs/editors.md against a running language server. */
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createFilesOfEveryFormat, fullCapabilities } from './protocol/every-format.ts'
-import { probes, unsupportedFeatures } from './protocol/features-page.ts'
+import { probes, unsupportedFeatures } from './protocol/feature-list.ts'
 
 let server: LspSession
 beforeAll(async () => {

@@ -2,7 +2,7 @@
  * Fills in what the files do not say about the clients of a cluster, for an answer or for a strict result.
  *
  * People read an answer, so it tries each client wherever it may be. Programs act on the gate and on assertions, so
- * those are strict, and gain none of these assumptions. docs/requests.md has the table of the differences.
+ * those are strict, and gain none of these assumptions. docs/gate.md has the table of the differences.
  */
 
 import { memoize } from '../../cache/memoize.ts'
