@@ -83,9 +83,9 @@ export const bundles = {
     format: 'iife',
     plugins: [coreFrom(coreVariable)],
   },
-  panel: { entry: 'client/panel/what-if.ts', outfile: 'dist/panel/what-if.js', ...browser, format: 'iife' },
+  panel: { entry: 'client/panel/what-if.tsx', outfile: 'dist/panel/what-if.js', ...browser, format: 'iife' },
   'panel-style': { entry: 'client/panel/what-if.css', outfile: 'dist/panel/what-if.css', ...browser },
-  plan: { entry: 'client/plan/plan.ts', outfile: 'dist/panel/plan.js', ...browser, format: 'iife' },
+  plan: { entry: 'client/plan/plan.tsx', outfile: 'dist/panel/plan.js', ...browser, format: 'iife' },
   'plan-style': { entry: 'client/plan/plan.css', outfile: 'dist/panel/plan.css', ...browser },
   'web-client': {
     entry: 'client/src/browser.ts',

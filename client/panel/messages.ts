@@ -40,13 +40,17 @@ export interface SavedWhatIfPage extends Required<MessageToWhatIfPage> {
 
 /** A message from the page to the host. */
 export type MessageFromWhatIfPage =
-  | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' | 'keep' | 'discard' | 'plan' }
+  | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' | 'keep' | 'discard' }
   | { readonly kind: 'paste' | 'open-sketch' | 'edit-sketch' | 'write-sketch' }
   | ({ readonly kind: 'lose' } & WhatIfQuestion)
   | ({ readonly kind: 'state' } & Pick<StateRequest, 'subject' | 'keyspace'>)
   | { readonly kind: 'break'; readonly request: SmallestFailureParams }
   /** `index` is a position in the `statements` of the answer. */
   | { readonly kind: 'open'; readonly index: number }
+  /** `index` is a position in the `brokenTunnels` of the map. */
+  | { readonly kind: 'open-tunnel'; readonly index: number }
+  /** Without the id of a remedy, it opens the plan of the trial. */
+  | { readonly kind: 'plan'; readonly remedy?: string }
   | { readonly kind: 'replace'; readonly node: string }
 
 export interface WhatIfHost {

@@ -1,4 +1,5 @@
-/** Chooses the result that the picture shows: one keyspace, one consistency level and one client datacenter. */
+/** Chooses the result that the page shows: one keyspace, one consistency level and one client datacenter. */
+
 import type { KeyspaceAnswer, LevelRow, ResultCell } from '../../server/src/core/reports/what-if/keyspace-answers.ts'
 import type { WhatIfAnswer } from '../../server/src/core/reports/what-if/what-if-answer.ts'
 
@@ -7,46 +8,50 @@ export interface ResultChoice {
   readonly keyspace: string
   readonly row?: string
   readonly client?: string
-  /** The failure during which it was selected. */
-  readonly lose: readonly string[]
-  /** It is for the current failure, even if a trial has renamed its nodes. */
-  readonly isPinned?: boolean
 }
 
 export interface SelectedResult {
+  readonly name: string
+  /** Keyspaces may share an answer, but here `names` has only the selected one. */
   readonly keyspace: KeyspaceAnswer
   readonly row: LevelRow
   readonly cell: ResultCell
-  readonly isRowChosen: boolean
 }
 
-const severities = { fails: 2, unknown: 1, ok: 0 }
-
-/**
- * The user's choice stays, unless another failure has broken something else. The answer lists that first. While nothing
- * is broken, the default is the keyspace of the weakest point.
- */
+/** Without a choice, it takes the keyspace that decides the verdict or, while nothing fails, the weakest one. */
 export function selectResult(
-  { keyspaces, lose, scorecard }: Pick<WhatIfAnswer, 'keyspaces' | 'lose' | 'scorecard'>,
+  { keyspaces, lose, result, scorecard }: Pick<WhatIfAnswer, 'keyspaces' | 'lose' | 'result' | 'scorecard'>,
   choice: ResultChoice | undefined,
 ): SelectedResult | undefined {
-  const weakest = keyspaces.find(({ names }) => names.some(name => name === scorecard?.weakKeyspaces[0]))
-  const first = (keyspaces[0]?.result !== 'fails' && weakest) || keyspaces[0]
-  if (!first) return undefined
-  const isCurrent = choice?.isPinned || String(choice?.lose) === String(lose)
-  const getSeverity = ({ result = 'ok' }: KeyspaceAnswer) => severities[result]
-  const chosen = keyspaces.find(({ names }) => choice && names.includes(choice.keyspace))
-  const keyspace = chosen && (isCurrent || getSeverity(chosen) >= getSeverity(first)) ? chosen : first
-  const keepsRow = keyspace === chosen && (isCurrent || getSeverity(keyspace) === 0)
-  const chosenRow = keyspace.rows.find(({ label }) => keepsRow && label === choice!.row)
-  const row = chosenRow ?? findDefaultRow(keyspace)
-  const chosenCell = row.cells.find(({ client }) => keepsRow && isCurrent && client === choice!.client)
-  return {
-    keyspace,
-    row,
-    cell: chosenCell ?? row.cells.toSorted(compareCells)[0]!,
-    isRowChosen: chosenRow !== undefined,
-  }
+  const weakest = lose.length === 0 && result !== 'fails' ? scorecard?.weakKeyspaces[0] : undefined
+  const find = (name: string | undefined): KeyspaceAnswer | undefined =>
+    keyspaces.find(({ names }) => names.some(other => other === name))
+  const name = [choice?.keyspace, weakest, keyspaces[0]?.names[0]].find(find)
+  if (name === undefined) return undefined
+
+  const keyspace = { ...find(name)!, names: [name] }
+  const row = keyspace.rows.find(({ label }) => label === choice?.row) ?? findDefaultRow(keyspace)
+  const cell = row.cells.find(({ client }) => client === choice?.client) ?? row.cells.toSorted(compareCells)[0]!
+  return { name, keyspace, row, cell }
+}
+
+/**
+ * Returns the result whose replicas a datacenter's card shows. It is at a level that the verdict is about, whichever is
+ * selected in the table of levels.
+ */
+export function findSiteCell(keyspace: KeyspaceAnswer, site: string): ResultCell | undefined {
+  const findCell = ({ cells }: LevelRow): ResultCell | undefined => cells.find(({ client }) => client === site)
+  const expected = keyspace.rows.flatMap(row => findCell(row) ?? []).filter(({ isExpected }) => isExpected)
+  return expected.toSorted(compareCells)[0] ?? findCell(findDefaultRow(keyspace))
+}
+
+/** If the verdict is unknown for a reason that no keyspace shows, such as a broken route, nothing gets a tick. */
+export function followVerdict<S extends string>(
+  answer: WhatIfAnswer | undefined,
+  sign: S | undefined,
+): S | 'UNKNOWN' | undefined {
+  const isInDoubt = answer?.result === 'unknown' && answer.keyspaces.every(({ result }) => result !== 'unknown')
+  return isInDoubt && sign === 'OK' ? 'UNKNOWN' : sign
 }
 
 /** The deciding level comes first. A keyspace without expected requests has none, and shows its quorum. */
@@ -54,6 +59,8 @@ function findDefaultRow({ rows, result, isSystem }: KeyspaceAnswer): LevelRow {
   const quorum = rows.find(({ level }) => level === 'LOCAL_QUORUM' || level === 'QUORUM')
   return (result === undefined && !isSystem && quorum) || rows[0]!
 }
+
+const severities = { fails: 2, unknown: 1, ok: 0 } as const
 
 const countSpare = ({ counts }: ResultCell): number => Math.min(...counts.map(({ alive, needed }) => alive - needed))
 

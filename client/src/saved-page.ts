@@ -21,8 +21,11 @@ export async function saveWhatIfPage(
   const [style, script] = [await readAsset('what-if.css'), await readAsset('what-if.js')]
 
   const today = new Date().toISOString().slice(0, 10)
-  const clusters = maps.filter(({ cluster }) => cluster === now.cluster)
+
   // The page is for others, and a URI shows the folders of this machine.
+  const clusters = maps
+    .filter(({ cluster }) => cluster === now.cluster)
+    .map(map => ({ ...map, brokenTunnels: (map.brokenTunnels ?? []).map(({ uri: _, ...tunnel }) => tunnel) }))
   const statements = now.answer?.statements?.map(({ uri: _, ...statement }) => statement)
   const answer = now.answer && { ...now.answer, ...(statements && { statements }) }
   const saved: SavedWhatIfPage = { clusters, now: { ...now, answer, savedOn: today }, answers: answer ? [answer] : [] }

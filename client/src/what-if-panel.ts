@@ -183,15 +183,13 @@ async function handlePageMessage(
       return
     case 'save':
       return savePage(extensionUri, state)
-    case 'open': {
-      const { uri, line = 1 } = state.answer?.statements?.[message.index] ?? {}
-      const options = { selection: new vscode.Range(line - 1, 0, line - 1, 0), viewColumn: vscode.ViewColumn.One }
-      if (uri) await vscode.window.showTextDocument(vscode.Uri.parse(uri), options)
-      return
-    }
+    case 'open':
+      return openLine(state.answer?.statements?.[message.index])
+    case 'open-tunnel':
+      return openLine(state.shownMap?.brokenTunnels?.[message.index])
     case 'plan':
       return vscode.commands.executeCommand('foretell.openPlan', {
-        ...state.answer?.trialPlan,
+        ...(state.answer?.remedies?.find(({ id }) => id === message.remedy)?.plan ?? state.answer?.trialPlan),
         document: state.selection.document,
         cluster: state.selection.cluster,
       })
@@ -207,6 +205,14 @@ async function handlePageMessage(
       return vscode.commands.executeCommand('foretell.openPlan', plan)
     }
   }
+}
+
+async function openLine(
+  place: { readonly uri?: string | undefined; readonly line: number } | undefined,
+): Promise<void> {
+  if (!place?.uri) return
+  const selection = new vscode.Range(place.line - 1, 0, place.line - 1, 0)
+  await vscode.window.showTextDocument(vscode.Uri.parse(place.uri), { selection, viewColumn: vscode.ViewColumn.One })
 }
 
 async function showSmallestFailure(
@@ -315,7 +321,7 @@ function buildHostMessage(
 function renderPanelHtml(webview: vscode.Webview, extensionUri: vscode.Uri): string {
   const getAssetUri = (name: string) =>
     webview.asWebviewUri(vscode.Uri.joinPath(extensionUri, 'dist/panel', name)).toString()
-  // Inline styles are allowed because they size the bars of the timeline.
+  // Inline styles are allowed because they place the cards, hosts and marks of the map.
   const policy = `default-src 'none'; style-src ${webview.cspSource} 'unsafe-inline'; script-src ${webview.cspSource}`
   return `<!DOCTYPE html>
 <html lang="en">

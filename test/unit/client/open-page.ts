@@ -7,13 +7,13 @@ import { onTestFinished } from 'vitest'
 import type { MessageFromWhatIfPage, MessageToWhatIfPage } from '../../../client/panel/messages.ts'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
-import { askWhatIf, buildWhatIfMaps } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
+import { askWhatIf, buildWhatIfMaps } from '../../../server/src/core/reports/what-if/ask-what-if.tsx'
 import { carryFailure } from '../../../server/src/core/reports/what-if/carry-failure.ts'
 import type { WhatIfQuestion } from '../../../server/src/core/reports/what-if/what-if-question.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 
-const script = buildSync({ entryPoints: ['client/panel/what-if.ts'], bundle: true, write: false }).outputFiles[0]!.text
+const script = buildSync({ entryPoints: ['client/panel/what-if.tsx'], bundle: true, write: false }).outputFiles[0]!.text
 
 /** Opens the page in place of VS Code. Each answer goes through JSON, as it does on its way to a webview. */
 export function openPage(files: readonly SourceFile[], first: Partial<WhatIfQuestion> = {}) {

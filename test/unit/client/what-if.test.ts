@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { toggleTargets } from '../../../client/panel/failure-targets.ts'
-import { abbreviateNodeNames } from '../../../client/panel/node-labels.ts'
+import { abbreviateNodeNames } from '../../../client/panel/map/node-labels.ts'
 
 describe('node labels', () => {
   test.each([

@@ -1,0 +1,81 @@
+/** The geometry of the lines between hosts. All lengths are pixels, from the upper left corner of the map. */
+
+export interface Point {
+  readonly x: number
+  readonly y: number
+}
+
+/** `x` and `y` are the center. */
+export interface Box extends Point {
+  readonly width: number
+  readonly height: number
+}
+
+/** A cubic Bézier curve: its start, two control points and its end. */
+export type Curve = readonly [Point, Point, Point, Point]
+
+/** `straight` is for a mesh, `wired` for a map that has room for all lines, and `sagging` for single lines over cells. */
+export type CurveShape = 'straight' | 'wired' | 'sagging'
+
+const mix = (a: Point, b: Point, share: number): Point => ({
+  x: a.x + (b.x - a.x) * share,
+  y: a.y + (b.y - a.y) * share,
+})
+
+export function connectBoxes(a: Box, b: Box, shape: CurveShape, mapWidth: number): Curve {
+  if (shape === 'straight') {
+    const [from, to] = [findEdge(a, b), findEdge(b, a)]
+    return [from, mix(from, to, 1 / 3), mix(from, to, 2 / 3), to]
+  }
+
+  const gap = Math.abs(b.x - a.x) - (a.width + b.width) / 2
+  if (shape === 'wired' && gap > 8) return connectSideBySide(a, b)
+  if (shape === 'wired' && a.y !== b.y) return connectInColumn(a, b, a.x < mapWidth / 2 ? -1 : 1)
+
+  // The line sags below the hosts, so that it covers no name. A longer one passes below the shorter.
+  const [from, to] = [a, b].map(({ x, y, height }) => ({ x, y: y + height / 2 })) as [Point, Point]
+  const bottom = Math.max(from.y, to.y) + 16 + 0.03 * Math.abs(to.x - from.x)
+  return [from, { x: from.x, y: bottom }, { x: to.x, y: bottom }, to]
+}
+
+/** Finds where the line from the center of a box toward a point leaves the box. */
+function findEdge(box: Box, toward: Point): Point {
+  const shares = [box.width / Math.abs(toward.x - box.x), box.height / Math.abs(toward.y - box.y)]
+  return mix(box, toward, Math.min(1, ...shares.map(share => share / 2 || 0)))
+}
+
+/** A line that goes down leaves a little lower, so that each line of a node can be clicked. */
+function connectSideBySide(a: Box, b: Box): Curve {
+  const side = Math.sign(b.x - a.x)
+  const spread = Math.max(-a.height / 3, Math.min(a.height / 3, (b.y - a.y) * 0.08))
+  const from = { x: a.x + (side * a.width) / 2, y: a.y + spread }
+  const to = { x: b.x - (side * b.width) / 2, y: b.y - spread }
+  const middle = (from.x + to.x) / 2
+  return [from, { x: middle, y: from.y }, { x: middle, y: to.y }, to]
+}
+
+/** An arc on the outer side. That of distant nodes starts farther out, and so encloses those of neighbors. */
+function connectInColumn(a: Box, b: Box, side: number): Curve {
+  const distance = Math.abs(b.y - a.y)
+  const inward = Math.sign(b.y - a.y) * a.height * (distance < 2.2 * a.height ? 0.17 : -0.17)
+  const from = { x: a.x + (side * a.width) / 2, y: a.y + inward }
+  const to = { x: b.x + (side * b.width) / 2, y: b.y - inward }
+  const reach = side * Math.min(0.65 * distance, 30 + 0.42 * distance)
+  return [from, { x: from.x + reach, y: from.y }, { x: to.x + reach, y: to.y }, to]
+}
+
+/** Splits a curve at a share of its parameter, by de Casteljau's algorithm. */
+export function splitCurve([p0, p1, p2, p3]: Curve, share: number): readonly [Curve, Curve] {
+  const [a, b, c] = [mix(p0, p1, share), mix(p1, p2, share), mix(p2, p3, share)]
+  const [d, e] = [mix(a, b, share), mix(b, c, share)]
+  const point = mix(d, e, share)
+  return [
+    [p0, a, d, point],
+    [point, e, c, p3],
+  ]
+}
+
+export function formatPath([start, ...rest]: Curve): string {
+  const format = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`
+  return `M${format(start)}C${rest.map(format).join(' ')}`
+}

@@ -1,0 +1,114 @@
+/** The buttons of nodes and gateways. Pressed means down. */
+
+import type { JSX } from 'preact'
+import type { ClusterMapNode } from '../../../server/src/core/reports/cluster-map.ts'
+import { isTargetDown } from '../failure-targets.ts'
+import { joinClasses } from '../parts/basics.tsx'
+import { Icon, type IconName } from '../parts/icons.tsx'
+import { type PanelView, useView } from '../view.ts'
+import type { NodeStyle } from './map-layout.ts'
+import type { NodeMarks } from './node-marks.ts'
+
+export const matchesQuery = ({ name, shownName = name, address }: ClusterMapNode, query: string): boolean =>
+  query !== '' && `${shownName} ${address}`.toLowerCase().includes(query)
+
+/** Returns the classes of a node, each with what it adds to the tooltip and to the name for screen readers. */
+function listStates(node: ClusterMapNode, marks: NodeMarks, view: PanelView): ReadonlyMap<string, string> {
+  const { name } = node
+  const { restart } = view.answer ?? {}
+  const isDead = marks.dead.has(name)
+  const candidates = [
+    ['assumed', node.isAssumed, 'assumed'],
+    ['forwards', node.isGateway, 'a gateway'],
+    ['dead', isDead, 'already down in the saved output'],
+    ['down', !isDead && (marks.down.has(name) || isTargetDown(view.state.lose, `node:${name}`)), 'down'],
+    ['isolated', marks.isolated.has(name), 'without contact'],
+    ['replica', marks.replicas.has(name), 'a replica of the worst range'],
+    ['numbered', marks.numbers.has(name), `replica ${marks.numbers.get(name)} of the selected range`],
+    ['unsafe', restart?.critical.includes(name), 'do not restart now, because that can break a quorum'],
+    [
+      'unproven',
+      restart?.unproven.includes(name),
+      `not known to be safe to restart, because ${restart?.unprovenReason}`,
+    ],
+    ['found', matchesQuery(node, view.query), ''],
+  ] as const
+  return new Map(candidates.flatMap(([state, applies, text]) => (applies ? [[state, text]] : [])))
+}
+
+interface NodeProps {
+  readonly node: ClusterMapNode
+  readonly style: Exclude<NodeStyle, 'bar'>
+  readonly label: string | undefined
+  readonly marks: NodeMarks
+}
+
+/** A node that saved output shows as down is no failure target, but can still be focused. */
+export function NodeButton({ node, style, label, marks }: NodeProps): JSX.Element {
+  const view = useView()
+  const { name, shownName = name, address } = node
+  const states = listStates(node, marks, view)
+  const title = [
+    `${view.map.isMesh ? 'host' : 'node'} ${shownName}`,
+    address !== name && address,
+    ...states.values(),
+    marks.loads.get(name),
+  ]
+    .filter(Boolean)
+    .join(', ')
+
+  const isDead = states.has('dead')
+  const isNamed = style === 'box' || style === 'tile'
+  const icon = chooseIcon(states, view.map.isMesh === true)
+  return (
+    <button
+      type="button"
+      class={joinClasses('node', style, ...states.keys())}
+      aria-label={title}
+      aria-pressed={isDead ? undefined : isTargetDown(view.state.lose, `node:${name}`)}
+      aria-disabled={isDead || undefined}
+      data-tip={title}
+      data-host={name}
+      onClick={isDead ? undefined : () => view.toggle(`node:${name}`)}
+    >
+      {(isNamed || icon === 'close') && !isDead && <Icon name={icon} />}
+      <span class="name">{label}</span>
+      {states.has('replica') && <span class="replica-dot" />}
+      {states.has('numbered') && <span class="replica-number" data-number={marks.numbers.get(name)} />}
+      {states.has('unsafe') && (
+        <span class="restart-mark">
+          <Icon name="lock" />
+        </span>
+      )}
+      {states.has('unproven') && <span class="restart-mark sign unknown" />}
+    </button>
+  )
+}
+
+function chooseIcon(states: ReadonlyMap<string, string>, isMesh: boolean): IconName {
+  if (states.has('down')) return 'close'
+  if (states.has('isolated')) return 'isolated'
+  if (states.has('forwards')) return 'gateway'
+  return isMesh ? 'host' : 'database'
+}
+
+/** A host that routes between sites, and does not run Cassandra. */
+export function Gateway({ name }: { readonly name: string }): JSX.Element {
+  const { state, toggle } = useView()
+  const isDown = isTargetDown(state.lose, `gateway:${name}`)
+  const title = `gateway ${name}${isDown ? ', down' : ''}`
+  return (
+    <button
+      type="button"
+      class={joinClasses('node', 'gateway', isDown && 'down')}
+      aria-label={title}
+      aria-pressed={isDown}
+      data-tip={title}
+      data-host={name}
+      onClick={() => toggle(`gateway:${name}`)}
+    >
+      <Icon name={isDown ? 'close' : 'gateway'} />
+      <span class="name">{name}</span>
+    </button>
+  )
+}

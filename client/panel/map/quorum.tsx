@@ -1,0 +1,123 @@
+/** The line of a card that shows how many replicas are up and needed, and what becomes of the datacenter's clients. */
+
+import type { JSX } from 'preact'
+import { formatList } from '../../../server/src/core/format/text-format.ts'
+import type { ClusterMapDatacenter } from '../../../server/src/core/reports/cluster-map.ts'
+import type { ReplicaCount } from '../../../server/src/core/reports/what-if/keyspace-answers.ts'
+import { joinClasses } from '../parts/basics.tsx'
+import { findWorstSign, Sign, type SignName } from '../parts/icons.tsx'
+import { findSiteCell, followVerdict } from '../result-selection.ts'
+import { type PanelView, useView } from '../view.ts'
+
+/** More replicas than this are only counted, because nobody can read the number from a row of dots. */
+const maxDots = 12
+const maxListedClients = 8
+const maxTightLength = 24
+
+export interface SiteClients {
+  /** Not set if the datacenter has no clients worth a sign. */
+  readonly sign: SignName | undefined
+  readonly lines: readonly string[]
+}
+
+function isWeakest({ answer }: PanelView, site: string): boolean {
+  return answer?.banner.status === 'AT RISK' && !!answer.scorecard?.weakest?.datacenters.includes(site)
+}
+
+/** The sign follows the verdict, so a problem with another keyspace than the selected one counts too. */
+export function describeClients(view: PanelView, site: ClusterMapDatacenter): SiteClients {
+  const { answer, selected } = view
+  const keyspaces = answer?.keyspaces ?? []
+  const clients = keyspaces.flatMap(({ names, label, clients: all }) =>
+    all
+      .filter(
+        ({ datacenter, status }) => datacenter === site.name && (status !== 'OK' || names.includes(selected!.name)),
+      )
+      .map(client => ({ ...client, keyspace: names.length > 1 ? formatList(names, 3) : label })),
+  )
+
+  const simulated = new Set(keyspaces.flatMap(keyspace => keyspace.clients.flatMap(client => client.applications)))
+  const lines = [
+    ...clients
+      .toSorted((a, b) => Number(a.status === 'OK') - Number(b.status === 'OK'))
+      .map(({ keyspace, label, text }) => `${label}, on ${keyspace}: ${text}`),
+    ...(site.clients ?? []).flatMap(({ name }) => (simulated.has(name) ? [] : `Client ${name}: not simulated`)),
+  ]
+  const signs = [...clients.map(({ status }) => status), isWeakest(view, site.name) ? ('AT RISK' as const) : undefined]
+  const omitted = lines.length - maxListedClients
+  return {
+    sign: followVerdict(answer, findWorstSign(signs)) ?? (lines.length > 0 ? 'NOTE' : undefined),
+    lines: omitted > 1 ? [...lines.slice(0, maxListedClients), `and ${omitted} more`] : lines,
+  }
+}
+
+interface QuorumProps {
+  readonly site: ClusterMapDatacenter
+  readonly clients: SiteClients
+  readonly isRoomy: boolean
+}
+
+export function Quorum({ site, clients, isRoomy }: QuorumProps): JSX.Element {
+  const view = useView()
+  const { selected, answer, isNarrow } = view
+  const { counts, prefix } = listCounts(view, site.name)
+  const deciding = counts.find(({ isMet }) => !isMet) ?? counts[0]
+  const isAtRisk = isWeakest(view, site.name) && answer!.scorecard!.weakest!.keyspace === selected?.name
+
+  const absent = selected?.keyspace.datacentersWithoutReplicas.includes(site.name) && !deciding
+  const isShort = isNarrow || prefix !== '' || (!isRoomy && (deciding?.longText.length ?? 0) > maxTightLength)
+  const text = deciding && `${prefix}${isShort ? deciding.text : deciding.longText}`
+  const tip = clients.lines.join('\n')
+
+  return (
+    <div class={joinClasses('quorum', deciding && chooseTone(deciding, isAtRisk))}>
+      {counts.map(count => count.total <= maxDots && <Dots key={count.text} count={count} isAtRisk={isAtRisk} />)}
+      <span class={absent ? 'count name' : 'count'} data-tip={deciding?.longText}>
+        {absent ? `No replicas of ${selected!.name}` : text}
+      </span>
+      {clients.sign && (
+        <button type="button" class="clients" aria-label={`clients in ${site.name}: ${tip}`} data-tip={tip}>
+          <span class="quiet">clients</span>
+          <Sign name={clients.sign} />
+        </button>
+      )}
+    </div>
+  )
+}
+
+/** The counts are for the worst range, unless the user has selected one on the ring. */
+function listCounts(
+  { answer, selected, tab }: PanelView,
+  site: string,
+): { readonly counts: readonly ReplicaCount[]; readonly prefix: string } {
+  const ring = tab === 'Ring' && answer?.ring?.isChosen ? answer.ring : undefined
+  const ofRange = ring?.rings.find(({ datacenter = site }) => datacenter === site)?.count
+  if (ofRange) return { counts: [ofRange], prefix: ring!.token === undefined ? 'This range: ' : 'This key: ' }
+
+  // Clients in a datacenter without replicas may still use those of the others.
+  const cell = selected && findSiteCell(selected.keyspace, site)
+  const isEmpty = selected?.keyspace.datacentersWithoutReplicas.includes(site)
+  const counts = (cell?.counts ?? []).filter(({ needed }) => !isEmpty || (cell!.isExpected && needed > 0))
+  return { counts, prefix: '' }
+}
+
+function chooseTone({ isMet, isUncertain }: ReplicaCount, isAtRisk: boolean): string {
+  if (isUncertain) return 'unknown'
+  if (!isMet) return 'fail'
+  return isAtRisk ? 'warn' : 'ok'
+}
+
+/** A dot for each replica, and a capsule around those that are needed. */
+function Dots({ count, isAtRisk }: { readonly count: ReplicaCount; readonly isAtRisk: boolean }): JSX.Element {
+  const { alive, total, needed, partly = 0 } = count
+  const dots = Array.from({ length: total }, (_, index) => {
+    const state = index < alive - partly ? 'up' : 'partly'
+    return <i key={index} class={index < alive ? state : 'missing'} />
+  })
+  return (
+    <span class={`dots ${chooseTone(count, isAtRisk)}`} aria-hidden="true">
+      {needed > 0 && <span class="needed">{dots.slice(0, needed)}</span>}
+      {dots.slice(needed)}
+    </span>
+  )
+}

@@ -1,0 +1,135 @@
+/** The racks of a datacenter, as a row each. */
+
+import type { ComponentChildren, JSX } from 'preact'
+import { unique } from '../../../server/src/core/collections/lists.ts'
+import type {
+  ClusterMapDatacenter,
+  ClusterMapNode,
+  ClusterMapRack,
+} from '../../../server/src/core/reports/cluster-map.ts'
+import { isTargetDown } from '../failure-targets.ts'
+import { joinClasses } from '../parts/basics.tsx'
+import { Icon } from '../parts/icons.tsx'
+import { Menu } from '../parts/menu.tsx'
+import { useView } from '../view.ts'
+import { labelNodes, type MapLayout } from './map-layout.ts'
+import { matchesQuery, NodeButton } from './node.tsx'
+import type { NodeMarks } from './node-marks.ts'
+
+interface TargetProps {
+  readonly id: string
+  readonly kind: string
+  readonly label: string
+  readonly children: ComponentChildren
+}
+
+/** A button that takes a rack, zone or datacenter down. */
+export function TargetButton({ id, kind, label, children }: TargetProps): JSX.Element {
+  const { state, toggle } = useView()
+  const isDown = isTargetDown(state.lose, id)
+  return (
+    <button
+      type="button"
+      class={joinClasses('target', kind, isDown && 'down')}
+      aria-label={label}
+      aria-pressed={isDown}
+      data-tip={label}
+      onClick={() => toggle(id)}
+    >
+      {children}
+    </button>
+  )
+}
+
+interface RacksProps {
+  readonly site: ClusterMapDatacenter
+  readonly layout: MapLayout
+  readonly marks: NodeMarks
+}
+
+export function Racks({ site, layout, marks }: RacksProps): JSX.Element {
+  const { style, labels } = labelNodes(site, layout)
+  const perRow = Math.max(...site.racks.map(({ nodes }) => nodes.length))
+  return (
+    <div class={`racks as-${style}`} style={{ '--per-row': perRow }}>
+      {site.racks.map(rack => {
+        const isDown = rack.name !== '' && rack.nodes.every(({ name }) => marks.down.has(name))
+        return (
+          <div key={rack.name} class={joinClasses('rack', isDown && rack.nodes.length > 1 && 'down')}>
+            <RackName site={site} rack={rack} />
+            {style === 'bar' ? (
+              <RackBar rack={rack} site={site.name} marks={marks} />
+            ) : (
+              <div class="nodes">
+                {rack.nodes.map(node => (
+                  <NodeButton key={node.name} node={node} style={style} label={labels.get(node.name)} marks={marks} />
+                ))}
+              </div>
+            )}
+          </div>
+        )
+      })}
+    </div>
+  )
+}
+
+/** The only rack is no failure of its own. A zone has a button wherever it has nodes. */
+function RackName(props: { readonly site: ClusterMapDatacenter; readonly rack: ClusterMapRack }): JSX.Element {
+  const { site, rack } = props
+  const { name } = rack
+  const canFail = name !== '' && site.name !== '' && site.racks.length > 1
+  return (
+    <div class="rack-head">
+      {canFail && (
+        <TargetButton id={`rack:${site.name}/${name}`} kind="rack-name" label={`rack ${name} of ${site.name}`}>
+          {name}
+        </TargetButton>
+      )}
+      {!canFail && name !== '' && <span class="rack-name">{name}</span>}
+      {unique(rack.nodes.flatMap(({ zone }) => zone ?? [])).map(zone => (
+        <TargetButton key={zone} id={`zone:${zone}`} kind="zone" label={`zone ${zone}`}>
+          {zone === name ? 'zone' : zone}
+        </TargetButton>
+      ))}
+    </div>
+  )
+}
+
+/** More would push the bar out of its row. */
+const maxCellsBesideBar = 5
+
+interface RackBarProps {
+  readonly rack: ClusterMapRack
+  readonly site: string
+  readonly marks: NodeMarks
+}
+
+/** The nodes that are down, found or numbered get a cell beside the bar. A click on the bar opens all cells. */
+function RackBar({ rack, site, marks }: RackBarProps): JSX.Element {
+  const { query } = useView()
+  const isDown = ({ name }: ClusterMapNode): boolean => marks.down.has(name) || marks.dead.has(name)
+  const down = rack.nodes.filter(isDown)
+  const upCount = rack.nodes.length - down.length
+
+  const notable = rack.nodes.filter(node => matchesQuery(node, query) || marks.numbers.has(node.name))
+  const cells = unique([...notable, ...(upCount > 0 ? down : [])]).slice(0, maxCellsBesideBar)
+  const showsDownCount = down.some(node => !cells.includes(node))
+  const text = [upCount > 0 && `${upCount} up`, showsDownCount && `${down.length} down`].filter(Boolean).join(', ')
+  const renderCell = (node: ClusterMapNode): JSX.Element => (
+    <NodeButton key={node.name} node={node} style="cell" label={undefined} marks={marks} />
+  )
+
+  return (
+    <div class="nodes">
+      {cells.map(renderCell)}
+      <Menu
+        key="bar"
+        name={`Nodes of ${rack.name} in ${site}`}
+        class={joinClasses('bar', showsDownCount && 'down')}
+        label={[showsDownCount && <Icon key="icon" name="close" />, text]}
+      >
+        {() => <div class="all-cells">{rack.nodes.map(renderCell)}</div>}
+      </Menu>
+    </div>
+  )
+}

@@ -1,0 +1,130 @@
+/** A tab for each keyspace, in the order of their names. Those without room are in a menu that shows the worst sign. */
+
+import type { JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { sumBy } from '../../../server/src/core/collections/lists.ts'
+import type { KeyspaceAnswer } from '../../../server/src/core/reports/what-if/keyspace-answers.ts'
+import type { WhatIfAnswer } from '../../../server/src/core/reports/what-if/what-if-answer.ts'
+import { compareNaturally } from '../../../server/src/core/strings/compare-strings.ts'
+import { Button, joinClasses } from '../parts/basics.tsx'
+import { findWorstSign, Icon, Sign, type SignName } from '../parts/icons.tsx'
+import { Menu } from '../parts/menu.tsx'
+import { followVerdict } from '../result-selection.ts'
+import { type PanelView, useView } from '../view.ts'
+
+interface KeyspaceTab {
+  readonly name: string
+  readonly label: string
+  readonly replication: string
+  readonly sign: SignName | undefined
+}
+
+/** In pixels. The style sheet cuts a longer name. */
+const [maxTabWidth, menuWidth] = [190, 110]
+const estimateWidth = ({ label }: KeyspaceTab): number => Math.min(maxTabWidth, 38 + 6.8 * label.length)
+
+export function KeyspaceTabs(): JSX.Element {
+  const view = useView()
+  const { selected, select, width, map } = view
+  const tabs = listTabs(view)
+
+  // The room is measured once for each width, so that another level's name does not push a tab into the menu.
+  const row = useRef<HTMLDivElement>(null)
+  const [room, setRoom] = useState(Number.POSITIVE_INFINITY)
+  useLayoutEffect(() => setRoom(row.current!.clientWidth || width), [width, map.cluster, tabs.length])
+  const fits = (count: number): boolean =>
+    sumBy(tabs.slice(0, count), estimateWidth) + (count < tabs.length ? menuWidth : 0) <= room
+  let count = fits(tabs.length) ? tabs.length : 1
+  while (count < tabs.length && fits(count + 1)) count++
+
+  const others = tabs.slice(count)
+  const chosen = others.find(({ name }) => name === selected?.name)
+  const worst = findWorstSign(others.map(({ sign }) => sign))
+  const choose = ({ name }: KeyspaceTab): void => select({ choice: { keyspace: name } })
+  const menuLabel = (
+    <>
+      {worst && <Sign name={worst} />}
+      <span class="name">{chosen ? `${others.length} more: ${chosen.label}` : `${others.length} more`}</span>
+      <Icon name="down" />
+    </>
+  )
+
+  return (
+    <div class="keyspaces" ref={row}>
+      {tabs.slice(0, count).map(tab => (
+        <button
+          key={tab.name}
+          type="button"
+          class="keyspace"
+          aria-pressed={tab.name === selected?.name}
+          data-tip={`${tab.label}: ${tab.replication}`}
+          onClick={() => choose(tab)}
+        >
+          <TabLabel {...tab} />
+        </button>
+      ))}
+      {others.length > 0 && (
+        <Menu name="More keyspaces" class={joinClasses('more-keyspaces', chosen && 'selected')} label={menuLabel}>
+          {close => others.map(tab => <MenuEntry key={tab.name} tab={tab} choose={choose} close={close} />)}
+        </Menu>
+      )}
+    </div>
+  )
+}
+
+const TabLabel = ({ sign, label }: KeyspaceTab): JSX.Element => (
+  <>
+    {sign && <Sign name={sign} />}
+    <span class="name">{label}</span>
+  </>
+)
+
+interface MenuEntryProps {
+  readonly tab: KeyspaceTab
+  choose(tab: KeyspaceTab): void
+  close(): void
+}
+
+function MenuEntry({ tab, choose, close }: MenuEntryProps): JSX.Element {
+  const onClick = (): void => {
+    choose(tab)
+    close()
+  }
+  return (
+    <Button look="item" onClick={onClick}>
+      <TabLabel {...tab} />
+    </Button>
+  )
+}
+
+/** A system keyspace only gets a tab if it has a problem, and then at the end, where it moves no other. */
+function listTabs({ answer, selected, showsSystemKeyspaces }: PanelView): readonly KeyspaceTab[] {
+  const tabs = (answer?.keyspaces ?? []).flatMap(keyspace =>
+    keyspace.names.map(name => ({
+      name,
+      label: keyspace.names.length === 1 ? keyspace.label : name,
+      replication: keyspace.replication,
+      sign: chooseSign(answer!, keyspace, name),
+      isSystem: keyspace.isSystem,
+    })),
+  )
+  return tabs
+    .filter(
+      ({ name, sign = 'OK', isSystem }) =>
+        !isSystem || showsSystemKeyspaces || sign !== 'OK' || name === selected?.name,
+    )
+    .map(tab => ({ ...tab, sign: followVerdict(answer, tab.sign) }))
+    .sort((a, b) => Number(a.isSystem) - Number(b.isSystem) || compareNaturally(a.name, b.name))
+}
+
+const signByResult = { ok: 'OK', unknown: 'UNKNOWN', fails: 'FAIL' } as const
+
+function chooseSign({ lose, scorecard }: WhatIfAnswer, keyspace: KeyspaceAnswer, name: string): SignName | undefined {
+  const { result, failsFor, clients } = keyspace
+  if (result === 'ok' && lose.length === 0 && scorecard?.weakKeyspaces.includes(name)) return 'AT RISK'
+  if (failsFor !== 'own-site') return result && signByResult[result]
+
+  // The clients in the lost datacenter stop with it. That must not hide what is unknown about the others.
+  const others = clients.flatMap(({ status }) => (status === 'FAIL' ? [] : status))
+  return findWorstSign(['UNUSED', ...others])
+}

@@ -1,0 +1,77 @@
+/** The top row: the cluster, its keyspaces, the search, the consistency levels and the other commands. */
+
+import type { JSX } from 'preact'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { listMapNodes } from '../map/map-layout.ts'
+import { matchesQuery } from '../map/node.tsx'
+import { useArrowKeys } from '../parts/arrow-keys.ts'
+import { Button } from '../parts/basics.tsx'
+import { Icon } from '../parts/icons.tsx'
+import { Menu } from '../parts/menu.tsx'
+import { useView } from '../view.ts'
+import { ClusterChoices, CommandMenu, nameCluster } from './command-menu.tsx'
+import { KeyspaceTabs } from './keyspace-tabs.tsx'
+import { LevelMenu } from './level-menu.tsx'
+
+const maxNodesWithoutSearch = 24
+
+export function Toolbar(): JSX.Element {
+  const { map, clusters, isNarrow, state } = useView()
+  const region = useArrowKeys()
+  const showsName = !isNarrow || map.isMesh
+  const name = nameCluster(map)
+  return (
+    <div class="toolbar" role="toolbar" aria-label="Cluster and keyspace" ref={region}>
+      {showsName && clusters.length === 1 && map.title && <b class="cluster">{map.title}</b>}
+      {showsName && clusters.length > 1 && (
+        <Menu name="Clusters" class="cluster" label={[<b key="name">{name}</b>, <Icon key="icon" name="down" />]}>
+          {close => <ClusterChoices close={close} />}
+        </Menu>
+      )}
+      <KeyspaceTabs />
+      {state.savedOn && <span class="quiet saved-on">saved on {state.savedOn}</span>}
+      {listMapNodes(map).length > maxNodesWithoutSearch && <Search />}
+      <LevelMenu />
+      <CommandMenu />
+    </div>
+  )
+}
+
+/** Marks the nodes whose name or address contains the text. Enter moves to the first. */
+function Search(): JSX.Element {
+  const { map, query, select } = useView()
+  const [isOpen, setOpen] = useState(false)
+  const wrapper = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => wrapper.current!.querySelector('input')?.focus(), [isOpen])
+
+  const toggle = (): void => {
+    wrapper.current!.querySelector('button')!.focus()
+    setOpen(!isOpen)
+    select({ query: '' })
+  }
+  const onKeyDown = ({ key }: KeyboardEvent): void => {
+    if (key === 'Enter') document.querySelector<HTMLElement>('.node.found')?.focus()
+    if (key === 'Escape') toggle()
+  }
+  const count = listMapNodes(map).filter(node => matchesQuery(node, query)).length
+
+  return (
+    <div class="search" ref={wrapper}>
+      {isOpen && (
+        <div class="search-field">
+          <output class="quiet">{query && `${count || 'none'} found`}</output>
+          <input
+            aria-label="Find a node or address on the map"
+            placeholder="Find a node or address"
+            spellcheck={false}
+            onInput={({ currentTarget }) => select({ query: currentTarget.value.trim().toLowerCase() })}
+            onKeyDown={onKeyDown}
+          />
+        </div>
+      )}
+      <Button look="icon" label="Find a node" isExpanded={isOpen} onClick={toggle}>
+        <Icon name={isOpen ? 'close' : 'search'} />
+      </Button>
+    </div>
+  )
+}
