@@ -106,6 +106,11 @@ test.each([
   expect(text).toContain('Do not replace or remove')
 })
 
+test('with nothing down, the advice also holds for a datacenter of one node', () => {
+  const files = { ...createCluster({ east: 'abc', west: 'a' }), 'schema.cql': createKeyspace('shop', { west: 3 }) }
+  expect(readLastPhase(files).label).toBe('Restart, do not replace')
+})
+
 test('a datacenter is rebuilt, and the sides of a link stay apart', () => {
   expect(readLastPhase(createFiles(), 'dc:west')).toMatchObject({
     label: 'Rebuild, do not restart',

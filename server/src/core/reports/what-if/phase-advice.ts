@@ -18,6 +18,8 @@ import {
   describeRestartWithOldData,
   describeTablesWithoutGrace,
   hasReplacementPlan,
+  describeOperatorReplacement,
+  isReplacedByOperator,
   lateAdvice,
   listHintLimits,
   noRepairText,
@@ -180,6 +182,7 @@ function wordLateAction(subject: PhaseSubject, outage: Outage): LateWording {
 function wordReplacement({ outage, cut, isAnyNode, mayBeRunning }: PhaseSubject): { step: string; replaces?: string } {
   const { cluster } = outage.scenario
   const [node, other] = outage.downNodes
+  if (isAnyNode && isReplacedByOperator(node!)) return { step: describeOperatorReplacement('it') }
   if (isAnyNode) return { step: 'Remove it from any seed lists, replace it with an empty node, then run a repair.' }
   if (other || cut || mayBeRunning || !hasReplacementPlan(cluster, node!))
     return { step: describeReplacement(cluster, outage.downNodes) }

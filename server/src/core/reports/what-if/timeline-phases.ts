@@ -124,11 +124,16 @@ function examineAnyNode({ subject: { scenario, selection } }: FailureTextReportD
   const [worst] = keepBest(outages, ({ hintSeconds }) => -hintSeconds)
   if (!worst) return undefined
 
+  // Whatever the RF, a datacenter with one node has one copy.
+  const alone = outages
+    .filter(({ down }) => down.kind === 'datacenter')
+    .map(({ failure }) => adviseOnDownNodes(scenario, failure, { omitsNames: true }))
+
   // The failure of a node that forwards traffic also cuts connections, which that of any other does not.
   const partition = { cutNodes: [], silentNodes: [], hasSides: false, splitsDatacenters: false, cutLinks: [] }
   return {
     outage: { ...worst, down: anyNode, partition },
-    nodeAdvice: adviseOnDownNodes(scenario),
+    nodeAdvice: alone.find(({ copies }) => copies === 'only-here') ?? adviseOnDownNodes(scenario),
     crashing: nodes,
     isAnyNode: true,
     mayBeRunning: false,

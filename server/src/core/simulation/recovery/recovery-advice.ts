@@ -357,7 +357,7 @@ export function describeRebuild({ scenario: { cluster }, down, downNodes }: Outa
 export function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
   const subject = nodes.length === 1 ? getShownName(nodes[0]!) : 'the nodes one at a time'
   if (isReplacedByOperator(nodes[0]!))
-    return `Have the operator replace ${subject} (a CassandraTask with \`command: replacenode\`), then run a repair.`
+    return describeOperatorReplacement(subject)
 
   const seeds = selectSeeds(cluster, nodes)
   const addresses = nodes.map(node => knownValue(node.addresses.effectiveBroadcast))
@@ -381,7 +381,10 @@ export function describeReplacement(cluster: Cluster, nodes: readonly Node[]): s
   )
 }
 
-const isReplacedByOperator = ({ deployment }: Node): boolean =>
+export const describeOperatorReplacement = (subject: string): string =>
+  `Have the operator replace ${subject} (a CassandraTask with \`command: replacenode\`), then run a repair.`
+
+export const isReplacedByOperator = ({ deployment }: Node): boolean =>
   deployment?.kind === 'k8ssandra' || deployment?.kind === 'cass-operator'
 
 export const hasReplacementPlan = (cluster: Cluster, node: Node): boolean =>
