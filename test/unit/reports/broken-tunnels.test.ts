@@ -91,6 +91,13 @@ test('two nodes need a tunnel, but two hosts that do not list each other may not
   expect(draw(exampleMesh(3, apart)).marks).toEqual([])
 })
 
+test('a section that matches no host is not taken for a missing one', () => {
+  const stray = { PublicKey: exampleKeys[3]!.public, AllowedIPs: '10.9.9.9/32', Endpoint: '198.51.100.9:51820' }
+  const other = { ...stray, PublicKey: `${'B'.repeat(42)}A=`, AllowedIPs: '10.9.9.8/32', Endpoint: undefined }
+  const { marks } = draw(exampleMesh(3, { 2: { peers: { 3: other } }, 3: { peers: { 2: stray } } }, true))
+  expect(marks).toEqual([expect.stringMatching(/has no peer that sends 10\.20\.1\.1[23] to db[23]/)])
+})
+
 test('the spokes of a hub have no tunnel between them to mark', () => {
   const hub = `#- hub/wg0.conf\n${exampleInterface(1)}${examplePeer(2)}${examplePeer(3)}`
   const spoke = (n: number, AllowedIPs: string) =>

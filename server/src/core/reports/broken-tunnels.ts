@@ -96,6 +96,7 @@ const titles: { readonly [K in NamedFault['kind']]: (host: string, other: string
   rejected: host => `An error keeps the interface of ${host} down`,
   'no-peer': (host, other) => `${host} does not list ${other} as a peer`,
   'no-peers': (host, other) => `${host} and ${other} do not list each other as peers`,
+  'unlisted-address': (host, other, address) => `${host} has no peer that sends ${address} to ${other}`,
   'wrong-key': (host, other) => `${host} has the wrong public key for ${other}`,
   'preshared-key': (host, other) => `The preshared keys of ${host} and ${other} differ`,
   'no-endpoint': (host, other) => `Neither ${host} nor ${other} has a usable endpoint for the other`,

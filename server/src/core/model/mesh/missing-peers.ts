@@ -5,6 +5,7 @@
  * peers for others.
  */
 
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import type { IpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -43,7 +44,9 @@ export const hasNoPeers = ({ interfaces }: Pick<MeshMember, 'interfaces'>): bool
   interfaces.every(({ peers }) => peers.length === 0)
 
 /** Leaves out the nodes that one of `faults` would reach through a gateway, because they need no peer of their own. */
-export function findMissingPeerGroups(cluster: Cluster, faults: readonly RouteFault[]): readonly MissingPeerGroup[] {
+export const findMissingPeerGroups = memoizeWithKey(collectGroups, (cluster, faults) => [cluster, faults])
+
+function collectGroups(cluster: Cluster, faults: readonly RouteFault[]): readonly MissingPeerGroup[] {
   const faultsByNode = groupBy(
     faults.filter(({ isDirect }) => !isDirect),
     ({ host }) => host.node,

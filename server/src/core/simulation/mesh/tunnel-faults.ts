@@ -3,10 +3,11 @@
  * tunnel or a route works. This only attributes their result to a tunnel and a file.
  */
 
+import { memoize } from '../../cache/memoize.ts'
 import type { IpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { assessEndpoints, assessTunnel } from '../../model/mesh/handshakes.ts'
-import { getPeerHost, getPeersByHost } from '../../model/mesh/host-graph.ts'
+import { getPeerHost, getPeersByHost, listHostPeers } from '../../model/mesh/host-graph.ts'
 import { assessDisputedKey } from '../../model/mesh/key-disputes.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { arePeersMatchedByKey, isSameAddress } from '../../model/mesh/mesh-queries.ts'
@@ -25,6 +26,7 @@ export interface TunnelFault<Host> {
     | 'rejected'
     | 'no-peer'
     | 'no-peers'
+    | 'unlisted-address'
     | 'wrong-key'
     | 'preshared-key'
     | 'no-endpoint'
@@ -61,7 +63,7 @@ export function* findClusterTunnelFaults(cluster: Cluster): Generator<TunnelFaul
       const [host, target] = [lacking.interfaces[0]!.host, missing.interfaces[0]!.host]
       const peer = getPeersByHost(mesh, host).get(target)?.at(-1)
       const span = peer ? locateAllowedIps(peer) : lacking.interfaces[0]!.span
-      yield { kind: peer ? 'not-allowed' : 'no-peer', host, other: target, span, address: missing.address }
+      yield { kind: peer ? 'not-allowed' : classifyAbsence(host), host, other: target, span, address: missing.address }
     }
 }
 
@@ -138,10 +140,14 @@ function explainFailedHandshake(mesh: Mesh, peer: MeshPeer): SectionFault {
   return blame('unusable-key', peer, locateKey(peer))
 }
 
-const routeFaultKinds: { readonly [K in RouteFault['kind']]: TunnelFault<never>['kind'] } = {
+/** A section that was matched to no host may be the missing one, with the wrong AllowedIPs. */
+const classifyAbsence = memoize((host: MeshHost): TunnelFault<never>['kind'] =>
+  listHostPeers(host).every(({ remote }) => remote) ? 'no-peer' : 'unlisted-address',
+)
+
+const routeFaultKinds: { readonly [K in Exclude<RouteFault['kind'], 'peer'>]: TunnelFault<never>['kind'] } = {
   route: 'not-allowed',
   table: 'no-route',
-  peer: 'no-peer',
   tunnel: 'no-peers',
   'own-lan': 'own-lan',
   loop: 'own-lan',
@@ -151,7 +157,7 @@ function fromRouteFault(mesh: Mesh, { kind, host, next, targets, isProven }: Rou
   const peer = getPeersByHost(mesh, host).get(next)?.at(-1)
   const [target] = targets
   return {
-    kind: routeFaultKinds[kind],
+    kind: kind === 'peer' ? classifyAbsence(host) : routeFaultKinds[kind],
     host,
     other: next,
     span: peer ? locateAllowedIps(peer) : host.interfaces[0]!.span,

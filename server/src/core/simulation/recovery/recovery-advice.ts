@@ -356,8 +356,7 @@ export function describeRebuild({ scenario: { cluster }, down, downNodes }: Outa
  */
 export function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
   const subject = nodes.length === 1 ? getShownName(nodes[0]!) : 'the nodes one at a time'
-  if (isReplacedByOperator(nodes[0]!))
-    return describeOperatorReplacement(subject)
+  if (isReplacedByOperator(nodes[0]!)) return describeOperatorReplacement(subject)
 
   const seeds = selectSeeds(cluster, nodes)
   const addresses = nodes.map(node => knownValue(node.addresses.effectiveBroadcast))
