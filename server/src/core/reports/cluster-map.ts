@@ -186,6 +186,7 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
     network
       ? network.hosts.filter((name, i) => i >= topology.nodes.length && gateways.has(name) && siteByHost[i] === site)
       : []
+
   const racksByDatacenter = new Map<string, Map<string, Node[]>>()
   const siteByNode = new Map(cluster.datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node, name] as const)))
   for (const node of cluster.nodes) {
@@ -194,10 +195,13 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
     const racks = racksByDatacenter.get(datacenter) ?? new Map<string, Node[]>()
     racksByDatacenter.set(datacenter, racks.set(rack, [...(racks.get(rack) ?? []), node]))
   }
+
+  // A hub belongs to no datacenter, so it may be all that the unnamed site has.
   const sites = new Set([
     ...racksByDatacenter.keys(),
     ...siteByHost.filter((_, i) => gateways.has(network?.hosts[i] ?? '')),
   ])
+
   return {
     cluster: cluster.name,
     sites: [...sites].sort(compareNaturally).map(name => ({

@@ -53,10 +53,14 @@ export function buildMeshFailureReport(
   const withoutTunnels = listIsolatedHosts(mesh, failure)
   const isolated = new Set(withoutTunnels.filter(host => !mayHaveOtherTunnels(host)))
   const isIsolated = ({ a, b }: HostPair) => isolated.has(a) || isolated.has(b)
+
+  // A host without any tunnel has no contact, even where the files left it unknown before.
   const separated = new Set(
     pairs.filter(pair => losesContact(pair, failure) || (pair.contact.kind === 'unknown' && isIsolated(pair))),
   )
   const unaffected = pairs.filter(pair => !separated.has(pair))
+
+  // One line covers an isolated host, so its pairs get none.
   const lines = [
     ...describeLosses(
       [...isolated],
@@ -69,6 +73,7 @@ export function buildMeshFailureReport(
     ...describeUnknownTunnels(withoutTunnels.filter(mayHaveOtherTunnels)),
     ...describeContacts(mesh, failure, pairs.length, unaffected),
   ]
+
   return {
     mesh: mesh.name,
     lost: { hosts: [...failure.hosts].map(({ name }) => name).sort(), tunnels: [...failure.tunnels].sort() },

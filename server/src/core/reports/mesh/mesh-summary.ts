@@ -95,6 +95,7 @@ export function describeExistingGaps(pairs: readonly HostPair[], coverage: Cover
             `No contact between ${formatHosts(hosts)} and ${formatHosts(partners)}, because ${reason}.`,
         ),
   )
+
   const describeKind = (kind: 'not-configured' | 'unknown', describe: (subject: string) => string) => {
     const matching = pairs.filter(({ contact }) => contact.kind === kind)
     if (matching.length === 0) return []
@@ -111,6 +112,7 @@ export function describeExistingGaps(pairs: readonly HostPair[], coverage: Cover
       'It depends on addresses, routes, ports or keys that are not in these files.',
     ),
   )
+
   const warning = formatCoverageWarning(coverage, ['network'])
   const toLines = (status: ReportStatus, texts: readonly string[]) => texts.map(says => ({ status, says }))
   return [

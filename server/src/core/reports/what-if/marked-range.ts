@@ -1,4 +1,4 @@
-/** Finds the range of a ring whose replicas the map marks, so that the two pictures agree until the user picks a range. */
+/** Finds the range of a ring whose replicas the map marks, so that the two agree until the user picks a range. */
 
 import type { ReplicaPlacementPart } from '../../analysis/replicas/replica-placement.ts'
 import type { RingLayout } from '../../analysis/ring/token-ring.ts'

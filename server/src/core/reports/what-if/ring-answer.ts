@@ -101,6 +101,7 @@ export function buildRingAnswer(page: FailureTextReportData, question: RingQuest
   const replication = keyspace && getRingReplication(keyspace)
   if (!replication) return undefined
 
+  // The tokens of only some nodes would show ranges that do not exist.
   const { simulated, topology } = getClusterAnalysisInput(cluster)
   const real = isClusterComplete(cluster) && simulated.ring?.shares ? simulated.ring : undefined
   const marks = listMarkedReplicas(page, keyspace.name, replication)
@@ -112,6 +113,7 @@ export function buildRingAnswer(page: FailureTextReportData, question: RingQuest
   const found = real && findToken(real, tables, question)
   const token = found?.ok ? found.value : undefined
 
+  // A key wins over a position, which may be left from a larger ring.
   const rangeCount = ring.owners.length
   const asked = token === undefined ? question.position : findRingPosition(real!, token)
   const position = Math.min(asked ?? findMarkedPosition(ring, parts, marks), rangeCount - 1)
@@ -144,7 +146,7 @@ function measureDistance({ tokens, partitioner }: TokenRing, token: bigint, posi
   return Number((tokens[position]! - token + width) % width) / Number(width)
 }
 
-/** Asks for the ranges that the cells of the map have. Those of failing clients are first, and then those with a loss. */
+/** Locates the ranges that the map shows. Those of failing clients are first, and then those with a loss. */
 function listMarkedReplicas(
   page: FailureTextReportData,
   keyspace: string,

@@ -66,10 +66,12 @@ type Trace = HostPath | ContactProblem | 'unknown'
 const isPath = (trace: Trace): trace is HostPath => Array.isArray(trace)
 
 function findContact(mesh: StandaloneMesh, a: StandaloneHost, b: StandaloneHost): Contact {
+  // One round trip is contact, whichever host starts it.
   const forward = listRoundTrips(mesh, a, b)
   const traces = forward.some(isPath) || isPeerOnly(b) ? forward : [...forward, ...listRoundTrips(mesh, b, a)]
   const roundTrips = traces.filter(isPath)
   if (roundTrips.length > 0) return { kind: 'connected', roundTrips }
+
   const directPeer = findPeer(mesh, a, b) ?? findPeer(mesh, b, a)
   const problems = traces.filter((trace): trace is ContactProblem => trace !== 'unknown')
   const isUnlisted = ({ kind, host }: ContactProblem) => kind === 'not-allowed' && (host === a || host === b)
@@ -77,6 +79,8 @@ function findContact(mesh: StandaloneMesh, a: StandaloneHost, b: StandaloneHost)
   const isIntended = ({ kind, host }: ContactProblem): boolean =>
     (kind === 'not-allowed' || kind === 'source-not-allowed') &&
     lanPeers.some(({ iface }) => host.interfaces.includes(iface))
+
+  // Without addresses to trace, or with AllowedIPs that are meant for LANs only, the tunnel itself decides.
   if (directPeer && (traces.length === 0 || (lanPeers.length > 0 && problems.every(isIntended)))) {
     const problem = findTunnelProblem(mesh, findPeer(mesh, a, b) ? a : b, directPeer)
     if (problem) return { kind: 'broken', problem }
@@ -84,8 +88,12 @@ function findContact(mesh: StandaloneMesh, a: StandaloneHost, b: StandaloneHost)
       ? { kind: 'connected', roundTrips: [[a, b, a]] }
       : findLanContact(mesh, directPeer, lanPeers, problems)
   }
+
+  // One trace that may arrive is enough to leave the pair undecided.
   if (problems.length < traces.length || traces.length === 0) return { kind: 'unknown' }
   if (!directPeer && problems.every(isUnlisted)) return { kind: 'not-configured' }
+
+  // A hop that drops the packet explains more than an end that does not list the other.
   return { kind: 'broken', problem: problems.find(problem => !isUnlisted(problem)) ?? problems[0]! }
 }
 

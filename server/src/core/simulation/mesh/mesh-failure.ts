@@ -88,6 +88,7 @@ export interface SinglePointOfFailure {
 export const listSinglePointsOfFailure = memoize(findSinglePointsOfFailure)
 
 function findSinglePointsOfFailure(mesh: StandaloneMesh): readonly SinglePointOfFailure[] {
+  // A pair depends on whatever lies on all of its round trips.
   const pairsByTarget = new Map<StandaloneHost | string, HostPair[]>()
   for (const pair of listHostPairs(mesh)) {
     if (pair.contact.kind !== 'connected') continue
@@ -96,6 +97,8 @@ function findSinglePointsOfFailure(mesh: StandaloneMesh): readonly SinglePointOf
       if (target !== pair.a && target !== pair.b && others.every(other => other.has(target)))
         addToGroup(pairsByTarget, target, pair)
   }
+
+  // Two hosts without files are no pair, so a hub is also found by the hosts that have no other tunnel.
   const leavesByHub = new Map<StandaloneHost | string, StandaloneHost[]>()
   for (const [host, neighbors] of mesh.neighbors) {
     const [hub] = neighbors
@@ -104,6 +107,7 @@ function findSinglePointsOfFailure(mesh: StandaloneMesh): readonly SinglePointOf
     addToGroup(leavesByHub, hub, host)
     addToGroup(leavesByHub, formatMeshTunnel(host, hub), host)
   }
+
   return unique([...pairsByTarget.keys(), ...leavesByHub.keys()])
     .map(target => ({ target, pairs: pairsByTarget.get(target) ?? [], isolatedHosts: leavesByHub.get(target) ?? [] }))
     .filter(({ target, pairs }) => typeof target !== 'string' || pairs.length > 1)

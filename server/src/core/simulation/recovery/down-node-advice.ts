@@ -64,6 +64,8 @@ export function adviseOnDownNodes(
   const [it, its, has] = nodes.length > 1 ? ['them', 'their', 'they have'] : ['it', 'its', 'it has']
   const named = omitsNames ? [] : nodes
   const subject = named.length > 0 ? msg`${named}` : `the node${nodes.length > 1 ? 's' : ''}`
+
+  // Old data is better than none, so gc_grace_seconds sets no limit for the only copy.
   if (keyspacesAtRisk.length > 0) {
     const data = describeData(keyspacesAtRisk)
     return {
@@ -75,12 +77,15 @@ export function adviseOnDownNodes(
         : `Do not replace or remove ${subject}, which can lose ${data}. If a disk is lost, restore it from a backup`,
     }
   }
+
   const grace =
     scenario && failure && findGraceSeconds(scenario.cluster, getOutageSettings(scenario.cluster, failure, undefined))
   const limit = grace ? `${formatDuration(grace * 1000, 'rounded')} (gc_grace_seconds)` : 'gc_grace_seconds'
   const command = removes
     ? `remove ${it} with \`nodetool removenode HOST_ID\`, then run a full repair`
     : `use \`foretell plan replace-node --node ${toArgument(named[0]?.name, 'NODE')}\``
+
+  // No known keyspace is at risk, but one that the files do not show may be.
   const isVerified = scenario !== undefined && knowsEveryReplica(scenario)
   return {
     copies: isVerified ? 'elsewhere' : 'unverified',

@@ -27,6 +27,8 @@ export interface PartitionState {
 export function getPartitionState(cluster: SimulatedCluster, failure: Failure): PartitionState {
   const { datacenters, nodes } = cluster.topology
   const views = hasPartition(cluster, failure) ? getGossipViews(cluster, failure).views : []
+
+  // The nodes of a view all reach the same nodes, so the first stands for them.
   const cuts = views.flatMap(view => {
     const first = view.nodes[0]!
     const before = getLiveCoordinators(cluster, noFailure, datacenters[view.datacenter]!).find(({ coordinators }) =>
@@ -35,6 +37,7 @@ export function getPartitionState(cluster: SimulatedCluster, failure: Failure): 
     const lost = views.filter(({ nodes: [node] }) => before.reaches[node!] && !view.reaches[node!])
     return lost.length > 0 ? { view, lost } : []
   })
+
   const listNames = (selected: typeof cuts): readonly string[] =>
     selected.flatMap(({ view }) => view.nodes.map(node => nodes[node]!.name)).sort()
   const hasContact = (a: number, b: number): boolean =>
@@ -42,6 +45,7 @@ export function getPartitionState(cluster: SimulatedCluster, failure: Failure): 
       view => view.datacenter === a && views.some(other => other.datacenter === b && view.reaches[other.nodes[0]!]),
     )
   const affected = unique(cuts.map(({ view }) => view.datacenter))
+
   return {
     cutLinks: affected.flatMap(a =>
       affected.flatMap(b => (a < b && !hasContact(a, b) ? [[datacenters[a]!, datacenters[b]!] as const] : [])),
