@@ -185,6 +185,53 @@ describe('the choice of an operator', () => {
     expect((await findFirst(spec)).change).toEqual({ replication: after, failover: ['west'] })
   })
 
+  describe('beside a small datacenter that is listed first', () => {
+    const nodes = { lab: threeRacks, east: [...threeRacks, ...threeRacks], west: [...threeRacks, ...threeRacks] }
+    const list = (replication: ClusterSpec['replication'], workload: ClusterSpec['workload']) =>
+      listChanges({ nodes, replication, workload, assertions: anyDatacenter }, 'assertions/failed')
+
+    test.each(['LOCAL_ONE', 'ONE'])('clients at %s fail over to the large one with two copies', async level => {
+      const [first] = await list({ lab: 2, east: 2, west: 2 }, use(level, 'east'))
+      expect(first).toEqual({ failover: ['west'] })
+    })
+
+    test('an info on stale reads does not turn that into a copy', async () => {
+      const spec = { nodes, replication: { lab: 2, east: 3, west: 2 }, workload: use('LOCAL_ONE', 'east') }
+      expect(await run('simulate --lose dc:east', spec)).toContain(': Make the application fail over to west.')
+    })
+
+    test('it comes before a copy in the small one, even if the clients already fail over to that', async () => {
+      const workload = { ...use('LOCAL_QUORUM', 'east'), failover: ['lab'] }
+      const spec = { nodes, replication: { lab: 2, east: 3, west: 3 }, workload }
+      expect(await run('simulate --lose dc:east --lose lab-1 --verbose', spec)).toMatch(
+        /: Make the application fail over to lab or west\..* Or: Raise the RF of shop to 3 in lab/,
+      )
+    })
+
+    test('the only other copy is no target, even if its datacenter has just one node', async () => {
+      const spec = {
+        nodes: { east: threeRacks, west: ['r1'] },
+        replication: { east: 3, west: 1 },
+        workload: use('ONE', 'east'),
+      }
+      const changes = await listChanges({ ...spec, assertions: anyDatacenter }, 'assertions/failed')
+      expect(changes.map(({ replication }) => replication?.west)).toEqual([3])
+    })
+
+    test.each([
+      ['LOCAL_QUORUM', 2],
+      ['QUORUM', 2],
+      ['LOCAL_ONE', 1],
+      ['ONE', 1],
+    ])('clients at %s do not fail over to RF %i, which cannot spare a node', async (level, rf) => {
+      const replication: Record<string, number> = { lab: rf, east: 2, west: rf }
+      const factors = (await list(replication, use(level, 'east'))).flatMap(change =>
+        (change.failover ?? []).map(name => (change.replication ?? replication)[name]),
+      )
+      expect(new Set(factors)).toEqual(new Set([3]))
+    })
+  })
+
   test('each datacenter fails over to the other', async () => {
     const spec = { ...twoSites, workload: use('LOCAL_QUORUM', 'east', 'west'), assertions: anyDatacenter }
     expect((await findFirst(spec)).title).toBe('Make the application fail over from east to west and from west to east')

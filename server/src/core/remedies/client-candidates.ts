@@ -1,9 +1,10 @@
 /** The changes of consistency levels and of the failover that a remedy can have, smallest first. */
 
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
-import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
-import { unique } from '../collections/lists.ts'
+import { type ConsistencyLevel, computeBlockFor, isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { sumBy, unique } from '../collections/lists.ts'
 import type { WorkloadOperation } from '../model/client/workload.ts'
+import type { Keyspace } from '../model/cluster/cluster.ts'
 import { recommendedRf } from '../rules/shared/replica-advice.ts'
 import { useKindByOperation } from '../simulation/requests/workload-requests.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
@@ -98,7 +99,6 @@ export const usesLocalLevel = ({ requests }: Goal, { read, write }: RemedyChange
 /** Only foretell.yaml can declare a failover. That of a driver has further conditions, which its own rules explain. */
 export function listFailovers(goal: Goal, change: RemedyChange): readonly RemedyChange[] {
   const { keyspace, workloads, kinds } = goal
-  const { replication } = change
   // Clients stay in a datacenter whose nodes are up, unless they leave on an error.
   const areNodesUp = kinds.every(kind => kind === 'link' || isMeshKind(kind))
   if (areNodesUp && workloads.every(({ config }) => config?.failoverWhen !== 'unavailable')) return []
@@ -109,16 +109,50 @@ export function listFailovers(goal: Goal, change: RemedyChange): readonly Remedy
     joining.has(name) || (keyspace.cluster!.config.datacenters.get(name)?.role ?? 'operational') !== 'operational'
   const [only, second] = new Set(workloads.flatMap(({ clients }) => clients))
   const existing = unique(workloads.flatMap(({ failover }) => failover))
-  // Nobody fails over to a single copy, or to fewer than the nodes there allow. Other levels count all copies.
+
+  // Nobody fails over to a single copy. Below the usual RF, the nodes must not allow more, or one must be spare.
+  const factors = getFactorsAfter(goal, change)
   const isLocal = usesLocalLevel(goal, change)
+  // Other levels count all copies, so three datacenters with one each leave two.
+  const hasOthers = !isLocal && [...factors.values()].filter(rf => rf > 0).length > 2
   const isReady = (name: string, rf: number): boolean =>
     rf >= recommendedRf ||
-    (rf > Number(isLocal) && keyspace.cluster!.datacenters.some(dc => dc.name === name && dc.nodes.length <= rf))
-  const names = (replication ? Object.entries(replication) : [...(findFactors(keyspace) ?? [])])
+    (countNodes(keyspace, name) <= rf && (rf > 1 || hasOthers)) ||
+    (rf > 1 && canSpareNode(goal, change, name))
+
+  // The largest datacenter is the most likely to bear the traffic.
+  const names = [...factors]
     .flatMap(([name, rf]) => (isReady(name, rf) ? name : []))
     .filter(name => !isSetAside(name) && !existing.includes(name) && (name !== only || second !== undefined))
+    .sort((a, b) => countNodes(keyspace, b) - countNodes(keyspace, a))
+
   const pairs = names.flatMap((name, index) => names.slice(index + 1).map(other => [name, other]))
   return [...names.map(name => [name]), ...pairs, ...(names.length > 2 ? [names] : [])].map(added => ({
     failover: [...existing, ...added],
   }))
+}
+
+const getFactorsAfter = ({ keyspace }: Goal, { replication }: RemedyChange): ReadonlyMap<string, number> =>
+  new Map(replication ? Object.entries(replication) : findFactors(keyspace))
+
+export const countNodes = ({ cluster }: Keyspace, datacenter: string): number =>
+  cluster!.datacenters.find(({ name }) => name === datacenter)?.nodes.length ?? 0
+
+/** Checks whether the requests that fail over to a datacenter still work when it loses a node too. */
+export function canSpareNode(goal: Goal, change: RemedyChange, target: string): boolean {
+  const factors = getFactorsAfter(goal, change)
+  const rfByDatacenter = new Map([...factors].map(([name, total]) => [name, { total, transient: 0 }]))
+  const total = sumBy(factors.values(), rf => rf)
+
+  const moving = goal.requests.filter(({ client }) => client !== target)
+  if (moving.length === 0) return false
+  return moving.every(({ operation, level, commitLevel, client }) =>
+    [change[useKindByOperation[operation]] ?? level, commitLevel && (change.write ?? commitLevel)].every(used => {
+      if (!used) return true
+
+      // A level that is not local counts the replicas everywhere, except in the datacenter that the clients have left.
+      const replicas = isLocalLevel(used) ? (factors.get(target) ?? 0) : total - (factors.get(client) ?? 0)
+      return replicas > computeBlockFor(used, { kind: 'networkTopology', rfByDatacenter }, target)
+    }),
+  )
 }

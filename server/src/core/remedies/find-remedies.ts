@@ -82,12 +82,20 @@ function searchWithKeyspace(goal: Goal): ReturnType<typeof searchRemedies> {
   if (!first) return searchRemedies(goal)
   if (reaches(goal, first)) return { remedies: remedies.filter(other => reaches(goal, other)), rejection: undefined }
   const joint = searchRemedies(combineGoals([...goals, goal]))
-  if (joint.remedies.length > 0) return joint
+  // An info, as on stale reads at LOCAL_ONE, is no reason to copy data where a failover would do.
+  const isInflated = goals.every(({ isOptional }) => isOptional) && copiesForFailover(joint.remedies[0])
+  if (joint.remedies.length > 0 && !isInflated) return joint
+
   const alone = searchRemedies(goal)
+  if (isInflated) return Object.keys(alone.remedies[0]?.change ?? {}).join() === 'failover' ? alone : joint
+
   const apart = alone.remedies.filter(({ change }) => Object.keys(change).every(key => !(key in first.change)))
   const isPostponed = apart.length < alone.remedies.length
   return { remedies: apart, rejection: isPostponed ? `Another remedy comes first: ${first.title}.` : alone.rejection }
 }
+
+const copiesForFailover = (remedy: Remedy | undefined): boolean =>
+  remedy?.change.failover !== undefined && remedy.change.replication !== undefined
 
 interface Solution {
   /** The goals that the first remedy reaches. */

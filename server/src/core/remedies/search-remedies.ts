@@ -7,7 +7,8 @@ import { memoizeWithKey } from '../cache/memoize.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { listFailovers, listLevelCandidates } from './client-candidates.ts'
+import { isLowering, listFactorChanges } from './change-facts.ts'
+import { canSpareNode, countNodes, listFailovers, listLevelCandidates } from './client-candidates.ts'
 import { describeAction, describeRemedy, isWeakening, type Remedy } from './describe-remedy.ts'
 import { forecastDiskSpace } from './disk-space.ts'
 import type { Goal, Move } from './goals.ts'
@@ -79,18 +80,32 @@ function search(goal: Goal): SearchResult {
       break
     }
   }
+
+  const isSecondBest = ({ remedy }: FoundRemedy): boolean =>
+    found.some(other => isCopyBesideFailover(goal, remedy.change, other.remedy.change))
   const ranked = found.toSorted(
     (a, b) =>
       Number(isBought(a.remedy)) - Number(isBought(b.remedy)) ||
       Number(a.givesMajority) - Number(b.givesMajority) ||
       countMachines(a.remedy) - countMachines(b.remedy) ||
-      Number(a.remedy.isWeakening) - Number(b.remedy.isWeakening),
+      Number(a.remedy.isWeakening) - Number(b.remedy.isWeakening) ||
+      Number(isSecondBest(a)) - Number(isSecondBest(b)),
   )
   // A bought majority is not worth a mention beside anything else.
   const offered = ranked.filter(
     ({ remedy, givesMajority }, index) => index === 0 || !givesMajority || !countMachines(remedy),
   )
   return { remedies: offered.slice(0, maxRemedies).map(({ remedy }) => remedy), rejection }
+}
+
+/** Checks whether `change` adds replicas only to datacenters that are smaller than one to which `other` just fails over. */
+function isCopyBesideFailover(goal: Goal, change: RemedyChange, other: RemedyChange): boolean {
+  const { keyspace } = goal
+  const copies = listFactorChanges(keyspace, change.replication).filter(factor => !isLowering(factor))
+  if (copies.length === 0 || other.replication) return false
+
+  const largest = Math.max(...copies.map(({ datacenter }) => countNodes(keyspace, datacenter)))
+  return (other.failover ?? []).some(name => countNodes(keyspace, name) > largest && canSpareNode(goal, other, name))
 }
 
 /** Nobody buys machines, drops replicas or combines changes for what a cheaper remedy achieves with no more loss. */
