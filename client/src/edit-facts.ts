@@ -12,8 +12,8 @@ export async function editFacts(
   request: StateRequest,
   viewColumn = vscode.ViewColumn.Active,
 ): Promise<StatedText['rest']> {
-  const { edit: response, problem = '' } = await requestStatedFacts(client, request)
-  if (!response) return void vscode.window.showWarningMessage(problem)
+  const { edit: response, problem = '', folder } = await requestStatedFacts(client, request)
+  if (!response) return void showProblem(problem, folder)
 
   const { text, before, selection, rest } = response
   const uri = vscode.Uri.parse(response.uri)
@@ -39,6 +39,15 @@ export async function editFacts(
     ...(range && { selection: range }),
   })
   return rest
+}
+
+async function showProblem(problem: string, folder: string | undefined): Promise<void> {
+  if (folder === undefined) return void vscode.window.showWarningMessage(problem)
+  if ((await vscode.window.showInformationMessage(problem, 'Open Folder')) === undefined) return
+
+  // Another folder would replace the one that is open.
+  const forceNewWindow = vscode.workspace.workspaceFolders !== undefined
+  await vscode.commands.executeCommand('vscode.openFolder', vscode.Uri.parse(folder), { forceNewWindow })
 }
 
 /** A link in a hover runs this, so it must never save values. */

@@ -13,8 +13,8 @@ export function handleStateFacts(session: LanguageServerSession, params: unknown
   const cluster = snapshot.clusters.find(({ name }) => name === question.cluster)
   const span = cluster?.nodes[0]?.span ?? cluster?.keyspaces[0]?.nameSpan
   const root = span && session.roots.find(({ prefix }) => resolveOrigin(span).file.path.startsWith(prefix))
-  if (!cluster || !root)
-    return { problem: 'foretell.yaml belongs in the folder with the files of this cluster. Open that folder first.' }
+  if (!cluster || !root) return askForFolder(session.viewed?.uri)
+
   const { file } = cluster.config
   const path = file?.path ?? `${root.prefix}foretell.yaml`
   const current = files.parsed.get(path)
@@ -31,4 +31,12 @@ export function handleStateFacts(session: LanguageServerSession, params: unknown
   return result.ok
     ? { edit: { ...result.value, uri: pathToUri(session.roots, path)!, before: file?.text ?? null } }
     : { problem: result.error }
+}
+
+/** `uri` is that of a file outside the workspace. An untitled one has no folder yet. */
+function askForFolder(uri: string | undefined): StateFactsResponse {
+  const place = 'foretell.yaml belongs in the folder with the files of this cluster.'
+  if (uri?.startsWith('untitled:')) return { problem: `${place} Save the file, and open its folder first.` }
+
+  return { problem: `${place} Open that folder first.`, ...(uri && { folder: uri.slice(0, uri.lastIndexOf('/') + 1) }) }
 }

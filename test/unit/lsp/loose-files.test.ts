@@ -5,7 +5,7 @@ import type { CodeLens } from 'vscode-languageserver'
 import type { WhatIfResponse } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
 import { allRules } from '../../../server/src/core/rules/all-rules.ts'
 import { baseName } from '../../../server/src/core/source/source-file.ts'
-import type { ClusterMapsResponse } from '../../../server/src/lsp/custom-requests.ts'
+import type { ClusterMapsResponse, StateFactsResponse } from '../../../server/src/lsp/custom-requests.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { fiveTokenNodes } from '../../support/token-cluster.ts'
 import { startLspSession } from './lsp-session.ts'
@@ -39,6 +39,17 @@ test('an untitled buffer has a warning, a status and a map, until it is closed',
   expect((await session.request<ClusterMapsResponse>('foretell/clusterMaps', {})).clusters).toHaveLength(1)
   expect(await session.close('untitled:Untitled-1')).toMatchObject({ files: 0 })
   expect(session.published.get('untitled:Untitled-1')).toEqual([])
+})
+
+test('saving a trial names the folder to open, which an untitled buffer does not have', async () => {
+  const session = await start({}, { folders: [] })
+  const save = (document: string) =>
+    session.request<StateFactsResponse>('foretell/stateFacts', { cluster: 'sketch', subject: 'values', document })
+  await session.open('file:///home/ada/my%20db/schema.cql', schema)
+  await session.open('untitled:Untitled-1', schema, 'cql')
+
+  expect(await save('file:///home/ada/my%20db/schema.cql')).toMatchObject({ folder: 'file:///home/ada/my%20db/' })
+  expect(await save('untitled:Untitled-1')).toEqual({ problem: expect.stringContaining('Save the file') })
 })
 
 const pastedYaml = `cluster_name: carts
