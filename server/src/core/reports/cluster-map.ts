@@ -23,7 +23,7 @@ import { getKnowledge } from '../model/cluster/knowledge.ts'
 import { isIdleContainer } from '../model/cluster/single-node.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
-import { isOnlyListed } from '../model/node/node-draft.ts'
+import { isCountedOnly } from '../model/node/node-draft.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { adviseOnSavedState } from '../simulation/recovery/down-node-advice.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
@@ -222,8 +222,6 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
   }
 }
 
-const isCountedOnly = ({ draft }: Node): boolean => draft.listed?.isCounted === true && isOnlyListed(draft)
-
 export function measureSite(cluster: Cluster, name: string): SiteSize | undefined {
   const datacenter = cluster.datacenters.find(other => other.name === name)
   if (!datacenter) return undefined
@@ -231,7 +229,7 @@ export function measureSite(cluster: Cluster, name: string): SiteSize | undefine
   const { stated, config, clients } = cluster
   const members = config.datacenters.get(name)?.members
   const isCount = stated?.sizes.has(name) && members?.places.every(({ host }) => host === undefined)
-  const isCounted = isCount && (!stated!.filesShowAll || nodes.some(isCountedOnly))
+  const isCounted = isCount && (!stated!.filesShowAll || nodes.some(({ draft }) => isCountedOnly(draft)))
   const unstated =
     !members && needsAssumedNodes(cluster) && getKnowledge(cluster).extent === 'open' ? 'assumed' : 'files'
   const ofClients = clients.flatMap(({ profiles }) => knownValue(profiles[0].loadBalancing.localDatacenter) ?? [])
@@ -239,7 +237,7 @@ export function measureSite(cluster: Cluster, name: string): SiteSize | undefine
     nodes: nodes.length,
     racks: countAllRacks(datacenter) ?? (isCount ? members!.rackCount?.value : undefined),
     source: isCounted ? 'counted' : unstated,
-    minNodes: Math.max(1, nodes.filter(node => !node.isAssumed && !isCountedOnly(node)).length),
+    minNodes: Math.max(1, nodes.filter(node => !node.isAssumed && !isCountedOnly(node.draft)).length),
     ...(name === unnamedDatacenter && { assumedName: ofClients.find(other => other !== name) ?? 'datacenter1' }),
   }
 }
@@ -283,7 +281,7 @@ function toMapNode(node: Node, gateways: ReadonlySet<string>): ClusterMapNode {
     isGateway: gateways.has(name),
     ...(isAssumed && { isAssumed }),
     ...(shownName !== undefined && { shownName }),
-    ...(isCountedOnly(node) && { isCounted: true }),
+    ...(isCountedOnly(node.draft) && { isCounted: true }),
     ...(zone.kind === 'known' && { zone: zone.value }),
   }
 }

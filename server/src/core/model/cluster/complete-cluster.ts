@@ -26,7 +26,7 @@ import {
 import { toDatacenterName } from '../names.ts'
 import { createNode } from '../node/create-node.ts'
 import type { Node } from '../node/node.ts'
-import { createDraft } from '../node/node-draft.ts'
+import { createDraft, isCountedOnly } from '../node/node-draft.ts'
 import { type Cluster, detachFromEmptyCluster, hasKnownNodes, type Keyspace, unnamedDatacenter } from './cluster.ts'
 import { copyCluster } from './copy-cluster.ts'
 import { mayHaveExternalNodes } from './further-nodes.ts'
@@ -178,11 +178,12 @@ function placeNodes(cluster: Cluster, sizes: MapReplicas): ReadonlyMap<Node, str
     )
 
   const nodeNames = generateNodeNames(cluster)
+  const taken = new Set<string>([...cluster.nodes.map(getShownName), ...(cluster.takenNodeNames ?? [])])
   const added = new Map<string, number>()
   // A datacenter beyond the limits gets no assumed nodes, which leaves the verdicts unknown.
   for (const [name, count] of missing) {
     if (count <= 0 || !canAssume(added.set(name, count))) continue
-    const shownNames = generateShownNames(cluster, name)
+    const shownNames = generateShownNames(chooseNumbering(cluster, name, sizes), taken)
     for (let index = 0; index < count; index++) {
       const node = createAssumedNode(cluster, nodeNames.next().value, name)
       places.set(hasKnownNodes(cluster) ? { ...node, shownName: shownNames.next().value } : node, name)
@@ -191,15 +192,31 @@ function placeNodes(cluster: Cluster, sizes: MapReplicas): ReadonlyMap<Node, str
   return places
 }
 
-/** Numbers the assumed nodes after the known ones of their datacenter, like counted nodes: `dublin-2`. */
-function* generateShownNames(
-  { nodes, datacenters, takenNodeNames = [] }: Cluster,
-  site: string,
-): Generator<string, never> {
-  const taken = new Set<string>([...nodes.map(getShownName), ...takenNodeNames])
-  const prefix = site === unnamedDatacenter ? 'node' : site
-  const present = datacenters.find(({ name }) => name === site)?.nodes.length ?? 0
-  for (let number = present + 1; ; number++) if (!taken.has(`${prefix}-${number}`)) yield `${prefix}-${number}`
+interface Numbering {
+  readonly prefix: string
+  readonly first: number
+}
+
+function chooseNumbering(cluster: Cluster, site: string, sizes: MapReplicas): Numbering {
+  const present = cluster.datacenters.find(({ name }) => name === site)?.nodes.length ?? 0
+  const mapped = unique(listCountedKeyspaces(cluster).flatMap(listMapDatacenters))
+
+  // Beside real hosts, they follow the known nodes of their datacenter, like counted nodes: `dublin-2`.
+  if (!mapped.includes(site) || cluster.nodes.some(({ isAssumed, draft }) => !isAssumed && !isCountedOnly(draft)))
+    return { prefix: `${site === unnamedDatacenter ? 'node' : site}-`, first: present + 1 }
+
+  // A count for another datacenter must not rename them, so they are numbered as for the schema alone: `db4`.
+  const earlier = sumBy(mapped.slice(0, mapped.indexOf(site)), name => sizes.get(name) ?? 0)
+  return { prefix: 'db', first: earlier + present + 1 }
+}
+
+/** Adds each name to `taken`. */
+function* generateShownNames({ prefix, first }: Numbering, taken: Set<string>): Generator<string, never> {
+  for (let number = first; ; number++) {
+    if (taken.has(prefix + number)) continue
+    taken.add(prefix + number)
+    yield prefix + number
+  }
 }
 
 /** Beside real nodes, a name such as `db2` could be taken for a real host in another datacenter. */

@@ -193,3 +193,6 @@ export const getNodeDraftPath = ({ ownPath, yaml, wireguard, hostFolder }: NodeD
 /** Checks that a list names the node, and that it has no Cassandra file of its own. */
 export const isOnlyListed = ({ listed, ownPath, yaml, yamlIsShared, deployed }: NodeDraft): boolean =>
   listed !== undefined && !ownPath && !deployed && (!yaml || yamlIsShared)
+
+/** Checks for one of a count in foretell.yaml, whose name no real host has. */
+export const isCountedOnly = (draft: NodeDraft): boolean => draft.listed?.isCounted === true && isOnlyListed(draft)

@@ -25,26 +25,39 @@ export function keepExistingTargets(
 const listNodes = ({ racks }: ClusterMapDatacenter): readonly ClusterMapNode[] => racks.flatMap(({ nodes }) => nodes)
 const isStandIn = ({ isAssumed, isCounted }: ClusterMapNode): boolean => (isAssumed ?? isCounted) === true
 
+/** Ids by the name that is shown. An assumed node keeps that name when its id changes. */
+type Targets = ReadonlyMap<string, string>
+
+/** Lists the datacenter itself, its racks, and its nodes that are no real hosts. */
+const listTargets = (site: ClusterMapDatacenter): readonly Targets[] => [
+  new Map([[site.name, `dc:${site.name}`]]),
+  new Map(site.racks.filter(({ name }) => name !== '').map(({ name }) => [name, `rack:${site.name}/${name}`])),
+  new Map(
+    listNodes(site)
+      .filter(isStandIn)
+      .map(({ name, shownName = name }) => [shownName, `node:${name}`]),
+  ),
+]
+
 /**
  * Assumed and counted nodes and racks get other names with another size or RF. So as many of them stay down in each
  * datacenter. A real host is never replaced by another.
  */
 export function carryFailure(lose: readonly string[], from: ClusterMap | undefined, to: ClusterMap): readonly string[] {
   const moved = new Map<string, string | undefined>()
-  const move = (before: readonly string[], after: readonly string[]): void => {
-    const free = after.filter(id => !(lose.includes(id) && before.includes(id)))
-    for (const id of before) if (lose.includes(id) && !after.includes(id)) moved.set(id, free.shift())
+  const move = (before: Targets, after: Targets): void => {
+    const lost = [...before].filter(([, id]) => lose.includes(id))
+    const free = [...after].flatMap(([shown, id]) => (lost.some(([other]) => other === shown) ? [] : id))
+    for (const [shown, id] of lost) moved.set(id, after.get(shown) ?? free.shift())
   }
+
   for (const site of from?.sites.filter(({ size }) => size && size.source !== 'files') ?? []) {
     const isOnly = from!.sites.length === 1 && to.sites.length === 1
     const next = to.sites.find(({ name }) => isOnly || name === site.name)
-    const listIds = (some: ClusterMapDatacenter): readonly (readonly string[])[] => [
-      [`dc:${some.name}`],
-      some.racks.flatMap(({ name }) => (name === '' ? [] : `rack:${some.name}/${name}`)),
-      listNodes(some).flatMap(node => (isStandIn(node) ? `node:${node.name}` : [])),
-    ]
-    for (const [kind, ids] of listIds(site).entries()) move(ids, next ? listIds(next)[kind]! : [])
+    for (const [kind, targets] of listTargets(site).entries())
+      move(targets, next ? listTargets(next)[kind]! : new Map())
   }
+
   return keepExistingTargets(
     lose.flatMap(id => (moved.has(id) ? (moved.get(id) ?? []) : id)),
     to,
