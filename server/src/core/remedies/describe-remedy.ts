@@ -106,7 +106,7 @@ export function describeRemedy(
     expenses: select(false),
     brief: {
       title: capitalize(describeAction(goal, change, effects.needsLevelsFirst, 'brief')),
-      ...shortenCosts(goal, change, { losses, needs, delays, costs }),
+      ...shortenCosts(goal, change, { ...effects, losses, needs, delays, costs }),
     },
     target: { keyspace, workloads, requests },
     change,

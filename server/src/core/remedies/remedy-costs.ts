@@ -6,6 +6,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
 import { capitalize, formatList } from '../format/text-format.ts'
+import { unnamedDatacenter } from '../model/cluster/cluster.ts'
 import { getPreparation } from '../model/cluster/prepared-cluster.ts'
 import {
   formatDatacenters,
@@ -60,7 +61,7 @@ export function listCosts(
   const warning = findings.find(({ severity }) => severity === 'warning')
   const growth = [...groupBy(raised, ({ from, to }) => Math.round((100 * (to - from)) / from))].map(
     ([percent, group]) =>
-      `${percent} % more data ${addNodes.length > 0 ? 'in' : 'per node in'} ${formatDatacenters(group)}`,
+      msg`${percent} % more data${addNodes.length === 0 && ' per node'}${group[0]!.datacenter !== unnamedDatacenter && ` in ${formatDatacenters(group)}`}`,
   )
   const moved = 'Replicas can move to other nodes'
   const grown = `The keyspace has ${formatList(growth, 5)}`
@@ -107,7 +108,7 @@ export interface BriefRemedy {
   readonly efforts: readonly string[]
 }
 
-interface RemedyParts {
+interface RemedyParts extends Pick<SideEffects, 'losesRemoteWrites'> {
   /** The weakened guarantees, in a few words each. */
   readonly losses: readonly string[]
   /** The result of `listRaiseNeeds`: the nodes, and then how to read. */
@@ -121,9 +122,10 @@ interface RemedyParts {
 export function shortenCosts(
   { keyspace: { cluster }, kinds }: Goal,
   { failover }: RemedyChange,
-  { losses, needs: [nodes, reads], delays, costs }: RemedyParts,
+  { losses, losesRemoteWrites, needs: [nodes, reads], delays, costs }: RemedyParts,
 ): Omit<BriefRemedy, 'title'> {
-  const loss = losses.length > 0 ? `${capitalize(losses.join(', and '))}.` : undefined
+  const lead = losesRemoteWrites ? 'weaker consistency: ' : ''
+  const loss = losses.length > 0 ? `${capitalize(lead + losses.join(', and '))}.` : undefined
   const tasks = unique(costs.flatMap(cost => cost.tasks ?? []))
   const select = (isCaution: boolean) =>
     costs.flatMap(cost => (cost.isCaution === isCaution ? (cost.rest ?? cost.text) : []))
@@ -136,7 +138,7 @@ export function shortenCosts(
     tasks.length > 0 && `Needs ${formatList(tasks)}.`,
     reads && (tasks.length === 1 ? 'Read at quorum until it ends.' : `${reads}.`),
     // A lost datacenter takes its instances of the application along.
-    failover && kinds.includes('datacenter') && 'The application must also run there.',
+    failover && kinds.includes('datacenter') && msg`The application must also run in ${failover}.`,
     ...select(true),
   ]
   const efforts = [nodes && !isUnproven && `${nodes}.`, ...select(false), ...delays.map(text => `${text}.`)]

@@ -96,7 +96,10 @@ function applySteps(snapshot: Snapshot, { cluster, values }: Trial, steps: reado
   const base = tryValues(snapshot, cluster, steps.reduce(keepSizes, values))
   if (!base.ok || steps.length === 0) return base.ok ? ok({ ...base.value, steps }) : base
 
-  let current: Cluster = buildScenario(getTriedCluster(base.value)).cluster
+  // Remedies are found on the scenario, with its assumed nodes. But an assumed keyspace must not become a fact.
+  const given = getTriedCluster(base.value)
+  const scenario = buildScenario(given)
+  let current: Cluster = scenario.substitute ? given : scenario.cluster
   for (const { offer, changed } of steps) {
     for (const remedy of offer.remedies) current = applyRemedy(current, remedy, changed)
     for (const control of changed) current = applyAddedFactor(current, control)
@@ -172,8 +175,9 @@ function findRest({ target, change }: Remedy, changed: readonly TrialControl[], 
 
 function setFactors(keyspace: Keyspace, changes: readonly Pick<NumberChange, 'datacenter' | 'to'>[]): Factors {
   const factors = new Map(findFactors(keyspace))
+  const all = keyspace.cluster!.datacenters.map(({ name }) => name)
   for (const { datacenter, to } of changes)
-    for (const name of datacenter === '' ? [...factors.keys()] : [datacenter]) factors.set(name, to)
+    for (const name of datacenter === '' ? all : [datacenter]) factors.set(name, to)
   return Object.fromEntries(factors)
 }
 

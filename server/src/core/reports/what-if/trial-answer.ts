@@ -13,7 +13,7 @@ import { countMapReplicas } from '../../model/keyspace/map-replicas.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { linkReplicationPlan } from '../../remedies/replication-plan.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
-import { assumedKeyspaceName, buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
+import { assumedKeyspaceName, type Scenario } from '../../simulation/scenario/scenario.ts'
 import { listTrialMarks } from './trial-marks.ts'
 import type { TriedKeyspace } from './tried-values.ts'
 import type { TrialControl, WhatIfQuestion } from './what-if-question.ts'
@@ -77,7 +77,7 @@ export function describeTrial(
   ]
   if (changes.length === 0) return undefined
 
-  const marks = listTrialMarks(buildScenario(original), scenario)
+  const marks = listTrialMarks(original, scenario)
   if (isSketch(original)) return { changes, marks, saves: [], needsKeyspaceName: false }
 
   const statable = listStatableKeyspaces(original, simulated, question)

@@ -3,23 +3,26 @@
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import type { Scenario } from '../../simulation/scenario/scenario.ts'
+import { canSimulate } from '../../model/cluster/complete-cluster.ts'
+import { buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
 import { measureSite } from '../cluster-map.ts'
 import { getKeyspaceSettings, type KeyspaceSettings } from './keyspace-settings.ts'
 import type { TrialControl } from './what-if-question.ts'
 
-export const listTrialMarks = memoizeWithKey(
-  (original: Scenario, tried: Scenario): readonly TrialControl[] => [
-    ...tried.cluster.datacenters.flatMap(({ name }) => compareSizes(original.cluster, tried.cluster, name)),
-    ...tried.cluster.keyspaces.flatMap(({ name }) =>
-      compareSettings(getKeyspaceSettings(original, name), getKeyspaceSettings(tried, name)).map(control => ({
-        ...control,
-        keyspace: name,
-      })),
-    ),
-  ],
-  (original, tried) => [tried, original],
-)
+export const listTrialMarks = memoizeWithKey(compareClusters, (original, tried) => [tried, original])
+
+function compareClusters(original: Cluster, tried: Scenario): readonly TrialControl[] {
+  // The files may have neither nodes nor an RF, and then every value is new.
+  const files = canSimulate(original) ? buildScenario(original) : undefined
+  const { datacenters, keyspaces } = tried.cluster
+
+  const sizes = datacenters.flatMap(({ name }) => compareSizes(files?.cluster ?? original, tried.cluster, name))
+  const settings = keyspaces.flatMap(({ name }) => {
+    const controls = compareSettings(files && getKeyspaceSettings(files, name), getKeyspaceSettings(tried, name))
+    return controls.map(control => ({ ...control, keyspace: name }))
+  })
+  return [...sizes, ...settings]
+}
 
 function compareSizes(original: Cluster, tried: Cluster, datacenter: string): readonly TrialControl[] {
   const [before, after] = [measureSite(original, datacenter), measureSite(tried, datacenter)]
