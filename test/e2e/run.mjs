@@ -34,6 +34,10 @@ const documentationPictures = {
   warning: 'rf-warning',
   'lost-site': 'without-dublin',
   simulate: 'panel-with-remedy',
+  'panel-narrow': 'panel-narrow',
+  'panel-timeline': 'panel-timeline',
+  'panel-ring': 'panel-ring',
+  'panel-forty': 'panel-forty',
   comparison: 'comparison',
   sketch: 'first-sketch',
   typo: 'misspelled-datacenter',
@@ -97,6 +101,7 @@ const atBothWidths = (run, nodes) => async stage => {
   await inThemes({ ...stage, picture: name => stage.picture(`half-${name}`) }, themes)
 }
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
+const panelMap = await loadSources('test/e2e/scenarios/panel-map.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
 const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
 const firstLook = await loadSources('test/e2e/scenarios/first-look.ts')
@@ -134,6 +139,14 @@ const scenarios = {
     },
   },
   'panel-quorum': { write: copyOf('samples/lost-quorum'), run: panel.lostQuorum },
+  'panel-map': {
+    write: panelMap.writeMesh,
+    run: stage =>
+      panelMap.useMap(stage, () =>
+        inThemes(stage, { modules: tools.modules, nodes: 6, in: ['light', 'contrast', 'dark'] }),
+      ),
+  },
+  'panel-forty': { write: mesh(40, 39), run: panelMap.loseRackOfForty },
   'panel-beside': {
     write: copyOf('samples/lost-quorum'),
     async run(stage) {

@@ -13,18 +13,27 @@ const { measure } = await loadSources('test/e2e/measure.ts')
  */
 export function setStage(editor, folder, { pictures, name, passed }) {
   const { page } = editor
+  const webview = page.locator('iframe.webview.ready').first()
+  const whatIf = webview.contentFrame().frameLocator('iframe#active-frame')
+
   let number = 0
+  const shoot = (what, clip) =>
+    page.screenshot({ path: join(pictures, `${name}-${String(++number).padStart(2, '0')}-${what}.png`), clip })
   /** With `parts`, the picture is cropped to these elements. */
-  const picture = async (what, parts) =>
-    page.screenshot({
-      path: join(pictures, `${name}-${String(++number).padStart(2, '0')}-${what}.png`),
-      ...(parts && { clip: surround(await Promise.all(parts.map(measure))) }),
-    })
+  const picture = async (what, parts) => shoot(what, parts && surround(await Promise.all(parts.map(measure))))
+
   return {
     editor,
     folder,
     picture,
-    whatIf: page.frameLocator('iframe.webview.ready').first().frameLocator('iframe#active-frame'),
+    whatIf,
+    async pictureOfPanel(what) {
+      await page.mouse.move(0, 0)
+      await whatIf.getByRole('tooltip').waitFor({ state: 'hidden' })
+      await shoot(what, await measure(webview))
+    },
+    verdict: (tone, hasText) => whatIf.locator(`main[aria-busy="false"] .verdict.${tone}`, { hasText }).waitFor(),
+    resizePanel: (width, height) => resizePanel(page, whatIf, { width, height }),
     status: text => page.locator('.statusbar-item:not([id="status.progress"])', { hasText: text }).waitFor(),
     step: async (what, act) => {
       const start = Date.now()
@@ -38,6 +47,22 @@ export function setStage(editor, folder, { pictures, name, passed }) {
       }
     },
   }
+}
+
+/** Resizes the window until the panel's frame has that size. The panel must be the only editor. */
+async function resizePanel(page, whatIf, size) {
+  const frame = await (await whatIf.locator('main').elementHandle()).ownerFrame()
+
+  // A frame follows its window a little later, so its margins are read from the editor's own layout.
+  const group = await measure(page.locator('.editor-group-container > .editor-container'))
+  const viewport = page.viewportSize()
+  await page.setViewportSize({
+    width: Math.round(viewport.width - group.width + size.width),
+    height: Math.round(viewport.height - group.height + size.height),
+  })
+
+  await frame.waitForFunction(({ width, height }) => innerWidth === width && innerHeight === height, size)
+  await frame.evaluate(() => new Promise(requestAnimationFrame))
 }
 
 function surround(boxes) {

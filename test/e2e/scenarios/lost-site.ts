@@ -39,9 +39,10 @@ export async function run({ editor, step, picture, status, whatIf }: Stage): Pro
   })
   await step('the row opens the map, and another cluster keeps the failure', async () => {
     await page.keyboard.press('Enter')
-    await whatIf.locator('.headline', { hasText: /keyspace shipments fails? in ams/ }).waitFor()
+    await whatIf.locator('.headline', { hasText: /shipments fails? in ams/ }).waitFor()
     await picture('map')
-    await whatIf.getByLabel('Cluster', { exact: true }).selectOption('cache')
+    await whatIf.locator('.menu.cluster > button').click()
+    await whatIf.getByRole('dialog', { name: 'Clusters' }).getByRole('button', { name: 'cache' }).click()
     await whatIf.locator('.headline', { hasText: 'only the clients in fra fail' }).waitFor()
     await picture('other-cluster')
   })

@@ -16,81 +16,78 @@ export function writeQuorumClients(folder: string): void {
   )
 }
 
-export async function networkFailures({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+export async function networkFailures({ editor, step, picture, status, verdict, whatIf }: Stage): Promise<void> {
   const { page, runCommand } = editor
   const link = whatIf.getByRole('button', { name: /^link amsterdam – frankfurt/ })
   const expectCutLink = async () => {
-    await whatIf.locator('.sentence.fail', { hasText: 'With link amsterdam/frankfurt down' }).waitFor()
+    await verdict('fail', 'With link amsterdam/frankfurt cut')
     await whatIf.locator('.count', { hasText: '3 reachable in the cluster, 4 needed' }).first().waitFor()
     await whatIf.locator('.link.cut').waitFor()
   }
-  await step('the panel opens on the scorecard, and a row plays its failure', async () => {
+  const expectAllUp = () => verdict('warn', 'AT RISK')
+
+  await step('the panel opens on the weakest point, and a button of the scorecard plays its failure', async () => {
     await status('6 nodes in 2 datacenters')
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await editor.showMap()
-    const row = whatIf.locator('.scorecard').getByRole('button', { name: /If link amsterdam\/frankfurt/ })
-    await row.waitFor()
+    await expectAllUp()
     await picture('scorecard')
-    await row.click()
+    await whatIf.locator('.scorecard .fail[data-kind="link"]').click()
     await expectCutLink()
   })
   await step('a link is restored and cut by mouse', async () => {
     await link.click()
-    await whatIf.locator('.scorecard').waitFor()
+    await expectAllUp()
     await link.click()
     await expectCutLink()
     await picture('link')
     await link.click()
-    await whatIf.locator('.scorecard').waitFor()
+    await expectAllUp()
   })
   await step('a link is cut and restored by keyboard', async () => {
-    await whatIf.getByRole('button', { name: /^node db3/ }).focus()
-    await page.keyboard.press('ArrowRight')
-    await whatIf.locator('.link .tunnels:focus').waitFor()
-    await page.keyboard.press('ArrowUp')
-    await whatIf.locator('.wire:focus').waitFor()
+    await whatIf.getByRole('button', { name: 'Raise RF in amsterdam' }).press('ArrowRight')
+    await link.and(whatIf.locator(':focus')).waitFor()
     await page.keyboard.press('Space')
     await expectCutLink()
     await page.keyboard.press('Enter')
-    await whatIf.locator('.scorecard').waitFor()
+    await expectAllUp()
   })
-  await step('a failed tunnel is drawn between its ends, and a click on its line restores it', async () => {
-    await whatIf.getByRole('button', { name: '9 tunnels between amsterdam and frankfurt' }).click()
-    await whatIf.getByRole('button', { name: 'db1 ⇄ db4' }).click()
-    await whatIf.locator('.sentence.fail', { hasText: 'time out' }).waitFor()
-    await whatIf.getByRole('button', { name: /^1 of 9 tunnels down/ }).waitFor()
-    await whatIf.getByRole('button', { name: 'Close' }).click()
+  await step('a tunnel that is cut in the menu is marked between its ends, and its mark restores it', async () => {
+    await whatIf.getByRole('button', { name: '15 WireGuard tunnels' }).click()
+    await whatIf.getByRole('dialog').getByRole('button', { name: 'tunnel db1 – db4' }).click()
+    await verdict('fail', 'time out')
+    await whatIf.getByRole('button', { name: /^1 cut,/ }).waitFor()
+    await page.keyboard.press('Escape')
+    await whatIf.getByRole('dialog').waitFor({ state: 'detached' })
     await picture('tunnel')
-    await whatIf.locator('.lines text').click({ force: true })
-    await whatIf.locator('.scorecard').waitFor()
+    await whatIf.getByRole('button', { name: 'tunnel db1 – db4, cut' }).click()
+    await expectAllUp()
   })
-}
-
-/** Runs in samples/lost-quorum, and takes a picture of the documentation. */
-export async function lostQuorum({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
-  const { page, runCommand } = editor
-  const viewport = page.viewportSize()!
-  await status('6 nodes in 2 datacenters')
-  await runCommand('View: Toggle Primary Side Bar Visibility')
-  await step(
-    'the panel shows the quorum that a node failure breaks, and the replicas of a selected result',
-    async () => {
-      await page.setViewportSize({ width: 1000, height: viewport.height })
-      await editor.showMap()
-      await whatIf.getByRole('button', { name: /^node db1/ }).click()
-      await whatIf.locator('.count', { hasText: '1 up, 2 needed' }).waitFor()
-      await whatIf.locator('.clients li.fail').waitFor()
-      await page.mouse.move(0, 0)
-      await picture('panel-with-remedy', [whatIf.locator('.sentence'), whatIf.locator('.services')])
-      await whatIf.locator('td[data-id="QUORUM from west"]').click()
-      await whatIf.locator('.node.replica').nth(3).waitFor()
-      await page.setViewportSize(viewport)
-    },
-  )
 }
 
 /** Runs in samples/lost-quorum. */
-export async function editBesidePanel({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+export async function lostQuorum({ editor, step, picture, status, verdict, whatIf }: Stage): Promise<void> {
+  await step('the panel shows the quorum that a node failure breaks, and its replicas', async () => {
+    await status('6 nodes in 2 datacenters')
+    await editor.showMap()
+    await whatIf.getByRole('button', { name: /^node db1/ }).click()
+    await verdict('fail', 'With db1 down, carts fails in east')
+
+    const east = whatIf.locator('.site[data-site="east"]')
+    await east.locator('.count', { hasText: '1 replica up, 2 needed' }).waitFor()
+    await east.locator('.clients .sign.fail').waitFor()
+    assert.equal(await east.locator('.node.replica').count(), 2)
+  })
+  await step('a selected result of another level has its reason', async () => {
+    await whatIf.getByRole('tab', { name: 'Levels' }).click()
+    await whatIf.getByRole('button', { name: /^QUORUM from west/ }).click()
+    await whatIf.locator('.because', { hasText: /\bQUORUM needs 3/ }).waitFor()
+    await picture('levels')
+  })
+}
+
+/** Runs in samples/lost-quorum. */
+export async function editBesidePanel({ editor, step, picture, status, verdict, whatIf }: Stage): Promise<void> {
   const { page, runCommand, openFile, goTo, quickInput, typeInPalette } = editor
   const raiseFactor = async (column: number) => {
     await goTo(`5:${column}`)
@@ -110,21 +107,21 @@ export async function editBesidePanel({ editor, step, picture, status, whatIf }:
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await openFile('schema.cql')
     await page.locator('.codelens-decoration a', { hasText: 'one node down' }).click()
-    await whatIf.locator('.sentence.fail', { hasText: 'With node db1 down' }).waitFor()
+    await verdict('fail', 'With db1 down')
     assert.equal(await page.locator('.editor-group-container').count(), 2)
     await page.locator('.editor-group-container.active .tab.active', { hasText: 'schema.cql' }).waitFor()
     await picture('beside')
   })
   await step('the panel follows the edits, and is green once both datacenters are fixed', async () => {
     await raiseFactor(87)
-    await whatIf.locator('.sentence.fail', { hasText: 'With node db4 down' }).waitFor()
+    await verdict('fail', 'With db4 down')
     await raiseFactor(98)
-    await whatIf.locator('.sentence.ok', { hasText: 'With node db4 down' }).waitFor()
+    await verdict('ok', 'With db4 down')
     await page.keyboard.press('Control+S')
     await page.locator('.tab.dirty').waitFor({ state: 'detached' })
   })
   await step('the export commands are in one menu', async () => {
-    await whatIf.locator('summary', { hasText: 'Export' }).click()
+    await whatIf.getByRole('button', { name: 'More commands' }).click()
     await picture('menu')
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await whatIf.getByRole('button', { name: 'Copy as Markdown' }).click()
@@ -157,7 +154,7 @@ export async function pasteWithDownNode({ editor, step, whatIf }: Stage): Promis
 /** Continues `pasteWithDownNode`. */
 export async function enterReplication({ editor, folder, step, picture, whatIf }: Stage): Promise<void> {
   await step('an entered replication settles the restarts', async () => {
-    const field = whatIf.getByRole('spinbutton', { name: /^RF/ }).first()
+    const field = whatIf.getByRole('textbox', { name: /^RF/ }).first()
     await field.fill('3')
     await field.press('Enter')
     await whatIf.locator('.node.unproven').waitFor({ state: 'detached' })
@@ -165,7 +162,7 @@ export async function enterReplication({ editor, folder, step, picture, whatIf }
     await picture('settled')
   })
   await step('the panel saves the report', async () => {
-    await whatIf.getByText('Export', { exact: true }).click()
+    await whatIf.getByRole('button', { name: 'More commands' }).click()
     await whatIf.getByRole('button', { name: 'Save as HTML…' }).click()
     await editor.quickInput.locator('.monaco-list-row', { hasText: '..' }).first().waitFor()
     await editor.quickInput.getByRole('button', { name: 'OK' }).click()

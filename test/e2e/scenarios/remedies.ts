@@ -33,7 +33,8 @@ export async function findWholeHover(page: Page, hasText: string): Promise<Locat
   return hover
 }
 
-export async function remedies({ editor, folder, step, picture, status, whatIf: view }: Stage): Promise<void> {
+export async function remedies(stage: Stage): Promise<void> {
+  const { editor, folder, step, picture, status, verdict, whatIf: view } = stage
   const { page, openFile, goTo, openQuickFix, runCommand } = editor
   await step('the light bulb of the warning opens the plan without a question', async () => {
     await status('3 nodes')
@@ -70,14 +71,14 @@ export async function remedies({ editor, folder, step, picture, status, whatIf: 
     await runCommand('View: Close All Editors')
     await editor.showMap()
     await view.getByRole('button', { name: /^node db1/ }).click()
-    await view.locator('.sentence.fail').waitFor()
+    await verdict('fail')
     await view.getByRole('button', { name: 'Try it' }).first().waitFor()
     await picture('offered')
     await view.getByRole('button', { name: 'Try it' }).first().click()
-    await view.locator('.sentence.ok').waitFor()
+    await verdict('ok', 'TRIAL')
     await picture('trying')
-    await view.getByRole('button', { name: 'Stop trying' }).click()
-    await view.locator('.sentence.fail').waitFor()
+    await view.getByRole('button', { name: 'Undo' }).click()
+    await verdict('fail')
     assert.equal(readFileSync(join(folder, 'schema.cql'), 'utf8'), schema)
   })
 }

@@ -29,21 +29,25 @@ export async function whatIfPage(stage, asked) {
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await whatIf.locator('.map').waitFor()
     const shown = Date.now()
-    await whatIf.locator('.scorecard').waitFor({ timeout: 90_000 })
+    await whatIf.locator('.scorecard .kind').first().waitFor({ timeout: 90_000 })
     const answered = Date.now()
     await stage.picture('scorecard')
-    if (nodes > 24) await whatIf.locator('.site:has([data-node="db1"]) .more[aria-expanded="false"]').click()
-    assert.ok((await whatIf.locator('[data-node="db1"]').boundingBox()).width >= 12, 'a node is wide enough to click')
+    if (nodes > 200) await whatIf.locator('.site[data-site="dc1"] .bar > button').first().click()
+    assert.ok((await whatIf.locator('[data-host="db1"]').boundingBox()).width >= 12, 'a node is wide enough to click')
     for (const name of lose) await whatIf.getByRole('button', { name }).first().click()
-    await whatIf.locator('.scorecard').waitFor({ state: 'detached', timeout: 90_000 })
-    await whatIf.locator('main[aria-busy="false"]').waitFor({ timeout: 90_000 })
+    const down = whatIf.locator('main[aria-busy="false"] .nodes > .node.down')
+    await down.nth(lose.length - 1).waitFor({ timeout: 90_000 })
+    if (nodes > 200) await page.keyboard.press('Escape')
     console.log(
       `    ms: judged and compared ${judged - start}, map ${shown - judged}, first answer ${answered - shown}, press ${Date.now() - answered}`,
     )
     const frame = await (await whatIf.locator('main').elementHandle()).ownerFrame()
     const isInView = () =>
-      document.querySelector('.services:not(:empty), .levels').getBoundingClientRect().bottom <= innerHeight
-    assert.ok(nodes > 60 || (await frame.evaluate(isInView)), 'the results are visible without scrolling')
+      scrollY === 0 && document.querySelector('[role="tablist"]').getBoundingClientRect().top <= innerHeight
+    assert.ok(
+      nodes > 60 || (await frame.evaluate(isInView)),
+      'the map and the next steps are visible without scrolling',
+    )
   })
   await inThemes(stage, asked)
   await step(`${nodes} nodes: the panel fits a side column`, async () => {
@@ -60,12 +64,11 @@ export async function whatIfPage(stage, asked) {
 export async function numbersOnPage(stage, modules) {
   const { step, whatIf } = stage
   await whatIfPage(stage, { modules, nodes: 12, lose: [/^node db1,/], in: [] })
-  await step('nodes that are left have badges, the link its use, and a number opens its formula', async () => {
-    await whatIf.locator('.node.loaded[data-badge^="about +"]').first().waitFor()
-    await whatIf.locator('.use', { hasText: 'writes to ireland: about 1.6 %' }).waitFor()
-    for (const name of ['Timeline and repair', 'Latency, load'])
-      await whatIf.locator('summary', { hasText: name }).click()
-    await whatIf.locator('.lanes', { hasText: 'at least' }).waitFor()
+  await step('nodes that are left tell their load, the link its use, and a number opens its formula', async () => {
+    await whatIf.locator('.node[data-tip*="about +"]').first().waitFor()
+    await whatIf.getByRole('button', { name: /^link .*to ireland.*about 1\.6 %/ }).waitFor()
+    await whatIf.getByRole('tab', { name: 'Estimates' }).click()
+    await whatIf.locator('.delivery', { hasText: 'at least' }).waitFor()
     await whatIf.locator('summary', { hasText: 'Hint delivery after' }).press('Enter')
     await whatIf.locator('dd', { hasText: 'HintsDispatchExecutor' }).scrollIntoViewIfNeeded()
     await stage.picture('formula')

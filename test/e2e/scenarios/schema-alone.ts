@@ -13,7 +13,7 @@ const schema = `CREATE KEYSPACE shop WITH replication = {
 
 export const writeSchema = (folder: string): void => writeFileSync(join(folder, 'schema.cql'), schema)
 
-export async function schemaAlone({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+export async function schemaAlone({ editor, step, picture, status, verdict, whatIf }: Stage): Promise<void> {
   const { page, openFile, goTo, runCommand } = editor
   await step('the warning is on the 2', async () => {
     await status('Foretell')
@@ -33,16 +33,16 @@ export async function schemaAlone({ editor, step, picture, status, whatIf }: Sta
     await picture('hover')
     await page.keyboard.press('Escape')
   })
-  await step('the lens leads to the map, with the failure and one notice', async () => {
+  await step('the lens leads to the map, with the failure and the nodes marked as assumed', async () => {
     await page.locator('.codelens-decoration a', { hasText: 'fails with one node down' }).click()
-    await whatIf.locator('.sentence.fail', { hasText: 'part of the data' }).waitFor()
+    await verdict('fail', 'of the data')
     await whatIf.getByRole('button', { name: /^node db4/ }).waitFor()
-    assert.equal(await whatIf.getByText('4 nodes are assumed').count(), 1)
+    assert.equal(await whatIf.locator('.node.assumed').count(), 4)
     await picture('map')
   })
   await step('RF 3 can be tried, and its plan asks for three nodes', async () => {
     await whatIf.getByRole('button', { name: 'Try it' }).first().click()
-    await whatIf.locator('.sentence.ok').waitFor()
+    await verdict('ok', 'TRIAL')
     await picture('trying')
     await whatIf.getByRole('button', { name: 'Open the plan' }).click()
     const plan = page.frameLocator('iframe.webview.ready').last().frameLocator('iframe#active-frame')
@@ -69,19 +69,20 @@ export async function nothingToSimulate({ editor, step, picture, status, whatIf 
 export const writeDevelopmentSchema = (folder: string): void =>
   writeFileSync(join(folder, 'schema.cql'), schema.replace("'paris': 2, 'lyon': 2", "'datacenter1': 1"))
 
-export async function askAboutProduction({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+export async function askAboutProduction({ editor, step, picture, status, verdict, whatIf }: Stage): Promise<void> {
   await step('with RF 1, the command offers layouts for production', async () => {
     await status('Foretell')
     await editor.openFile('schema.cql')
     await editor.runCommand('Foretell: Simulate Failure…')
     await editor.page.locator('.quick-input-list .monaco-list-row', { hasText: 'Two datacenters' }).click()
     await whatIf.getByRole('button', { name: /^datacenter west/ }).click()
-    await whatIf.locator('.sentence.ok', { hasText: 'datacenter west down' }).waitFor()
+    await verdict('ok', 'With west down')
     await picture('map')
   })
 }
 
-export async function stateTheCluster({ editor, step, picture, status, whatIf, folder }: Stage): Promise<void> {
+export async function stateTheCluster(stage: Stage): Promise<void> {
+  const { editor, step, picture, status, verdict, whatIf, folder } = stage
   const { page, openFile, goTo, runCommand } = editor
   await step('stated nodes reach the status bar, and their key has a hover', async () => {
     await status('Foretell')
@@ -99,7 +100,7 @@ export async function stateTheCluster({ editor, step, picture, status, whatIf, f
     await openFile('schema.cql')
     await page.locator('.codelens-decoration a', { hasText: 'fails' }).click()
     await whatIf.getByRole('button', { name: /^node lyon-6/ }).waitFor()
-    await whatIf.locator('.sentence.fail').first().waitFor()
+    await verdict('fail')
     await picture('map')
   })
 }

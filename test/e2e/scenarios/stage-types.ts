@@ -21,6 +21,12 @@ export interface Stage {
   readonly whatIf: FrameLocator
   /** With `parts`, the picture is cropped to these elements. */
   picture(name: string, parts?: readonly Locator[]): Promise<unknown>
+  /** Takes the panel alone, without a tooltip. */
+  pictureOfPanel(name: string): Promise<void>
+  /** Waits for a verdict while no simulation is running. `warn` is also the tone of AT RISK. */
+  verdict(tone: 'ok' | 'warn' | 'unknown' | 'fail', text?: string | RegExp): Promise<void>
+  /** Resizes the window until the panel's frame has that size. The panel must be the only editor. */
+  resizePanel(width: number, height: number): Promise<void>
   status(text: string): Promise<void>
   step(name: string, action: () => Promise<void>): Promise<void>
 }
