@@ -28,7 +28,7 @@ import {
   groupRequestsByRow,
 } from '../simulation/tolerance/tolerance-rows.ts'
 import type { ChangedCluster } from './comparison.ts'
-import { hasSameRingAndNetwork, toSimulatedClusterAfterChange } from './saved-tokens.ts'
+import { hasSameRing, toSimulatedClusterAfterChange } from './saved-tokens.ts'
 
 export interface ResilienceChange {
   readonly keyspace: string
@@ -56,7 +56,7 @@ export const listResilienceChanges: (change: ChangedCluster) => readonly Resilie
   const keyspaces = getClusterAnalysisInput(change.after).keyspaces
 
   const isSameNetwork = change.before.mesh === change.after.mesh
-  const isSameLayout = isSameNetwork && hasSameRingAndNetwork(previous.simulated, simulated)
+  const isSameLayout = isSameNetwork && hasSameRing(previous.simulated, simulated)
   const [before, after] = [asGiven(change.before), { ...asGiven(change.after), simulated }]
   const [oldRequests, newRequests] = [change.before, change.after].map(cluster =>
     groupRequestsByRow(listExpectedRequests(cluster)),

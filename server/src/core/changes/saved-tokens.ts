@@ -83,7 +83,7 @@ function buildRing(
  * Returns true if two clusters agree in everything that determines where the replicas are and which nodes serve
  * requests. The routes between the nodes are not compared, so the caller has to compare the meshes.
  */
-export function hasSameRingAndNetwork(a: SimulatedCluster, b: SimulatedCluster): boolean {
+export function hasSameRing(a: SimulatedCluster, b: SimulatedCluster): boolean {
   if (a === b) return true
 
   // The nodes are matched by their position in the list, so the same nodes in another order can count as a difference.
