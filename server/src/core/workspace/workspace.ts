@@ -18,24 +18,18 @@ import { buildIsolatedModel } from '../model/isolated-model.ts'
 import { createFileJoins } from '../model/joins/file-joins.ts'
 import { createModelCaches, forkModelCaches, type ModelCaches } from '../model/model-caches.ts'
 import { markExcerpts } from '../model/node/excerpts.ts'
-import { createEmptyProjectConfig, getProjectConfig } from '../project-config/foretell-yaml.ts'
-import type { ProjectConfig } from '../project-config/project-config.ts'
-import {
-  createProjectConfigIndex,
-  createSingleProjectConfigIndex,
-  type ProjectConfigIndex,
-} from '../project-config/project-config-index.ts'
 import { certain, isUsable } from '../source/basis.ts'
-import { baseName, type SourceFile } from '../source/source-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
 import { isContentCandidate, isIrrelevantFile, isSavedOutputCandidate, parseFile } from '../syntax/file-kind.ts'
 import { collectNamedFiles } from '../syntax/named-files.ts'
 import { assembleNetworkConfigs } from '../syntax/network-config/network-config.ts'
-import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { isTableUser, listSearchedTables } from '../syntax/table-users.ts'
 import { createYamlBlockCache, type YamlBlockCache } from '../syntax/yaml/block-cache.ts'
 import { parseForetellYaml } from '../syntax/yaml/foretell-yaml.ts'
 import { accountForInput } from './account-for-input.ts'
+import { buildConfigIndex, dropExcludedFiles } from './applicable-configs.ts'
 import { type CheckedModel, checkModel } from './check-model.ts'
 import { createContainerDataTest } from './container-data.ts'
 import { ignoreForeignJvmOptions, toUnrecognized } from './foreign-jvm-options.ts'
@@ -46,7 +40,6 @@ import { createLastGoodTracker, type LastGoodAnalysis } from './last-good-files.
 import { findLinkedDuplicates } from './linked-duplicates.ts'
 import { recognizeNamedYaml } from './named-yaml.ts'
 import { readNumberedScripts } from './numbered-scripts.ts'
-import { isExcludedByConfig, listReferencedPaths } from './project-config-file.ts'
 import { applyProvisioningScripts } from './provisioned-files.ts'
 import { ignoreQuotedOutput } from './quoted-output.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -79,7 +72,6 @@ export interface Workspace {
   createRevision(options: WorkspaceOptions): Workspace
 }
 
-const emptyConfig = createEmptyProjectConfig()
 const filesPerStep = 100
 
 /**
@@ -354,46 +346,6 @@ function parseSafely(file: SourceFile, blockCache: YamlBlockCache): ParsedFile {
   } catch (error) {
     return { kind: 'unrecognised', file, problems: [], error }
   }
-}
-
-/**
- * Builds the index in which each foretell.yaml applies to the files below it. A file from `--config` applies to all
- * files instead.
- */
-function buildConfigIndex(
-  files: readonly ParsedFile[],
-  config: ParsedForetellYaml | undefined,
-  { isolated, configPaths }: WorkspaceOptions,
-): ProjectConfigIndex {
-  if (config) return createSingleProjectConfigIndex(getProjectConfig(config))
-  if (isolated) return createSingleProjectConfigIndex(emptyConfig)
-  const candidates = files
-    .filter((file): file is ParsedForetellYaml => file.kind === 'foretell-yaml')
-    .filter(({ file }) => baseName(file.path) === 'foretell.yaml')
-    .sort((a, b) => a.file.path.split('/').length - b.file.path.split('/').length)
-    .map(getProjectConfig)
-  const effective: ProjectConfig[] = []
-  for (const candidate of candidates)
-    if (!effective.some(ancestor => isExcludedByConfig(ancestor, candidate.file!.path))) effective.push(candidate)
-  const { all, getConfig } = createProjectConfigIndex(effective, emptyConfig)
-  return { all, getConfig: path => getConfig(configPaths?.get(path) ?? path) }
-}
-
-/**
- * Drops the files that a foretell.yaml excludes. Files that a foretell.yaml references or that the user named
- * individually are always kept.
- */
-function dropExcludedFiles(
-  files: readonly ParsedFile[],
-  configs: ProjectConfigIndex,
-  { neverExcluded, configFile }: WorkspaceOptions,
-): readonly ParsedFile[] {
-  if (configs.all.every(({ exclude }) => exclude.length === 0)) return files
-  const referenced = new Set(configs.all.flatMap(listReferencedPaths))
-  return files.filter(({ file: { path } }) => {
-    if (path === configs.getConfig(path).file?.path || neverExcluded?.has(path) || referenced.has(path)) return true
-    return !configs.all.some(config => isExcludedByConfig(config, path, configFile ? '' : undefined))
-  })
 }
 
 function subtract<T>(items: readonly T[], removed: readonly T[]): readonly T[] {

@@ -28,6 +28,7 @@ import {
   type ParsedCql,
 } from '../../../syntax/cql/syntax-tree.ts'
 import { validateCqlSyntax } from '../grammar/validate-syntax.ts'
+import { dropColumn, renameColumn } from './change-columns.ts'
 import {
   createSchemaError,
   getNamespace,
@@ -381,29 +382,4 @@ function alterTable(
   for (const column of operation.droppedColumns) dropColumn(table, column, state)
   for (const { from, to } of operation.renamedColumns) renameColumn(table, from.value, to, state)
   return errors
-}
-
-function dropColumn(table: SchemaTable, { value: name, span }: Located<string>, state: SchemaState): void {
-  const column = table.columns.get(name)
-  if (!column) return
-  table.columns.delete(name)
-  table.droppedColumns.set(name, column)
-  state.removals.set(`table ${table.creation.name.value}.${name}`, { span })
-}
-
-function renameColumn(
-  table: SchemaTable,
-  from: string,
-  { value: to, span }: Located<string>,
-  state: SchemaState,
-): void {
-  const column = table.columns.get(from)
-  if (!column || table.columns.has(to)) return
-  const rename = (name: string) => (name === from ? to : name)
-  table.columns.delete(from)
-  table.columns.set(to, { ...column, name: to, span })
-  table.partitionKey = table.partitionKey.map(rename)
-  table.clusteringKey = table.clusteringKey.map(rename)
-  table.descendingColumns = table.descendingColumns.map(rename)
-  state.removals.set(`table ${table.creation.name.value}.${from}`, { span, newName: to })
 }

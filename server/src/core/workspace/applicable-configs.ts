@@ -1,0 +1,55 @@
+/** Decides which foretell.yaml applies to each file of a workspace, and which files it excludes. */
+
+import { createEmptyProjectConfig, getProjectConfig } from '../project-config/foretell-yaml.ts'
+import type { ProjectConfig } from '../project-config/project-config.ts'
+import {
+  createProjectConfigIndex,
+  createSingleProjectConfigIndex,
+  type ProjectConfigIndex,
+} from '../project-config/project-config-index.ts'
+import { baseName } from '../source/source-file.ts'
+import type { ParsedFile, ParsedForetellYaml } from '../syntax/parsed-file.ts'
+import { isExcludedByConfig, listReferencedPaths } from './project-config-file.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
+
+const emptyConfig = createEmptyProjectConfig()
+
+/**
+ * Builds the index in which each foretell.yaml applies to the files below it. A file from `--config` applies to all
+ * files instead.
+ */
+export function buildConfigIndex(
+  files: readonly ParsedFile[],
+  config: ParsedForetellYaml | undefined,
+  { isolated, configPaths }: WorkspaceOptions,
+): ProjectConfigIndex {
+  if (config) return createSingleProjectConfigIndex(getProjectConfig(config))
+  if (isolated) return createSingleProjectConfigIndex(emptyConfig)
+  const candidates = files
+    .filter((file): file is ParsedForetellYaml => file.kind === 'foretell-yaml')
+    .filter(({ file }) => baseName(file.path) === 'foretell.yaml')
+    .sort((a, b) => a.file.path.split('/').length - b.file.path.split('/').length)
+    .map(getProjectConfig)
+  const effective: ProjectConfig[] = []
+  for (const candidate of candidates)
+    if (!effective.some(ancestor => isExcludedByConfig(ancestor, candidate.file!.path))) effective.push(candidate)
+  const { all, getConfig } = createProjectConfigIndex(effective, emptyConfig)
+  return { all, getConfig: path => getConfig(configPaths?.get(path) ?? path) }
+}
+
+/**
+ * Drops the files that a foretell.yaml excludes. Files that a foretell.yaml references or that the user named
+ * individually are always kept.
+ */
+export function dropExcludedFiles(
+  files: readonly ParsedFile[],
+  configs: ProjectConfigIndex,
+  { neverExcluded, configFile }: WorkspaceOptions,
+): readonly ParsedFile[] {
+  if (configs.all.every(({ exclude }) => exclude.length === 0)) return files
+  const referenced = new Set(configs.all.flatMap(listReferencedPaths))
+  return files.filter(({ file: { path } }) => {
+    if (path === configs.getConfig(path).file?.path || neverExcluded?.has(path) || referenced.has(path)) return true
+    return !configs.all.some(config => isExcludedByConfig(config, path, configFile ? '' : undefined))
+  })
+}
