@@ -14,7 +14,9 @@ export interface Box extends Point {
 /** A cubic Bézier curve: its start, two control points and its end. */
 export type Curve = readonly [Point, Point, Point, Point]
 
-/** `straight` is for a mesh, `wired` for a map that has room for all lines, and `sagging` for single lines over cells. */
+/**
+ * `straight` is for a mesh, `wired` for a map that has room for all lines, and `sagging` for single lines over cells.
+ */
 export type CurveShape = 'straight' | 'wired' | 'sagging'
 
 const mix = (a: Point, b: Point, share: number): Point => ({

@@ -104,8 +104,8 @@ function Duration({ answer }: { readonly answer: WhatIfAnswer }): JSX.Element {
 }
 
 /**
- * Returns the minimum time for delivering the hints of an outage, in seconds. It is extrapolated from a one-hour outage,
- * up to the point at which hints are no longer stored. It is 0 if foretell.yaml declares no writes.
+ * Returns the minimum time for delivering the hints of an outage, in seconds. It is extrapolated from a one-hour
+ * outage, up to the point at which hints are no longer stored. It is 0 if foretell.yaml declares no writes.
  */
 function estimateDelivery({ timeline, numbers }: WhatIfAnswer, seconds: number): number {
   const oneHour = numbers.find(({ what, outageSeconds }) => what === 'hintDelivery' && outageSeconds === 3600)

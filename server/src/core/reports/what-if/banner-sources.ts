@@ -1,4 +1,6 @@
-/** The sentences of the panel's verdict that say what it rests on: assumptions, a trial, assumed nodes, saved output. */
+/**
+ * The sentences of the panel's verdict that say what it rests on: assumptions, a trial, assumed nodes, saved output.
+ */
 
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
@@ -37,7 +39,9 @@ export function phraseAssumptions(
   return extent.length + listed.length > 0 ? [...extent, ...listed, { text: '.' }] : []
 }
 
-/** Names the saved output and the assumed nodes. `namesNodes` is set if another sentence says that those are assumed. */
+/**
+ * Names the saved output and the assumed nodes. `namesNodes` is set if another sentence says that those are assumed.
+ */
 export function listSourceSentences(
   { cluster, savedState }: Scenario,
   namesNodes: boolean,

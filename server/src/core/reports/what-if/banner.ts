@@ -1,4 +1,6 @@
-/** The verdict at the top of the what-if panel, and the remarks below its map, in parts that the panel only arranges. */
+/**
+ * The verdict at the top of the what-if panel, and the remarks below its map, in parts that the panel only arranges.
+ */
 
 import type { ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import type { VerdictAssumption } from '../../simulation/wording/verdict-assumptions.ts'

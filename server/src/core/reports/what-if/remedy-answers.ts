@@ -25,7 +25,9 @@ interface AdviceContext {
   readonly snapshot: Snapshot
   readonly page: FailureTextReportData
   readonly scorecard: Scorecard | undefined
-  /** The keyspace whose lens or hover opened the panel, unless something is being tried: its findings are stale then. */
+  /**
+   * The keyspace whose lens or hover opened the panel, unless something is being tried: its findings are stale then.
+   */
   readonly focus: string | undefined
 }
 
