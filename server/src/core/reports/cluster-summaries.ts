@@ -64,22 +64,28 @@ function describeRest(assessment: Assessment): string {
 function describeFailures(results: readonly RequestResult[], assessment: Assessment, hasSites: boolean): string {
   const first = results[0]!
   const sites = unique(results.map(({ client }) => client))
+
+  // If only the clients of a lost datacenter are affected, the line says that and names no keyspace.
   if (assessment.trafficMovesTo) return describeTrafficMove(assessment.trafficMovesTo)
   if (losesOnlyOwnSite(first))
     return isOtherwiseCertain(assessment)
       ? msg`only the clients in ${sites}, which have no node left`
       : msg`the clients in ${sites} have no node left; the rest is unknown`
   if (assessment.results.every(({ hasNoCoordinator }) => hasNoCoordinator)) return 'no node is left'
+
   // Each application gets its first keyspace into the line before any gets a second.
   const byClient = [...groupBy(results, ({ workload }) => workload?.config?.levelsFrom?.client).values()]
   const names = unique([...byClient.map(([own]) => own!), ...results].map(nameRequests))
   const fail = names.length > 1 || names[0] === 'logins' ? 'fail' : 'fails'
   const verb = first.result === 'unknown' ? 'may fail' : fail
+
+  // The words "partly fails" are only for requests that all still work for some of the data.
   const isPartial = results.every(
     ({ result, outcome, unmet }) => result === 'fails' && (unmet ?? outcome).verdict !== 'fails',
   )
   const where = hasSites && msg` for clients in ${sites}`
   const cause = first.hasNoCoordinator ? ', which have no node left' : rankBySite(first) > 0 && ', despite a failover'
+  // For example: "payments and shipments fail for clients in ams, despite a failover".
   return msg`${formatList(names, 4)} ${isPartial && 'partly '}${verb}${where}${first.chronic ? ', even with all nodes up' : where && cause}`
 }
 

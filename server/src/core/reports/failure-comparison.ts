@@ -27,6 +27,8 @@ export function* compareFailureWithBase(
 ): Task<{ readonly failure: ClusterFailureReport; readonly note: string }> {
   const changed = findInBase(base.snapshot, current, failure.cluster)
   if (!changed) return { failure, note: `This cluster does not exist in ${base.name}, so there is nothing to compare.` }
+
+  // A node may have had another name in the base revision.
   const baseTargets = new Map(
     [...pairAssumedNodes(changed), ...changed.nodes].map(({ before, after }) => [
       `node:${after.name}`,
@@ -35,6 +37,8 @@ export function* compareFailureWithBase(
   )
   const request = { cluster: changed.before.name, lose: lose.map(id => baseTargets.get(id) ?? id), replication, allUp }
   const result = yield* buildFailureReportTask(base.snapshot, request)
+
+  // An assumed node without a counterpart may share its name with an unrelated node of the base revision.
   const isUnpaired = ({ name, isAssumed }: Node): boolean =>
     isAssumed === true && lose.includes(`node:${name}`) && !baseTargets.has(`node:${name}`)
   const isComparable = result.ok && !completeCluster(changed.after).nodes.some(isUnpaired)
@@ -44,11 +48,13 @@ export function* compareFailureWithBase(
       failure,
       note: `Part of the selected failure does not exist in ${base.name}, so there is nothing to compare.`,
     }
+
   const verdicts = new Map(before.outcomes.map(outcome => [getOutcomeKey(outcome), outcome.verdict]))
   const outcomes = failure.outcomes.map(outcome => {
     const onBase = verdicts.get(getOutcomeKey(outcome))
     return onBase === undefined || onBase === outcome.verdict ? outcome : { ...outcome, onBase }
   })
+
   const note = outcomes.some(({ onBase }) => onBase)
     ? `A cell with an arrow shows the result on ${base.name}, then the result with your changes.`
     : `Your changes do not alter any result, compared with ${base.name}.`

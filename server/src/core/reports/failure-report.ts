@@ -168,6 +168,9 @@ export function* buildFailureReportTask(
   const question: ScenarioRequest = request.failOnOutage ? { ...request, strict: 'gate' } : request
   const selection = selectScenarios(snapshot, question)
   if (!selection.ok) return selection
+
+  // One entry of `lose` can list several targets. It can also name a seed or a WireGuard host that is not known to be a
+  // node, which `addLostMembers` turns into an assumed node.
   const selectedMeshes = selectMeshes(snapshot, request)
   const isMeshTarget = (text: string) => selectedMeshes.some(mesh => findMeshTarget(mesh, text) !== undefined)
   const split = (text: string) =>
@@ -177,6 +180,8 @@ export function* buildFailureReportTask(
     )
   const listed = request.lose.flatMap(text => (isMeshTarget(text) ? text : split(text)))
   const { selected, lose } = addLostMembers(snapshot, question, { selected: selection.value, lose: listed })
+
+  // Without a cluster, only the hosts and tunnels of a mesh can fail.
   const unmatched = lose.find(text => !isMeshTarget(text))
   if (selected.length === 0 && unmatched !== undefined)
     return selectedMeshes.length > 0
@@ -184,9 +189,12 @@ export function* buildFailureReportTask(
       : refuseSimulation(snapshot)
   const nonMemberError = describeNonMemberTarget(snapshot, lose)
   if (nonMemberError) return err(nonMemberError)
+
   const resolved = resolveTargets(lose, selected, isMeshTarget)
   if (!resolved.ok) return refuseTarget(resolved.error, selected, snapshot)
   const targets = resolved.value
+
+  // Each cluster gets the targets that it has. Nodes that saved output shows as down are added to every failure.
   const candidates = selected.map((subject): ClusterRequest => {
     const { scenario } = subject
     const down = (scenario.savedState?.down ?? []).map(({ name }) => `node:${name}`)
@@ -200,6 +208,8 @@ export function* buildFailureReportTask(
     const failure = addDownNodes(scenario, parseFailure(targets, projection).named.failure)
     return { subject, namedFailure: { ...namedFailure, failure }, targets: clusterTargets, ...asked }
   })
+
+  // A target may be missing from some clusters, but one that no cluster or mesh has is an error.
   const missing = targets.find(
     target => !isMeshTarget(target) && candidates.every(candidate => !candidate.targets.includes(target)),
   )
@@ -207,6 +217,8 @@ export function* buildFailureReportTask(
     const real = listKnownTargets(selected).filter(createRealTargetTest(selected))
     return refuseTarget(describeUnknownFailureTarget(missing, real), selected, snapshot)
   }
+
+  // A cluster or mesh that the failure does not touch is left out. Without any target, all are reported.
   const pages: FailureTextReportData[] = []
   const clusters: ClusterFailureReport[] = []
   for (const candidate of candidates.filter(entry => lose.length === 0 || entry.targets.length > 0)) {
@@ -215,12 +227,14 @@ export function* buildFailureReportTask(
     clusters.push(failure)
     pages.push(page)
   }
+
   const { coverage } = snapshot
   const meshes = selectedMeshes.flatMap(mesh => {
     const failure = resolveMeshFailure(mesh, lose)
     const isAffected = lose.length === 0 || failure.hosts.size + failure.tunnels.size > 0
     return isAffected ? [buildMeshFailureReport(mesh, failure, coverage)] : []
   })
+
   const isIncomplete = request.requireComplete === true && !coverage.complete
   const gate = request.failOnOutage ? { gate: buildOutageGate(pages, toScenarioOptions(request), isIncomplete) } : {}
   const unsimulated = omitSimulatedClients(snapshot, selected, request.requireComplete)
@@ -261,6 +275,8 @@ function* simulateCluster(
   const { cluster } = scenario
   const failure = isAnythingDown(namedFailure.failure) ? namedFailure.failure : noFailure
   const projection = getClusterAnalysisInput(cluster)
+
+  // The simulation gives the outcomes for the tables, and the assessment gives the verdict.
   const simulation = yield* simulateScenario(scenario, failure, toTableFilter(subject))
   const { representatives } = simulation
   const kinds = failureKinds.filter(kind => request.targets.some(target => getTargetKind(target) === kind))
@@ -269,6 +285,7 @@ function* simulateCluster(
   const outcomes = yield* addHealthyVerdicts(scenario, placed)
   const isPartitioned = hasPartition(projection.simulated, failure)
   const lines = listSummaryLines({ ...request, assessment, failure }, isPartitioned, namedFailure.idleTunnels)
+
   const assuming = [...scenario.notices, ...projection.assuming, ...subject.listAssumptions()]
   const outageAssumptions = scenario.savedState && isAnythingDown(failure) ? listOutageAssumptions(cluster) : []
   const addAssumptions = memoize((own: readonly string[]) => [...own, ...assuming])
@@ -277,12 +294,15 @@ function* simulateCluster(
     const listed = outcomes.map(outcome => ({ ...reportShare(outcome), assuming: addAssumptions(outcome.assuming) }))
     return onlyRepresentatives ? listed : expandToAllKeyspaces(listed, representatives)
   })
+
   const cost = estimateOutageImpact(cluster, failure, forSeconds)
   const workloads = listWorkloads(lines, scenario)
   const timeline = buildFailureTimeline(cluster, failure, selection.keyspaces, forSeconds)
+  // The text also shows the events that would follow if the outage lasted longer than was asked.
   const later = buildFailureTimeline(cluster, failure, selection.keyspaces, undefined).filter(
     ({ event, after }) => event !== 'hints-full' && after > (forSeconds ?? after),
   )
+
   const statements = listFailingStatements(assessment)
   const clusterFailure: ClusterFailureReport = {
     cluster: cluster.name,
@@ -311,6 +331,8 @@ function* simulateCluster(
     numbers: cost.estimates,
     links: estimateLinkUtilization(cluster, failure),
   }
+
+  // The text needs more than the stable JSON has.
   const advice = adviseRecovery(subject, failure, forSeconds)
   const page = { ...request, failure, isPartitioned, lines, assessment, advice, outcomes, representatives }
   const wayBack = describeWayBack(scenario, failure, assessment.results)

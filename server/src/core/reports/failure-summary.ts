@@ -42,6 +42,9 @@ export function listSummaryLines(
 ): readonly SimulationSummaryLine[] {
   const { scenario, expected } = subject
   const simulated = { basis: scenario, failure }
+
+  // Each result also gets its verdict with all nodes up, which shows whether this failure is to blame. A request that
+  // succeeds in its own datacenter needs no second assessment.
   const summarize = (result: RequestResult, isLeftOut: boolean): SummarizedResult => {
     const isLocalSuccess = result.result === 'ok' && result.outcome.clientDatacenter === result.client
     const healthy = isLocalSuccess
@@ -50,6 +53,7 @@ export function listSummaryLines(
           { basis: scenario, failure: noFailure, dependencies: result.unmet ? 'all' : 'none' },
           { ...result, failover: [] },
         )
+    // The default superuser is read at its own level, so its login can fail while the others work.
     const superuser =
       result.source === 'login' && findOutcome(simulated, { ...result, level: superuserReadLevel }, result.client)
     return {
@@ -59,23 +63,28 @@ export function listSummaryLines(
       ...(superuser && { login: { superuser: superuser.verdict } }),
     }
   }
+
   // The line about logins comes before the requests that it explains.
   const results = [
     ...assessment.results.map(result => summarize(result, false)),
     ...assessRequests(subject, simulated, expected.leftOut).map(result => summarize(result, true)),
   ].sort((a, b) => Number(a.unmet !== undefined) - Number(b.unmet !== undefined))
+
   const { network, isNetworkKnown } = getClusterAnalysisInput(scenario.cluster)
   const oversized = describeOversizedTunnels(network)
   const migrations = describeBlockedMigrations({ subject, assessment, failure })
+  // These two warnings qualify a good result. They add nothing if requests fail anyway.
   const defaults =
     assessment.result === 'ok' && describeFailingDefaults(scenario.cluster, listFailingDefaults(subject, failure))
   const replaced = canWork(assessment) && describeReplacedRequests(subject)
+
   const createLine = (status: ReportStatus, says: string): SimulationSummaryLine => ({
     kind: status === 'OK' ? 'goes on' : 'unknown',
     status,
     says,
     results: [],
   })
+
   return [
     ...scenario.notices.map((notice, index) => ({
       ...createLine('NOTE', notice),

@@ -52,6 +52,7 @@ export function listClusterFailureTargets(declared: Cluster): readonly FailureTa
   const targets: FailureTarget[] = []
   const sortByName = <T extends { readonly name: string }>(items: readonly T[]): readonly T[] =>
     [...items].sort((a, b) => compareAscending(a.name, b.name))
+
   for (const datacenter of sortByName(cluster.datacenters)) {
     const { name, nodes, racks, span } = datacenter
     const detail = [pluralize(nodes.length, 'node'), racks.length > 0 ? pluralize(racks.length, 'rack') : '']
@@ -59,6 +60,8 @@ export function listClusterFailureTargets(declared: Cluster): readonly FailureTa
       .join(', ')
     targets.push({ id: `dc:${name}`, kind: 'datacenter', name, detail, cluster: cluster.name, span })
   }
+
+  // The only rack of a datacenter is left out, because losing it is the same as losing the datacenter.
   for (const datacenter of sortByName(cluster.datacenters)) {
     if (datacenter.racks.length < 2) continue
     for (const rack of sortByName(datacenter.racks)) {
@@ -72,6 +75,7 @@ export function listClusterFailureTargets(declared: Cluster): readonly FailureTa
       })
     }
   }
+
   for (const node of sortByName(cluster.nodes)) {
     targets.push({
       id: `node:${node.name}`,
@@ -82,6 +86,7 @@ export function listClusterFailureTargets(declared: Cluster): readonly FailureTa
       span: node.span,
     })
   }
+
   const { topology, network, nodes } = getClusterAnalysisInput(cluster)
   for (const unit of [...listZones(topology), ...listLinks(topology)]) {
     const name = formatUnitName(unit)
@@ -90,6 +95,8 @@ export function listClusterFailureTargets(declared: Cluster): readonly FailureTa
     const { span } = members[0] ?? cluster.datacenters[0]!
     targets.push({ id: formatFailureTarget(unit), kind: unit.kind, name, detail, cluster: cluster.name, span })
   }
+
+  // Tunnels and gateways point to the node on their first host, or else to the first node of the cluster.
   if (!network) return targets
   const hosts = getNetworkHostNames(topology, network)
   const findHostSpan = (name: string) => (cluster.nodes.find(node => node.name === name) ?? cluster.nodes[0])?.span
@@ -97,6 +104,7 @@ export function listClusterFailureTargets(declared: Cluster): readonly FailureTa
     const span = findHostSpan(name.split('/')[0]!)
     if (span) targets.push({ id, kind, name, detail, cluster: cluster.name, span })
   }
+
   const tunnels = listUsedTunnels(network).map(key => formatTunnelName(network.hosts, key))
   for (const name of [...tunnels].sort())
     addNetworkTarget(`tunnel:${name}`, 'tunnel', name, 'WireGuard tunnel, both directions')

@@ -46,6 +46,8 @@ export function buildOutageGate(
       ({ input, obstacles }) => input.assessment.result === 'ok' && obstacles.length + input.restartErrors.length === 0,
     )
   const passed = isSafe && !isIncomplete
+
+  // If several clusters have assumed nodes, one reason names them all.
   const completed = inputs.map(({ subject }) => subject.scenario).filter(({ cluster }) => cluster.hasAssumedNodes)
   const names = completed.map(({ cluster }) => formatClusterName(cluster.name))
   const reasons = [
@@ -65,6 +67,7 @@ export function buildOutageGate(
       : []),
     ...(isSafe && isIncomplete ? ['Some input was not analyzed.'] : []),
   ]
+
   const keyspaces = inputs.flatMap(({ subject }) => subject.expected.requests.map(({ keyspace }) => keyspace))
   const notes = inputs.flatMap(input => (passed ? listPassNotes(input, options) : listFailureHints(input)))
   const declarations = inputs.flatMap(input => declareMovedTraffic(input) ?? [])

@@ -39,6 +39,7 @@ function listExamples(snapshot: Snapshot): readonly Section[] {
   const assertions = unique(own.flatMap(listUserKeyspaceNames))
     .slice(0, 3)
     .map(name => `  - ${name} survives any 1 node`)
+
   return [
     ['The Cassandra version. Stating it finds more problems.', listVersionLines(clusters)],
     [

@@ -29,15 +29,18 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
   const scenario = buildScenario(cluster)
   const { coversKeyspace } = listExpectedRequests(scenario.cluster)
   const isDegraded = (scenario.savedState?.down.length ?? 0) > 0
+
   return written => {
     const keyspace = getSimulatedName(scenario.cluster, written)
     if (!coversKeyspace(keyspace))
       return { summary: 'no workload', details: ['It is not counted, because foretell.yaml has no workload for it.'] }
+
     const subject = prepareAssessment(scenario, { keyspaces: [keyspace] }, snapshot)
     const scorecard = runToCompletion(computeScorecard(subject))
     const { current, rows } = scorecard
     const result = findWorstVerdict([current, ...rows].map(({ result }) => result))
     const weakest = findWeakestRow(scorecard) ?? rows.find(row => row.result === 'fails')
+
     const summaries = {
       ok: `tolerates 1 ${isDegraded ? 'more ' : ''}failure`,
       unknown: 'tolerance unknown',
@@ -46,6 +49,7 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
           ? `would fail with 1 ${isDegraded ? 'more ' : ''}${weakest.kind} down`
           : 'fails already',
     }
+
     const text = describeScorecard(subject, scorecard)
     const details = [
       ...(text.warning ? [`WARN: ${text.warning}`] : []),
@@ -54,6 +58,7 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
       ...[formatAssumptions(text.assumptions) || []].flat(),
       ...text.notes,
     ]
+
     const { trafficMovesTo } = combineMovedTraffic([current, ...rows])
     const summary = trafficMovesTo ? `${summaries.ok} if its traffic moves` : summaries[result]
     return { result, failsNow: current.result === 'fails', summary, details }

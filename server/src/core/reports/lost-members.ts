@@ -25,12 +25,14 @@ export function addLostMembers(
   { selected, lose }: LostMembers,
 ): LostMembers {
   if (lose.length === 0) return { selected, lose }
+
   const meshes = listStandaloneMeshes(snapshot)
   const toName = (text: string): string => text.replace(/^(?:host|node|gateway):/, '')
   const isTaken = (name: string): boolean =>
     selected.some(({ original, scenario }) =>
       [...original.nodes, ...scenario.cluster.datacenters].some(other => other.name === name),
     )
+
   const targets = new Map<string, string>()
   const named = selected.map(subject => {
     const possible = listPossibleMembers(subject.original, meshes)
@@ -41,12 +43,16 @@ export function addLostMembers(
       return member || []
     })
     if (members.length === 0) return subject
+
     const cluster = nameAssumedNodes(
       completeCluster(subject.original),
       unique(members.map(({ name }) => name)),
       lose.map(toName),
     )
     const assessed = prepareAssessment(buildScenario(cluster, toScenarioOptions(request)), subject.selection, snapshot)
+
+    // A lost WireGuard host may also relay for other nodes. The assumed nodes have no routes to show that, so it
+    // becomes a doubt.
     const routes = [
       ...members.flatMap(({ name, mayRelay }) => (mayRelay ? name : [])),
       ...lose.filter(text => !targets.has(text) && meshes.some(mesh => findMeshTarget(mesh, text))),
@@ -58,5 +64,6 @@ export function addLostMembers(
     const own = { ...assessed, original: subject.original, doubts: [...assessed.doubts, ...doubts] }
     return request.allUp ? own : addSavedErrors(own, snapshot, subject.original)
   })
+
   return { selected: named, lose: lose.map(text => targets.get(text) ?? text) }
 }

@@ -39,6 +39,7 @@ export function buildNodesDocument(
   { verbose, wireguardFileCount, hasSchemaWithoutNodes }: NodesDocumentOptions,
 ): readonly ReportBlock[] {
   const onlyWireGuard = wireguardFileCount > 0 ? `, only ${pluralize(wireguardFileCount, 'WireGuard file')}` : ''
+
   const buildLeftOutBlock = (heading: string, files: readonly (OmittedFile & { readonly name?: string })[]) => {
     const shown = verbose ? files : files.slice(0, maxLeftOutFiles)
     // For a file that declares several entities, name the one that was left out.
@@ -53,9 +54,11 @@ export function buildNodesDocument(
       omitted > 0 ? [...items, `${omitted} more. Use \`--verbose\` to see all.`] : items,
     )
   }
+
   const nextStep = hasSchemaWithoutNodes
     ? schemaWithoutNodesNote
     : report.clusters.length + report.meshes.length + wireguardFileCount === 0 && emptyWorkspaceHelp
+
   return [
     ...(report.clusters.length + report.meshes.length === 0
       ? [{ kind: 'title', text: `No Cassandra nodes were found${onlyWireGuard}.` } as const]
@@ -94,21 +97,27 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
   const getSortIndex = ({ datacenter }: ReportedNode) =>
     typeof datacenter === 'string' ? datacenters.indexOf(datacenter) : datacenters.length
   const nodes = cluster.nodes.toSorted((a, b) => getSortIndex(a) - getSortIndex(b))
+
   const seeds = new Set(nodes.flatMap(({ seedNodes }) => (Array.isArray(seedNodes) ? seedNodes : [])))
   const unpaired = cluster.snapshot?.unpaired ?? []
+  // Files that a whole datacenter or rack shares stand for an unknown number of hosts. An unpaired node is one of the
+  // members that saved output already lists, so counting it would count that host twice.
   const size =
     (nodes.some(({ shared }) => shared) ? 'at least ' : '') +
     pluralize(nodes.length - unpaired.length, 'node') +
     (datacenters.length > 0 ? ` in ${pluralize(datacenters.length, 'datacenter')}` : '')
+
   const hasZones = nodes.some(({ zone }) => typeof zone === 'string')
   const columns = ['Node', 'Datacenter', 'Rack', ...(hasZones ? ['Zone'] : []), 'Address', 'Defined in']
   const rows = nodes.flatMap(node => {
     const roles = [seeds.has(node.name) && 'seed', node.state, ...describeObservedState(node, cluster)]
       .filter(Boolean)
       .join(', ')
+    // The address in saved output is the one in use. Without it, other nodes know a node by its broadcast address.
     const address = [node.observed?.address, node.addresses.broadcast, node.addresses.listen].find(
       candidate => typeof candidate === 'string',
     )
+    // With `verbose`, each further file of the node gets a row of its own.
     const [source = '', ...moreFiles] = verbose && node.files.length > 0 ? node.files : [describeSource(node)]
     return [
       [
@@ -122,6 +131,7 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
       ...moreFiles.map(file => [...columns.slice(1).map(() => ''), file]),
     ]
   })
+
   const settings = Object.keys(nodes[0]?.settings ?? {}).map(name => buildSettingTable(name, nodes))
   return [
     {

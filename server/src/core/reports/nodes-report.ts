@@ -217,6 +217,7 @@ function toReportedNode(node: Node, cluster: Cluster, settings: readonly string[
   const { addresses, location, observed } = node
   const seeds = toReportedFact(node.seeds)
   const resolvedSeeds = getResolvedSeedMap(cluster).allLists.get(node.declared ?? node)
+
   return {
     name: node.name,
     datacenter: toReportedFact(location.datacenter),

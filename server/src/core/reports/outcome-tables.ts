@@ -73,12 +73,15 @@ function buildKeyspaceTables(
     mergeOperationRows(outcomes, isExpected, (outcome, isUsed) =>
       formatCells(outcome, judge(outcome), replication, isUsed),
     )
+
+  // Datacenters whose coordinators get the same rows share one table.
   const byClient = [...groupBy(rows, ({ clientDatacenter }) => clientDatacenter)]
   const groups = groupBy(byClient, ([, outcomes]) =>
     JSON.stringify(buildLines(outcomes).map(({ label, cells }) => [label, cells])),
   )
   const [worst] = selectWorstResults(assessment)
   const hasSeveralDatacenters = subject.scenario.cluster.datacenters.length > 1
+
   return [...groups.values()].map(group => {
     const clients = group.map(([client]) => client)
     const outcomes = group[0]![1]
@@ -89,6 +92,7 @@ function buildKeyspaceTables(
       ? failing
       : failing.filter(line => isPartitioned && line.rows.some(isExpected)).slice(0, 1)
     const tightest = outcomes.filter(isExpected).map(({ required }) => findTightestReplicaRequirement(required))
+
     return {
       keyspace: outcomes[0]!.keyspace,
       block: {
@@ -228,16 +232,20 @@ export function createCellJudge(
 export function formatResult(outcome: ComparedOutcome): ReportStatusLine {
   const { verdict, before, freshness, ring } = outcome
   const status = statusByVerdict[judgeOutcome(outcome)]
+
+  // In these cases, the replica counts in the row would suggest another result than clients get.
   if (freshness === 'empty') return { status, text: 'can return no rows' }
   if (hasHiddenTimeouts(outcome)) return { status, text: summarizeTimeouts(outcome) }
   if (outcome.failsWith === 'timeout' && verdict !== 'survives')
     return { status, text: verdict === 'fails' ? 'times out' : `${formatUnavailableShare(ring) ?? 'part'} times out` }
+
   if (verdict === 'fails') return { status, text: before === 'fails' ? 'always unavailable' : 'unavailable' }
   if (verdict === 'partial') return { status, text: `${formatUnavailableShare(ring) ?? 'partly'} unavailable` }
   if (verdict === 'unknown') {
     const share = isLikelyPartlyUnavailable(outcome) && `; on average ${formatUnavailableShare(ring)} unavailable`
     return { status, text: msg`unknown${share}` }
   }
+
   if (outcome.failsWith) return { status, text: 'fails on some coordinators' }
   if (outcome.timesOutBriefly) return { status, text: 'ok after brief timeouts' }
   return { status, text: freshness === 'stale' ? 'ok, but may miss a write' : 'ok' }

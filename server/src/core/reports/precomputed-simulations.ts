@@ -40,10 +40,12 @@ export function* precomputeSimulations(
 ): Task<PrecomputedReport> {
   const answers: WhatIfAnswer[] = []
   const overviews: FailureOverview[] = []
+
   for (const cluster of listSimulatedClusters(snapshot)) {
     const alreadyDown = getSavedState(getRunningCluster(cluster), false)?.down.map(({ name }) => `node:${name}`)
     const targets = listClusterFailureTargets(cluster).filter(({ id }) => !alreadyDown?.includes(id))
     const scorecard = scorecards.get(cluster.name)
+
     const simulate = (lose: readonly string[], target?: FailureTarget) => {
       const result = buildFailureReport(snapshot, { lose, cluster: cluster.name })
       const [failure, page] = result.ok ? [result.value.report.clusters[0], result.value.pages[0]] : []
@@ -52,11 +54,14 @@ export function* precomputeSimulations(
       answers.push({ ...buildClusterAnswer(failure, page, { scorecard }), lose, ...current })
       return summarizeClusterFailure(target, page.lines)
     }
+
     overviews.push(yield* simulateTargets({ name: cluster.name, isMesh: false, targets }, maxTargets, simulate))
+    // A click on a row of the scorecard needs an answer, even if its target is beyond the limit.
     for (const { target } of scorecard?.rows ?? [])
       if (target !== '' && !answers.some(answer => answer.cluster === cluster.name && answer.lose[0] === target))
         simulate([target])
   }
+
   for (const mesh of listStandaloneMeshes(snapshot)) {
     const simulate = (lose: readonly string[], target?: FailureTarget): SingleFailure => {
       const failure = buildMeshFailureReport(mesh, resolveMeshFailure(mesh, lose), snapshot.coverage)
@@ -70,6 +75,7 @@ export function* precomputeSimulations(
     const targets = listMeshFailureTargets(mesh)
     overviews.push(yield* simulateTargets({ name: mesh.name, isMesh: true, targets }, maxTargets, simulate))
   }
+
   return { answers, overviews }
 }
 

@@ -143,6 +143,7 @@ function findKeyspaceReplicas(
     ...(token === undefined ? { ranges: [] } : { token: String(token), replicas: [] }),
     unknown: [{ fact, why: reason }],
   })
+
   const replication = projection.keyspaces.find(({ name }) => name === keyspace)?.replication
   if (!replication)
     return createUnknownResult(
@@ -155,6 +156,9 @@ function findKeyspaceReplicas(
     return createUnknownResult(`placement of ${keyspace}`, `Foretell does not support the strategy ${replication.name}`)
   if (cluster.observed && getKnowledge(cluster).extent === 'open' && cluster.nodes.some(isOnlyObserved))
     return createUnknownResult('other nodes', 'the saved nodetool output may not list every node')
+
+  // Without the ring's tokens, a key still has known replicas if every node stores everything, as with RF 3 on three
+  // nodes.
   const canResolveKey = token !== undefined && partitioner !== 'other' && isClusterComplete(cluster)
   const fixedReplicas = canResolveKey && !ring ? findReplicasOfAllRanges(projection, replication) : undefined
   if (fixedReplicas) return { ...base, basis: 'exact', token: String(token), replicas: fixedReplicas }
@@ -171,6 +175,7 @@ function findKeyspaceReplicas(
   }
   if (projection.nodes.length < cluster.nodes.length)
     return createUnknownResult('datacenters', 'the datacenter of some nodes is unknown')
+
   const toNodeNames = (indexes: readonly number[]) => indexes.map(index => ring.topology.nodes[index]!.name)
   const placement = placeReplicas(ring, replication)
   if (token !== undefined) {
@@ -181,6 +186,7 @@ function findKeyspaceReplicas(
       )
     return { ...base, basis: 'exact', token: String(token), replicas: toNodeNames(getTokenReplicas(placement, token)) }
   }
+
   const ranges = [...listReplicatedRanges(placement)].map(({ after, upTo, replicas }) => ({
     after: String(after),
     upTo: String(upTo),

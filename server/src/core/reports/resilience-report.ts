@@ -153,8 +153,10 @@ export function* buildResilienceReportTask(
 function reportCluster(page: ResilienceTextReportData): ClusterResilience {
   const { scenario, selection, scorecard, rows, representatives, workloads, restartPlan, assuming, missing } = page
   const { ignoredKeyspaces } = selection
+
   // The rows of every keyspace are expanded lazily, because only programs read them.
   const getAllRows = lazy(() => expandToAllKeyspaces(rows.map(reportSizes), representatives))
+
   return {
     cluster: scenario.cluster.name,
     scorecard: scorecard.rows.map(({ kind, result, unit, assessment, trafficMovesTo }) => ({
@@ -200,16 +202,19 @@ function* analyzeCluster(
   const { original, scenario, selection: filter } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = getClusterAnalysisInput(cluster)
+
   const table = yield* computeScenarioTable(selected, projection.keyspaces, toTableFilter(selected))
   const { representatives } = table
   const rows = table.rows
     .filter(({ clientDatacenter }) => !hasUnplacedNodes || clientDatacenter !== unknownDatacenter)
     .map(row => addMinLatency(cluster, row))
+
   const workloads: ResilienceRow[] = []
   for (const { replication, level, client } of logins ? listLoginRequests(cluster, logins, filter) : []) {
     const login = { operations: ['read'], levels: [level], clientDatacenters: [client] } as const
     workloads.push(...(yield* computeScenarioTable(selected, [{ name: authKeyspaceName, replication }], login)).rows)
   }
+
   const assuming = [
     notices,
     projection.network?.assumptions ?? [],
@@ -217,6 +222,7 @@ function* analyzeCluster(
     selected.listAssumptions(),
     logins?.assuming ?? [],
   ].flat()
+
   return {
     ...selected,
     scorecard: yield* computeScorecard(selected),

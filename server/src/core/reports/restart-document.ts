@@ -28,8 +28,11 @@ export function buildRestartBlocks(
   const { batches, sequentialReason, blockedNodes, interruptedWorkloads } = plan
   // The batches count only the known nodes, and would contradict a scorecard that has assumed ones.
   if (nodes.length < 2 || nodes.some(({ isAssumed, draft }) => isAssumed || draft.listed?.isCounted)) return []
+
   const heading = `Rolling restart${plan.isReplicationEntered ? ', with the replication that you entered' : ''}`
   const notes = [...describeInterruptions(interruptedWorkloads, cluster), ...conditions]
+
+  // If some nodes must not be restarted now, that comes first, and the others are only offered one at a time.
   if (blockedNodes.length > 0) {
     const maxNames = verbose ? nodes.length : maxNodesPerBatch
     const blocked = batches.length === 0 ? 'any node' : formatList(blockedNodes, maxNames).replace(' and ', ' or ')
@@ -43,11 +46,14 @@ export function buildRestartBlocks(
       ...(batches.length === 0 ? [] : [...notes, `${offer}${formatList(batches.flat(), maxNames)}.`]),
     ])
   }
+
+  // A table in which every batch has one node would say no more than this sentence.
   if (sequentialReason !== undefined || batches.length === nodes.length)
     return buildReportListBlock(heading, [
       ...notes,
       msg`Restart one node at a time${sequentialReason && `, because ${sequentialReason}`}.`,
     ])
+
   const rows = batches.map((batch, index) => [
     String(index + 1),
     formatTruncatedList(batch, verbose ? batch.length : maxNodesPerBatch),

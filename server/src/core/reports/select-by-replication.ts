@@ -27,11 +27,14 @@ export function selectByReplication(
 ): Result<readonly Cluster[]> {
   const clusters = declared.map(getRunningCluster)
   if (text === undefined) return ok(clusters.filter(canSimulate))
+
   const parsed = parseReplicationOption(text)
   if (!parsed.ok) return parsed
   const requested = parsed.value
   const sizes = countRequestedNodes({ datacenters: [] }, requested)
   const names = requested.kind === 'networkTopology' ? [...sizes.keys()] : []
+
+  // A node whose datacenter is unknown could be in any of them, so its cluster lacks none.
   const listMissing = (cluster: Cluster): readonly string[] =>
     names.filter(
       name =>
@@ -40,9 +43,14 @@ export function selectByReplication(
     )
   const toProduction = (cluster: Cluster): Cluster => assumeProduction(cluster, sizes, workspace)
   const needsSeveralNodes = sumBy(sizes.values(), Number) > 1
+
+  // A replication for several nodes is not meant for a workspace that has only development clusters, even if the names
+  // match.
   const matching = clusters.filter(cluster => canSimulate(cluster) && listMissing(cluster).length === 0)
   if (clusters.length === 0 || (matching.length > 0 && !(needsSeveralNodes && clusters.every(isForDevelopment))))
     return ok(matching)
+
+  // A name close to a known one, such as `helsinky` beside `helsinki`, is a typo and not a further datacenter.
   const real = clusters.filter(cluster => !isForDevelopment(cluster))
   const known = real.flatMap(cluster => completeCluster(cluster).datacenters.map(({ name }): string => name))
   const typo = names.find(
@@ -54,6 +62,9 @@ export function selectByReplication(
       ),
   )
   if (typo !== undefined) return err(formatUnknownName('datacenter', typo, unique(known)))
+
+  // Only a cluster whose nodes are partly unknown can have datacenters that no file shows. Those that have at least one
+  // of the named datacenters are preferred.
   const partlyKnown = keepBest(real, cluster => listMissing(cluster).length < names.length).filter(needsAssumedNodes)
   if (real.length > 0 && partlyKnown.length === 0) {
     const largest = real.reduce((a, b) => (b.datacenters.length > a.datacenters.length ? b : a))
@@ -65,6 +76,7 @@ export function selectByReplication(
       ),
     )
   }
+
   if (!canAssume(sizes))
     return err(
       `Foretell assumes at most ${inputLimits.designNodes.max} nodes in ${inputLimits.designDatacenters.max} datacenters.`,

@@ -28,6 +28,7 @@ export function findSmallestFailure(
 function findFailingSets(snapshot: Snapshot, request: ScenarioRequest): SmallestFailure {
   const result = selectScenarios(snapshot, request)
   if (!result.ok) return { sets: [], says: result.error }
+
   const [selected] = result.value
   const scenario = selected?.scenario
   const projection = scenario && getClusterAnalysisInput(scenario.cluster)
@@ -37,6 +38,9 @@ function findFailingSets(snapshot: Snapshot, request: ScenarioRequest): Smallest
   const hasDownNodes = Boolean(scenario?.savedState?.down.length)
   const subject = `${request.level} on keyspace ${request.keyspace}`
   if (!projection || !row) return { sets: [], says: `There is no result for ${subject}.` }
+
+  // A size of 0 means that the request fails without any further failure. Null means that no set of nodes breaks it,
+  // or, with `atLeast`, that the search stopped before it found one.
   const { size, atLeast, count, sets, basis } = row.smallestFatal.nodes
   if (size === 0)
     return {
@@ -48,6 +52,8 @@ function findFailingSets(snapshot: Snapshot, request: ScenarioRequest): Smallest
     const bound = atLeast > 1 ? ` At least ${atLeast} nodes must be down.` : ''
     return { sets: [], says: `The smallest failure that breaks ${subject} is unknown.${bound}` }
   }
+
+  // Without the tokens, the size can be known although the sets are not. Failing racks then supply examples.
   const intro = msg`It takes ${size} ${hasDownNodes && 'more '}[node|nodes] to break ${subject}.`
   if (sets.length === 0) {
     const examples = buildExampleSets(projection.topology, row.smallestFatal.racks.sets, size)

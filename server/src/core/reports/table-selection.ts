@@ -57,12 +57,16 @@ export function selectTableRows<R extends ReportRequestRow>(
   } = subject
   const requestsByKeyspace = groupBy([...expected.requests, ...expected.leftOut], ({ keyspace }) => keyspace)
   const common = listCommonLevels(cluster.datacenters.length)
+
   return [...groupBy(rows, ({ keyspace }) => keyspace)].flatMap(([representative, keyspaceRows]) => {
     const keyspaces = listRepresentedKeyspaces(representatives, new Set([representative])).filter(
       name => verbose || requestsByKeyspace.has(name),
     )
     if (keyspaces.length === 0) return []
     const requests = keyspaces.flatMap(name => requestsByKeyspace.get(name) ?? [])
+
+    // A datacenter gets rows only if clients are in it or fail over to it. Beside the levels that they use, it gets the
+    // common ones for comparison. Lightweight transactions are not among those, unless an operation was asked for.
     const isShown = (row: R) => {
       const { operation, level, clientDatacenter } = row
       if (!hasDefaultCommitLevel(row)) return false
@@ -74,7 +78,10 @@ export function selectTableRows<R extends ReportRequestRow>(
         (localRequests.length > 0 && (isCommon || filter.levels !== undefined))
       )
     }
+
     const { replication } = getClusterAnalysisInput(cluster).keyspaces.find(({ name }) => name === representative)!
+    // A row is marked as used for the requests that it describes. If clients are only assumed to be in every
+    // datacenter, their failover marks no further rows.
     const findRequests = ({ operation, level, clientDatacenter }: R) =>
       requests.filter(
         request =>
@@ -83,6 +90,7 @@ export function selectTableRows<R extends ReportRequestRow>(
           [request.client, ...(request.isLocationAssumed ? [] : request.failover)].includes(clientDatacenter) &&
           expected.coversKeyspace(request.keyspace),
       )
+
     return {
       heading: `${describeKeyspaces(keyspaces)} (${formatReplication(replication as RingReplication)})`,
       replication: replication as RingReplication,

@@ -52,15 +52,18 @@ export function buildTokenPlan({
     datacenter,
     rack: `rack${(i % racks) + 1}`,
   }))
+
   const plan = allocateTokens(joining, {
     localReplicationFactor: replicationFactor,
     numTokens,
     starts,
     mode: 'bootstrap',
   })
+
   const allocated = listAllocatedNodes(plan)
   const balance = allocated.length > 0 ? measureRingBalance(allocated, datacenter, replicationFactor) : undefined
   const shares = new Map(balance?.shares.map(({ name, share }) => [name, share] as const))
+
   return {
     version: 1,
     datacenter,

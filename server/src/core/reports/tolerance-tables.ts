@@ -116,6 +116,9 @@ function chooseColumns(
       return fallsShort ? { status: 'FAIL', text: '0' } : formatTolerated(row, unit)
     },
   })
+
+  // With two datacenters, a client has only one remote datacenter, so that column says whether requests work without it
+  // instead of giving a count.
   const knownDatacenters = datacenters.filter(({ name }) => name !== unknownDatacenter)
   const units = listRelevantFailureUnits(rows)
   const columns = [
@@ -194,12 +197,17 @@ function describeSmallestFailure(
   const unit = findSmallestUnit(first, units)
   const { size, atLeast, sets, basis, count: setCount } = first.smallestFatal[unit]
   const text = describeSize(first, units, hasDownNodes)
+
+  // A size of 0 means that the request fails already, and null that no failing set was found.
   if (size === 0 || atLeast === 0) return { status: basis === 'exact' ? 'FAIL' : 'UNKNOWN', text }
   if (size === null) return text
+
+  // Assumed nodes have no names to show, so the cell says "any node" or gives only the size.
   const [set] = sets
   const anyNode = unit === 'nodes' && describeAnyNode(rows, cluster)
   if (anyNode && size === 1) return anyNode
   if (!set || anyNode) return unit === 'nodes' && size > 1 ? `${text} that share a range` : text
+
   const example = msg`${unit !== 'nodes' && `${size === 1 ? unit.slice(0, -1) : unit} `}${set.join(', ')}`
   if (example.length > maxExampleLength) return text
   const isOnlySet = rows.every(row => String(row.smallestFatal[unit].sets) === String(set)) && (setCount ?? 1) === 1

@@ -47,6 +47,7 @@ export function listWorkloads(lines: readonly SimulationSummaryLine[], scenario:
       unmet,
     } of results) {
       if (!isDeclared && !login) continue
+
       const assuming = [...scenario.notices, ...((login && scenario.logins?.assuming) || [])]
       const request = { keyspace, operation, level, clients: [], failover }
       const entry = {
@@ -59,6 +60,8 @@ export function listWorkloads(lines: readonly SimulationSummaryLine[], scenario:
         ...(login && { login: true as const }),
         assuming,
       }
+
+      // The entry has no clients yet, so equal results from different datacenters have the same key.
       const key = JSON.stringify(entry)
       entries.set(key, { ...entry, clients: unique([...(entries.get(key)?.clients ?? []), client]) })
     }

@@ -46,6 +46,7 @@ const findingWeight = 4
 /** `replication` replaces that of the schema, as in a simulation. */
 export function diagnoseError(error: ErrorReading, snapshot: Snapshot, replication?: string): Diagnosis {
   const { facts } = error
+  // The log shows a run without any error or warning to explain.
   if (error.run?.subject === 'none')
     return {
       error,
@@ -57,8 +58,10 @@ export function diagnoseError(error: ErrorReading, snapshot: Snapshot, replicati
       statementFindings: [],
       contradictsState: false,
     }
+
   const request = diagnoseRequest(snapshot, error, replication)
   const shortages = request?.shortages ?? []
+
   // A timeout can have other causes beside the nodes that are down.
   const isSettled = (request?.isShown && error.kind !== 'timeout') || facts.mismatch !== undefined
   const judged = error.causes
@@ -66,6 +69,9 @@ export function diagnoseError(error: ErrorReading, snapshot: Snapshot, replicati
     .filter(({ evidence }) => evidence !== 'disproved')
   const proven = judged.filter(({ evidence }) => evidence === 'proven')
   const remaining = isSettled && proven.length > 0 ? proven : judged
+
+  // If the keyspaces that fit the numbers have a known replication, only their findings count. Otherwise the keyspace
+  // comes from the message, if it names one.
   const score = createLineScorer(error)
   const isStated = shortages.length > 0 && shortages.every(({ isAssumed }) => !isAssumed)
   const keyspaces = isStated ? shortages.map(({ request }) => request.keyspace) : [facts.keyspace ?? []].flat()
@@ -76,14 +82,19 @@ export function diagnoseError(error: ErrorReading, snapshot: Snapshot, replicati
     .flatMap(({ cause }) => cause.rules)
     .filter(id => !areDownNodesHarmless || id !== 'live/nodes-down')
   const findings = matchFindings(snapshot, { error, causeRules: rules, keyspaces, score })
+
   const rank = ({ cause, evidence }: (typeof judged)[number]): number =>
     weights[evidence] + findingWeight * Number(findings.causing.some(({ rule }) => cause.rules.includes(rule)))
   const causes = remaining.toSorted((a, b) => rank(b) - rank(a)).map(({ cause }) => cause)
+
+  // The first cause of the error is that nodes are down, but the saved output shows every node as up.
   const statementFindings = checkQuotedStatement(snapshot, error)
   const contradictsState = !request && judged[0]?.cause.tag === 'nodes-down' && judged[0].evidence === 'doubted'
   const common = { error, request, causes, isProven: remaining === proven, statementFindings, contradictsState }
+
   // The words of a failed request, such as its level, are on many lines that have nothing to do with it.
   if (facts.level !== undefined || request) return { ...common, findings: { ...findings, named: [] }, lines: [] }
+  // Single lines are the last resort, for an error that no finding explains.
   if (findings.causing.length + statementFindings.length > 0) return { ...common, findings, lines: [] }
   const rpcLines = causes.some(({ tag }) => tag === 'wrong-port') ? findRpcAddressLines(snapshot, error) : []
   return { ...common, findings, lines: rpcLines.length > 0 ? rpcLines : findNamedLines(snapshot, score) }

@@ -101,12 +101,14 @@ function buildDiagnosisDocument(
   options: DiagnosisOptions,
 ): readonly ReportBlock[] | undefined {
   const { error, findings, request, statementFindings } = diagnosis
+
   // A single word is a search, and a line alone does not make a text an error.
   if (
     error.source === 'none' &&
     (findings.causing.length + statementFindings.length === 0 || !error.entry.includes(' '))
   )
     return undefined
+
   const otherFindings = kindHeadings[error.kind]
   return [
     ...listParagraphs(diagnosis, snapshot, options).map((text): ReportBlock => ({ kind: 'paragraph', text })),
@@ -167,13 +169,18 @@ function listParagraphs(
     formatPath,
   }
   const shortages = describeShortages(request?.shortages ?? [], context)
+
+  // A row of the error tables explains the error in its own words. For other errors, a fitting finding says more than
+  // the general meaning.
   const isFound = error.source !== 'table' && findings.causing.length + statementFindings.length > 0
   const meaning = isFound ? 'Your files have a problem that fits this error.' : error.meaning
+
   return [
     error.run && describeRun(error.run),
     error.run &&
       error.quote &&
       `${error.run.subject === 'warning' ? 'After that start, it logged' : 'Before that start, it logged'} ${quote(error.quote)}`,
+    // If the workspace shows why replicas are unavailable, the shortages below replace the general meaning.
     !(error.kind === 'unavailable' && request?.isShown) && redactMessage(meaning),
     !error.run && error.quote && `The error is ${quote(error.quote)}`,
     contradictsState && describeContradiction(formatList(listSavedOutputPaths(snapshot.clusters).map(formatPath))),

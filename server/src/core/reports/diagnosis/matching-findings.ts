@@ -39,6 +39,9 @@ export interface FindingQuery {
 export function matchFindings(snapshot: Snapshot, query: FindingQuery): MatchingFindings {
   const { error, causeRules, keyspaces, score } = query
   const rules = [...causeRules, ...error.relatedRules.map(({ id }) => id)]
+
+  // Each finding is represented by the occurrence that shares the most words with the message. Its `position` is the
+  // place of its rule among the rules that can cause the error, or -1.
   const matches = listFindings(snapshot, error)
     .flatMap(finding => {
       const isOfKind = kindFilters[error.kind]?.(finding, snapshot) ?? false
@@ -61,14 +64,20 @@ export function matchFindings(snapshot: Snapshot, query: FindingQuery): Matching
             (points < namedScore && concernsOtherSetting(occurrence, error))
           return { occurrence, points: isElsewhere ? -1 : points }
         })
+
       const [best] = scored.sort((a, b) => b.points - a.points)
       if (!best) return []
       const position = best.points < 0 ? -1 : findPosition(best.occurrence, rules, error)
       return { ...best, isOfKind, isNamed: best.points >= namedScore, position }
     })
     .filter(({ isOfKind, isNamed, position }) => isOfKind || isNamed || position >= 0)
+    // Sorting is stable, so the order of the rules only decides between findings with equal points.
     .sort((a, b) => Number(a.position < 0) - Number(b.position < 0) || a.position - b.position)
     .sort((a, b) => b.points - a.points)
+
+  // A finding is a cause if its rule is known to be one. So is a finding that the message names, if it leads to errors
+  // of this kind, or if it is an error itself and little is known about the message. For a mistake in a query whose
+  // message is in the error tables, only `findPosition` decides.
   const causing = matches.filter(
     ({ occurrence, isOfKind, isNamed, position }) =>
       position >= 0 ||
@@ -78,6 +87,7 @@ export function matchFindings(snapshot: Snapshot, query: FindingQuery): Matching
           ((error.kind === 'unknown' || (error.kind === 'query' && error.source !== 'table')) &&
             occurrence.severity === 'error'))),
   )
+
   const rest = matches.filter(match => !causing.includes(match))
   const toFindings = (list: typeof matches) => list.map(({ occurrence }) => occurrence)
   return {

@@ -29,18 +29,24 @@ export function createLineScorer({ entry, facts, kind }: ErrorReading): LineScor
   // A rejection quotes the names that it is about, and cqlsh and the migration tools name the script.
   const isRejection = kind === 'query'
   if (isRejection) for (const [, name] of entry.matchAll(/'(?:\w{1,48}\.)?(\w{1,48})'/g)) named.add(name)
+
   const weigh = (word: string): number => {
     if (!words.has(word)) return 0
     // A setting says more than its value, which other lines may have too.
     if (word.includes('_')) return 2 * namedScore
     return isDistinctive(word) || named.has(word) || entry.includes(`=${word} `) ? namedScore : 0.05
   }
+
   const quoted = facts.quotedLine && removeSpaces(facts.quotedLine)
   return (file, line, names = []) => {
+    // Words in a comment at the end of the line do not count.
     const whole = getLineText(file, line).slice(0, maxLineLength)
     const text = whole.split(/(?:^|\s)(?:#|\/\/|-- )/)[0]!
     const isQuoted = quoted !== undefined && [text, whole].map(removeSpaces).includes(quoted)
     const isNumbered = facts.line === line + 1 && baseName(file.path) === baseName(facts.file ?? 'cassandra.yaml')
+
+    // A line that the message quotes outweighs several shared words. A line number alone stays below `namedScore`, so
+    // it needs further evidence.
     const shared = sumBy(unique([text, ...names].flatMap(splitWords)), weigh)
     const isScript = isRejection && names.length > 0 && words.has(baseName(file.path))
     return shared + (isQuoted || isScript ? 10 : 0) + (isNumbered ? 0.5 : 0)

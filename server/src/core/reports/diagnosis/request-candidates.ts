@@ -33,6 +33,9 @@ export interface RequestCandidate {
 export function listRequestCandidates(subject: AssessedCluster, error: ErrorReading): readonly RequestCandidate[] {
   const { scenario, expected } = subject
   const { facts } = error
+
+  // A message without a keyspace may come from a login, which reads roles from system_auth. That is possible if it is
+  // no write and has the level of such a read. The role `cassandra` is always read at QUORUM.
   const isAboutRoles = error.kind === 'auth-unavailable' || facts.keyspace === authKeyspaceName
   const logins = scenario.logins ?? (isAboutRoles ? scenario.possibleLogins : undefined)
   const roleLevels = facts.role === 'cassandra' ? [superuserReadLevel] : [logins?.level, superuserReadLevel]
@@ -44,16 +47,20 @@ export function listRequestCandidates(subject: AssessedCluster, error: ErrorRead
     logins && roleLevel && mayBeRoleRead
       ? listLoginRequests(scenario.cluster, { ...logins, level: roleLevel }, { clientDatacenters }, [])
       : []
+
   const requests = [
     ...(isAboutRoles ? [] : listUserRequests(subject, facts, clientDatacenters)),
     ...roleReads.map(request => ({ ...request, level: roleLevel! })),
   ]
+
+  // Requests with the same keyspace, level and datacenter make one candidate, if they fit the numbers in the message.
   const distinct = groupBy(requests, ({ keyspace, level, client }) => [keyspace, level, client].join('\0'))
   const sentByKeyspace = groupBy([...expected.requests, ...expected.leftOut], ({ keyspace }) => keyspace)
   return [...distinct.values()].flatMap(([first]): RequestCandidate | [] => {
     const fitting = fitRequest(scenario, { ...first!, failover: [] }, facts)
     if (!fitting) return []
     const { request, counts } = fitting
+
     const sent = request.source === 'login' ? expected.requests : (sentByKeyspace.get(request.keyspace) ?? [])
     const local = sent.filter(({ client, failover }) => [client, ...failover].includes(request.client))
     return {

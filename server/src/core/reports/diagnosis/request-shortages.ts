@@ -56,6 +56,7 @@ export function diagnoseRequest(
   replication: string | undefined,
 ): RequestDiagnosis | undefined {
   if (error.kind !== 'unavailable' && error.kind !== 'timeout' && error.kind !== 'auth-unavailable') return undefined
+
   const clusters = selectByReplication(snapshot.clusters, replication, snapshot)
   const select = (tried: string | undefined) => {
     const prepare = (cluster: Cluster) =>
@@ -64,12 +65,15 @@ export function diagnoseRequest(
   }
   const subjects = select(replication)
   if (subjects.length === 0) return undefined
+
   const stated = rankShortages(
     subjects.flatMap(subject => listRequestCandidates(subject, error)),
     error,
   )
   const isGuess = subjects.every(({ scenario }) => scenario.assumedKeyspaces.size > 0 && !scenario.derived)
   if (stated.isShown || !isGuess) return stated
+
+  // The replication is only assumed and does not show the failure, so other common factors are tried.
   const others = possibleFactors.map(factor => {
     const candidates = select(factor).flatMap(subject => listRequestCandidates(subject, error))
     return rankShortages(

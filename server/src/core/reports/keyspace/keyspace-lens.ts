@@ -28,11 +28,16 @@ function summarizeTolerance(answer: KeyspaceTolerance, before: KeyspaceTolerance
   const { level } = levels[0]!
   const down = subject.scenario.savedState?.down ?? []
   const [worst] = selectWorstResults(assessment)
+
+  // What fails already matters more than what a further failure would break.
   if (scorecard.current.result === 'fails') {
     if (worst?.outcome.freshness === 'empty') return `${level} reads can be empty in ${worst.client} until the rebuild`
     const state = down.length > 0 ? msg`now, with ${down} down` : 'even with all nodes up'
     return msg`${level} fails${isLocalLevel(level) && worst && ` in ${worst.client}`} ${state}${nameCause(answer)}`
   }
+
+  // `row` is the first kind of failure that the keyspace may not tolerate. After an edit, the title shows its effect,
+  // as in "QUORUM tolerates 1 node → 0", unless that would hide another weak point.
   const tightest = levels.reduce((a, b) => (b.nodes < a.nodes ? b : a))
   const edit = before && describeEdit(before, answer, tightest)
   const noun = down.length > 0 ? 'more node' : 'node'

@@ -151,9 +151,13 @@ export function renderOutageTable(
   const isProven = answer.scorecard.rows[0]?.result !== 'unknown'
   const isDegraded = Boolean(answer.subject.scenario.savedState?.down.length)
   const count = isProven ? `${isDegraded ? 'More nodes' : 'Nodes'} may fail` : 'Spare replicas'
+
   const rows = outcomes.map(outcome => {
     const { level, isUsed, requests, required, nodes, spare, limit, isLowerBound } = outcome
     const origin = requests.every(({ source }) => source === 'default') ? 'assumed' : 'yours'
+
+    // The column "Needs" shows the tightest requirement. If datacenters differ in it, it says where that applies, as in
+    // "2 of 2 in dublin". EACH_QUORUM must meet all of them, and says "in each" instead.
     const [tightest, other] = groupRequirements(required)
     const place =
       other &&
@@ -161,15 +165,18 @@ export function renderOutageTable(
       tightest!.datacenters.length > 0 &&
       escapeMarkdownText(msg` in ${tightest!.datacenters}`)
     const needs = tightest && msg`${tightest.needed} of ${tightest.rf}${place}`
+
     return [
       isUsed ? `**${level}** (${origin})` : level,
       msg`${needs ?? '–'}${level === 'EACH_QUORUM' && required.length > 1 && ' in each'}`,
       isProven
-        ? msg`${isLowerBound && 'at least '}${nodes}${formatCause({ cause: nodes > Math.max(0, spare) ? 'failover' : limit })}`
+        ? // If more nodes may fail than there are spare replicas, the clients get there by a failover.
+          msg`${isLowerBound && 'at least '}${nodes}${formatCause({ cause: nodes > Math.max(0, spare) ? 'failover' : limit })}`
         : `${Math.max(0, spare)}`,
       drawOutcome(outcome),
     ]
   })
+
   return renderMarkdownTable(
     ['Level', 'Needs', count, unit ? `${capitalize(nameUnit(answer, unit))} down` : 'Now'],
     rows,

@@ -35,6 +35,7 @@ const claims: readonly Claim[] = [
 export function renderReadAfterWrite({ replication, datacenters, joining }: KeyspaceSurvival): string {
   const clients = datacenters.filter(({ rf }) => replication.kind === 'simple' || rf > 0).map(({ name }) => name)
   if (clients.length === 0) return ''
+
   const renderClaim = ({ write, read, place }: Claim) => {
     const seesEveryWrite = (reader: string) =>
       clients
@@ -47,6 +48,7 @@ export function renderReadAfterWrite({ replication, datacenters, joining }: Keys
             joining,
           ),
         )
+
     const seeing = clients.filter(seesEveryWrite).map(escapeMarkdownText)
     const missing = clients.filter(reader => !seesEveryWrite(reader)).map(escapeMarkdownText)
     const start = `After ${write === 'EACH_QUORUM' ? 'an' : 'a'} ${write} write, a ${read} read`
@@ -55,6 +57,7 @@ export function renderReadAfterWrite({ replication, datacenters, joining }: Keys
     if (seeing.length === 0) return `- ✗ ${start}${where} may miss it`
     return msg`- ◐ ${start}${place !== 'any' && where} may miss it in ${missing}, but sees it in ${seeing}`
   }
+
   const empty = clients.filter(name => joining.has(name)).map(escapeMarkdownText)
   return [
     '**Read-after-write consistency** (R + W > RF)',
@@ -81,6 +84,7 @@ export function describeOverlap(
 ): string | undefined {
   const replication = getRingReplication(keyspace)
   if (!replication) return undefined
+
   const sent = requests.filter(({ operation }) => operation !== 'truncate')
   const select = (isRead: boolean): readonly ExpectedRequest[] => {
     const some = sent.filter(({ operation }) => (useKindByOperation[operation] === 'read') === isRead)
@@ -92,6 +96,9 @@ export function describeOverlap(
   const sites = keyspace.cluster!.datacenters.filter(
     ({ name }) => replication.kind === 'simple' || getDatacenterRf(replication, name) > 0,
   )
+
+  // Each read is paired with every level at which its table may be written. `cause` says why it can miss a write from
+  // its own datacenter, and `missesRemote` whether it can miss one from any datacenter.
   const pairs = select(true).flatMap(request =>
     listWrites(request).map(write => {
       const { level, commitLevel, client } = request
@@ -109,6 +116,9 @@ export function describeOverlap(
       }
     }),
   )
+
+  // A level that needs more replicas than exist never succeeds, so it is left out. The worst pair is one that can miss
+  // a local write, then one that can miss a remote write, then the one with the least RF and overlap.
   const [least] = pairs
     .filter(({ readCount, writeCount, rf }) => Math.max(readCount, writeCount) <= rf)
     .filter(({ read, write }) => !levels || levels.includes(read.level) || levels.includes(write))
@@ -120,9 +130,12 @@ export function describeOverlap(
         a.shared - b.shared,
     )
   if (!least) return undefined
+
   const { read, write, cause, missesRemote, readCount, writeCount, rf, shared } = least
   if (cause === 'joining')
     return `${read.level} reads ${stress('may miss')} earlier writes until the rebuild has finished.`
+
+  // The sum does not say in which datacenters the replicas are, so it is shown only if it agrees with the answer.
   const sum = shared > 0 === !cause && `: R + W = ${readCount} + ${writeCount} ${cause ? '≤' : '>'} RF ${rf}`
   const [reads, latest] =
     read.level === write
