@@ -23,6 +23,7 @@ export function createLanguageServerController(
   const changed = new vscode.EventEmitter<LanguageServerState>()
   let startPromise: Promise<void> | undefined
   let state: LanguageServerState = { kind: 'idle' }
+
   const subscriptions = [
     changed.event(newState => {
       state = newState
@@ -36,6 +37,7 @@ export function createLanguageServerController(
       else if (newState !== State.Running) changed.fire({ kind: 'failed' })
     }),
   ]
+
   const start = async () => {
     changed.fire({ kind: 'starting' })
     try {
@@ -47,10 +49,12 @@ export function createLanguageServerController(
       throw error
     }
   }
+
   const ensureStarted = () => {
     startPromise ??= start()
     return startPromise
   }
+
   return {
     client,
     onDidChangeState: changed.event,

@@ -71,6 +71,7 @@ export function createWhatIfPanel(
     markdown: '',
     pendingRequest: undefined,
   }
+
   const attachPanel = (panel: vscode.WebviewPanel) => {
     state.panel = panel
     const { webview } = panel
@@ -84,6 +85,7 @@ export function createWhatIfPanel(
     })
     webview.html = renderPanelHtml(webview, extensionUri)
   }
+
   const refreshIfVisible = () => state.panel?.visible && void refreshPanel(server, state, true)
   const subscriptions = vscode.Disposable.from(...refreshEvents.map(event => event(refreshIfVisible)))
   const serializer = vscode.window.registerWebviewPanelSerializer(viewType, {
@@ -92,6 +94,7 @@ export function createWhatIfPanel(
       attachPanel(panel)
     },
   })
+
   return {
     show(selection, isBeside = false) {
       if (selection?.sketch !== state.selection.sketch) {
@@ -100,12 +103,14 @@ export function createWhatIfPanel(
         state.smallestFailure = undefined
       }
       if (selection) Object.assign(state, { selection, shownMap: undefined })
+
       if (state.panel) {
         const coversEditor = isBeside && state.panel.viewColumn === vscode.window.tabGroups.activeTabGroup.viewColumn
         state.panel.reveal(coversEditor ? vscode.ViewColumn.Beside : state.panel.viewColumn, isBeside)
         void refreshPanel(server, state, true)
         return
       }
+
       const viewColumn = isBeside ? vscode.ViewColumn.Beside : vscode.ViewColumn.Active
       const panel = vscode.window.createWebviewPanel(
         viewType,
@@ -252,10 +257,12 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
   state.pendingRequest?.cancel()
   const request = new vscode.CancellationTokenSource()
   state.pendingRequest = request
+
   const postState = (phase: WhatIfState['phase'], includeMaps = false, problem?: string) => {
     if (state.pendingRequest === request)
       void state.panel?.webview.postMessage(buildHostMessage(state, phase, includeMaps, problem))
   }
+
   try {
     // A request for the maps may be canceled by a click that would not need them.
     state.areMapsStale ||= mapsChanged || state.clusters.length === 0
@@ -268,6 +275,8 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
       state.clusters = clusters
       state.areMapsStale = false
     }
+
+    // The panel shows the selected cluster, or else the largest one that has a selected target, or else the largest.
     const bySize = state.clusters.toSorted((a, b) => countNodes(b) - countNodes(a))
     const map =
       bySize.find(({ cluster }) => cluster === state.selection.cluster) ??
@@ -277,10 +286,12 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
       postState('ready', true)
       return
     }
+
     const { cluster } = map
     state.selection = { ...state.selection, cluster, lose: carryFailure(state.selection.lose, state.shownMap, map) }
     state.shownMap = map
     postState('asking', needsMaps)
+
     const { weakest } = state.selection
     const question = { ...state.selection, cluster }
     const response = await requestWhatIf(server.client, question, request.token)

@@ -39,16 +39,22 @@ export function findBlocker(goal: Goal): Blocker | undefined {
   const cluster = keyspace.cluster!
   const misspelling = findMisspelledDatacenter(keyspace)
   if (misspelling) return { finding: misspelling }
+
+  // The network is to blame if the requests would work, or the goal be reached, once all nodes reach each other.
   const connected = hasMissingRoutes(cluster) ? connect(keyspace) : keyspace
   if (connected !== keyspace) {
     const finding = findRouteFinding(cluster)
     if (failsWithAllUp(keyspace, 'stated') && !failsWithAllUp(connected, 'stated')) return { finding }
     if (finding && kinds.length > 0 && !kinds.some(isMeshKind) && goal.isReached(connected)) return { finding }
   }
+
+  // Any other blocker makes requests fail with all nodes up. They lack either replicas of their own keyspace, or those
+  // of their role in system_auth.
   if (!failsWithAllUp(connected, 'stated')) return undefined
   const isOfReplicas = failsWithAllUp(connected, 'none')
   const roaming = isOfReplicas && findRoamingFinding(connected)
   if (roaming) return { finding: roaming }
+
   const name = isOfReplicas ? keyspace.name : authKeyspaceName
   const findings = listFindings(cluster, [name]).filter(
     ({ goal, entities, relatedEntities }) =>

@@ -74,9 +74,11 @@ function listFailingKeyspaces(
   if (scenario.substitute || scenario.savedState?.down.length || scenario.cluster.nodesWithoutDatacenter.length > 0)
     return []
   if (results.some(({ client }) => refusesClients(scenario, client))) return []
+
   const projection = getClusterAnalysisInput(scenario.cluster)
   const failure =
     typeof kindOrTargets === 'string' ? kindOrTargets : kindOrTargets.flatMap(text => parseUnit(text, projection) ?? [])
+
   // A request that cannot read its role stands for the logins too. No remedy replaces a view or a TRUNCATE, or ends a
   // topology change.
   const failing = results.filter(
@@ -87,6 +89,7 @@ function listFailingKeyspaces(
       source !== 'login' &&
       unmet?.dependency.kind !== 'views',
   )
+
   // A plan would not find a keyspace under a name that only this answer gives it.
   return scenario.cluster.keyspaces
     .filter(({ writtenName }) => writtenName === undefined)

@@ -93,11 +93,13 @@ export function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertio
   const others = source.keyspace
     ? []
     : keyspace.cluster!.keyspaces.filter(other => other !== keyspace && !other.isSystem)
+
   const { failure } = assertion
   const listRequests = (subject: Keyspace): readonly KeyspaceRequest[] => {
     const asserted = listAssertedRequests(subject, assertion)
     return asserted.ok ? asserted.value : []
   }
+
   // Most candidates already fail when one unit is down, which is far cheaper to find out.
   const failsWithOne = (request: KeyspaceRequest, options: AssertionOptions): boolean =>
     failure.any.some(
@@ -112,6 +114,7 @@ export function createAssertionGoal(keyspace: Keyspace, source: SurvivalAssertio
       request => (!isLocalLevel(request.level) && failsWithOne(request, options)) || misses(request, options),
     )
   const [passes, passesAlone] = [createTest(stated), createTest(alone)]
+
   const requests = listRequests(keyspace).filter(request => misses(request))
   const kinds = [...failure.any, ...failure.named].map(({ unit }) => unit)
   return {
@@ -182,9 +185,12 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
   if (!goal) return undefined
   const { keyspace, assertion, workload, use } = goal
   if (assertion) return assertion.kind === 'survives' ? createAssertionGoal(keyspace, assertion) : undefined
+
   const kinds = failureKinds.filter(kind => rule === `failure/lost-with-one-${kind}`)
   const means = kinds.length > 0 ? { moves: listMoves(kinds, true), mayWeaken: true } : meansByRule[rule]
   if (!means) return undefined
+
+  // A rule can report several workloads and operations of one keyspace. The goal covers only those of this finding.
   const sharesOperation = (other: MissedGoal['use']): boolean =>
     !use || !other || other.kinds.some(kind => use.kinds.includes(kind))
   const isMeant = (other: Pick<MissedGoal, 'workload' | 'use'>): boolean =>
@@ -192,10 +198,12 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
     (other.workload?.config?.span === workload.config?.span &&
       other.workload?.config?.levelsFrom?.profile.name === workload.config?.levelsFrom?.profile.name &&
       sharesOperation(other.use))
+
   const listReported = (subject: Keyspace) => runKeyspaceRule(subject, rule).filter(other => other.rule === rule)
   // Another workload can hide that of a client at the same level, which would then be reported instead.
   const count = (subject: Keyspace): number =>
     listReported(subject).filter(other => other.severity === severity && sharesOperation(other.goal?.use)).length
+
   const fails = (request: KeyspaceRequest, options: ToleranceOptions): boolean =>
     kinds.some(kind => mayFail(request, kind, { units: 'avoidable', ...options }))
   // A remedy must also let the roles be read. Views have a rule of their own.
@@ -204,6 +212,7 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
   )
   const passesAlone = createCandidateTest(request => fails(request, alone))
   const requests = listKeyspaceRequests(keyspace).filter(request => isMeant(request) && fails(request, alone))
+
   return {
     key: JSON.stringify([rule, severity, workload && getWorkloads(keyspace).indexOf(workload), use?.level, use?.kinds]),
     keyspace,

@@ -106,6 +106,7 @@ function combineLayouts(
 ): readonly RemedyChange[] {
   const factors = findFactors(target.keyspace)
   if (!factors || !canChangeReplicas(target)) return []
+
   const { datacenters } = target.keyspace.cluster!
   const current = datacenters.map(({ name }) => factors.get(name) ?? 0)
   const options = datacenters.map((datacenter, index) =>
@@ -113,6 +114,7 @@ function combineLayouts(
       ({ rf, racks }) => rf !== current[index] || racks.length > 0 || !target.mustChange?.includes(datacenter.name),
     ),
   )
+
   // Among equal changes, one within the present datacenters of the keyspace comes first.
   const weigh = (layouts: readonly Layout[]): number =>
     layouts.reduce(
@@ -120,6 +122,7 @@ function combineLayouts(
         sum + 10_000 * racks.length + 100 * Math.abs(rf - current[index]!) + Number(rf > 0 && current[index] === 0),
       0,
     )
+  // The combinations grow by one datacenter at a time, and only the smallest are kept after each step.
   const smallest = options.reduce<readonly (readonly Layout[])[]>(
     (partial, layouts) =>
       partial
@@ -130,10 +133,12 @@ function combineLayouts(
         .map(({ combined }) => combined),
     [[]],
   )
+
   // With many datacenters, the same RF in each of them can be beyond the limit.
   const uniform = (smallest.length < maxCandidates ? [] : commonRfs).map(rf =>
     options.map((layouts, index) => (current[index]! > 0 && layouts.find(layout => layout.rf >= rf)) || layouts[0]!),
   )
+
   return [...smallest, ...uniform]
     .filter(layouts => weigh(layouts) > 0)
     .map(layouts =>

@@ -14,18 +14,24 @@ export function explainWhyNoRfWorks(goal: Goal, hasRemedy: boolean): string | un
   const cluster = keyspace.cluster!
   const { datacenters } = cluster
   const levels = unique(requests.map(({ level }) => level))
+
   if (canReachWith(goal, 'raise') || canReachWith(goal, 'lower')) return undefined
   if (levels.includes('ALL')) return 'No RF helps, because ALL needs every replica.'
+  // The remaining reasons speak about the present nodes, so all of them must be known.
   if (!isClusterComplete(cluster)) return undefined
   if (!hasRemedy && goal.lacksRoles?.())
     return 'No RF of this keyspace is enough, because roles cannot be read from system_auth either.'
   if (!canChangeReplicas(goal)) return undefined
+
+  // The most specific reason comes first: too few datacenters, then too few racks, then too few nodes. With two racks,
+  // one of them holds at least half of the replicas, whatever the RF is.
   const [kind, otherKind] = kinds
   const reason = !otherKind && ['datacenter', 'link'].includes(kind!) && explainDatacenterLimit(goal, levels)
   if (reason) return reason
   const cramped = datacenters.find(({ name, racks }) => racks.length < 3 && requests.some(r => r.client === name))
   if (!otherKind && kind === 'rack' && cramped && levels.every(isLocalLevel))
     return msg`With ${cramped.racks.length} [rack|racks] in ${cramped}, no RF lets ${levels} survive the loss of a rack.`
+
   if (canReachWith(goal, 'nodes'))
     return msg`For ${levels} to survive this, the keyspace needs more replicas than the present nodes can hold.`
   return `No RF of ${commonRfs.join(' or ')} is enough on the present nodes.`

@@ -206,6 +206,9 @@ function changeWorkloads(target: ChangeTarget, change: RemedyChange): Partial<Pi
   const { failover, serial } = change
   const levels = listLevelChanges(keyspace, change)
   if (levels.length === 0 && !failover) return {}
+
+  // The workloads of foretell.yaml get the new levels and the failover. Without any declared workload, a failover needs
+  // a new entry.
   const findLevel = (span: Span | undefined) => levels.find(level => isSameSpan(level.span, span))?.to
   const switching = workloads.map(findDeclaration)
   const withFailover = (entry: WorkloadConfig): WorkloadConfig =>
@@ -226,6 +229,8 @@ function changeWorkloads(target: ChangeTarget, change: RemedyChange): Partial<Pi
     const { name, statement: span } = keyspace
     entries.push(withFailover({ keyspace: name, strong: false, clients: [], failover, span, spans: new Map() }))
   }
+
+  // The clients get the new levels in each of their profiles.
   const withDefault = serial ? listTransactions(keyspace).filter(use => use.hasDefaultSerialLevel) : []
   const replace = (level: ClientSetting<ConsistencyLevel>): ClientSetting<ConsistencyLevel> =>
     level.kind === 'known' ? { ...level, value: findLevel(level.span) ?? level.value } : level
@@ -240,5 +245,6 @@ function changeWorkloads(target: ChangeTarget, change: RemedyChange): Partial<Pi
     }))
     return { ...client, profiles: [first!, ...others] }
   }
+
   return { config: { ...config, workloads: entries }, clients: clients.map(changeClient) }
 }

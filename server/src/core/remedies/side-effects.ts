@@ -62,15 +62,18 @@ export function checkConsistency(
 export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keyspace): Result<SideEffects> {
   const consistency = checkConsistency(goal, change, changed)
   if (!consistency.ok) return consistency
+
   const [before, after] = [goal.keyspace.cluster!, changed.cluster!]
   const changesLevels = listLevelChanges(goal.keyspace, change).length > 0
   const pairs = pairAffectedKeyspaces(goal.keyspace, changed, changesLevels)
   const names = pairs.map(([{ name }]) => name)
+
   // Where a new node would be in the mesh is unknown.
   const lost = failureKinds
     .filter(kind => !(change.addNodes && isMeshKind(kind)))
     .find(kind => pairs.some(([old, now]) => failsWithOne(now, kind) && !failsWithOne(old, kind)))
   if (lost) return err(`requests would then fail when one ${lost} is down`)
+
   const findings = subtractFindings(listFindings(after, names), listFindings(before, names))
   const unacceptable = findings.find(
     // The remedy of the new finding would lead back, as from QUORUM for fresh reads to LOCAL_QUORUM for fast ones.
@@ -79,6 +82,8 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
   if (unacceptable) return err(`it would bring a finding of ${unacceptable.rule}`)
   if (!listAssertions(before, change.addNodes ? undefined : names).every(other => keeps(other, before, after)))
     return err('it would break another assertion')
+
+  // The order of the steps matters if the new replication with the old levels would let `strong` reads miss a write.
   const { replication, addNodes } = change
   const halfway = changesLevels && replication && applyChange(goal, { replication, ...(addNodes && { addNodes }) })
   const needsLevelsFirst = !!halfway && mayBreakStrong(halfway) && !mayBreakStrong(goal.keyspace)

@@ -51,6 +51,9 @@ export function assessRequest(simulated: SimulatedFailure, request: ClientReques
   const assessment = followed && doubtRetries(simulated, request, followed)
   const { basis, failure } = simulated
   if (!assessment || !basis.cluster.hasAssumedNodes) return assessment
+
+  // The real cluster may have more nodes than were assumed. If all assumed nodes of a datacenter are down, a real one
+  // may still coordinate, so it can be unknown where the clients send the request.
   const { client, failover } = request
   const mayCoordinate = (name: string): boolean => mayHaveCoordinators(basis.cluster, failure, name)
   // A driver leaves a live datacenter only once it has tried the nodes there.
@@ -60,6 +63,7 @@ export function assessRequest(simulated: SimulatedFailure, request: ClientReques
     (hasLeft && request.loadBalancing !== undefined && isAssumedSite(basis.cluster, client)) ||
     (assessment.result === 'fails' && failover.some(mayCoordinate))
   if (!dependsOnNodes || (assessment.result === 'ok' && worksFromAnywhere(simulated, request))) return assessment
+
   // Only the real nodes show whether the clients still have a coordinator, or fail over.
   const local = combine(findOutcome(simulated, request, client)!, undefined)
   const failsAnyway = local.result === 'fails' && assessment.result === 'fails' && !failover.some(mayCoordinate)
@@ -77,19 +81,25 @@ const worksFromAnywhere = ({ basis, failure, dependencies }: SimulatedFailure, r
 function followClients(simulated: SimulatedFailure, request: ClientRequest): RequestAssessment | undefined {
   const local = findOutcome(simulated, request, request.client)
   if (!local) return undefined
+
   const { failure, basis } = simulated
   const { topology } = getClusterAnalysisInput(basis.cluster)
   const isLocalDown = lacksCoordinators(topology, failure, request.client)
   const assessOutcome = (outcome: ExplainedOutcome): RequestAssessment =>
     combine(outcome, findUnmetDependency(simulated, request, outcome))
+
   const localUnmet = isLocalDown ? undefined : findUnmetDependency(simulated, request, local)
   const stays = { ...combine(local, localUnmet), hasNoCoordinator: isLocalDown }
   if (isStranded(simulated, request)) return { ...stays, isStranded: true }
+
   // Neither a timeout nor a read that returns no rows makes a client try elsewhere.
   const isUnavailable = local.verdict !== 'survives' && local.freshness !== 'empty' && local.failsWith !== 'timeout'
   if (!isLocalDown && !(isUnavailable && canLeaveLiveDatacenter(request))) return stays
   // Nor does Unauthorized, which comes before the replicas are counted.
   if (localUnmet && localUnmet.verdict !== 'unknown') return { ...stays, result: 'fails', unmet: localUnmet }
+
+  // The clients move to the best datacenter that they may use and that has a live node. They leave a live datacenter
+  // only if the other one gives a better result.
   const rank = (name: string): number => {
     const outcome = findOutcome(simulated, request, name)
     return outcome ? availabilityOrder.indexOf(getEffect(assessOutcome(outcome))) : -1
@@ -101,6 +111,8 @@ function followClients(simulated: SimulatedFailure, request: ClientRequest): Req
   const [target] = targets.filter(name => !lacksCoordinators(topology, failure, name)).sort((a, b) => rank(b) - rank(a))
   const outcome = target === undefined ? undefined : findOutcome(simulated, request, target)
   if (!outcome || (!isLocalDown && rank(target!) <= rank(request.client))) return stays
+
+  // A driver that connects to only some of the remote nodes may have chosen ones that are down.
   const mayLackRemoteNodes =
     outcome.verdict === 'survives' && driver !== undefined && dependsOnChosenNodes(driver, { topology, failure }, rank)
   const final: ExplainedOutcome = mayLackRemoteNodes ? { ...outcome, verdict: 'unknown' } : outcome

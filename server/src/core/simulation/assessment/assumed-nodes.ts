@@ -128,15 +128,22 @@ function limitFailure(outcome: ExplainedOutcome, request: LimitedRequest): Expla
   const { topology, network } = cluster
   const single = listSingleLostNodes(topology, failure)
   if (single.length === 0) return outcome
+
+  // What fails without the single nodes, for example because a whole datacenter is down, fails in any cluster.
   const { withoutNodes, withOneNode } = reduceFailure(topology, failure)
   const whole = findOutcomeIn(withoutNodes)
   if (whole?.verdict === 'fails' || whole?.verdict === 'partial') return whole
   const leaveUndecided = (because: string): ExplainedOutcome => toUnknownOutcome(outcome, because)
+
+  // Two lost nodes may share no data in a larger cluster, so the failure is certain only if one of them is enough.
   if (single.length > 1)
     return (
       withOneNode.map(findOutcomeIn).find(other => other?.verdict === 'partial' || other?.verdict === 'fails') ??
       leaveUndecided(sharedData)
     )
+
+  // One node is lost. If it was the only assumed node of the clients' datacenter, a real cluster may have another
+  // coordinator there. That helps only a request that can do without the lost node's replica.
   const { level, clientDatacenter, operation, required } = outcome
   const needsLocalReplica =
     isLocalLevel(level) ||
@@ -149,9 +156,13 @@ function limitFailure(outcome: ExplainedOutcome, request: LimitedRequest): Expla
       (replication.kind !== 'networkTopology' || getDatacenterRf(replication, clientDatacenter) > 0))
   if (lostEveryNode(topology, failure, clientDatacenter) && !needsLocalReplica)
     return leaveUndecided(`only the real nodes show whether ${clientDatacenter} has another coordinator`)
+
   if (outcome.verdict === 'unknown') return leaveUndecided(outcome.because)
   if (operation === 'batch' && required.every(({ batchlog, alive, needed }) => batchlog || alive >= needed))
     return leaveUndecided(`only the real nodes show whether ${clientDatacenter} has enough others for the batchlog`)
+
+  // TRUNCATE needs every node and a gateway carries the traffic of others, so their failure does not shrink in a larger
+  // cluster. Any other request fails only for the data of the lost node.
   if (operation === 'truncate' || (network && listGateways(network).includes(single[0]!))) return outcome
   const because = `${level} cannot spare a replica, so the data on a lost node is unavailable`
   // A scan needs every range.

@@ -54,6 +54,7 @@ export function* simulateFailureTask(
   const explanations = new Map<OutcomeReason, string>()
   const results = yield* computeFailureOutcomes(cluster, keyspaces, failure, filter)
   const findRouteDoubt = yield* simulateRouteDoubts(cluster, keyspaces, failure, filter)
+
   const outcomes = results.map((result): ExplainedOutcome => {
     const because = explanations.get(result.reason) ?? explainOutcome(result, { cluster, failure })
     explanations.set(result.reason, because)
@@ -79,6 +80,7 @@ export function* simulateFailureTask(
       ...findRouteDoubt(result),
     }
   })
+
   const unsupported = keyspaces.flatMap(({ name, replication }): UnknownFact[] =>
     replication.kind === 'unrecognised' && (!filter.keyspaces || filter.keyspaces.includes(name))
       ? [
@@ -90,6 +92,7 @@ export function* simulateFailureTask(
         ]
       : [],
   )
+
   const bases = new Set(outcomes.map(({ ring }) => ring.basis))
   return {
     outcomes,

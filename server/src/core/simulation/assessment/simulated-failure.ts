@@ -109,11 +109,13 @@ export function* simulateScenario(
   const simulated = getSimulatedCluster(basis)
   const selected = keyspaces.filter(({ name }) => !filter.keyspaces || filter.keyspaces.includes(name))
   const representatives = chooseRepresentativeKeyspaces(selected)
+
   const outcomes: ExplainedOutcome[] = []
   const unknown = new Map<string, UnknownFact>()
   for (const keyspace of selected) {
     // An unsupported strategy is reported for every keyspace that uses it.
     if (representatives.get(keyspace.name) !== keyspace.name && keyspace.replication.kind !== 'unrecognised') continue
+
     const simulation = yield* simulateFailureTask(simulated, [keyspace], failure, filter)
     const cache = getOutcomeCache(basis, failure, filter.onlyCertain ?? false, keyspace.replication)
     for (const fact of simulation.unknown) unknown.set(fact.fact, fact)
@@ -128,6 +130,7 @@ export function* simulateScenario(
       cache.set(getCacheKey(outcome), outcome)
     }
   }
+
   return { outcomes, unknown: basis.cluster.hasAssumedNodes ? [] : [...unknown.values()], representatives }
 }
 

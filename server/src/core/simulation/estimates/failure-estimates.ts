@@ -180,6 +180,7 @@ function estimateExtraLoad({
     source: formulaSources.reads,
     assuming,
   }
+
   const increase = `${extraLoad.told} more ${level} reads of keyspace ${keyspace}`
   return {
     estimates: [extraLoad],

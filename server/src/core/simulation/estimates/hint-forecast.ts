@@ -61,6 +61,9 @@ export function forecastHints(
   if (missing.length > 0) return err(missing)
   if (writes.length === 0) return ok(undefined)
   if (getKnowledge(cluster).extent === 'open') return err(['the number of nodes (some may be defined elsewhere)'])
+
+  // Each group of coordinators stores hints for the nodes that it no longer reaches. The forecast is that of the group
+  // whose hints take longest to deliver.
   const shares = writes.map(({ replication }) => getReplicaShares(simulated)(replication))
   let worst: HintForecast | undefined
   for (const datacenter of simulated.topology.datacenters) {
@@ -79,6 +82,7 @@ export function forecastHints(
         shares,
       })
       if (targetRates.length === 0) continue
+
       const settings = combineHintSettings(coordinatorNodes)
       if (!settings.ok) return err([settings.error])
       const targetDatacenters = new Set(unreachable.map(node => simulated.topology.nodes[node]!.datacenter))
@@ -93,6 +97,7 @@ export function forecastHints(
         ),
         settings: doHintsContinue(cluster, failure) ? { ...settings.value, window: outageSeconds } : settings.value,
       }
+
       const backlog = estimateHintBacklog(outage)
       if (worst && worst.backlog.deliverySeconds >= backlog.deliverySeconds) continue
       worst = {

@@ -25,15 +25,18 @@ export function estimateLinkUtilization(cluster: Cluster, failure: Failure): rea
   if (links.length === 0) return []
   const { writes, missing, assuming } = computeWriteRates(cluster, failure)
   if (missing.length > 0 || writes.some(({ replication }) => replication.kind === 'simple')) return []
+
   const names = cluster.datacenters.map(({ name }) => name as string)
   const isLinked = (a: string, b: string) =>
     a !== b && links.some(({ between }) => [a, b].every(name => between.some(end => end === name)))
   const directions = names.flatMap(from => names.filter(to => isLinked(from, to)).map(to => ({ from, to })))
+
   return directions.flatMap(({ from, to }): readonly LinkUtilization[] => {
     const sent = writes.filter(write => hasReplicasIn(write, to) && write.perSecond.has(from))
     const writesPerSecond = sumBy(sent, ({ perSecond }) => perSecond.get(from)!)
     const bytes = sumBy(sent, write => computeWriteTraffic(write.perSecond.get(from)!, write.meanWriteBytes, 1))
     if (bytes === 0 || isDatacenterUnreachable(cluster, failure, from, to)) return []
+
     const rate = findLinkPayloadRate(cluster, from, to)
     return [
       {

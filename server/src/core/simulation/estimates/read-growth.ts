@@ -87,6 +87,7 @@ function computeWorkloadGrowth(context: WorkloadReads, failure: Failure): readon
   const { cluster, replication, workload, level } = context
   const { simulated } = getClusterAnalysisInput(cluster)
   if (!staysInOneDatacenter(context, level)) return []
+
   const { clients, failover } = resolveClientDatacenters(cluster, replication, workload)
   const isAvailable = (client: string) => {
     const request = {
@@ -101,14 +102,17 @@ function computeWorkloadGrowth(context: WorkloadReads, failure: Failure): readon
     )
   }
   if (!clients.every(isAvailable)) return []
+
   const before = computeReadShares(context, noFailure)
   const after = computeReadShares(context, failure)
   if (!before || !after) return []
+
   return simulated.topology.datacenters.flatMap((datacenter, index) => {
     const remaining = simulated.topology.ownersByDatacenter[index]!.filter(
       node => !failure.hosts.has(node) && before.reads[node]! > 0,
     )
     if (remaining.length === 0) return []
+
     const growths = remaining.map(node => after.reads[node]! / before.reads[node]! - 1)
     const growth = Math.max(...growths)
     if (growth < minGrowth) return []

@@ -37,6 +37,8 @@ export interface UnresolvedName {
 
 export function listExpectedRequests(cluster: Cluster, selection: RequestSelection = {}): ExpectedRequests {
   const { keyspaces, levels, ignoredKeyspaces = [] } = selection
+
+  // Unless keyspaces are selected by name, system and local keyspaces count only if a workload uses them.
   const declared = new Set<string>(listWorkloadConfigs(cluster).map(({ keyspace }) => keyspace))
   const internal = new Set<string>(
     cluster.keyspaces.flatMap(({ name, isSystem, replication }) =>
@@ -45,6 +47,9 @@ export function listExpectedRequests(cluster: Cluster, selection: RequestSelecti
   )
   const isSelected = (name: string): boolean =>
     !ignoredKeyspaces.includes(name) && (keyspaces?.includes(name) ?? (declared.has(name) || !internal.has(name)))
+
+  // Once foretell.yaml declares a workload, only the keyspaces that a workload or a client uses count. The requests of
+  // the others are kept as `leftOut`. Asking for certain keyspaces or levels lifts this limit.
   const isLimited =
     !keyspaces &&
     !levels &&
@@ -60,6 +65,7 @@ export function listExpectedRequests(cluster: Cluster, selection: RequestSelecti
     ),
   ])
   const coversKeyspace = (name: string): boolean => isSelected(name) && (!isLimited || used.has(name))
+
   const all = cluster.keyspaces
     .filter(({ name }) => isSelected(name))
     .flatMap(keyspace => selectKeyspaceRequests(keyspace, selection))

@@ -32,6 +32,7 @@ export function assumeDatacenters(
 ): AssumedDatacenters | undefined {
   const { datacenters, nodesWithoutDatacenter: nodes } = cluster
   if (nodes.length === 0) return undefined
+
   const candidates = unique([...datacenters.map(({ name }) => name), ...namedDatacenters])
   const name = toDatacenterName(candidates.length === 1 ? candidates[0]! : unknownDatacenter)
   const existing = datacenters.find(datacenter => datacenter.name === name)
@@ -45,6 +46,7 @@ export function assumeDatacenters(
     ...existing,
     nodes: [...(existing?.nodes ?? []), ...nodes],
   }
+
   const hasUnplacedNodes = datacenters.length > 0 && !existing
   const location = name === unknownDatacenter ? 'one datacenter' : `datacenter ${name}`
   const consequence = hasUnplacedNodes

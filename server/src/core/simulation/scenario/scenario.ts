@@ -130,6 +130,8 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
     options.keyspaces,
     requested,
   )
+
+  // Nodes get a datacenter first, because an assumed replication depends on the datacenters and their sizes.
   const placement = assumeDatacenters(original, listNamedDatacenters(original, requested))
   const datacenters = placement?.datacenters ?? original.datacenters
   const chosen = chooseReplications(
@@ -138,22 +140,27 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
     requested,
     options.keyspaces,
   )
+
   const { replications, isAssumed, derived } = chosen
   const { cluster, skippedKeyspaces, rivalKeyspaces } = applyReplications(original, datacenters, replications)
   const { keyspaces } = cluster
   const [changed] = replications.values()
   const isUnchanged = !placement && replications.size + rivalKeyspaces.length === 0
+
   const savedState = getSavedState(original, options.allUp === true)
   const buildLogins = (workload: LoginWorkload | undefined) =>
     workload && !skippedKeyspaces.has(authKeyspaceName)
       ? buildLoginScenario(original, workload, keyspaces, !isAssumed && replications.has(authKeyspaceName))
       : undefined
   const possibleLogins = options.noAuth ? undefined : buildLogins(findPossibleLoginWorkload(original))
+  // If the authenticator is unknown and nothing suggests logins, an ordinary answer assumes that there are none. A
+  // strict one, such as that of the gate, does not.
   const assumesNoLogins = !!possibleLogins && !options.strict && !savedState && !suggestsLogins(original)
   // This classifies every query of the clients. The search for remedies builds many scenarios, and shows none.
   const getAssumptions = lazy(() =>
     listAssumptions(original, possibleLogins !== undefined && (assumesNoLogins || savedState !== undefined)),
   )
+
   return {
     cluster: isUnchanged ? original : cluster,
     isStrict: options.strict !== undefined,
@@ -244,6 +251,7 @@ function chooseReplications(
     replications: new Map(names.map(name => [name, replication])),
     isAssumed: requested === undefined,
   })
+
   if (requested) {
     const replication =
       requested.kind === 'uniform' ? replicateInEachDatacenter(cluster, () => requested.factor) : requested
@@ -253,8 +261,11 @@ function chooseReplications(
       replication,
     )
   }
+
   if (selected?.includes(authKeyspaceName) && logins && !logins.keyspace)
     return replace([authKeyspaceName], createSimpleStrategy(logins.defaultRf))
+
+  // Without a schema, the replication is derived from the `Owns` column of saved output, or else assumed.
   const hasSchema = userKeyspaces.some(keyspace => listReadings({ ...keyspace, cluster }, cluster).length > 0)
   const replication = replicateInEachDatacenter(cluster, ({ nodes }) => Math.min(assumedFactor, nodes.length))
   const names = hasSchema ? [] : listAssumedKeyspaceNames(original)

@@ -139,6 +139,9 @@ function confirmFailure(
   const { basis, request, upTo } = query
   const { size, cutSets, role } = part.fails
   if (!cutSets || size === noSuchFailure.size) return part
+
+  // The cut set is certain to break the request if no failover can help: the clients have none, they do not leave their
+  // datacenter, or every datacenter counts the same replicas. A retry by the driver may help in each case.
   const keepsCoordinator = kind === 'datacenter' || !own || size < own.length
   const staysLocal = keepsCoordinator && (role !== undefined || !canLeaveLiveDatacenter(request))
   const isSameEverywhere =
@@ -147,6 +150,8 @@ function confirmFailure(
   const isCertain = !mayBeRetried && (request.failover.length === 0 || staysLocal || isSameEverywhere)
   // Only a failure that was asked for needs an example.
   if (isCertain && size > (upTo ?? -1)) return part
+
+  // The cut sets are simulated with the clients' behavior, until one makes the request fail.
   for (const set of cutSets.sets) {
     const trial = tryUnits(
       query,
@@ -186,8 +191,10 @@ function listSiteUnits(
     .flatMap(site => topology.nodesByDatacenter[topology.datacenters.indexOf(site)] ?? [])
     .filter(node => !down.has(node))
   const nodes = indexes.map(node => topology.nodes[node]!)
+
   const toUnits = (names: readonly string[]): readonly FailureUnit[] =>
     unique(names).map(name => toFailureUnit(kind, name))
+
   if (nodes.length === 0) return []
   switch (kind) {
     case 'node':

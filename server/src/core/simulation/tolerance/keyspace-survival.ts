@@ -97,6 +97,7 @@ function resolveReplication(keyspace: Keyspace): Result<RingReplication> {
 export function computeSingleFailureTolerance(keyspace: Keyspace): Result<KeyspaceSurvival> {
   const resolved = resolveReplication(keyspace)
   if (!resolved.ok) return resolved
+
   const replication = resolved.value
   const { cluster } = keyspace
   const unknown = explainMissingNodes(cluster)
@@ -106,12 +107,14 @@ export function computeSingleFailureTolerance(keyspace: Keyspace): Result<Keyspa
     datacenters,
     isPaxosV2: cluster !== undefined && getClusterAnalysisInput(cluster).simulated.paxos === 'v2',
   }
+
   // The table covers reads, which do not support ANY.
   const levels = new Set([
     ...listConfiguredLevels(keyspace).filter(level => level !== 'ANY' && !shownLevels.includes(level)),
     ...shownLevels,
   ])
   const requirements = [...levels].flatMap(level => computeRequirements(context, level))
+
   return ok({
     replication,
     datacenters: datacenters.map(({ name, rf, nodes, racks }) => ({
@@ -190,12 +193,15 @@ function computeRequirements(
 ): readonly LevelRequirements[] {
   const isSimple = replication.kind === 'simple'
   if (isSimple && level === 'EACH_QUORUM') return []
+
+  // `placed` is the number of replicas that exist, which is below the RF if there are too few nodes.
   const clients = datacenters.filter(({ nodes }) => nodes !== 0).map(({ name }) => name)
   const nodeCount = sumBy(datacenters, dc => dc.nodes ?? Number.POSITIVE_INFINITY)
   const totalRf = getTotalRf(replication)
   const totalPlaced = isSimple
     ? Math.min(totalRf, datacenters.length === 0 ? totalRf : nodeCount)
     : sumBy(datacenters, ({ placed }) => placed)
+
   return (isLocalLevel(level) && !isSimple ? clients : [null]).map(client => {
     const required = getLiveReplicaConditions(
       isPaxosV2 ? level : toOrdinaryLevel(level),
@@ -208,6 +214,7 @@ function computeRequirements(
       const needed = clause.needed === 'majority of placed' ? computeQuorum(placed) : clause.needed
       return { datacenter, needed, rf: datacenter === null ? totalRf : (dc?.rf ?? 0), placed }
     })
+    // RF 3 on two nodes places 2 replicas. QUORUM still needs 2, so it tolerates no failure.
     const tolerated = Math.min(...required.map(({ placed, needed }) => placed - needed))
     return { level, clientDatacenter: client, required, tolerated }
   })

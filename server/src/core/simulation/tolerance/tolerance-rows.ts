@@ -83,6 +83,8 @@ export function* computeToleranceTable(
   const selected = keyspaces.filter(({ name }) => filter.keyspaces?.includes(name) ?? true)
   const alike = chooseRepresentativeKeyspaces(selected)
   if (basis.savedState?.isPartial) return { rows: [], representatives: alike }
+
+  // Keyspaces with the same replication share their rows, which are computed once.
   const distinct = selected.filter(({ name }) => alike.get(name) === name)
   const computeRows = (cluster: SimulatedCluster) =>
     computeResilienceRowsTask(cluster, distinct, filter, findDownNodeIndexes(basis))
@@ -91,6 +93,8 @@ export function* computeToleranceTable(
   const shared = (yield* computeRows(getSimulatedCluster(basis))).map(row =>
     correctForState(basis, boundRow(basis, row, worst.get(getOutcomeKey(row))), distinct),
   )
+
+  // The requests that clients really send can correct a shared row for one keyspace.
   const byKey = new Map(shared.map(row => [getOutcomeKey(row), row]))
   const corrections = new Map(selected.map(({ name }) => [name, new Map<ResilienceRow, ResilienceRow>()]))
   for (const requests of expected ? groupRequestsByRow(expected).values() : []) {
@@ -99,6 +103,8 @@ export function* computeToleranceTable(
     const corrected = row && correctRow(basis, row, requests)
     if (corrected && corrected !== row) corrections.get(keyspace)!.set(row, corrected)
   }
+
+  // Keyspaces then stay together only if they also have the same corrections.
   const representatives = chooseRepresentativeKeyspaces(selected, name =>
     JSON.stringify([...corrections.get(name)!.values()]),
   )

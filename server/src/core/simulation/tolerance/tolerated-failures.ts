@@ -38,15 +38,18 @@ export function trackToleratedFailures({
   const cluster = getSimulatedCluster(basis)
   const { client, replication } = request
   const others = listDependencies(basis, request, dependencies)
+
   // SimpleStrategy pairs the replicas of a view across datacenters.
   const hasRemotePartners = replication.kind === 'simple' && others.some(({ kind }) => kind === 'views')
   if (hasRemotePartners || basis.hasUnplacedNodes || basis.savedState?.down.length || !isConnected(cluster))
     return undefined
   if (listRequestChanges(basis, request).length > 0) return undefined
+
   const succeeds = (assessment: RequestAssessment | undefined): boolean =>
     assessment?.result === 'ok' && assessment.outcome.clientDatacenter === client
   if (!succeeds(assessRequest({ basis, failure: noFailure, onlyCertain: true, dependencies }, request)))
     return undefined
+
   const reads: readonly Omit<ClientRequest, 'client' | 'failover'>[] = [
     request,
     ...others.filter(other => other.kind === 'role'),
@@ -58,6 +61,7 @@ export function trackToleratedFailures({
         resolveClientRequest(cluster, replication, { operation, level, commitLevel, datacenter: client })!,
     ),
   )
+
   const tolerated = new Set<string | undefined>([noEffect])
   return {
     has: failure => tolerated.has(describeEffect(failure)),

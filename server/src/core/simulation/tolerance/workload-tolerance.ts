@@ -129,6 +129,7 @@ export function listFailurePoints(
     const gateways = network && isNetworkKnown && isClusterComplete(cluster) ? listGateways(network).length : 0
     if (gateways < (kind === 'tunnel' ? 2 : 1) || gateways > maxGateways) return []
   }
+
   const basis = {
     ...asGiven(cluster),
     simulated: omitTopologyChanges(isMeshKind(kind) ? simulated : omitNetwork(simulated)),
@@ -137,8 +138,10 @@ export function listFailurePoints(
   const weak = requests
     .map(request => ({ request, ...computeTolerance(basis, request, kind, options) }))
     .filter(tolerance => judgeTolerance(tolerance) !== 'ok')
+
   const counted = weak[0] ? countFailurePoints(cluster, weak[0].request, client, kind) : []
   if (counted.length > 0) return counted
+
   const points = weak
     .filter(({ mayFail, fails }) => mayFail.size === 1 && fails.size === 1)
     .flatMap(({ request }) =>
@@ -156,15 +159,18 @@ function toFailurePoint(
   { units = [], assessment }: FailureSize,
 ): SinglePointOfFailure | undefined {
   if (assessment?.result !== 'fails') return undefined
+
   const { outcome, hasNoCoordinator } = assessment
   const { clientDatacenter, freshness, ring } = outcome
   const [unit] = units as [FailureUnit]
   const hasMoved = clientDatacenter !== request.client
+
   // A failover that does not work with all nodes up has its own findings.
   if (hasMoved && countShortage(cluster, request, clientDatacenter)) return undefined
   if (hasNoCoordinator && (kind !== 'node' || !isClusterComplete(cluster))) return undefined
   const { datacenter, needed, alive, batchlog } = findTightestReplicaRequirement(outcome.required)
   if (batchlog || kind === 'rack') return undefined
+
   return {
     kind,
     datacenter: unit.kind === 'datacenter' ? unit.name : request.client,

@@ -129,11 +129,13 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const { requests: tried, settled } = assessEachReplication(subject, simulated)
   const { requests, clientDoubts } = doubtTriedClients(scenario.cluster, tried)
   const { topology } = getClusterAnalysisInput(scenario.cluster)
+
   // If the lost node was really the last one in east, its clients fail over, and nobody logs in there.
   const mayHaveLeft = ({ client }: RequestResult): boolean =>
     mayHaveCoordinators(scenario.cluster, failure, client) &&
     requests.some(request => request.client === client && request.failover.length > 0)
   const assessLogins = (logins: LoginScenario): readonly RequestResult[] => {
+    // Clients that fail over log in at their new datacenter. That nobody can log in at the lost one does not count.
     const moved = requests.filter(({ client, outcome }) => outcome.clientDatacenter !== client)
     const targets = moved.map(({ outcome }) => outcome.clientDatacenter)
     return assessRequests(subject, simulated, listLoginRequests(scenario.cluster, logins, subject.selection, targets))
@@ -143,8 +145,12 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const results = [...requests, ...(scenario.logins ? assessLogins(scenario.logins) : [])].map(result =>
     markChronic(subject, simulated, result),
   )
+
+  // If it is unknown whether clients log in, their logins are assessed apart from the results.
   const possible = isAnythingDown(failure) ? scenario.possibleLogins : undefined
   const mayBlockLogins = possible !== undefined && (possible.isAssumed || judgeResults(assessLogins(possible)) !== 'ok')
+
+  // A doubt is dropped if it cannot change these results, or if they already show the failure that it is about.
   const withoutZone = listNodesWithoutZone(topology, failure)
   const failsForPendingReplicas = requests.some(({ result, outcome }) => result === 'fails' && outcome.changingNodes)
   const gatewayDoubt = findGatewayDoubt(subject, failure)
@@ -164,6 +170,8 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
     ...(withoutZone.length > 0 ? [{ reason: 'unknown-zones', nodes: withoutZone } as const] : []),
     ...(dependsOnRackAwareness(scenario, simulated, requests) ? [{ reason: 'unknown-strategy' } as const] : []),
   ]
+
+  // A doubt, or a request without a result, rules out "ok". It does not hide a request that fails.
   const isComplete = doubts.length === 0 && requests.length === expected.requests.length
   const result = findWorstVerdict([judgeResults(results), isComplete ? 'ok' : 'unknown'])
   const marked = isComplete ? markMovedTraffic(simulated, results) : results

@@ -141,12 +141,15 @@ function listKeyspaceDoubts(
   const has = ({ keyspaces }: Cluster, name: string): boolean => keyspaces.some(keyspace => keyspace.name === name)
   const matters = (name: string): boolean =>
     name === authKeyspaceName ? findLoginWorkload(cluster) !== undefined : coversKeyspace(name)
+
   // A cluster without nodes has every keyspace that may be in it. Its own may still be those of a real cluster.
   const isPlaced = (name: string): boolean =>
     !hasKnownNodes(cluster) ||
     (isDevelopmentCluster(cluster) && clusters.some(other => !hasKnownNodes(other) && has(other, name)))
   const unassigned = unassignedKeyspaces.filter(({ name }) => !has(cluster, name) && matters(name) && !isPlaced(name))
-  // One foretell.yaml can have the workloads of several clusters.
+
+  // A name that cannot be resolved is no doubt of its own if another doubt covers it, or if another cluster has the
+  // keyspace: one foretell.yaml can have the workloads of several clusters.
   const isExplained = ({ kind, name }: UnresolvedName): boolean =>
     kind === 'keyspace' &&
     (name === authKeyspaceName ||
@@ -155,6 +158,7 @@ function listKeyspaceDoubts(
       (!cluster.clients.some(({ keyspace }) => knownValue(keyspace) === name) &&
         !cluster.config.own?.workloads.some(({ keyspace }) => keyspace === name) &&
         clusters.some(other => other.name !== cluster.name && has(other, name))))
+
   const problem = assumedKeyspaces.size === 0 ? findKeyspaceListProblem(cluster) : undefined
   return [
     ...unresolved.filter(entry => !isExplained(entry)).map(entry => ({ reason: 'unresolved-name', ...entry }) as const),

@@ -30,18 +30,21 @@ export function findFailureSpread(
   const { kind, unit, assessment, isTruncated } = row
   const down = new Set(scenario.savedState?.down.map(({ name }) => name as string))
   const triesEachNode = kind === 'node' && down.size > 0
+
   // The effect of a tunnel is worded with the nodes that it cuts off.
   if (kind === 'tunnel' || isTruncated || (triesEachNode && topology.nodes.length > maxNodesTried))
     return { units: 'some' }
   const units = triesEachNode
     ? listUnits(simulated, kind).filter(node => !down.has(formatUnitName(node)))
     : row.distinctUnits
+
   const locate = (other: FailureUnit): string | undefined => {
     if (other.kind === 'rack') return other.datacenter
     if (other.kind === 'datacenter') return other.name
     const node = other.kind === 'node' && topology.nodes.find(({ name }) => name === other.name)
     return node ? node.datacenter : undefined
   }
+
   // Outcomes are cached by the identity of their failure.
   const getFailure = memoize((other: FailureUnit) =>
     addDownNodes(scenario, resolveFailureUnits(topology, simulated.network, [other]).failure),
@@ -51,6 +54,9 @@ export function findFailureSpread(
     const certain = assessRequest({ basis: scenario, failure, onlyCertain: true }, request)
     return certain?.result === 'unknown' ? assessRequest({ basis: scenario, failure }, request) : certain
   }
+
+  // Another unit has the same effect if each affected request ends the same way without it. With `client`, the requests
+  // are those of that datacenter, so a rack in east and its clients can be compared with those in west.
   const hasSameEffect = (other: FailureUnit, client?: string): boolean =>
     affected.every(stated => {
       const request = assessment.results.find(
@@ -59,6 +65,8 @@ export function findFailureSpread(
       const result = request && assess(other, request)
       return result !== undefined && getEffectKey(result) === getEffectKey(assess(unit, stated)!)
     })
+
+  // The widest claim is tried first: any unit, then any unit in one datacenter, then some units or only this one.
   const home = locate(unit)
   const isLocal = home !== undefined && affected.every(({ client }) => client === home)
   const namesNodes = affected.some(({ outcome }) => outcome.timeouts)
@@ -68,6 +76,7 @@ export function findFailureSpread(
     group.every(other => hasSameEffect(other, followsUnit ? locate(other) : undefined))
   if (isAlike(units, false)) return { units: 'all', isLocal: false }
   if (isLocal && isAlike(units, true)) return { units: 'all', isLocal }
+
   const breaksAny = (other: FailureUnit): boolean =>
     formatUnitName(other) !== formatUnitName(unit) &&
     assessment.results.some(

@@ -62,20 +62,26 @@ export function listMissingFacts(
   isOneFailure = false,
 ): readonly UnstatedFact[] {
   if (isSketch(cluster)) return []
+
+  // The questions are about the datacenters of production. The replication maps may name some that no file shows.
   const isProduction = takesStatedFacts(cluster)
   const mapped = cluster.keyspaces.filter(keyspace => !isDevelopmentKeyspace(keyspace)).flatMap(listMapDatacenters)
   const sites = unique([
     ...(isProduction ? cluster.datacenters.map(({ name }): string => name) : []),
     ...(isClusterComplete(cluster) ? [] : mapped),
   ]).filter(name => name !== unnamedDatacenter && !containsPlaceholder(name))
+
   const gaps = (subject?.doubts ?? []).flatMap(doubt =>
     doubt.reason === 'not-analyzed' && !doubt.isAssumption ? doubt.entries : [],
   )
   const context = { cluster, subject, sites, gaps, isProduction }
+
+  // Files that were not analyzed may set up nodes with authentication, although no known node has it.
   const { possibleLogins, assumesNoLogins, savedState } = subject?.scenario ?? {}
   const mayEnableLogins =
     cluster.config.authentication === undefined &&
     gaps.some(({ affects }) => affects.includes('authentication') && affects.includes('membership'))
+
   return [
     ...askForNodes(context, meshes, subject && isOneFailure ? listNeededSites(subject) : 'all'),
     ...askForReplication(context),
@@ -159,6 +165,9 @@ const isRealName = (cluster: Cluster, name: string): boolean =>
 function askForReplication({ cluster, subject, sites, gaps, isProduction }: Context): readonly UnstatedFact[] {
   const { scenario, expected } = subject ?? {}
   const { keyspaces } = scenario?.cluster ?? cluster
+
+  // The replication is asked for if the files describe only development, if it cannot be read, or if a file that was
+  // not analyzed may change it. So is that of a keyspace which is assumed, has rival definitions, or is only named.
   const isUndecided = (keyspace: Keyspace): boolean =>
     !isProduction ||
     !getRingReplication(keyspace) ||
@@ -171,11 +180,14 @@ function askForReplication({ cluster, subject, sites, gaps, isProduction }: Cont
       kind === 'keyspace' && cluster.isOnlyCluster && !cluster.observed?.hasAllKeyspaces ? name : [],
     ),
   ].filter(name => isRealName(cluster, name) && (expected?.coversKeyspace(name) ?? true))
+
+  // The replication of system_auth is asked for only if the answer counts logins and had to assume it.
   const logins =
     scenario?.logins ?? (scenario?.assumesNoLogins || scenario?.savedState ? undefined : scenario?.possibleLogins)
   const asked = [...names, ...(logins?.isAssumed ? [authKeyspaceName] : [])].filter(
     name => !findStatedKeyspace(cluster.config, name),
   )
+
   const isSimple = (name: string | null): boolean =>
     cluster.keyspaces.some(
       other => toAskedName(other.name) === name && other.replication.kind === 'simple' && !isDevelopmentKeyspace(other),

@@ -76,10 +76,12 @@ function listSeedDoubts(cluster: PreparedCluster): readonly NetworkDoubt[] {
 function listMeshSplitDoubts(cluster: Cluster, requests: readonly ExpectedRequest[]): readonly NetworkDoubt[] {
   const { topology, network, nodes } = getClusterAnalysisInput(cluster)
   if (!network) return []
+
   const takesPart = ({ replication, client }: ExpectedRequest, name: string): boolean =>
     name === client || replication.kind === 'simple' || (replication.rfByDatacenter.get(name)?.total ?? 0) > 0
   const shareData = (a: string, b: string): boolean =>
     requests.some(request => takesPart(request, a) && takesPart(request, b))
+
   const datacenterByNode = new Map(
     nodes.map((node, index) => [node.declared ?? node, topology.nodes[index]!.datacenter]),
   )
@@ -90,6 +92,8 @@ function listMeshSplitDoubts(cluster: Cluster, requests: readonly ExpectedReques
     .map(fault => ({ fault, from: listDatacenters(fault.sources), to: listDatacenters(fault.targets) }))
     // Within a datacenter, the requests already show the effect of a proven fault.
     .filter(({ fault, from, to }) => from.some(a => to.some(b => (a !== b || !fault.isProven) && shareData(a, b))))
+
+  // Two datacenters that cannot reach each other get a doubt of their own, unless one of these faults explains it.
   const proven = listSplitDatacenters(topology, network.routes)
   const confirmed = network.doubts?.find(({ kind }) => kind === 'unconfirmed') ?? network
   const unexplained = listSplitDatacenters(topology, confirmed.routes).filter(
@@ -97,6 +101,7 @@ function listMeshSplitDoubts(cluster: Cluster, requests: readonly ExpectedReques
       shareData(...names) &&
       !faults.some(({ from, to }) => names.every(name => from.includes(name) || to.includes(name))),
   )
+
   return [
     ...faults.map(({ fault }) => ({ reason: 'broken-route', cluster, fault }) as const),
     ...unexplained.map(

@@ -77,15 +77,19 @@ export function getRestartPlan(
   ignoredKeyspaces: readonly string[] = [],
 ): ClusterRestartPlan {
   if (['none', 'counted'].includes(getKnowledge(original).hosts)) return noRestartPlan
+
   const running = prepareCluster(getRunningCluster(original), 'strict')
   const entered = enterMissingReplication(running, options)
   const isContradicted = entered !== undefined && contradictsOwnership(running, entered.substitute!)
   const cluster = entered && !isContradicted ? entered.cluster : running
+
   const scenario = buildScenario(cluster, { allUp: options.allUp, strict: 'other' })
   const { protectedRequests: _, interruptedRequests: __, ...healthy } = getHealthyRestartPlan(cluster, ignoredKeyspaces)
   const plan = { ...healthy, isReplicationEntered: cluster !== running }
   const down = scenario.savedState?.down ?? []
   if (down.length === 0) return { ...plan, blockedNodes: [], criticalNodes: [] }
+
+  // With nodes down, the batches of the healthy cluster no longer hold. Each remaining node is judged by itself.
   const { protectedRequests, interruptedRequests } = getHealthyRestartPlan(scenario.cluster, ignoredKeyspaces)
   const findCritical = (requests: readonly ExpectedRequest[]): ReadonlySet<Node> =>
     new Set(evaluateDownNodes(scenario, requests).flatMap(impact => impact.criticalNodes))
@@ -94,6 +98,7 @@ export function getRestartPlan(
   const unprovenReason =
     (isContradicted ? 'the Owns column shows another replication than you entered' : describeMissingInput(cluster)) ??
     (dependsOnPaths(getClusterAnalysisInput(scenario.cluster).simulated) ? unreachableReplicasReason : undefined)
+
   const isBlocked = (node: Node) => unprovenReason !== undefined || unsafe.has(node)
   const listNames = (isListed: (node: Node) => boolean) =>
     scenario.cluster.nodes
@@ -162,6 +167,8 @@ const getHealthyRestartPlan = memoizeWithKey(planHealthyRestart, (cluster, ignor
 
 function planHealthyRestart(cluster: PreparedCluster, ignoredKeyspaces: readonly string[]): HealthyRestartPlan {
   const { simulated, keyspaces } = getClusterAnalysisInput(cluster)
+
+  // The batches protect the clients' requests, logins, and default levels on keyspaces without a declared workload.
   const { requests, leftOut } = listExpectedRequests(cluster, { ignoredKeyspaces })
   const clientRequests = [...requests, ...leftOut]
   const clientWorkloads = clientRequests.map(toRestartWorkload)
@@ -170,6 +177,7 @@ function planHealthyRestart(cluster: PreparedCluster, ignoredKeyspaces: readonly
     simulated,
     keyspaces.filter(({ name }) => !declared.has(name) && !ignoredKeyspaces.includes(name)),
   )
+
   const { logins } = buildScenario(cluster)
   const loginRequests = logins ? listLoginRequests(cluster, logins) : []
   const loginWorkloads = loginRequests.map(
@@ -178,8 +186,11 @@ function planHealthyRestart(cluster: PreparedCluster, ignoredKeyspaces: readonly
       login: logins!.isAssumed ? 'assumed' : 'stated',
     }),
   )
+
   const withAuth = logins ? [{ name: authKeyspaceName, replication: logins.replication }, ...keyspaces] : keyspaces
   const plan = planRestartBatches(simulated, withAuth, [...clientWorkloads, ...precautions, ...loginWorkloads])
+
+  // Some requests fail as soon as any one node restarts. `workloads`, `all` and `interruptions` share their indexes.
   const workloads = [...clientWorkloads, ...loginWorkloads]
   const all = [...clientRequests, ...loginRequests]
   const interruptions = all.map(request => findInterruption(cluster, request))
@@ -188,6 +199,7 @@ function planHealthyRestart(cluster: PreparedCluster, ignoredKeyspaces: readonly
   )
   const hasSpareReplica = (_: unknown, index: number): boolean =>
     !interruptions[index] || interruptions[index].views !== undefined
+
   // Workloads that a single node interrupts do not limit a batch. If there are no other workloads, nothing shows that a
   // batch is safe.
   const isAllInterrupted = !clientWorkloads.some(hasSpareReplica)
@@ -197,6 +209,7 @@ function planHealthyRestart(cluster: PreparedCluster, ignoredKeyspaces: readonly
       describeTopologyChanges(nameTopologyChanges(simulated.topology, simulated.topologyChanges))) ??
     (isAllInterrupted ? 'each additional node that is down causes more errors' : undefined) ??
     explainUnsafeBatch(cluster, all.filter(hasSpareReplica), plan.batches)
+
   const isProtected = (_: unknown, index: number): boolean => !plan.interruptedWorkloads.includes(workloads[index]!)
   const common = {
     interruptedWorkloads,

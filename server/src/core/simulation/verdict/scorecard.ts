@@ -62,15 +62,20 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
   const requests = [...expected.requests, ...(logins ? listLoginRequests(scenario.cluster, logins) : [])]
   const dependsOnTokens =
     scenario.rivalKeyspaces.length > 0 || requests.some(request => distinguishesNodes(scenario, request))
+
   const current = assessFailure(subject, addDownNodes(scenario, noFailure))
   // If a request fails already, the first failure is likely to show that too.
   const seeksNew = failsOnlyAsAlways(scenario, current)
+  // Each pass is a value of `onlyCertain`. The first one is fast because it samples no token rings.
   const passes = current.result === 'fails' && !seeksNew ? [false] : [true, false]
+
   const rows: ScorecardRow[] = []
   for (const kind of failureKinds) {
     const { failures, isTruncated } = listSingleFailures(simulated, kind, dependsOnTokens)
     const common = { kind, distinctUnits: failures.map(({ unit }) => unit), isTruncated }
     const doubted = addKindDoubts(subject, [kind])
+
+    // If the network is only partly known, this kind gets a row although none of its units is known.
     if (
       failures.length === 0 &&
       findAssumedNetworkDoubt(scenario.cluster, [kind]) &&
@@ -79,6 +84,8 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
       const assessment = assessFailure(doubted, addDownNodes(scenario, noFailure))
       rows.push({ ...common, result: assessment.result, unit: undefined, assessment, needsSwitch: false })
     }
+
+    // Losing the only datacenter is no failure to tolerate, and the only rack of a datacenter is that datacenter.
     if (failures.every(({ unit }) => isOnlyUnit(simulated.topology, unit))) continue
     const assessed = yield* assessUntilFailure(
       doubted,
@@ -86,10 +93,14 @@ export function* computeScorecard(subject: AssessedCluster): Task<Scorecard> {
       passes,
       assessment => isWorstOfKind(assessment, kind, seeksNew),
     )
+
+    // If not every unit was tried, the row cannot be "ok". It fails if some unit is certain to break a request, even
+    // though it is unknown which one.
     const worst = assessed.reduce((a, b) => (rankAssessment(b) > rankAssessment(a) ? b : a))
     const ofSingles = findWorstVerdict([worst.assessment.result, isTruncated ? 'unknown' : 'ok'])
     const result =
       ofSingles === 'unknown' && !isTruncated && mustSomeFail(subject, worst.assessment, kind) ? 'fails' : ofSingles
+
     const needsSwitch = assessed.some(({ assessment }) => assessment.results.some(isAssumedToSwitch))
     const moved = combineMovedTraffic(isTruncated ? [] : assessed.map(({ assessment }) => assessment))
     const failingDefaults = result === 'ok' ? findFailingDefaults(subject, failures) : []

@@ -204,12 +204,16 @@ export function findStrongReadGap(workload: Workload): StrongReadGap | undefined
   const { keyspace, config } = workload
   if (!config?.strong || listStaleReads(workload).length > 0) return undefined
   if (!getRingReplication(keyspace)) return { kind: 'replication' }
+
+  // To show that reads see every write, the level and the place of the reads must be known, and then the levels of the
+  // writes. The first one that is missing is the gap.
   const workloads = listExpectedWorkloads(keyspace)
   if (workload.levelsAssumed || !workloads.some(other => other.config?.strong && findUse(other, 'read')))
     return { kind: 'read-level' }
   if (!findUse(workload, 'read')) return undefined
   const reads = listAccesses(workload, 'read')
   if (reads.length === 0) return { kind: 'datacenter' }
+
   const pairs = listReadWritePairs(workload)
   const isCovered = ({ datacenter }: Access): boolean =>
     config.strong === true || reads.some(read => read.datacenter === datacenter)
@@ -217,6 +221,8 @@ export function findStrongReadGap(workload: Workload): StrongReadGap | undefined
   if (workloads.some(other => !findUse(other, 'write') && listAccesses(other, 'serial').some(isCovered)))
     return { kind: 'commit-level' }
   if (pairs.length === 0 || pairs.some(({ write }) => write.workload.levelsAssumed)) return { kind: 'write-level' }
+
+  // No stale read is certain here, so one that is found rests on a level that a client may or may not use.
   const stale = pairs.find(findStaleRead)
   if (!stale) return findUnplacedWriter(keyspace, pairs)
   const statement = isCertain(stale.write) ? stale.read : stale.write

@@ -39,6 +39,7 @@ export function findWorkingLevels(
   const { cluster, assumedKeyspaces, rivalKeyspaces } = scenario
   if (assumedKeyspaces.size + rivalKeyspaces.length > 0) return undefined
   if (!doubts.every(({ reason }) => reasonsBesideReplicas.has(reason))) return undefined
+
   const { topology } = getClusterAnalysisInput(cluster)
   const replications = new Map(
     expected.requests.map(({ replication }) => [getReplicationKey(replication), replication]),
@@ -48,6 +49,7 @@ export function findWorkingLevels(
       failures.map(failure => ({ replication, client, failure })),
     ),
   )
+
   const live = all.filter(({ failure, client }) => !lacksCoordinators(topology, failure, client))
   const working = levels.filter(level =>
     live.every(({ failure, ...place }) =>
@@ -60,6 +62,7 @@ export function findWorkingLevels(
       ),
     ),
   )
+
   if (live.length === 0 || working.length === 0) return undefined
   return { working, others: levels.filter(level => !working.includes(level)), losesSite: live.length < all.length }
 }

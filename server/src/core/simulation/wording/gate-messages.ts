@@ -134,6 +134,7 @@ export function listPassNotes({ subject, assessment, failure }: GateInput, { all
     source === 'client' && workload!.levelsAssumed ? describeClient(workload!.config!.levelsFrom!.client) : [],
   )
   const isLimited = selection.keyspaces !== undefined || leftOut.length > 0
+
   return [
     ignored.length > 0
       ? msg`This does not hold now, because \`--all-up\` ignores that [node|nodes] ${ignored} [is|are] down.`

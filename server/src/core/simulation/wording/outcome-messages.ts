@@ -129,14 +129,17 @@ function describeWorstRange({ worst, verdict }: TokenRangeEvaluation, context: R
     return describeTruncate(
       topology.nodes.flatMap((node, index) => (group.reaches[index] === 1 ? [] : getShownName(node))),
     )
+
   const tightest = findTightestReplicaRequirement(required)
   const needs = describeRequirement(requirement.level, tightest)
   if (tightest.needed === 0) return `${needs}, because a stored hint is enough`
+
   const scope = tightest.datacenter === null ? undefined : topology.datacenters.indexOf(tightest.datacenter)
   const replicas = (state?.replicas ?? []).filter(
     node => scope === undefined || topology.datacenterByNode[node] === scope,
   )
   if (replicas.length === 0) return `${needs}, but ${describeNoReplicas(tightest.datacenter)}`
+
   const sortNames = (nodes: readonly number[]) =>
     [...nodes]
       .sort((a, b) => topology.nameRank[a]! - topology.nameRank[b]!)
@@ -147,6 +150,7 @@ function describeWorstRange({ worst, verdict }: TokenRangeEvaluation, context: R
     partitioned: requirement.forwarded ? sortNames(listPartitionedReplicas(replicas, group)) : [],
     coordinator: getShownName(topology.nodes[group.coordinators[0]!]!),
   })
+
   const replicaNames = formatNames(sortNames(replicas))
   if (tightest.alive < tightest.needed) {
     if (!missingText) return `${needs}, but ranges on ${replicaNames} have only ${replicas.length}`

@@ -79,12 +79,16 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const { cluster, savedState } = subject.scenario
   const { leftOut } = subject.expected
   const down = savedState?.down ?? []
+
+  // The present state gets a line only if something is already wrong or down.
   const split = describeSplit(current.doubts)?.cause
   const problems = [split, describePresentProblem(subject, current)].filter(Boolean)
   if (current.trafficMovesTo) problems.push(`the application ${describeTrafficMove(current.trafficMovesTo)}`)
   const condition = down.length > 0 ? msg`Now, with ${down} down` : 'Now, with all nodes up'
+
   const weakest = findWeakestRow({ current, rows })
   const assessments = [current, ...rows.map(({ assessment }) => assessment)]
+
   // The line about the present names the split, so only its help is left to say.
   const doubts = describeDoubts(listScorecardDoubts({ current, rows })).map(text =>
     text.doubt === current.doubts.find(isSplitDoubt) && text.help ? text.help : formatDoubt(text),
@@ -93,6 +97,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const keyspaces = unique(leftOut.map(({ keyspace }) => keyspace))
   const { kind, failingDefaults = [] } = rows.find(row => row.failingDefaults?.length) ?? {}
   const showsCurrent = problems.length > 0 || down.length > 0
+
   return {
     size: msg`${cluster.nodes.length} [node|nodes]${cluster.datacenters.length > 1 && ` in ${cluster.datacenters.length} datacenters`}`,
     assumptions: listVerdictAssumptions(subject, assessments),
@@ -195,12 +200,15 @@ function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: 
   const { kind, result, unit, assessment } = row
   const affected = selectWorstResults(assessment)
   if (affected.length === 0 || !unit || isOnlyDoubted(row)) return describeRowWithoutProblem(subject, row)
+
   if (row.trafficMovesTo) {
     const effect = `the application ${describeTrafficMove(row.trafficMovesTo)}`
     return { article: 'a', units: kind, effect, target: formatFailureTarget(unit) }
   }
+
   if (result === 'fails' && assessment.result !== 'fails')
     return { units: `a certain ${kind}`, effect: `requests fail, and the tokens decide which ${kind} that is` }
+
   // A problem that exists without the failure is stated once.
   const isChronic = failsOnlyAsAlways(subject.scenario, current)
   const addsFailure = isChronic && affected.some(isNewFailure)
@@ -215,6 +223,8 @@ function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: 
       effectKey: `unchanged ${addsNothing}`,
       isUnchanged: true,
     }
+
+  // The row names one unit only if the others differ from it. Otherwise it speaks of any unit of the kind.
   const spread = findFailureSpread(subject.scenario, { ...row, unit }, affected)
   const place = kind === 'datacenter' ? 'that datacenter' : 'its datacenter'
   const isGeneral = spread.units === 'all' || spread.units === 'datacenter'

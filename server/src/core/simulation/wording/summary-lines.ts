@@ -175,6 +175,9 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
   const failover = describeFailover(result)
   const leftOut =
     result.isLeftOut && result.result !== 'ok' && 'This does not count, because no workload names the keyspace.'
+
+  // The first three cases are those that the replica counts of a level do not explain: TRUNCATE needs every node, a
+  // role or a view is unavailable, or requests time out although enough replicas are up.
   if (result.operation === 'truncate' && !result.unmet && !result.hasNoCoordinator)
     return joinSentences(`${subject}: ${outcome.because}.`, leftOut)
   if (result.unmet)
@@ -190,6 +193,7 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
     const outcomes = results.map(member => member.outcome)
     return joinSentences(`${subject}: ${describeTimeouts(requests, outcomes)}${failover}.`, leftOut)
   }
+
   if (outcome.verdict !== 'survives')
     return joinSentences(
       `${subject}: ${describeEffect(result, requests)}${failover}${describeReason(result, context)}`,
@@ -197,6 +201,7 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
       !context.scenario.savedState?.isPartial && describeHealthyResult(result),
       leftOut,
     )
+
   if (outcome.failsWith)
     return joinSentences(
       `${subject}: ${requests} fail on some coordinators${failover}.`,
@@ -204,6 +209,7 @@ function describeRequests(group: RequestGroup, context: SimulationSummaryContext
       leftOut,
     )
   if (outcome.timesOutBriefly) return `${subject}: ${requests} ${briefTimeoutText}.`
+
   const counts = new Set(results.map(member => describeCounts(member.outcome, context)))
   const stale = outcome.freshness === 'stale' ? ', but may miss a write until the rebuild has finished' : ''
   return `${subject}: ${requests} succeed${failover}${counts.size === 1 ? ` (${[...counts][0]})` : ''}${stale}.`
@@ -234,6 +240,8 @@ function describeLogins({ clients, results }: RequestGroup, context: SimulationS
   const { outcome, level } = result
   const { replication, isAssumed } = context.scenario.logins!
   const subject = `logins${level === context.scenario.logins!.level ? '' : ' as `cassandra`'}${describeClients(' in ', clients, context)}`
+
+  // The default superuser is read at QUORUM, so its login can fail while all others succeed.
   if (outcome.verdict === 'survives') {
     if (outcome.failsWith) return `${capitalize(subject)} fail on some coordinators. ${unreachableReplicasText}`
     if (outcome.timesOutBriefly) return `${capitalize(subject)} ${briefTimeoutText}.`
@@ -242,11 +250,14 @@ function describeLogins({ clients, results }: RequestGroup, context: SimulationS
     const exception = `, except ${superuser === 'fails' ? '' : 'possibly '}for ${superuserText}`
     return `${capitalize(subject)} succeed${superuser === 'survives' ? '' : exception}.`
   }
+
   if (result.hasNoCoordinator) return `${capitalize(subject)} fail${describeReason(result, context)}`
   let effect = `${subject} may fail`
   if (outcome.verdict === 'fails') effect = `${subject} fail`
   else if (outcome.verdict === 'partial')
     effect = `${subject} fail for ${formatUnavailableShare(outcome.ring) ?? 'some'} of the roles`
+
+  // With RF 1, the only replica of a role may be in another datacenter, where LOCAL_QUORUM does not count it.
   const hasSingleReplica = replication.kind === 'simple' && replication.rf.total === 1
   const needsLocalReplica = level === 'LOCAL_QUORUM' && context.scenario.cluster.datacenters.length > 1
   return joinSentences(

@@ -96,6 +96,9 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
   const counted = selectAddedResults(results.filter(countsForVerdict))
   const worst = findWorstVerdict(counted.map(({ result }) => result))
   if (worst === 'ok') return []
+
+  // The first request after sorting gives the verdict its wording, so a failure of ordinary requests must come before
+  // one that only concerns the clients of a lost datacenter, TRUNCATE or logins.
   const [first] = counted
     .filter(({ result }) => result === worst)
     .sort(
@@ -112,6 +115,7 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
         Number(a.unmet !== undefined) - Number(b.unmet !== undefined) ||
         (b.outcome.timeouts?.share ?? 1) - (a.outcome.timeouts?.share ?? 1),
     )
+
   const effect = first && identifyEffect(first)
   const alike = counted.filter(result => identifyEffect(result) === effect)
   // Every keyspace that the sentence names must be affected in every datacenter that it names.
