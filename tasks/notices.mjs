@@ -34,6 +34,15 @@ are included.
 `,
 ]
 
+/** CC-BY-4.0 asks for the maker, the source and the changes. Its text, unlike that of MIT, names none of them. */
+const attributions = {
+  '@vscode/codicons': `Codicons, the icons of Visual Studio Code. Copyright (c) Microsoft Corporation.
+https://github.com/microsoft/vscode-codicons
+
+Foretell includes some of these icons, and draws their shapes in other sizes and colors. They are licensed under the
+Creative Commons Attribution 4.0 International Public License (https://creativecommons.org/licenses/by/4.0/).`,
+}
+
 /** `{ name, version, license, text, in }` of each package of the bundles, by name. */
 export function bundledPackages() {
   const found = new Map()
@@ -63,7 +72,7 @@ function packageIn(folder) {
     .filter(file => notice.test(file))
     .sort()
     .map(file => readFileSync(join(folder, file), 'utf8').trim())
-  return { name, version, license, text: texts.join('\n\n') }
+  return { name, version, license, text: [attributions[name] ?? [], texts].flat().join('\n\n') }
 }
 
 export function writeNotices() {

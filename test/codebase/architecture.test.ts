@@ -62,7 +62,7 @@ function parseImports(source: string): readonly Import[] {
 }
 
 /** The path as the import table spells it: `module/folder/file`. */
-const toModulePath = (path: string) => path.replace(/^server\/src\/(?:core\/)?/, '').replace(/\.ts$/, '')
+const toModulePath = (path: string) => path.replace(/^server\/src\/(?:core\/)?/, '').replace(/\.tsx?$/, '')
 const getModule = (path: string) => toModulePath(path).split('/')[0]!
 const getRuleGroup = (path: string) => /\/core\/rules\/([^/]+)\//.exec(path)?.[1]
 
@@ -76,7 +76,7 @@ function checkImport(path: string, { specifier, isTypeOnly }: Import): string | 
       specifier === name || specifier.startsWith(name.endsWith(':') ? name : `${name}/`)
     return boundary.packages.some(isListed) ? undefined : `module ${module} may not use this package`
   }
-  if (!/\.(?:ts|json)$/.test(specifier)) return 'the file extension is missing'
+  if (!/\.(?:tsx?|json)$/.test(specifier)) return 'the file extension is missing'
   const target = posix.join(posix.dirname(path), specifier)
   if (!isTypeOnly && bypassesAssessment(path, target))
     return 'use assessFailure or computeTolerance, or name a subject in restsOn'

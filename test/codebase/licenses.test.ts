@@ -32,6 +32,9 @@ interface Sbom {
 /** Licenses that allow redistribution under another license, provided that their own text is kept. */
 const permissiveLicensePattern = /^(?:MIT|ISC|BSD-[23]-Clause|Apache-2\.0|BlueOak-1\.0\.0|0BSD)$/
 
+/** A license for artwork, which also asks for credit. A test below checks that, for each package here. */
+const artworkLicenses: Readonly<Record<string, string>> = { '@vscode/codicons': 'CC-BY-4.0' }
+
 test('every bundled package is listed with a permissive license', () => {
   const names = listBundledPackages()
   const notices = read('dist/THIRD-PARTY-NOTICES.txt')
@@ -39,7 +42,7 @@ test('every bundled package is listed with a permissive license', () => {
   expect(names.length).toBeGreaterThan(5)
   expect([...new Set(components.map(({ name }) => name))]).toEqual(names)
   for (const { name, licenses } of components) {
-    expect(licenses[0].license.id).toMatch(permissiveLicensePattern)
+    expect(licenses[0].license.id).toMatch(artworkLicenses[name] ?? permissiveLicensePattern)
     expect(notices).toContain(`\n${name} `)
   }
   expect(notices.match(/copyright|blue oak/gi)!.length).toBeGreaterThanOrEqual(names.length)
@@ -51,6 +54,14 @@ test('the notices credit the sources of the data that ships', () => {
     /\nApache Cassandra \(Apache-2\.0\)\n\nApache Cassandra\nCopyright 2009- The Apache Software Foundation/,
   )
   expect(notices).toContain('/etc/services')
+})
+
+test('the notices say who made Preact and the icons', () => {
+  const notices = read('dist/THIRD-PARTY-NOTICES.txt')
+  expect(notices).toMatch(/\npreact \S+ \(MIT\)\n[^-]*Copyright \(c\) 2015-present Jason Miller/)
+  expect(notices).toMatch(/\n@vscode\/codicons \S+ \(CC-BY-4\.0\)\n\n.*Copyright \(c\) Microsoft Corporation/)
+  expect(notices).toContain('https://github.com/microsoft/vscode-codicons')
+  expect(notices).toContain('Creative Commons Attribution 4.0 International Public License')
 })
 
 test('both packages include the notices, and the npm package excludes the tests', () => {

@@ -93,7 +93,7 @@ describe('extension manifest', () => {
       manifest.icon,
     ])
       expect(packagedFiles).toContain(file.replace(/^\.\//, ''))
-    const sourcePattern = /node_modules|\.ts$|server\/|client\/(?!walkthrough\/\*\.md$)|test\//
+    const sourcePattern = /node_modules|\.tsx?$|server\/|client\/(?!walkthrough\/\*\.md$)|test\//
     expect(packagedFiles.filter(file => sourcePattern.test(file))).toEqual([])
   })
 

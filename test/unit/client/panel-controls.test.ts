@@ -8,76 +8,88 @@ const schema = (map: string, strategy = 'NetworkTopologyStrategy') => [
 ]
 const twoSites = schema("'oslo': 3, 'riga': 3")
 
-test('the dots keep the level of the verdict, until another level is tried', () => {
-  const { read, click, findAll } = openPage(twoSites, { lose: ['dc:riga'] })
-  findAll('td[data-id="QUORUM from oslo"]')[0]!.click()
-  expect(read('.sentence.ok')).toHaveLength(1)
-  expect(read('.count')[0]).toContain('3 up, 2 needed for LOCAL_QUORUM')
-  click('Try QUORUM')
-  expect(read('.sentence.fail')[0]).toMatch(/riga down, QUORUM/)
-  expect(read('.count')[0]).toContain('4 needed for QUORUM')
+test('the dots keep the level of the verdict, until another level is tried', async () => {
+  const { read, readDots, click, findAll } = await openPage(twoSites, { lose: ['dc:riga'] })
+  await click('Levels')
+  await click(findAll('[aria-label^="QUORUM from oslo"]')[0]!)
+  expect(read('.badge')).toEqual(['OK'])
+  expect(read('.count')[0]).toBe('3 replicas up, 2 needed')
+
+  await click('Try QUORUM')
+  expect(read('.verdict.fail')[0]).toMatch(/riga down, .* QUORUM/)
+  expect(read('.count')[0]).toBe('3 up in the cluster, 4 needed')
+  expect(readDots()[0]).toBe('(●●●○)○○')
+
+  await click(findAll('.levels-menu > button')[0]!)
   expect(read('.overlap')[0]).toContain('4 + 4 > RF 6')
-  expect(read('.trial button')).toEqual(['State the real levels…', 'Stop trying'])
-  click('Stop trying')
-  expect(read('.sentence.ok')).toHaveLength(1)
+  expect(read('.popup button')).toEqual(['State the real levels…'])
+
+  await click('End trial')
+  expect(read('.badge')).toEqual(['OK'])
   expect(read('.trial')).toEqual([])
 })
 
-test('confirming three assumed nodes decides an UNKNOWN, with two of them still down', () => {
-  const { read, click, findAll } = openPage(twoSites, { lose: ['node:db1', 'node:db2'] })
-  expect(read('.sentence.unknown button')).toEqual([
-    'Set the nodes of oslo',
-    'Complete foretell.yaml…',
-    'Paste nodetool status',
-  ])
-  click('Set the nodes of oslo')
-  expect(findAll('input:focus')[0]!.dataset.id).toBe('Nodes in oslo')
-  click('assumed · confirm')
-  expect(read('.sentence.fail')[0]).toContain('oslo-1 and oslo-2')
-  expect(read('.trial button')).toEqual(['This is my cluster', 'Stop trying'])
+test('confirming three assumed nodes decides an UNKNOWN, with two of them still down', async () => {
+  const { read, readAttribute, click, findAll } = await openPage(twoSites, { lose: ['node:db1', 'node:db2'] })
+  expect(read('.step:has(.unknown) button')).toEqual(['Paste nodetool status', 'Confirm 3 nodes'])
+  expect(read('[data-site="oslo"] .callout')).toEqual(['How many are there?'])
+  await click('More commands')
+  expect(read('.popup button')).toContain('Complete foretell.yaml…')
+
+  await click(findAll('.verdict .question')[0]!)
+  expect(readAttribute('input:focus', 'aria-label')).toEqual(['Nodes in oslo, assumed'])
+
+  await click('Confirm 3 nodes')
+  expect(read('.verdict.fail')[0]).toContain('oslo-1 and oslo-2')
+  expect(read('.invitation button')).toEqual(['This is my cluster', 'End trial', 'Reset'])
 })
 
-test('an RF changes in one datacenter only, and the failed node stays in its own', () => {
-  const { read, set } = openPage(schema("'oslo': 2, 'riga': 2"), { lose: ['node:db3'] })
-  set('RF in oslo', 3)
-  expect(read('.dots')).toEqual(['●●●', '●○'])
+test('an RF changes in one datacenter only, and the failed node stays in its own', async () => {
+  const { read, readDots, set } = await openPage(schema("'oslo': 2, 'riga': 2"), { lose: ['node:db3'] })
+  await set('RF in oslo', 3)
+  expect(readDots()).toEqual(['(●●)●', '(●○)'])
   expect(read('.node')).toHaveLength(5)
-  expect(read('.trial button')).toEqual(['Open the plan', 'Stop trying'])
+  expect(read('button')).toEqual(expect.arrayContaining(['Open the plan', 'End trial']))
 })
 
-test('a tried remedy shows its nodes on the map', () => {
-  const { read, click } = openPage(schema("'oslo': 2"), { lose: ['node:db1'] })
-  click('Try it')
+test('a tried remedy shows its nodes on the map', async () => {
+  const { read, click } = await openPage(schema("'oslo': 2"), { lose: ['node:db1'] })
+  await click('Try it')
   expect(read('.node')).toHaveLength(3)
 })
 
-test('a third datacenter lets QUORUM survive the loss of one', () => {
-  const { read, set } = openPage(twoSites, { lose: ['dc:riga'] })
-  set('write level', 'QUORUM')
-  expect(read('.sentence.fail')).toHaveLength(1)
-  set('add datacenter', 'turku', 'keydown')
+test('a third datacenter lets QUORUM survive the loss of one', async () => {
+  const { read, set, click, findAll } = await openPage(twoSites, { lose: ['dc:riga'] })
+  await click(findAll('.levels-menu > button')[0]!)
+  await set('Write level', 'QUORUM')
+  expect(read('.badge')).toEqual(['FAIL'])
+
+  await click('More commands')
+  await click('Add a datacenter…')
+  await set('Add a datacenter: type its name and press Enter', 'turku')
   expect(read('.datacenter')).toEqual(['oslo', 'riga', 'turku'])
-  expect(read('.sentence.ok')).toHaveLength(1)
+  expect(read('.badge')).toEqual(['OK'])
 })
 
-test('nodes that have files cannot be changed', () => {
-  const { findAll } = openPage(readFolder('samples/lost-quorum'))
-  expect(findAll('.map input, .keyspaces input').map(({ dataset }) => dataset.id)).toEqual(['RF in east', 'RF in west'])
+test('nodes that have files cannot be changed', async () => {
+  const { readAttribute, findAll } = await openPage(readFolder('samples/lost-quorum'))
+  expect(readAttribute('input', 'aria-label')).toEqual(['RF in east', 'RF in west'])
+  expect(findAll('.size-menu')).toEqual([])
 })
 
-test('SimpleStrategy has one RF and one ring, which is an example and takes no key', () => {
-  const { read, set, click, findAll } = openPage(schema("'replication_factor': 2", 'SimpleStrategy'), {
-    lose: ['node:db1'],
-  })
-  expect(read('.token-ring')).toEqual([])
-  set('RF', 3)
-  set('Nodes in (unnamed)', 5)
-  const verdict = read('.sentence.ok')
+test('SimpleStrategy has one RF and one ring, which is an example and takes no key', async () => {
+  const files = schema("'replication_factor': 2", 'SimpleStrategy')
+  const { read, set, click, findAll } = await openPage(files, { lose: ['node:db1'] })
+  expect(read('.ring')).toEqual([])
+  await set('RF', 3)
+  await set('Nodes in (unnamed)', 5)
+  const verdict = read('.verdict.ok')
   expect(verdict).toHaveLength(1)
-  click('Show the ring')
-  expect(read('.token-ring h2')).toEqual(['All datacenters'])
-  expect(read('.rings > h2')[0]).toMatch(/^Example ring/)
-  expect(read('.chosen')).toHaveLength(3)
-  expect(findAll('.rings [type="text"]')).toEqual([])
-  expect(read('.sentence.ok')).toEqual(verdict)
+
+  await click('Ring')
+  expect(read('.ring h2')).toEqual(['All datacenters'])
+  expect(read('.ring .center .value')).toEqual(['Example'])
+  expect(read('.ring li')).toHaveLength(3)
+  expect(findAll('.rings input')).toEqual([])
+  expect(read('.verdict.ok')).toEqual(verdict)
 })

@@ -82,7 +82,7 @@ test('the panel and the report open on the keyspace that would fail', () => {
   const { answer } = runToCompletion(askWhatIf(snapshot, { cluster: snapshot.clusters[0]!.name, lose: [] }))
   expect(answer!.keyspaces[0]!.names).toEqual(['shop'])
   expect(selectResult(answer!, undefined)!.keyspace.names).toEqual(['tokens'])
-  expect(selectResult(answer!, { keyspace: 'shop', lose: [] })!.keyspace.names).toEqual(['shop'])
+  expect(selectResult(answer!, { keyspace: 'shop' })!.keyspace.names).toEqual(['shop'])
 })
 
 test('simulate names the keyspaces that a failure leaves alone', async () => {

@@ -1,7 +1,7 @@
 /** Tests what the what-if panel shows: the quorum of each datacenter, its clients, and the ranges behind a result. */
 
 import { describe, expect, test } from 'vitest'
-import { selectResult } from '../../../client/panel/result-selection.ts'
+import { type ResultChoice, selectResult } from '../../../client/panel/result-selection.ts'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
@@ -243,23 +243,17 @@ test('a keyspace that no workload names opens on the quorum that its lens speaks
   const workloads = 'workloads: [{ keyspace: payments, read: ONE, write: ONE }]'
   const lose = ['node:east1']
   const answer = ask(load({ ...nodes, 'schema.cql': schema, 'foretell.yaml': workloads }), lose)
-  const { row, cell } = selectResult(answer, { keyspace: 'sessions', lose })!
+  const { row, cell } = selectResult(answer, { keyspace: 'sessions' })!
   expect([row.level, cell.client, cell.counts[0]!.text]).toEqual(['LOCAL_QUORUM', 'east', '1 up, 2 needed'])
-  expect(selectResult(answer, { keyspace: 'payments', lose })!.row.level).toBe('ONE')
+  expect(selectResult(answer, { keyspace: 'payments' })!.row.level).toBe('ONE')
 })
 
-describe("the user's choice", () => {
-  const choice = { keyspace: 'payments', row: 'ALL', client: 'west' }
-  const describeSelection = (lose: string[], chosenDuring: string[]) => {
-    const { keyspace, row, cell } = selectResult(ask(twoKeyspaces, lose), { ...choice, lose: chosenDuring })!
+test("the user's choice stays, even if the failure breaks another keyspace", () => {
+  const describeSelection = (choice: ResultChoice | undefined) => {
+    const { keyspace, row, cell } = selectResult(ask(twoKeyspaces, ['node:east1']), choice)!
     return `${keyspace.label} ${row.label} ${cell.client}`
   }
-
-  test('stays during the failure for which it was made', () => {
-    expect(describeSelection(['node:east1'], ['node:east1'])).toBe('payments ALL west')
-  })
-
-  test('gives way to what another failure breaks', () => {
-    expect(describeSelection(['node:east1'], [])).toBe('sessions LOCAL_QUORUM east')
-  })
+  expect(describeSelection({ keyspace: 'payments', row: 'ALL', client: 'west' })).toBe('payments ALL west')
+  expect(describeSelection(undefined)).toBe('sessions LOCAL_QUORUM east')
+  expect(describeSelection({ keyspace: 'dropped' })).toBe('sessions LOCAL_QUORUM east')
 })
