@@ -42,6 +42,7 @@ export const compareLevels = ({ level, to }: Pick<LevelChange, 'level' | 'to'>):
 export function listLevelCandidates(goal: Goal): readonly RemedyChange[] {
   const { keyspace } = goal
   const stated = listStatedLevels(keyspace)
+
   // In a single datacenter, a local level and its counterpart are the same.
   const scopes =
     keyspace.cluster!.datacenters.length > 1 ? [true, false] : [stated.some(({ level }) => isLocalLevel(level))]
@@ -57,6 +58,8 @@ export function listLevelCandidates(goal: Goal): readonly RemedyChange[] {
       }),
     )
   })
+
+  // One setting can give both reads and writes their level. A change must then give both the same new one.
   const setsSharedLevels = (levels: readonly LevelChange[]): boolean =>
     levels.every(({ span, to }) =>
       stated.every(
@@ -65,6 +68,7 @@ export function listLevelCandidates(goal: Goal): readonly RemedyChange[] {
           levels.some(level => level.kind === other.kind && level.to === to && isSameSpan(level.span, span)),
       ),
     )
+
   const measure = (levels: readonly LevelChange[]): number =>
     levels.reduce((sum, level) => sum + 1 + Math.abs(compareLevels(level)), 0)
   return changes

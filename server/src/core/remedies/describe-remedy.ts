@@ -76,6 +76,9 @@ export function describeRemedy(
   const title =
     capitalize(describeAction(goal, change, effects.needsLevelsFirst)) +
     (losses.length > 0 ? ` (${losses.join(', ')})` : '')
+
+  // A plan is made from the files. It is named only once they have what it needs, and until then the remedy says what
+  // is missing.
   const { isOnlyCluster, name: cluster } = keyspace.cluster!
   const awaited = [
     disks && '`disk` in foretell.yaml has the new size',
@@ -87,12 +90,16 @@ export function describeRemedy(
   const [plan, next] = (awaited.length > 0 ? [] : listPlans(goal, change)).map(link =>
     isOnlyCluster ? link : { ...link, cluster },
   )
+
+  // The plan is the whole remedy if no second plan follows and no setting is left to change after it. Otherwise the
+  // text says "starting with".
   const { read, write, replaces, ...afterLevels } = settings
   const isWhole = !next && Object.keys(startsWithLevels(goal, change) ? afterLevels : settings).length === 0
   const needs = listNeeds(goal, change)
   const command = plan && !isSketch(keyspace.cluster!) ? describePlan(plan) : undefined
   const delays = awaited.length > 0 ? [`Foretell names the plan once ${awaited.join(' and ')}`] : []
   const conditions = [...delays, ...needs]
+
   const costs = listCosts(goal, change, effects, forecasts)
   const select = (isCaution: boolean) => costs.flatMap(cost => (cost.isCaution === isCaution ? cost.text : []))
 
@@ -167,6 +174,7 @@ export function describeAction(
 ): string {
   const needsLevelsFirst = protectsStrong || startsWithLevels(goal, change)
   const { disks, addNodes, authRead, serial, failover } = change
+
   const phrases = listReplications(goal, change).flatMap(entry => describeFactors(entry, style) ?? [])
   const sizes = [...groupBy(Object.entries(disks ?? {}), ([, bytes]) => bytes)].map(
     ([bytes, group]) =>
@@ -176,6 +184,7 @@ export function describeAction(
       )} to ${formatBytes(bytes)}`,
   )
   const levels = describeLevels(goal, change, style)
+
   const steps = [
     needsLevelsFirst && levels,
     disks && `enlarge the volumes ${formatList(sizes, 5)}`,

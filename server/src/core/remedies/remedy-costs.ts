@@ -55,10 +55,15 @@ export function listCosts(
   const raised = factors.filter(({ from, to }) => from > 0 && to > from)
   const filled = factors.filter(({ from }) => from === 0).map(({ datacenter }) => datacenter)
   const levels = listLevelChanges(keyspace, change)
+
+  // A request may newly cross datacenters if the keyspace has replicas in several, and either its level stops being
+  // local, or it keeps a level such as QUORUM while another datacenter gets replicas.
   const isSpread = Object.keys(change.replication ?? {}).length > 1 || findFactors(keyspace)?.size !== 1
   const usesRemoteLevel = goal.requests.some(({ level }) => !isLocalLevel(level))
   const leavesDatacenter = levels.some(({ level, to }) => !isLocalLevel(to) && (isLocalLevel(level) || level === 'ONE'))
   const warning = findings.find(({ severity }) => severity === 'warning')
+
+  // For example, raising the RF from 2 to 3 means 50 % more data. Datacenters with the same growth share a phrase.
   const growth = [...groupBy(raised, ({ from, to }) => Math.round((100 * (to - from)) / from))].map(
     ([percent, group]) =>
       msg`${percent} % more data${addNodes.length === 0 && ' per node'}${group[0]!.datacenter !== unnamedDatacenter && ` in ${formatDatacenters(group)}`}`,

@@ -162,6 +162,7 @@ function createEditTracker() {
   let lastPass: FullCheckResult | undefined
   const edited = new Map<string, SourceFile>()
   let changeCount = 0
+
   return {
     /**
      * Returns a callback that records the pass of a snapshot taken now. The pass is discarded if the workspace changes

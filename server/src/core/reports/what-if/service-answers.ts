@@ -59,6 +59,8 @@ export function listServiceAnswers(
     result.login
       ? []
       : unique(listApplications(scenario.cluster, result).flatMap(({ client }) => (client ? nameService(client) : [])))
+
+  // Requests without a known application get a row for the logins, or for their keyspaces.
   const entries = lines.flatMap(({ results }) => {
     const sent = results.map(result => ({ result, names: listSenders(result) }))
     const unowned = sent.flatMap(({ result, names }) => (names.length > 0 ? [] : result))
@@ -68,6 +70,7 @@ export function listServiceAnswers(
       ...unowned.map(result => ({ name: fallback, isClient: false, result })),
     ]
   })
+
   return [...groupBy(entries, ({ name }) => name)].map(([name, group]) => {
     const results = group.map(({ result }) => result)
     const uses = results.flatMap(result => result.statements ?? []).filter(({ client }) => nameService(client) === name)

@@ -77,12 +77,14 @@ function saveValues(snapshot: Snapshot, cluster: Cluster, path: string, request:
   const { replication, values = { sites: [], keyspaces: [] } } = request
   const rename = (tried: TriedKeyspace): TriedKeyspace =>
     tried.name === assumedKeyspaceName ? { ...tried, name: request.keyspace ?? tried.name } : tried
+
   const simulated = buildScenario(cluster, { replication }).cluster
   const keyspaces = listStatableKeyspaces(cluster, simulated, { ...request, lose: [] })
     .map(rename)
     .filter(({ name }) => name !== assumedKeyspaceName)
   const stated = stateValues(snapshot, cluster, path, { sites: values.sites, keyspaces })
   if (!stated.ok) return stated
+
   const saved = getTriedCluster(stated.value).keyspaces.flatMap(keyspace =>
     keyspace.stated ? String(keyspace.name) : [],
   )
@@ -93,6 +95,8 @@ function saveValues(snapshot: Snapshot, cluster: Cluster, path: string, request:
         ? `Your files show another replication for keyspace ${refused.name}, so nothing was saved.`
         : 'Your files have only a node for developers. Set the nodes of each datacenter too.',
     )
+
+  // What foretell.yaml did not take, such as the levels, stays in the trial.
   const others = values.keyspaces
     .map(rename)
     .map(tried => (saved.includes(tried.name) ? { ...tried, replication: undefined } : tried))

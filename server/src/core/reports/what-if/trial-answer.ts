@@ -55,6 +55,7 @@ export function describeTrial(
 ): TrialAnswer | undefined {
   const simulated = scenario.cluster
   const { replication, values: { sites, keyspaces } = { sites: [], keyspaces: [] } } = question
+
   const describeRf = (name: string | undefined): string | undefined => {
     const keyspace = simulated.keyspaces.find(other => other.name === name)
     const ring = keyspace && getRingReplication(keyspace)
@@ -64,6 +65,8 @@ export function describeTrial(
     [own && describeRf(name), ...(read === write ? [read] : [read && `${read} reads`, write && `${write} writes`])]
       .filter(Boolean)
       .join(', ')
+
+  // Each change is a phrase, such as "east with 6 nodes in 3 racks" or "shop at QUORUM reads, ONE writes".
   const changes = [
     ...sites.map(
       ({ name, nodes, racks }) =>
