@@ -3,6 +3,7 @@
  * decide what it is about, as in the terminal. What the headline leaves out of the terminal's becomes a sentence.
  */
 
+import type { RequestOperation } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
@@ -129,6 +130,13 @@ function describeBriefProblem(input: FailureTextReportData): BriefResult {
   return { clauses, details: [toSentence(problem.effect)], asides }
 }
 
+const prepositions: { readonly [O in RequestOperation]?: string } = {
+  write: 'to',
+  counter: 'to',
+  batch: 'to',
+  lwt: 'on',
+}
+
 function describeShortage(
   input: FailureTextReportData,
   results: readonly RequestResult[],
@@ -149,7 +157,7 @@ function describeShortage(
   const subjects = listKeyspaceForms(results).flatMap(keyspaces =>
     isWhole
       ? keyspaces
-      : [`${nouns} ${operations.at(-1) === 'write' ? 'to' : 'of'} ${keyspaces}`, `requests to ${keyspaces}`],
+      : [`${nouns} ${prepositions[operations.at(-1)!] ?? 'of'} ${keyspaces}`, `requests to ${keyspaces}`],
   )
   const verb = msg`${first.chronic === 'same' && 'still '}${conjugateFailure(first, !isSingular)}`
 

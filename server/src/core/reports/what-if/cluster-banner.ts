@@ -2,7 +2,6 @@
 
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { canWork, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
@@ -50,12 +49,13 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
 
   const sentences: readonly Sentence[] = [
     ...(forecast?.details ?? result.details ?? []),
+    !result.extent && answer.reason,
     result.question,
     answer.doubt && describeDoubt(page, answer.doubt),
     ...answer.conditions.map(({ kind, text }) => !(kind === 'switch' && result.statesSwitch && !forecast) && text),
     phraseAssumptions(assumptions, result.extent),
     ...(tried?.sentences ?? []),
-    answer.reason,
+    result.extent && answer.reason,
     describeOtherFailures(page, answer),
     ...unique([answer.caveat?.says, ...(outlook?.warnings ?? [])]),
     !forecast && outlook?.weakestPoint,
@@ -115,7 +115,7 @@ function describeOtherFailures({ assessment }: FailureTextReportData, { services
   const names = services.flatMap(({ name, isClient }) => (isClient ? name : []))
   return joinSentences(
     parts.length > 0 && `Also failing: ${parts.join(', ')}.`,
-    names.length > 0 && `This affects ${formatList(names)}.`,
+    names.length > 0 && msg`Affected [service|services]: ${names}.`,
   )
 }
 

@@ -6,41 +6,59 @@ import { msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { hasKnownNodes } from '../../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { ClusterEstimate } from '../../simulation/estimates/cluster-estimate.ts'
+import type { AssessedCluster, Assessment } from '../../simulation/verdict/assess-failure.ts'
 import type { UnstatedFact } from '../../simulation/verdict/missing-facts.ts'
+import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
+import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { countAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
 import { describeWorstProblem, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
-import { findVerdictTopic } from '../../simulation/wording/verdict-text.ts'
 import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
 import type { ClusterFailureReport, FailureTextReportData } from '../failure-report.ts'
-import type { Banner, Remark } from './banner.ts'
+import type { Remark } from './banner.ts'
 import { toTargetUnit } from './banner-names.ts'
 
+/** `open` is set if the panel's verdict is unknown. */
 export function listClusterRemarks(
   page: FailureTextReportData,
   { numbers, lost }: ClusterFailureReport,
-  status: Banner['status'],
+  open: OpenQuestion | undefined,
 ): readonly Remark[] {
   return [
-    ...(status === 'UNKNOWN' ? [askForDecidingFact(page)] : []),
+    ...(open ? [askForDecidingFact(page, open)] : []),
     ...remarkOnSharedUnit(page),
     ...remarkOnExtraReads(page.subject.scenario.cluster, numbers, lost.nodes),
   ]
 }
 
-function askForDecidingFact({ subject, assessment, missing }: FailureTextReportData): Remark {
+/** What leaves a result unknown. */
+export interface OpenQuestion {
+  readonly topic: 'network' | 'logins' | 'tokens' | 'other'
+  /** How to settle the first doubt. */
+  readonly help?: string
+}
+
+export function findOpenQuestion(subject: AssessedCluster, assessment: Assessment): OpenQuestion {
+  const [first] = describeDoubts(assessment.doubts)
+  if (first?.help) return { topic: isSplitDoubt(first.doubt) ? 'network' : 'other', help: first.help }
+  if (lacksOnlyLogins(assessment)) return { topic: 'logins' }
+  return { topic: !first && describeWorstProblem(subject, assessment)?.shortage?.dependsOnTokens ? 'tokens' : 'other' }
+}
+
+function askForDecidingFact({ subject, missing }: FailureTextReportData, { topic, help }: OpenQuestion): Remark {
   const { cluster } = subject.scenario
   const kind = 'question'
-  const [doubt] = describeDoubts(assessment.doubts)
-  if (doubt?.help) return { kind, title: 'What would decide this', note: doubt.help }
-  if (!doubt && describeWorstProblem(subject, assessment)?.shortage?.dependsOnTokens)
+  if (help)
+    return { kind, title: topic === 'network' ? 'Some nodes may be cut off' : 'What would decide this', note: help }
+  if (topic === 'tokens')
     return { kind, title: 'The tokens are unknown', note: 'The output of `nodetool ring` has them.' }
 
-  // Assumed nodes are always among the missing facts, but may have nothing to do with this result.
-  const facts = missing.facts.filter(({ assumed }) => !assumed)
-  const isAboutLogins = findVerdictTopic(assessment) === 'logins'
-  const fact = facts.find(({ fact }) => !isAboutLogins || fact !== 'nodes')
+  // Other facts may be missing too, but they would not decide whether logins work.
+  const isAboutLogins = (fact: UnstatedFact): boolean =>
+    fact.fact === 'authentication' || (fact.fact === 'replication' && fact.keyspace === authKeyspaceName)
+  const fact = missing.facts.find(other => !other.assumed && (topic !== 'logins' || isAboutLogins(other)))
   if (fact?.fact !== 'nodes' || !cluster.hasAssumedNodes)
     return { kind, title: fact ? describeFact(fact) : 'The files do not decide this' }
   return hasKnownNodes(cluster)
@@ -90,14 +108,16 @@ function remarkOnExtraReads(
   const { told, datacenter, nodes = [], isMean } = alike[0]!
   const site = datacenters.find(({ name }) => name === datacenter)!
   const left = site.nodes.filter(({ name }) => !down.includes(name))
-  const other = nodes.length === left.length && left.length < site.nodes.length && 'other '
-  const counted = msg`${nodes.length === left.length && 'the '}${other}${nodes.length} nodes${datacenters.length > 1 && ` in ${site.name}`}`
+  const isAll = nodes.length === left.length
+  const counted = `${isAll && left.length < site.nodes.length ? 'other ' : ''}${nodes.length} nodes`
+  const owner = datacenters.length > 1 ? `${site.name}'${site.name.endsWith('s') ? '' : 's'}` : 'the'
+  const several = isAll ? `${owner} ${counted}` : msg`${counted}${datacenters.length > 1 && ` in ${site.name}`}`
 
   const keyspaces = unique(alike.flatMap(({ keyspace }) => keyspace ?? []))
   return [
     {
       kind: 'info',
-      title: `${capitalize(told)} more reads on ${nodes.length > 1 ? counted : formatList(nodes)}`,
+      title: `${capitalize(told)} more reads on ${nodes.length > 1 ? several : formatList(nodes)}`,
       note: msg`For ${keyspaces}${isMean && ', on average'}.`,
       hasEstimates: true,
     },

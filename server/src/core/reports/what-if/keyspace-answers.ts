@@ -98,6 +98,7 @@ export interface ReplicaCount {
   readonly partly?: number
   readonly total: number
   readonly needed: number
+  /** Every coordinator has the replicas that it needs. */
   readonly isMet: boolean
   /** The missing replicas may be up, depending on the real nodes or tokens. */
   readonly isUncertain?: true
@@ -345,7 +346,7 @@ export function listCounts(
       alive,
       total,
       needed,
-      isMet: alive >= needed && !count.joining,
+      isMet: alive - partly >= needed && !count.joining,
       text: describe(kind),
       // The name of a datacenter leaves no room for the noun.
       longText: describe(kind || (scope === '' ? nameReplicas(alive) : '')),

@@ -7,6 +7,8 @@ import type { Scenario } from '../../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
 import { findWeakestRow, type Scorecard, type ScorecardRow } from '../../simulation/verdict/scorecard.ts'
+import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
+import { describeUnknownRoles } from '../../simulation/wording/dependency-messages.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
 import {
   formatScorecardLine,
@@ -18,12 +20,15 @@ import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts
 import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
 import type { Banner } from './banner.ts'
 import { chooseHeadline, listDatacenterForms, listKeyspaceForms, listSituationForms, nameUnit } from './banner-names.ts'
+import { findOpenQuestion, type OpenQuestion } from './cluster-remarks.ts'
 
 export interface Outlook {
   /** Takes the place of the verdict if all requests work now. Not set if there is no single failure to simulate. */
   readonly forecast?: Forecast & { readonly assumptions: readonly VerdictAssumption[] }
   /** A sentence for a verdict that has no room for the forecast. */
   readonly weakestPoint?: string
+  /** Why the first unknown row is unknown. */
+  readonly open?: OpenQuestion
   readonly warnings: readonly string[]
 }
 
@@ -32,11 +37,13 @@ interface Forecast extends Pick<Banner, 'status' | 'headline'> {
 }
 
 export function describeOutlook(subject: AssessedCluster, scorecard: Scorecard, text: ScorecardText): Outlook {
+  const unknown = scorecard.rows.find(({ result }) => result === 'unknown')
   const { assumptions, weakestPoint, warning, caveat } = text
   const hasForecast = scorecard.current.result === 'ok' && scorecard.rows.length > 0
   return {
     ...(hasForecast && { forecast: { ...describeForecast(subject.scenario, scorecard, text), assumptions } }),
     ...(weakestPoint && { weakestPoint: `Weakest point: ${weakestPoint}.` }),
+    ...(unknown && { open: findOpenQuestion(subject, unknown.assessment) }),
     warnings: [warning, caveat].flatMap(sentence => sentence || []),
   }
 }
@@ -46,20 +53,7 @@ function describeForecast(scenario: Scenario, scorecard: Scorecard, text: Scorec
   if (weakest) return describeRisk(scenario, weakest, text)
 
   const { rows } = scorecard
-  const unknown = rows.filter(({ result }) => result === 'unknown')
-  if (unknown.length > 0) {
-    const [doubt] = describeDoubts(listScorecardDoubts(scorecard))
-    const line = text.lines.find(({ kinds }) => kinds?.includes(unknown[0]!.kind))!
-    const losses = [`a ${nameKinds(unknown)}`, `a ${unknown[0]!.kind}`]
-    return {
-      status: 'UNKNOWN',
-      headline: buildHeadline(
-        scenario,
-        losses.map(loss => `losing ${loss} may break requests`),
-      ),
-      details: [doubt ? formatDoubt({ ...doubt, help: '' }) : `${formatScorecardLine(line)}.`],
-    }
-  }
+  if (rows.some(({ result }) => result === 'unknown')) return describeUnknownRows(scenario, scorecard, text)
 
   const conditions = [
     rows.some(({ trafficMovesTo }) => trafficMovesTo) && 'traffic moves',
@@ -77,6 +71,23 @@ function describeForecast(scenario: Scenario, scorecard: Scorecard, text: Scorec
       ? ['A driver fails over, so its application must outlive its site.']
       : [],
   }
+}
+
+function describeUnknownRows(scenario: Scenario, scorecard: Scorecard, { lines }: ScorecardText): Forecast {
+  const rows = scorecard.rows.filter(({ result }) => result === 'unknown')
+  const { kind, assessment } = rows[0]!
+  const isAboutLogins = rows.every(row => lacksOnlyLogins(row.assessment))
+  const clauses = [nameKinds(rows), kind].map(
+    kinds => `losing a ${kinds} may break ${isAboutLogins ? 'logins' : 'requests'}`,
+  )
+
+  const [doubt] = describeDoubts(listScorecardDoubts(scorecard))
+  const detail =
+    (doubt && formatDoubt({ ...doubt, help: '' })) ??
+    (isAboutLogins && scenario.logins?.isAssumed
+      ? describeUnknownRoles(scenario, assessment.results)
+      : `${formatScorecardLine(lines.find(({ kinds }) => kinds?.includes(kind))!)}.`)
+  return { status: 'UNKNOWN', headline: buildHeadline(scenario, clauses), details: [detail] }
 }
 
 const nameKinds = (rows: readonly ScorecardRow[]): string => formatAlternatives(rows.map(({ kind }) => kind))

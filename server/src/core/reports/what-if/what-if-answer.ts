@@ -33,7 +33,7 @@ import { listOutageAdvice, type OutageAdvice } from '../outage-advice.ts'
 import { describeUnknownFacts } from '../scenario-lines.ts'
 import type { Banner, Remark } from './banner.ts'
 import { buildClusterBanner } from './cluster-banner.ts'
-import { listClusterRemarks } from './cluster-remarks.ts'
+import { findOpenQuestion, listClusterRemarks } from './cluster-remarks.ts'
 import { buildKeyspaceAnswers, type KeyspaceAnswer } from './keyspace-answers.ts'
 import type { RingAnswer } from './ring-answer.ts'
 import type { WhatIfScorecard } from './scorecard-answer.ts'
@@ -148,7 +148,11 @@ export function buildClusterAnswer(
 ): WhatIfAnswer {
   const answer = { ...describeFailure(failure, page, changed), ...(scorecard && { scorecard }) }
   const banner = buildClusterBanner(page, answer, original)
-  return { ...answer, banner, remarks: listClusterRemarks(page, failure, banner.status) }
+
+  // A banner that is unknown although all requests work is about a row of the scorecard.
+  const open = failure.result === 'ok' ? scorecard?.outlook.open : findOpenQuestion(page.subject, page.assessment)
+  const remarks = listClusterRemarks(page, failure, banner.status === 'UNKNOWN' ? open : undefined)
+  return { ...answer, banner, remarks }
 }
 
 function describeFailure(
