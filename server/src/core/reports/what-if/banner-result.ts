@@ -198,10 +198,9 @@ const askAbout = (phrase: Phrase): readonly Phrase[] => [
 /** Says why an outcome is unknown. A request that only a doubt keeps from failing has that doubt instead. */
 function findQuestion(
   { subject, assessment, failure }: FailureTextReportData,
-  { outcome }: RequestResult,
+  { outcome, isDoubted }: RequestResult,
 ): readonly Phrase[] | undefined {
-  if (outcome.verdict !== 'unknown' || assessment.doubts.some(({ reason }) => reason === 'unknown-place'))
-    return undefined
+  if (isDoubted || assessment.doubts.some(({ reason }) => reason === 'unknown-place')) return undefined
 
   const { cluster } = subject.scenario
   const { topology } = getClusterAnalysisInput(cluster)

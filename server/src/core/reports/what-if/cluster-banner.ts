@@ -39,9 +39,12 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
   const result = describeBriefResult(page)
 
   const tried = original && describeTriedFactors(original, subject.scenario)
+  // The terminal's `that consistency level` would refer to a headline with the level, so the list is made again.
+  const own = listVerdictAssumptions(subject, [assessment], { failure })
+  const ofRows = forecast?.assumptions ?? []
   const assumptions = [
-    // The terminal's `that consistency level` would refer to a headline with the level.
-    ...(forecast?.assumptions ?? listVerdictAssumptions(subject, [assessment], { failure })),
+    ...ofRows,
+    ...own.filter(({ text }) => !ofRows.some(other => other.text === text)),
     ...(tried?.assumptions ?? []),
   ]
   const namesNodes =

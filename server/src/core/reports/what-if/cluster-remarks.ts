@@ -35,7 +35,7 @@ export function listClusterRemarks(
 
 /** What leaves a result unknown. */
 export interface OpenQuestion {
-  readonly topic: 'network' | 'logins' | 'tokens' | 'other'
+  readonly topic: 'network' | 'route' | 'logins' | 'tokens' | 'other'
   /** How to settle the first doubt. */
   readonly help?: string
 }
@@ -44,6 +44,7 @@ export function findOpenQuestion(subject: AssessedCluster, assessment: Assessmen
   const [first] = describeDoubts(assessment.doubts)
   if (first?.help) return { topic: isSplitDoubt(first.doubt) ? 'network' : 'other', help: first.help }
   if (lacksOnlyLogins(assessment)) return { topic: 'logins' }
+  if (selectWorstResults(assessment)[0]?.outcome.routeDoubt) return { topic: 'route' }
   return { topic: !first && describeWorstProblem(subject, assessment)?.shortage?.dependsOnTokens ? 'tokens' : 'other' }
 }
 
@@ -52,6 +53,7 @@ function askForDecidingFact({ subject, missing }: FailureTextReportData, { topic
   const kind = 'question'
   if (help)
     return { kind, title: topic === 'network' ? 'Some nodes may be cut off' : 'What would decide this', note: help }
+  if (topic === 'route') return { kind, title: 'A WireGuard route is in doubt', note: 'See `foretell check`.' }
   if (topic === 'tokens')
     return { kind, title: 'The tokens are unknown', note: 'The output of `nodetool ring` has them.' }
 

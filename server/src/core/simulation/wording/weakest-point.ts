@@ -2,9 +2,9 @@
 
 import { type FailureUnit, resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topology.ts'
+import { getDatacenterRf, getTotalRf, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { msg } from '../../format/message-template.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { assessRequest, type RequestAssessment } from '../assessment/assess-request.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
 import { findTightestReplicaRequirement } from '../assessment/tightest-requirement.ts'
@@ -56,9 +56,10 @@ function describeOtherCause(
   if (source === 'login' || unmet?.dependency.kind === 'role') return 'the replication of system_auth'
   if (unmet) return `the materialized views of ${nameKeyspaces(results)}`
   if (!hasNoCoordinator) return undefined
-  if (unit.kind !== 'datacenter')
-    return `the only ${unit.kind} of datacenter ${client}${refusesClients(scenario, client) ? ' that accepts clients' : ''}`
-  return describeStrandedClients(scenario, unit, request)
+  if (unit.kind === 'datacenter') return describeStrandedClients(scenario, unit, request)
+
+  const owner = client === unknownDatacenter || client === unnamedDatacenter ? 'the cluster' : `datacenter ${client}`
+  return `the only ${unit.kind} of ${owner}${refusesClients(scenario, client) ? ' that accepts clients' : ''}`
 }
 
 const spansDatacenters = ({ kind }: FailureUnit): boolean => kind === 'datacenter' || kind === 'link'

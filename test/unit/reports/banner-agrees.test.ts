@@ -1,0 +1,93 @@
+/** Tests on the samples and the scenario cases that the panel's banner is never more reassuring than the verdict. */
+
+import { readdirSync } from 'node:fs'
+import { expect, test } from 'vitest'
+import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
+import type { Banner } from '../../../server/src/core/reports/what-if/banner.ts'
+import type { WhatIfAnswer } from '../../../server/src/core/reports/what-if/what-if-answer.ts'
+import { ask, load } from '../../support/ask-panel.ts'
+import { readFolder } from '../../support/read-corpus.ts'
+import { share } from '../../support/test-size.ts'
+
+const listFolders = (parent: string): readonly string[] =>
+  readdirSync(parent, { withFileTypes: true }).flatMap(entry => (entry.isDirectory() ? `${parent}/${entry.name}` : []))
+
+/** Asks about nothing, the worst failure of each kind, two nodes, and a node with each of those failures. */
+function listAnswers(folder: string): readonly WhatIfAnswer[] {
+  const snapshot = load(readFolder(folder))
+  return buildClusterMaps(snapshot).flatMap(({ cluster, isMesh, sites }) => {
+    const atRest = isMesh ? undefined : ask(snapshot, { cluster })
+    if (!atRest) return []
+
+    const nodes = sites.flatMap(({ racks }) => racks.flatMap(rack => rack.nodes.map(({ name }) => `node:${name}`)))
+    const targets = atRest.scorecard!.rows.flatMap(({ target }) => target || [])
+    const failures = [nodes.slice(0, 2), ...targets.flatMap(target => [[target], [target, nodes.at(-1)!]])]
+    return [atRest, ...failures.flatMap(lose => ask(snapshot, { cluster, lose }) ?? [])]
+  })
+}
+
+const readBanner = ({ headline, sentences }: Banner): string =>
+  [headline, ...sentences.map(phrases => phrases.map(({ text }) => text).join(''))].join('\n')
+
+function expectStatus({ banner, status, lose, scorecard }: WhatIfAnswer, label: string): void {
+  if (lose.length > 0 || status !== 'OK') {
+    expect(banner.status, label).toBe(status)
+    return
+  }
+
+  const worst = (['FAIL', 'UNKNOWN', 'WARN'] as const).find(sign => scorecard!.rows.some(row => row.status === sign))
+  expect(banner.status, label).toBe(worst === 'FAIL' ? 'AT RISK' : (worst ?? 'OK'))
+}
+
+function expectEveryPart(answer: WhatIfAnswer, label: string): void {
+  const { banner, remarks, decidingAssumptions, conditions, reason, doubt, caveat } = answer
+  const text = readBanner(banner)
+
+  // The banner names the level that the terminal refers to, and has a shorter phrase for the superuser.
+  const assumed = banner.sentences.flat().filter(({ style }) => style === 'assumed')
+  for (const { kind, text: own } of decidingAssumptions) {
+    const phrase = kind === 'level' || kind === 'ordinary-role' ? { subject: kind } : { subject: kind, text: own }
+    expect(assumed, label).toContainEqual(expect.objectContaining(phrase))
+  }
+
+  for (const condition of conditions)
+    if (condition.kind !== 'switch' || !text.includes(condition.text))
+      expect(text, label).toMatch(condition.kind === 'switch' ? /clients.* switch/ : condition.text)
+  for (const part of [reason, caveat?.says]) if (part) expect(text, label).toContain(part)
+
+  // The help of a doubt is the first next step.
+  const help = remarks[0]?.kind === 'question' && remarks[0].note
+  if (doubt) expect(text, label).toContain(help && doubt.endsWith(help) ? doubt.slice(0, -help.length - 1) : doubt)
+}
+
+function expectOtherFailures({ banner, keyspaces, services, lose }: WhatIfAnswer, label: string): void {
+  const text = readBanner(banner)
+  const failing = keyspaces
+    .filter(({ result, failsFor }) => result === 'fails' && !failsFor)
+    .flatMap(({ names }) => names)
+  if (failing.length > 1 && lose.length > 0 && !failing.every(name => text.includes(name)))
+    expect(text, label).toMatch(/\d (keyspaces|more)|Also failing/)
+  if (services.some(({ isClient }) => isClient)) expect(text, label).toContain('Affected service')
+}
+
+function expectWholeVerdicts(folders: readonly string[]): void {
+  const answers = folders.flatMap(folder => listAnswers(folder).map(answer => ({ folder, answer })))
+  expect(answers.length).toBeGreaterThan(0)
+
+  for (const { folder, answer } of answers) {
+    const label = `${answer.cluster} of ${folder} without ${answer.lose}`
+    expectStatus(answer, label)
+    expectEveryPart(answer, label)
+    expectOtherFailures(answer, label)
+    expect(readBanner(answer.banner), label).not.toMatch(/\((assumed|unknown|unnamed)\)|undefined|false/)
+    expect(answer.remarks[0]?.kind === 'question', label).toBe(answer.banner.status === 'UNKNOWN')
+  }
+}
+
+test.each(share(listFolders('samples')))('the banner has the whole verdict in %s', folder =>
+  expectWholeVerdicts([folder]),
+)
+
+// Many cases have no cluster, so they share a test.
+test('the banner has the whole verdict in the scenario cases', () =>
+  expectWholeVerdicts(share(listFolders('test/scenarios/cases')).map(folder => `${folder}/files`)))
