@@ -117,6 +117,8 @@ export function buildKeyspaceAnswers(
   const results = groupBy(page.assessment.results.filter(countsForVerdict), ({ keyspace }) => keyspace)
   const changes = groupBy(changed.filter(hasDefaultCommitLevel), ({ keyspace }) => keyspace)
   const system = new Set<string>(cluster.keyspaces.flatMap(({ name, isSystem }) => (isSystem ? name : [])))
+
+  // Keyspaces share an answer if they have the same outcomes, the same clients and the same changes from the base.
   const keyspaces = [...page.representatives].flatMap(([name, representative]) => {
     const own = results.get(name) ?? []
     const clients = listClientAnswers(cluster, own)
@@ -124,6 +126,7 @@ export function buildKeyspaceAnswers(
     const key = JSON.stringify([representative, system.has(name), name === assumedKeyspaceName, clients, onBase])
     return outcomes.has(representative) ? { name, representative, results: own, clients, onBase, key } : []
   })
+
   const deciding = selectWorstResults(page.assessment)[0]?.keyspace
   const answers = [...groupBy(keyspaces, ({ key }) => key).values()].map((group): KeyspaceAnswer => {
     const { name, representative, results: own, clients, onBase } = group[0]!
@@ -133,6 +136,7 @@ export function buildKeyspaceAnswers(
     const [failing] = sortBySite(own.filter(({ result }) => result === 'fails'))
     const failsFor = failing && ([undefined, 'failover', 'own-site'] as const)[rankBySite(failing)]
     const label = names.length > 2 ? `${name} and ${names.length - 1} more` : names.join(', ')
+
     return {
       label: name === assumedKeyspaceName ? 'Assumed keyspace' : label,
       names,
@@ -148,6 +152,8 @@ export function buildKeyspaceAnswers(
       clients,
     }
   })
+
+  // The keyspace that decides the verdict comes first, and system keyspaces come last.
   const rank = ({ names, isSystem, result }: KeyspaceAnswer) =>
     deciding !== undefined && names.includes(deciding) ? 0 : 1 + 2 * Number(isSystem) + Number(result === undefined)
   return answers.sort((a, b) => rank(a) - rank(b))
@@ -171,6 +177,8 @@ function buildRows(context: RowContext, outcomes: readonly ComparedOutcome[]): r
   const common = listCommonLevels(page.subject.scenario.cluster.datacenters.length)
   const summarizeCell = createCellSummarizer(context)
   const byLevel = groupBy(outcomes, ({ level }) => level)
+
+  // Operations that have the same cells at a level share a row.
   const rows = consistencyLevelOrder.flatMap(level => {
     const byOperation = [...groupBy(byLevel.get(level) ?? [], ({ operation }) => operation)].map(
       ([operation, group]) => ({ operation, cells: group.map(summarizeCell) }),
@@ -182,6 +190,7 @@ function buildRows(context: RowContext, outcomes: readonly ComparedOutcome[]): r
         )
         .join('\n'),
     )
+
     return [...variants.values()].map((variant): LevelRow => {
       const operations = variant.map(({ operation }) => operation)
       const sent = results.filter(request => request.level === level && operations.includes(request.operation))
@@ -192,6 +201,8 @@ function buildRows(context: RowContext, outcomes: readonly ComparedOutcome[]): r
       return { label, level, use: sent.length > 0 ? usedKind : unusedKind, operation, cells: cells.map(buildCell) }
     })
   })
+
+  // Rows with the worst result of an expected request come first.
   const worst = pickWorstResult(sortBySite(results))
   const isSiteLost = results.some(losesOnlyOwnSite)
   const rank = ({ use, cells, level }: LevelRow): number => {
@@ -219,6 +230,7 @@ function createCellSummarizer({ page, results, onBase }: RowContext): (outcome: 
   const resultsByLevel = groupBy(results, ({ level }) => level)
   const judge = createCellJudge(page, results)
   const moved = results.filter(({ client, outcome }) => outcome.clientDatacenter !== client)
+
   // Clients that fail over at their own level are asked what they would do at this one.
   const assessFailover = ({ operation, level, clientDatacenter }: ComparedOutcome) => {
     const requests = moved
@@ -232,6 +244,7 @@ function createCellSummarizer({ page, results, onBase }: RowContext): (outcome: 
     const assessed = assessRequests(page.subject, { basis: page.subject.scenario, failure: page.failure }, requests)
     return pickWorstResult(assessed.filter(({ outcome }) => outcome.clientDatacenter !== clientDatacenter))
   }
+
   return outcome => {
     const { operation, level, clientDatacenter: client } = outcome
     const sent = resultsByLevel.get(level)?.filter(other => other.operation === operation && other.client === client)

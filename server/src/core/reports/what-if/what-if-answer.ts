@@ -163,15 +163,18 @@ function describeFailure(
   const { cluster, result, timeline, numbers, links, headline, reason, doubt, conditions, decidingAssumptions } =
     failure
   const { scenario } = page.subject
+
   const notices = page.lines.filter(({ status, isSnapshotSource }) => status === 'NOTE' && !isSnapshotSource)
   const ownSite = describeOwnSiteClients(page.assessment)?.says
   const statements = listShownStatements(page.assessment)
   const { cutLinks } = getPartitionState(getClusterAnalysisInput(scenario.cluster).simulated, page.failure)
+
   const { failing, lines: others } = splitProblems(page)
   const caveat = failing.length > 0 || doubt ? undefined : others.find(({ status }) => status !== 'NOTE')
   const lines = others.filter(line => line !== caveat)
   const missing = askForFacts([page.missing])
   const services = listServiceAnswers(page, failing, statements)
+
   return {
     cluster,
     lose: page.targets,
@@ -265,6 +268,7 @@ export function buildMeshAnswer(
   const worst = says.find(({ status }) => status !== 'NOTE')
   const result = verdictByStatus[worst?.status ?? 'UNKNOWN']
   const lines = says.filter(line => line !== worst)
+
   return {
     cluster: mesh.name,
     lose,
