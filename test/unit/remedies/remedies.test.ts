@@ -1,46 +1,17 @@
-/** Remedies as the command line and the editor show them. */
+/** The search for remedies, the choice among them, and how the command line shows them. */
 
 import { describe, expect, test } from 'vitest'
-import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
-import { getRemedyActions } from '../../../server/src/core/editor/remedy-actions.ts'
-import { askWhatIf } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
-import type { WhatIfQuestion } from '../../../server/src/core/reports/what-if/what-if-question.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
-import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
-import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { type ClusterSpec, findReported, threeRacks, writeCluster } from './cluster-spec.ts'
-
-const use = (level: string, ...clients: readonly string[]) => ({ read: level, write: level, clients })
-const rfTwo: ClusterSpec = { nodes: { east: threeRacks }, replication: { east: 2 }, workload: use('QUORUM', 'east') }
-const twoSites = { nodes: { east: threeRacks, west: threeRacks }, replication: { east: 3, west: 3 } }
-const twoRacks: ClusterSpec = {
-  nodes: { east: ['r1', 'r2', 'r1', 'r2'] },
-  replication: { east: 3 },
-  workload: use('LOCAL_QUORUM', 'east'),
-}
-const oneNode = 'failure/lost-with-one-node'
+import { listActions, oneNode, rfTwo, twoRacks, twoSites, use } from './remedy-fixtures.ts'
 
 const find = (spec: ClusterSpec, rule: string) => findReported(writeCluster(spec), rule)
 const listChanges = async (spec: ClusterSpec, rule: string) =>
   (await find(spec, rule)).remedies!.map(({ change }) => change)
 const run = async (command: string, spec: ClusterSpec) =>
   (await runCommand(command.split(' '), writeCluster(spec), { columns: 200 })).output.replace(/\s+/g, ' ')
-
-function load(files: Iterable<readonly [string, string]>): Snapshot {
-  const workspace = createWorkspace()
-  workspace.apply({ set: [...files].map(([path, text]) => ({ path, text })) })
-  return workspace.snapshot()
-}
-
-function listActions(files: Iterable<readonly [string, string]>, rule: string) {
-  const snapshot = load(files)
-  return getRemedyActions(
-    snapshot,
-    snapshot.findings.filter(finding => finding.rule === rule),
-  )
-}
 
 describe('the search', () => {
   test('a higher RF comes first with its plan, and no level falls to one replica', async () => {
@@ -388,55 +359,5 @@ describe('the command line', () => {
     const positions = order.map(text => (text === 'back to ONE' ? output.lastIndexOf(text) : output.indexOf(text)))
     expect(positions).not.toContain(-1)
     expect(positions).toEqual(positions.toSorted((a, b) => a - b))
-  })
-})
-
-describe('the editor', () => {
-  test('a new rack opens its plan with the number of nodes and their racks', () => {
-    expect(listActions(writeCluster(twoRacks), 'failure/lost-with-one-rack')[0]).toMatchObject({
-      title: 'Plan: Add a rack of 2 nodes to east…',
-      plan: { cluster: 'prod', link: { procedure: 'add-node' }, answers: { dc: 'east', count: '2', 'rack 2': 'r3' } },
-    })
-  })
-
-  test('a help that names a plan opens it', () => {
-    expect(listActions(writeCluster(twoSites), 'security/internode-plaintext')).toMatchObject([
-      { plan: { link: { procedure: 'internode-encryption' }, answers: { to: 'all' } } },
-    ])
-  })
-
-  test('a level is changed in the file of the client', () => {
-    const client = (level: string) =>
-      `spring:\n  cassandra:\n    contact-points: 10.0.0.1,10.0.0.2\n    local-datacenter: east\n    keyspace-name: shop\n    request:\n      consistency: ${level}\n`
-    const files = writeCluster({ ...rfTwo, replication: { east: 3 }, workload: undefined })
-    const [action] = listActions(files.set('app/application.yml', client('all')), oneNode)
-    const edits = action && 'edits' in action ? action.edits : []
-    expect(applyEdits(edits[0]!.span.file, edits)).toBe(client('QUORUM'))
-  })
-
-  test('a failover is added to a workload in flow style', () => {
-    const config = (rest: string) =>
-      `workloads: [{ keyspace: shop, clients: [east]${rest} }]\nassertions: [shop survives any 1 datacenter]\n`
-    const [action] = listActions(writeCluster(twoSites).set('foretell.yaml', config('')), 'assertions/failed')
-    const edits = action && 'edits' in action ? action.edits : []
-    expect(applyEdits(edits[0]!.span.file, edits)).toBe(config(', failover: [west]'))
-  })
-
-  test.each([
-    [rfTwo, 'node:east-1'],
-    [twoRacks, 'rack:east/r1'],
-  ])('trying a remedy changes the simulation, and not the workspace (%#)', (spec, target) => {
-    const snapshot = load(writeCluster(spec))
-    const lose = [target]
-    const simulate = (trial?: WhatIfQuestion['trial']) =>
-      runToCompletion(askWhatIf(snapshot, { lose, cluster: 'prod', trial }))
-    const { remedies = [] } = simulate().answer!
-    expect(remedies).not.toEqual([])
-    for (const { title } of remedies)
-      expect(simulate({ title, lose })).toMatchObject({ isTrial: true, answer: { result: 'ok' } })
-    expect(simulate({ title: remedies[0]!.title, lose }).answer!.trialPlan).toMatchObject({ answers: { dc: 'east' } })
-    expect(simulate({ title: 'No longer offered', lose })).toMatchObject({
-      answer: { result: 'fails' },
-    })
   })
 })

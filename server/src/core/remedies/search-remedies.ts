@@ -98,7 +98,9 @@ function search(goal: Goal): SearchResult {
   return { remedies: offered.slice(0, maxRemedies).map(({ remedy }) => remedy), rejection }
 }
 
-/** Checks whether `change` adds replicas only to datacenters that are smaller than one to which `other` just fails over. */
+/**
+ * Checks whether `change` adds replicas only to datacenters that are smaller than one to which `other` just fails over.
+ */
 function isCopyBesideFailover(goal: Goal, change: RemedyChange, other: RemedyChange): boolean {
   const { keyspace } = goal
   const copies = listFactorChanges(keyspace, change.replication).filter(factor => !isLowering(factor))
