@@ -48,6 +48,9 @@ function describeOtherCause(
 ): string | undefined {
   const request = results[0]!
   const { source, unmet, hasNoCoordinator, client, outcome } = request
+
+  // The phrase names what the user can change. If a login fails because one node is down, for example, the cause is the
+  // replication of system_auth and not that node.
   if (unit.kind === 'gateway' || unit.kind === 'tunnel') return `${describeFailureUnit(unit)}, which has no backup`
   if (request.operation === 'truncate') return nameTruncation(request)
   if (outcome.changingNodes) return `the pending replicas while ${describeTopologyChanges(outcome.changingNodes)}`
@@ -55,6 +58,8 @@ function describeOtherCause(
     return 'logging in as `cassandra`, whose role is read at QUORUM'
   if (source === 'login' || unmet?.dependency.kind === 'role') return 'the replication of system_auth'
   if (unmet) return `the materialized views of ${nameKeyspaces(results)}`
+
+  // In the remaining case, the clients have no node left to send their requests to.
   if (!hasNoCoordinator) return undefined
   if (unit.kind === 'datacenter') return describeStrandedClients(scenario, unit, request)
 
