@@ -9,8 +9,7 @@ import { msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import { type Cluster, isSketch, type Keyspace } from '../../model/cluster/cluster.ts'
-import { completeCluster } from '../../model/cluster/complete-cluster.ts'
-import { getRunningCluster } from '../../model/observed/running-cluster.ts'
+import { canSimulate } from '../../model/cluster/complete-cluster.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
 import { nameSavedFile } from '../../simulation/scenario/saved-state.ts'
 import { buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
@@ -83,7 +82,7 @@ export interface TriedFactors {
 /** Compares the replication in a trial with that in the files, so that its verdict is not taken for the real one. */
 export function describeTriedFactors(original: Cluster, { cluster, substitute }: Scenario): TriedFactors {
   // Files with neither nodes nor an RF have no scenario to compare with.
-  if (completeCluster(getRunningCluster(original)).nodes.length === 0) return { assumptions: [], sentences: [] }
+  if (!canSimulate(original)) return { assumptions: [], sentences: [] }
 
   const real = buildScenario(original)
   const before = new Map(real.cluster.keyspaces.map(keyspace => [keyspace.name, keyspace]))

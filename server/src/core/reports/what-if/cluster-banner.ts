@@ -50,6 +50,8 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
   const namesNodes =
     assumptions.some(({ kind }) => kind === 'nodes') || !!result.question?.some(({ subject }) => subject === 'nodes')
 
+  // The panel folds what does not fit, so what could change the result comes first. A reason follows the words that it
+  // explains, which are the headline's unless the result has an extent.
   const sentences: readonly Sentence[] = [
     ...(forecast?.details ?? result.details ?? []),
     !result.extent && answer.reason,
