@@ -72,6 +72,7 @@ const fixedTexts = {
 
 function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
   if ('nodes' in doubt) return describeNodeDoubt[doubt.reason](doubt.nodes)
+
   switch (doubt.reason) {
     case 'broken-route':
       return {
