@@ -51,6 +51,7 @@ self.onmessage = ({ data: request }) => {
     self.postMessage({ sample: request.sample, check, explanation: explainPaste(request.files, snapshot) })
     if (request.lose) question = { cluster: '', lose: request.lose }
     if (request.lose) maps = []
+    smallest = undefined
     postAnswer(snapshot)
     return
   }
