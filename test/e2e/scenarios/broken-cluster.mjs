@@ -7,6 +7,11 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
   const { page, runCommand, openFile, quickInput, typeInPalette, word, clickWord } = editor
   const markers = page.locator('.markers-panel-container')
   const problem = text => markers.locator('.monaco-list-row', { hasText: text }).first()
+  const button = name => whatIf.getByRole('button', { name, exact: true })
+  const reset = async () => {
+    await button('Reset').click()
+    await whatIf.locator('.verdict.warn', { hasText: 'leaves sessions no node to spare' }).waitFor()
+  }
 
   await step('the extension starts on the folder', async () => {
     await page.locator('.statusbar-item[id^="foretell."]', { hasText: '6 nodes in 2 datacenters' }).waitFor()
@@ -76,7 +81,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await picture('hover')
     await page.keyboard.press('Escape')
     await page.locator('.codelens-decoration a', { hasText: 'QUORUM' }).first().click()
-    await whatIf.locator('.sentence').waitFor()
+    await whatIf.locator('.verdict:not(.pending)').waitFor()
     await runCommand('View: Close Editors in Other Groups')
   })
 
@@ -93,57 +98,62 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
   await step('Simulate Failure… opens the map, where a rack is lost', async () => {
     await runCommand('Foretell: Simulate Failure…')
     await page.locator('.tab.active', { hasText: 'What if…' }).waitFor()
-    await whatIf.locator('.scorecard').waitFor()
+    await whatIf.locator('.verdict:not(.pending)').waitFor()
     await whatIf.getByRole('button', { name: /^rack rack2 of frankfurt/ }).click()
-    await whatIf.locator('.sentence.fail', { hasText: /keyspace shop fails? in frankfurt/ }).waitFor()
+    await whatIf.locator('.verdict.fail', { hasText: 'With rack2 down, shop fails in frankfurt' }).waitFor()
     await runCommand('View: Toggle Panel Visibility')
     await runCommand('View: Toggle Primary Side Bar Visibility')
-    await whatIf.locator('td.fail[aria-selected="true"][data-id="LOCAL_QUORUM from frankfurt"]').waitFor()
-    await whatIf.locator('.why', { hasText: /needs \d live replica/ }).waitFor()
+    await whatIf.locator('.keyspace', { hasText: 'shop' }).click()
+    await whatIf.locator('[data-site="frankfurt"] .quorum.fail', { hasText: '1 replica up, 2 needed' }).waitFor()
+    await whatIf.getByRole('tab', { name: 'Levels' }).click()
+    await whatIf.getByRole('button', { name: /^LOCAL_QUORUM from frankfurt: unavailable/, pressed: true }).waitFor()
+    await whatIf.locator('.because', { hasText: /needs \d live replica/ }).waitFor()
     await picture('simulate')
   })
 
   await step('the map by mouse: a press brings a node back and loses another, and the answer follows', async () => {
-    await whatIf.getByRole('button', { name: 'Reset failures' }).click()
-    await whatIf.locator('.scorecard').waitFor()
+    await reset()
     await whatIf.getByRole('button', { name: /^node ams1/ }).click()
-    await whatIf.locator('.sentence', { hasText: 'With node ams1' }).waitFor()
+    await whatIf.locator('.verdict.fail', { hasText: 'With ams1 down' }).waitFor()
     await picture('what-if')
   })
 
   await step('the map by keyboard: one tab stop, arrows move, space loses', async () => {
     await whatIf.getByRole('button', { name: /^node ams1/ }).focus()
-    await page.keyboard.press('ArrowRight')
-    await whatIf.locator('button:focus', { hasText: 'ams2' }).waitFor()
+    await page.keyboard.press('ArrowDown')
+    await whatIf.locator('.node[data-host="ams2"]:focus').waitFor()
     await page.keyboard.press('Space')
-    await whatIf.locator('.sentence', { hasText: 'With nodes ams1 and ams2 down' }).waitFor()
+    await whatIf.locator('.verdict.fail', { hasText: 'With ams1 and ams2 down' }).waitFor()
     // The answer is drawn anew, yet the keyboard stays where it was.
-    await whatIf.locator('button[aria-pressed="true"]:focus', { hasText: 'ams2' }).waitFor()
-    await whatIf.locator('td[data-id="QUORUM from amsterdam"]').focus()
-    await page.keyboard.press('ArrowRight')
-    await whatIf.locator('td[data-id="QUORUM from frankfurt"][aria-selected="true"]:focus').waitFor()
+    await whatIf.locator('.node[data-host="ams2"][aria-pressed="true"]:focus').waitFor()
+    await whatIf.getByRole('button', { name: /^QUORUM from amsterdam/ }).focus()
+    await page.keyboard.press('ArrowDown')
+    await page.keyboard.press('Space')
+    await whatIf.locator('[aria-label^="QUORUM from frankfurt"][aria-pressed="true"]:focus').waitFor()
   })
 
   await step('another replication can be tried, and one click ends the trial', async () => {
     for (const site of ['amsterdam', 'frankfurt']) {
-      await whatIf.getByLabel(`RF in ${site}`).fill('2')
+      await whatIf.getByRole('textbox', { name: `RF in ${site}` }).fill('2')
       await page.keyboard.press('Enter')
+      await whatIf.getByRole('textbox', { name: `RF in ${site}, trial` }).waitFor()
     }
-    await whatIf.locator('.tab', { hasText: 'RF amsterdam: 2, frankfurt: 2' }).waitFor()
+    await whatIf.locator('.keyspace[data-tip="shop: RF amsterdam: 2, frankfurt: 2"]').waitFor()
+    await whatIf.locator('.verdict .trial').waitFor()
     await picture('replication')
-    await whatIf.getByRole('button', { name: 'Stop trying' }).click()
+    await button('End trial').click()
+    await whatIf.locator('.keyspace[data-tip="shop: RF amsterdam: 3, frankfurt: 3"]').waitFor()
     await whatIf.locator('.trial').waitFor({ state: 'detached' })
-    await whatIf.locator('.sentence', { hasText: 'With nodes ams1 and ams2 down' }).waitFor()
+    await whatIf.locator('.verdict.fail', { hasText: 'With ams1 and ams2 down' }).waitFor()
   })
 
   await step('the smallest failure that breaks a request is shown, and the next one', async () => {
-    await whatIf.getByRole('button', { name: 'Reset failures' }).click()
-    await whatIf.locator('.scorecard').waitFor()
-    await whatIf.locator('td[data-id="LOCAL_QUORUM from amsterdam"]').click()
-    await whatIf.getByRole('button', { name: 'Show the smallest failure that breaks it' }).click()
-    await whatIf.locator('.break', { hasText: '1 of' }).waitFor()
-    await whatIf.getByRole('button', { name: 'Next' }).click()
-    await whatIf.locator('.break', { hasText: '2 of' }).waitFor()
+    await reset()
+    await whatIf.getByRole('button', { name: /^LOCAL_QUORUM from amsterdam/ }).click()
+    await button('Smallest failure that breaks it').click()
+    await whatIf.locator('.smallest', { hasText: '1 of' }).waitFor()
+    await button('Next').click()
+    await whatIf.locator('.smallest', { hasText: '2 of' }).waitFor()
     await picture('break-it')
     await runCommand('View: Toggle Primary Side Bar Visibility')
   })

@@ -49,7 +49,10 @@ export async function comparison({ editor, step, picture, whatIf, status }) {
   await step('the panel shows before and after, until the comparison is cleared', async () => {
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^node db4/ }).click()
-    await whatIf.locator('td[data-id="LOCAL_QUORUM from frankfurt"] .on-base').first().waitFor()
+    await whatIf.getByRole('tab', { name: 'Levels' }).click()
+    await whatIf.locator('.verdict.fail', { hasText: 'With db4 down' }).waitFor()
+    await whatIf.locator('[aria-label^="LOCAL_QUORUM from frankfurt: ok before"] .on-base').first().waitFor()
+    await whatIf.locator('.compared').waitFor()
     await picture('before-and-after')
     await runCommand('Foretell: Stop Comparing')
     await whatIf.locator('.compared').waitFor({ state: 'detached' })

@@ -29,6 +29,9 @@ export async function run({ editor, step, picture, status, whatIf }: Stage): Pro
   await step('the panel gives no all-clear without the roles', async () => {
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^node db1/ }).click()
+    await whatIf.locator('.verdict.unknown', { hasText: 'With db1 down, requests to billing may fail' }).waitFor()
+    await whatIf.locator('.step', { hasText: 'The replication of system_auth is unknown' }).waitFor()
+    await whatIf.getByRole('tab', { name: 'Levels' }).click()
     await whatIf.getByText('ok if logins work').first().waitFor()
     await picture('panel')
   })

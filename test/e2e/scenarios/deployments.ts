@@ -52,16 +52,16 @@ async function checkKeyboardSimulation({ editor, step, whatIf, picture }: Stage,
     await page.keyboard.type('Foretell: Simulate Failure')
     await quickInput.locator('.monaco-list-row.focused', { hasText: 'Foretell: Simulate Failure…' }).waitFor()
     await page.keyboard.press('Enter')
-    await whatIf.locator('.scorecard').waitFor()
+    await whatIf.locator('.verdict:not(.pending)').waitFor()
     const pressUntil = async (key: string, selector: string) => {
       for (let count = 0; count < 20 && (await whatIf.locator(selector).count()) === 0; count++)
         await page.keyboard.press(key)
     }
-    await pressUntil('Tab', '.thing:focus')
-    await pressUntil('ArrowDown', '.node:focus')
-    await pressUntil('ArrowRight', `[data-node="${node}"]:focus`)
+    await pressUntil('Tab', '.map :focus')
+    await pressUntil('ArrowDown', `.rack:has([data-host="${node}"]) :focus`)
+    await pressUntil('ArrowRight', `[data-host="${node}"]:focus`)
     await page.keyboard.press('Space')
-    await whatIf.locator('.sentence', { hasText: `With node ${node}` }).waitFor()
+    await whatIf.locator('.verdict', { hasText: `With ${node} down` }).waitFor()
     await picture('keyboard')
   })
 }
@@ -85,7 +85,7 @@ export async function composeWorkspace(stage: Stage): Promise<void> {
   })
   await step('the lens of a service simulates its outage', async () => {
     await findLens(stage, 'Simulate outage of node lon1').click()
-    await whatIf.locator('.sentence', { hasText: 'With node lon1' }).waitFor()
+    await whatIf.locator('.verdict.ok', { hasText: 'With lon1 down' }).waitFor()
     await editor.runCommand('View: Close All Editors')
   })
   await checkKeyboardSimulation(stage, 'lon2')

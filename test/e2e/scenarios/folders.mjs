@@ -6,12 +6,20 @@ export async function twoFolders({ editor, step, whatIf, picture }) {
   await step('two folders: both clusters are there, each by itself', async () => {
     await page.locator('.statusbar-item[id^="foretell."]', { hasText: '12 nodes' }).waitFor()
     await editor.showMap()
-    const clusters = whatIf.getByRole('combobox', { name: 'Cluster' })
-    await clusters.waitFor()
-    const names = await clusters.locator('option').allTextContents()
+    await whatIf.locator('.verdict:not(.pending)').waitFor()
+    await whatIf.locator('.menu.cluster > button').click()
+    const clusters = whatIf.getByRole('dialog', { name: 'Clusters' }).getByRole('button')
+    await clusters.first().waitFor()
+    const names = await clusters.allTextContents()
     if (names.length !== 2) throw new Error(`clusters: ${names}`)
-    await clusters.selectOption(names[1])
-    await whatIf.locator('.scorecard').waitFor()
+
+    // Both have six nodes, so the panel may open on either.
+    const wasInStore = await whatIf.locator('[data-site="us-west"]').isVisible()
+    await clusters.filter({ hasNotText: 'shown' }).click()
+    await whatIf
+      .locator(`[data-site="${wasInStore ? 'frankfurt' : 'us-west'}"] .quorum .dots`)
+      .first()
+      .waitFor()
     await picture('two-folders')
   })
 }

@@ -32,7 +32,8 @@ export async function nodetoolOutput({ editor, folder, step, picture, whatIf, st
     await picture('saved')
     await page.keyboard.press('Escape')
     await findLens(page, 'Show what fails').click()
-    await whatIf.locator('.node-source', { hasText: 'cluster.txt' }).waitFor()
+    await whatIf.locator('.verdict:not(.pending)', { hasText: '10.1.0.12 down' }).waitFor()
+    await whatIf.locator('.verdict', { hasText: 'Based on cluster.txt' }).waitFor()
     await runCommand('View: Close All Editors')
   })
   await step('the selection is analyzed and can be discarded, and no file is written', async () => {
@@ -63,6 +64,11 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(text)})`)
     await page.locator('.part.sidebar').getByRole('button', { name: 'Diagnose Error or nodetool Output' }).click()
   }
+  const enterFactor = async (rf: number) => {
+    await whatIf.getByRole('textbox', { name: 'RF in dc1' }).fill(String(rf))
+    await page.keyboard.press('Enter')
+    await whatIf.locator(`.verdict .trial[data-tip*="RF dc1: ${rf}"]`).waitFor()
+  }
   await step('an empty folder has the icon, and other text gets a message that says what to paste', async () => {
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await findIcon(page).click()
@@ -73,7 +79,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
   await step('a paste is a cluster in the panel, the tree and Problems', async () => {
     await analyzeClipboard(output)
     await whatIf.getByRole('button', { name: /^node 10\.1\.0\.3.*do not restart/ }).click()
-    await whatIf.locator('.sentence.fail').first().waitFor()
+    await whatIf.locator('.verdict.fail').waitFor()
     await status('3 nodes')
     await runCommand('Problems: Focus on Problems View')
     const problem = page.locator('.markers-panel-container .monaco-list-row', { hasText: '10.1.0.2 is down' })
@@ -105,9 +111,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
     await runCommand('View: Close All Editors')
     await editor.showMap()
-    await whatIf.getByRole('spinbutton', { name: 'RF in dc1' }).fill('2')
-    await page.keyboard.press('Enter')
-    await whatIf.getByText('replication you entered').first().waitFor({ state: 'attached' })
+    await enterFactor(2)
     await runCommand('View: Close All Editors')
     // The focus went away with the panel, and the clipboard needs it.
     await page
@@ -136,9 +140,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
     await runCommand('View: Close All Editors')
     await editor.showMap()
-    await whatIf.getByRole('spinbutton', { name: 'RF in dc1' }).fill('3')
-    await page.keyboard.press('Enter')
-    await whatIf.getByText('replication you entered').first().waitFor({ state: 'attached' })
+    await enterFactor(3)
     await runCommand('View: Close All Editors')
     await page
       .locator('.editor-group-container')
@@ -150,9 +152,13 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     await picture('both')
     await runCommand('View: Close All Editors')
     await editor.showMap()
-    await whatIf.getByRole('button', { name: 'Reset failures' }).click()
-    await whatIf.getByText('the error in the pasted text').first().waitFor()
-    assert.equal(await whatIf.locator('.sentence.ok').count(), 0)
+    await whatIf.locator('.verdict:not(.pending)').waitFor()
+    // The button is disabled if the failure has gone with the earlier paste.
+    const reset = whatIf.getByRole('button', { name: 'Reset', exact: true })
+    if (await reset.isEnabled()) await reset.click()
+    await whatIf.locator('.verdict.unknown', { hasText: 'The error in the pasted text' }).waitFor()
+    assert.equal(await whatIf.locator('.site .sign.ok, .keyspace .sign.ok').count(), 0)
+    await picture('unknown')
   })
 }
 
@@ -175,18 +181,21 @@ export async function clientFiles({ editor, step, picture, whatIf, status }: Sta
   await step('the lens of a HOCON file opens the map with its clients', async () => {
     await openFile('application.conf')
     await findLens(page, 'Simulate failure').click()
-    await whatIf.locator('.sentence').waitFor()
-    await whatIf.getByRole('button', { name: 'Reset failures' }).click()
-    await whatIf.locator('.scorecard').waitFor()
-    await whatIf.locator('.clients li', { hasText: 'Client orders' }).waitFor()
+    await whatIf.locator('.verdict.fail').waitFor()
+    await whatIf.getByRole('button', { name: 'Reset', exact: true }).click()
+    await whatIf.locator('.verdict.warn').waitFor()
+    await whatIf.locator('.keyspace', { hasText: 'orders' }).click()
+    await whatIf.getByRole('button', { name: /^clients in us-east/ }).hover()
+    await whatIf.getByRole('tooltip').getByText('Client orders').waitFor()
     await whatIf.getByRole('button', { name: /^datacenter us-east/ }).click()
-    await whatIf.locator('.sentence', { hasText: 'With datacenter us-east' }).waitFor()
-    // The map turns to the keyspace that now fails.
-    await whatIf.locator('.clients li.fail', { hasText: 'Client sessions' }).waitFor()
+    await whatIf.locator('.verdict.fail', { hasText: 'With us-east down, sessions fails' }).waitFor()
+    // The selected keyspace stays, and the card still names the client of the other one.
+    await whatIf.locator('.keyspace[aria-pressed="true"]', { hasText: 'orders' }).waitFor()
+    await whatIf.locator('[data-site="us-east"] .clients[data-tip^="Client sessions"] .sign.fail').waitFor()
     await picture('failover')
     await whatIf.getByRole('button', { name: /^datacenter us-west/ }).click()
-    await whatIf.locator('.sentence.fail', { hasText: 'us-east and us-west down' }).waitFor()
-    await whatIf.locator('.clients li.fail').first().waitFor()
+    await whatIf.locator('.verdict.fail', { hasText: 'With 2 datacenters down' }).waitFor()
+    await whatIf.locator('[data-site="us-west"] .clients .sign.fail').waitFor()
     await picture('failing')
     await runCommand('View: Close All Editors')
   })

@@ -14,6 +14,11 @@ export async function run({ editor, folder, step, picture, status, whatIf }: Sta
     await typeInPalette(text)
     await page.keyboard.press('Enter')
   }
+  const sketchNotice = whatIf.locator('.verdict', { hasText: 'This is a sketch' })
+  const runFromMenu = async (name: string) => {
+    await whatIf.getByRole('button', { name: 'More commands' }).click()
+    await whatIf.getByRole('button', { name }).click()
+  }
   await step('an empty folder offers a new cluster, and a mistake in its sites is explained', async () => {
     await findIcon(page).click()
     await page.getByRole('button', { name: 'New Cluster…' }).click()
@@ -26,12 +31,12 @@ export async function run({ editor, folder, step, picture, status, whatIf }: Sta
   })
   await step('a node fails in the sketch of a weak design, and in that of a better one', async () => {
     await whatIf.getByRole('button', { name: /^node db4/ }).click()
-    await whatIf.locator('.sentence.fail', { hasText: 'db4' }).waitFor()
+    await whatIf.locator('.verdict.fail', { hasText: 'db4' }).waitFor()
     await picture('sketch')
-    await whatIf.getByRole('button', { name: 'Change datacenters…' }).click()
+    await runFromMenu('Change datacenters…')
     await answer('its number of nodes', 'east:3,west:3')
     await whatIf.getByRole('button', { name: /^node db6/ }).click()
-    await whatIf.locator('.sentence.ok', { hasText: 'db6' }).waitFor()
+    await whatIf.locator('.verdict.ok', { hasText: 'db6' }).waitFor()
   })
   const expectDefault = async (prompt: string, text: string) => {
     await quickInput.getByText(prompt).waitFor()
@@ -43,11 +48,11 @@ export async function run({ editor, folder, step, picture, status, whatIf }: Sta
   }
   const waitForReadmeAndMap = async (lastNode: RegExp) => {
     await page.locator('.tab.active', { hasText: 'README.md' }).waitFor()
-    await whatIf.getByRole('button', { name: 'Write the files…' }).waitFor({ state: 'detached' })
+    await sketchNotice.waitFor({ state: 'detached' })
     await whatIf.getByRole('button', { name: lastNode }).waitFor()
   }
   await step('the wizard offers subnets and endpoints, and explains a mistake in them', async () => {
-    await whatIf.getByRole('button', { name: 'Write the files…' }).click()
+    await runFromMenu('Write the files…')
     await pick('WireGuard gateways')
     await pick('5.0')
     await expectDefault('subnet of each datacenter', 'east=10.1.0.0/24, west=10.2.0.0/24')
@@ -74,17 +79,17 @@ export async function run({ editor, folder, step, picture, status, whatIf }: Sta
   await step('a gateway of the written cluster fails', async () => {
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^gateway gw-west/ }).click()
-    await whatIf.locator('.sentence.ok', { hasText: 'gw-west' }).waitFor()
+    await whatIf.locator('.verdict.ok', { hasText: 'gw-west' }).waitFor()
     await picture('gateway')
   })
   await step('a second cluster gets the replication that was tried, and opens in a window of its own', async () => {
     await runCommand('Foretell: New Cluster…')
     await answer('its number of nodes', 'north:5')
-    await whatIf.getByRole('button', { name: 'Write the files…' }).waitFor()
-    await whatIf.getByLabel('RF in north').fill('5')
-    await whatIf.getByLabel('RF in north').press('Enter')
-    await whatIf.getByText('RF north: 5').first().waitFor()
-    await whatIf.getByRole('button', { name: 'Write the files…' }).click()
+    await sketchNotice.waitFor()
+    await whatIf.getByRole('textbox', { name: 'RF in north' }).fill('5')
+    await whatIf.getByRole('textbox', { name: 'RF in north' }).press('Enter')
+    await whatIf.locator('.verdict .trial[data-tip*="RF north: 5"]').waitFor()
+    await runFromMenu('Write the files…')
     await quickInput.getByText('RF north: 5').waitFor()
     await pick('No WireGuard')
     await pick('5.0')

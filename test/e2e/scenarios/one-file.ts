@@ -37,14 +37,14 @@ export async function withoutFolder({ editor, step, picture, status, whatIf, fol
     await status('Foretell')
     await page.locator('.squiggly-warning').first().waitFor()
     await page.locator('.codelens-decoration a', { hasText: 'Simulate failure…' }).click()
-    await whatIf.locator('.sentence.fail', { hasText: 'keyspace shop' }).waitFor()
+    await whatIf.locator('.verdict.fail', { hasText: 'shop fails' }).waitFor()
     await picture('untitled')
   })
   await step('a single schema has a map of its own', async () => {
     await openFile(join(folder, 'schema.cql'))
     await page.locator('.codelens-decoration a', { hasText: 'fails with one node down' }).waitFor()
     await runCommand('Foretell: Simulate Failure…')
-    await whatIf.locator('.tab', { hasText: 'carts' }).waitFor()
+    await whatIf.locator('.keyspace', { hasText: 'carts' }).waitFor()
   })
   await step('Enter starts a new line after a complete value', async () => {
     await openFile(join(folder, 'wg0.conf'))

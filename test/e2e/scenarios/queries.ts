@@ -60,6 +60,6 @@ export async function queries({ editor, step, picture, status, whatIf }: Stage):
     await hover.getByText('LOCAL_QUORUM needs a majority of the 3 replicas').waitFor()
     await picture('hover')
     await hover.getByText('Simulate failure…').click()
-    await whatIf.locator('.sentence', { hasText: 'With node east1 down' }).waitFor()
+    await whatIf.locator('.verdict.ok', { hasText: 'With east1 down' }).waitFor()
   })
 }

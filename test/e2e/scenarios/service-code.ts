@@ -94,10 +94,12 @@ export async function twoClients({ editor, step, picture, whatIf }: Stage): Prom
   })
   await step('each client has a row, and one remedy serves both', async () => {
     await page.locator('.codelens-decoration a', { hasText: 'node' }).first().click()
-    await whatIf.locator('.service').nth(1).waitFor()
-    assert.equal(await whatIf.locator('.service').count(), 2)
+    const failing = whatIf.locator('.step:has(> .sign.fail) .title > b')
+    await failing.nth(1).waitFor()
+    assert.deepEqual((await failing.allTextContents()).sort(), ['desk', 'reminders'])
+    assert.equal(await whatIf.locator('.step.remedy').count(), 1)
     await picture('rows')
     await whatIf.getByRole('button', { name: 'Try it' }).click()
-    await whatIf.locator('.sentence.ok').waitFor()
+    await whatIf.locator('.verdict.ok').waitFor()
   })
 }

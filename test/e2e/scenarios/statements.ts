@@ -50,6 +50,8 @@ export async function statements({ editor, step, picture, status, whatIf }: Stag
     await openFile('db.py')
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^link dc1 – dc2/ }).click()
+    await whatIf.locator('.verdict.fail', { hasText: 'lightweight transactions of shop fail' }).waitFor()
+    await whatIf.locator('.step.remedy', { hasText: 'LOCAL_SERIAL' }).getByRole('button', { name: 'Details' }).click()
     const line = whatIf.locator('.statements li')
     await line.getByText('transaction on coupons at SERIAL').waitFor()
     await picture('panel')

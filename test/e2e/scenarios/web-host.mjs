@@ -18,7 +18,7 @@ export async function webHost({ editor, step, picture, whatIf }) {
   await step('in the browser: the map is shown, and a datacenter is lost', async () => {
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^datacenter frankfurt/ }).click()
-    await whatIf.locator('.sentence', { hasText: 'With datacenter frankfurt' }).waitFor()
+    await whatIf.locator('.verdict', { hasText: 'With frankfurt down' }).waitFor()
     await picture('web-host')
   })
   await step('in the browser: the server is started again', async () => {
