@@ -244,9 +244,12 @@ onUnmounted(() => {
     <iframe ref="panel" title="What if" :src="withBase('/what-if.html')" @load="updatePanel(pageMessage)" />
     <section aria-label="Findings" aria-live="polite" tabindex="0" :data-sample="result?.sample">
       <template v-if="isPasting && result?.explanation">
-        <p v-for="line in result.explanation.replaceAll('\\', '').replaceAll('**', '').split('\n')" :key="line" class="explanation">
-          <component :is="index % 2 ? 'code' : 'span'" v-for="(part, index) in line.split('`')" :key="index">{{ part }}</component>
-        </p>
+        <template v-for="line in result.explanation.replaceAll('\\', '').replaceAll('**', '').split('\n')" :key="line">
+          <h2 v-if="line.startsWith('### ')">{{ line.slice(4) }}</h2>
+          <p v-else class="explanation">
+            <component :is="index % 2 ? 'code' : 'span'" v-for="(part, index) in line.split('`')" :key="index">{{ part }}</component>
+          </p>
+        </template>
       </template>
       <template v-else-if="isPasting && !result?.check.summary.nodes && !result?.check.findings.length">
         <h2 v-if="current?.text.trim()">This text lists no Cassandra nodes</h2>
