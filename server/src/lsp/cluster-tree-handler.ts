@@ -140,6 +140,7 @@ function buildClusterItem(
   const { sites } = buildClusterMap(running)
   const mapNodes = sites.flatMap(({ racks }) => racks.flatMap(rack => rack.nodes))
   const gatewayNodes = new Set(mapNodes.flatMap(({ name, isGateway }) => (isGateway ? name : [])))
+  // The tree shows the cluster as it was saved, so `allUp` is false.
   const context = { ...common, cluster, gatewayNodes, down: new Set(getSavedState(running, false)?.down) }
 
   const buildGatewayItems = (site: string) =>
@@ -164,9 +165,11 @@ function buildClusterItem(
       ...running.datacenters.map(datacenter =>
         buildDatacenterItem(datacenter, buildGatewayItems(datacenter.name), context),
       ),
+      // The site without a name has the gateways that belong to no datacenter.
       ...buildGatewayItems(''),
       ...running.nodesWithoutDatacenter.map(node => buildNodeItem(node, context)),
       ...listMissing(declared.nodes, nodes).map(node => {
+        // A simulation cannot fail a node that the running cluster does not have.
         const { loseId: _, ...item } = buildNodeItem(node, context)
         return { ...item, detail: `${notObserved} · ${item.detail}` }
       }),

@@ -39,7 +39,7 @@ export interface CheckedModel extends CheckResult {
   readonly harms: HarmContext
   /** The ids of the findings that are left out, because they depend on a merge conflict. */
   readonly conflictEffects: ReadonlySet<string>
-  /** The raw findings that involve more than one file or node. */
+  /** The raw findings that an incremental check carries over. Most involve more than one file or node. */
   readonly crossNodeFindings: readonly RawFinding[]
 }
 
@@ -74,15 +74,18 @@ export function* checkModel(
 
   const allFiles = model.renderedFiles.length === 0 ? files : [...files, ...model.renderedFiles]
   add([...listParserErrorFindings(files), ...listDeploymentErrorFindings(model.deployments)])
+  // A stand-in is a node made up for configuration files that no known node reads, so that node rules can check them.
   const standIns = listStandIns(model, files, getVersion, subjectCache)
   const subjects = createFileSubjects(model, allFiles, options, subjectCache)
   for (const subject of subjects.values()) if (add(runFileRules(subject))) yield 'checking files'
   for (const node of model.nodes) if (add(runNodeRules(node))) yield 'checking nodes'
   for (const node of model.templates) add([...runNodeRules(node), ...runNodeTemplateRules(node)])
 
+  // After an edit, an incremental check reruns only the rules above. It carries over the findings from here on.
   const localCount = rawFindings.length
   add(standIns.flatMap(runStandInRules))
   add(yield* checkClusters(model))
+  // An isolated check treats each file as if it were alone in an empty folder.
   if (!isolated) {
     for (const mesh of model.meshes) add(runMeshRules(mesh))
     // foretell.yaml may name the nodes and keyspaces that are missing because of a syntax error.
@@ -93,6 +96,7 @@ export function* checkModel(
   const names = createEntityResolver(model)
   const { configs, renderedFiles } = model
   const templates = [...model.templates, ...standIns.map(({ node }) => node)]
+  // A harm is what a fix would break if it were applied.
   const harms = createHarmContext({ ...model, templates, withTexts, joins }, names, rawFindings)
   const context = {
     harms,
@@ -108,6 +112,8 @@ export function* checkModel(
 
   const first = finalizeFindings(rawFindings, context)
   const conflictEffects = yield* findConflictEffects(first.findings, snapshot)
+  // An odd line is one on which a host differs from the others. It gets a finding only if `traceCauses` sees that its
+  // correction removes another finding, so those findings need a second pass.
   const finalize = (oddFindings?: readonly RawFinding[]): CheckResult => {
     const all = oddFindings ? finalizeFindings(rawFindings, context, oddFindings) : first
     return { ...all, findings: all.findings.filter(({ id }) => !conflictEffects.has(id)) }

@@ -119,6 +119,7 @@ function listDegradedRanges(
   const { topology, ring } = cluster
   if (!ring || dependsOnPaths(cluster)) return undefined
 
+  // A range can be too narrow to hold a key, as between tokens that are 100 apart. A scan still reads it.
   const ignoresNarrowRanges = cluster.ignoresNarrowRanges && operation !== 'scan'
   const query = {
     topology,
@@ -130,6 +131,7 @@ function listDegradedRanges(
   } as const
   const conditions = [
     ...listReplicaThresholds(requirements).map(threshold => buildCutCondition(query, threshold)),
+    // A logged batch also needs nodes for its batchlog, and TRUNCATE needs every node.
     buildNonReplicaCutCondition(query, requirements) ?? [],
   ].flat()
 

@@ -84,6 +84,9 @@ export function* computeResilienceRowsTask(
         const { operation, level, commitLevel, requirements, replication } = request
         yield `keyspace ${name}, ${level} in ${clientDatacenter}`
         const query = { cluster, paths, replication, clientDatacenter, requirements, operation }
+
+        // The replicas in a joining datacenter have no data yet. A read that they can answer alone is an empty read:
+        // it succeeds, but may return no rows.
         const smallestFatal = addEmptyReads(
           degraded,
           request,
@@ -130,6 +133,7 @@ function findRequestCutSets(
   query: PathCutSetQuery,
   cache: CutSetCache,
 ): ResilienceRow['smallestFatal'] {
+  // SimpleStrategy ignores datacenters, so only some keys have replicas in a joining one, and no result fits all keys.
   return hasScatteredEmptyReplicas(request) ? undeterminedResult : findAllCutSets(query, cache)
 }
 

@@ -11,8 +11,8 @@ import { filterUsedGroupRoutes, getDistinctRoutes, type NodeRouteTable } from '.
 export interface RouteEquivalenceClasses {
   readonly network: NetworkModel
   /**
-   * The class of each node. The nodes of a class share a datacenter and, if requested, a rack. A node that forwards
-   * traffic is alone in its class.
+   * The class of each node. The nodes of a class share a datacenter and, if requested, a rack. Either all of them
+   * accept clients, or none does. A node that forwards traffic is alone in its class.
    */
   readonly classByNode: Int32Array
   /** The nodes of each class: token owners first, then the others, each in ascending order. */
@@ -65,6 +65,7 @@ function computeRouteClasses(
 
   for (let node = 0; node < nodeCount; node++) {
     const { datacenter, rack, coordinates = true } = topology.nodes[node]!
+    // A node that accepts no clients cannot take the place of a coordinator, even if it has the same routes.
     const key = JSON.stringify([datacenter, coordinates, byRack ? rack : ''])
     const candidates = representatives.get(key) ?? []
     representatives.set(key, candidates)

@@ -78,6 +78,7 @@ export function allocateTokens(joining: readonly JoiningNode[], options: TokenAl
     strategies.set(key, strategy)
 
     const allocationRing = sortByToken(ring.filter(entry => strategy.inRing(entry.node)))
+    // The replication-aware allocator declines a ring with fewer nodes than replicas, or fewer tokens than `numTokens`.
     const proposed =
       strategy.replicas === 1
         ? allocateUnreplicatedTokens(allocationRing, options.numTokens, nextStart)

@@ -145,6 +145,9 @@ function readWorkload(object: KubernetesObject, configMaps: ConfigMaps): readonl
   const spec = findManifestField(template, 'spec') ?? template
   const { value: name, span } = object.name
   const containers = readKubernetesListField(spec, 'containers')
+
+  // Only a container that is alone has `localhost` to itself. An init container with a restart policy keeps running.
+  // Any value of `hostNetwork` gives `shared`. Clients treat `host` differently only in Compose, for published ports.
   const hasSidecar = readKubernetesListField(spec, 'initContainers').some(init =>
     findManifestField(init, 'restartPolicy'),
   )

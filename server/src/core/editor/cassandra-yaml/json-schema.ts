@@ -69,6 +69,7 @@ function buildClassSchema(series: VersionSeries, name: string, shape: ClassSchem
   const object: JsonSchema = {
     type: 'object',
     properties,
+    // Only a concrete class that is no map has a fixed list of keys to check against.
     additionalProperties: shape.map === true || shape.abstract === true,
   }
   const alternatives: JsonSchema[] = []

@@ -58,6 +58,7 @@ export function createLogDigest(): LogDigest {
     const group = groups.get(type.group) ?? { kept: new Map(), size: 0 }
     groups.set(type.group, group)
 
+    // A combined log has several origins, such as containers. The same message from two of them is no repetition.
     const key = `${starts} ${entry.origin} ${type.identity}`
     const count = entry.count + (remove(group, key)?.count ?? 0)
     group.kept.set(key, { entry: { ...entry, count }, position: position++ })

@@ -238,9 +238,9 @@ function shareBeyondSingleNodes(
     const others = clusters.filter(({ nodes }) => nodes.length > 1)
     const fitting = filterClustersByDatacenters(schema, withoutSchema)
 
-    // If the schema's datacenters fit neither the node nor a cluster without a schema, they may have typos. But a
-    // script that a command runs on the node stays the node's own mistake, even if an unrelated cluster has such
-    // datacenters.
+    // If the schema's datacenters fit neither the node nor a cluster without a schema, they may have typos. That is not
+    // assumed if a command runs the script on the node, and the datacenters are those of a cluster with its own schema.
+    // A fitting cluster without a schema gets the script in any case.
     const staysOwn = matched.get(onlyCluster!) === 'run' && filterClustersByDatacenters(schema, others).length > 0
     const larger = fitting.length > 0 || fitsNode || staysOwn ? fitting : findIntendedClusters(schema, others, schemas)
 

@@ -42,7 +42,10 @@ export function createTargetFinder(
   })
 
   const listTargets = ({ file }: ParsedCql): readonly Clusters[] => {
+    // `embedding` marks a statement from source code or notes. No command can name it, so it has no targets.
     if (!isRendered(file) || file.embedding) return getByPath().get(file.path) ?? []
+
+    // The rest is CQL that a deployment contains or implies, such as the argument of `cqlsh -e`.
     const origin = resolveOrigin(file.declaration)
     const command = listCommands(origin.file).findLast(({ start }) => start <= origin.start)
     // What an operator's resource implies is for its own cluster, whoever else has that name.

@@ -87,6 +87,7 @@ function joinMeshesWithCommonPeers(meshes: readonly Mesh[]): readonly (readonly 
     (isAlternative(mesh) ? [] : mesh.interfaces)
       .flatMap(({ peers }) => peers.filter(({ remote }) => !remote))
       .flatMap(peer => knownValue(peer.section.publicKey) ?? listRunTimeIdentities(peer))
+      // Meshes under different foretell.yaml files belong to different projects, and stay apart.
       .map(key => `${key} ${mesh.config.file?.path}`),
   )
   const meshesByKey = new Map<string, Mesh[]>()

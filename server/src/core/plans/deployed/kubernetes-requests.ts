@@ -133,6 +133,8 @@ export function adaptRequestToStatefulSet(
   const datacenter = findRequestedDatacenter(request, cluster)
   if (procedure !== 'add-node' || !datacenter) return ok(request)
 
+  // Each new pod gets the next number in the StatefulSet of its rack. This assumes that no StatefulSet spans racks.
+  // Racks are not filled in here: the procedure refuses a host without one.
   const hosts: NewHost[] = []
   for (const host of request.hosts) {
     const reference = datacenter.nodes.find(({ location }) => knownValue(location.rack) === host.rack)

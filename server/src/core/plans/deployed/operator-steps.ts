@@ -71,6 +71,7 @@ function findObstacle({ name, steps, start: { cluster } }: Plan): string | undef
   const platform = getPlatform(cluster)
   const actions = steps.flatMap(step => step.actions)
 
+  // Only clusters with an operator get here, so this is another operator, or one that manages only some nodes.
   if (platform !== 'k8ssandra' && platform !== 'cass-operator') {
     const changesNodes =
       steps.some(({ pendingEdits }) => pendingEdits.length > 0) ||
@@ -83,6 +84,7 @@ function findObstacle({ name, steps, start: { cluster } }: Plan): string | undef
     return changesNodes ? reason : undefined
   }
 
+  // This is the removal of a dead datacenter. `adaptRequestToOperator` has already refused that of a single node.
   if (actions.some(({ data }) => data?.kind === 'remove-node'))
     return joinSentences(
       `The nodes are managed by ${operator}, which can remove a datacenter only while its nodes are up.`,

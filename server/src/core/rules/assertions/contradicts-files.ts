@@ -95,6 +95,7 @@ function describeConflict(
   cluster: Cluster,
 ): Omit<Violation, 'span'> {
   const help = 'Correct what is wrong. Until then, the other files count'
+  // A conflict has only a name, which the cluster may lack. `missingEntity` needs no more, so it serves for all.
   const about = (kind: 'node' | 'datacenter' | 'keyspace', name: string) => ({
     entities: [missingEntity(cluster, kind, name)],
     help,

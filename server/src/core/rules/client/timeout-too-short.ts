@@ -135,6 +135,7 @@ function* checkTimeout({ cluster, client, profile, target, name }: ProfileSubjec
   const getMinMillis = (operation: 'write' | 'serialRead' | 'lwt') => {
     const request = { operation, level: consistency.value, serial: serialLevel, paxos, clientDatacenter } as const
     const result = computeRequestMinLatency(cluster, target.replication, request)
+    // Without a known minimum, as when a link has no round-trip time, 0 makes every timeout long enough.
     return result?.kind === 'floor' ? result.time.minMillis : 0
   }
   // At any other level, a read has the same minimum latency as a write.

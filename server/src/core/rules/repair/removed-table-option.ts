@@ -102,6 +102,7 @@ function buildFixes(
 ): readonly Fix[] {
   const { kind, option, property, span: errorSpan, keySpan } = error
   const key = suggestTableMapOption(error)
+  // A key that is itself a table option, such as `gc_grace_seconds` in `compaction`, is misplaced, not misspelled.
   if (key && keySpan && !acceptsTableOption(error.key!, series))
     return [{ title: `Replace with '${key}'`, safe: false, edits: [{ span: keySpan, newText: `'${key}'` }] }]
 
@@ -119,9 +120,11 @@ function buildFixes(
   const andLength = measureTrailingWord('and', precedingText)
   const withLength = measureTrailingWord('with', precedingText)
 
+  // One keyword must go with the property. A keyword that a comment separates from it is not found, and stays.
   if (andLength > 0) start -= andLength
   else if (followingAnd) end += followingAnd[0].length
   else if (withLength > 0 && properties.length === 1) {
+    // An ALTER statement is not valid without an option.
     if (!/^(?:create)/i.test(text.slice(span.start, span.end))) return []
     start -= withLength
   } else if (index < 0) return []

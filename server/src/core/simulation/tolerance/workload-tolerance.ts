@@ -168,6 +168,9 @@ function toFailurePoint(
   // A failover that does not work with all nodes up has its own findings.
   if (hasMoved && countShortage(cluster, request, clientDatacenter)) return undefined
   if (hasNoCoordinator && (kind !== 'node' || !isClusterComplete(cluster))) return undefined
+
+  // A batchlog shortage counts nodes, not replicas. A finding about a rack says how many replicas the rack holds,
+  // which only `countFailurePoints` knows.
   const { datacenter, needed, alive, batchlog } = findTightestReplicaRequirement(outcome.required)
   if (batchlog || kind === 'rack') return undefined
 
@@ -176,12 +179,15 @@ function toFailurePoint(
     datacenter: unit.kind === 'datacenter' ? unit.name : request.client,
     units: [formatUnitName(unit)],
     certainty: 'exact',
+    // A trial does not tell where the replicas are placed.
     failedReplicas: 0,
     placed: 0,
+    // An empty read reaches only replicas that have no data yet.
     short:
       freshness === 'empty'
         ? { datacenter: clientDatacenter, needed: 1, remaining: 0, joining: true }
         : { datacenter, needed, remaining: alive },
+    // `fraction` is the part of the ring that stays available.
     share: ring.fraction === null || ring.basis === 'bounds' ? undefined : 1 - ring.fraction,
     ...(hasNoCoordinator && { isOnlyCoordinator: true }),
   }
