@@ -43,13 +43,10 @@ function createSavedHost({ clusters, now: initial, answers }: SavedWhatIfPage, l
           .map(id => answers.find(other => other.cluster === cluster && other.lose.join() === id))
           .find(Boolean)
         const command = `foretell simulate${clicked === undefined ? '' : ` --lose ${clicked}`}`
-        now = answer
-          ? { ...now, cluster, lose: answer.lose, phase: 'ready', answer }
-          : {
-              ...now,
-              phase: 'failed',
-              problem: `This page has no result for that.${now.sketch ? '' : ` Run \`${command}\`.`}`,
-            }
+        const problem = `This page has no result for that.${now.sketch ? '' : ` Run \`${command}\`.`}`
+
+        // The verdict stays with the failure that is shown. A page with one answer could not get back to it.
+        now = answer ? { ...now, cluster, lose: answer.lose, answer, problem: undefined } : { ...now, problem }
       }
       listener({ clusters, now })
     },
