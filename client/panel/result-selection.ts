@@ -2,6 +2,7 @@
 
 import type { KeyspaceAnswer, LevelRow, ResultCell } from '../../server/src/core/reports/what-if/keyspace-answers.ts'
 import type { WhatIfAnswer } from '../../server/src/core/reports/what-if/what-if-answer.ts'
+import type { WhatIfState } from './messages.ts'
 
 /** What the user selected last. */
 export interface ResultChoice {
@@ -45,13 +46,17 @@ export function findSiteCell(keyspace: KeyspaceAnswer, site: string): ResultCell
   return expected.toSorted(compareCells)[0] ?? findCell(findDefaultRow(keyspace))
 }
 
-/** If the verdict is unknown for a reason that no keyspace shows, such as a broken route, nothing gets a tick. */
+/**
+ * Nothing gets a tick if the verdict is unknown for a reason that no keyspace shows, such as a broken route, or if the
+ * answer is left over from before a simulation that did not finish.
+ */
 export function followVerdict<S extends string>(
-  answer: WhatIfAnswer | undefined,
+  { answer, phase }: Pick<WhatIfState, 'answer' | 'phase'>,
   sign: S | undefined,
 ): S | 'UNKNOWN' | undefined {
   const isInDoubt = answer?.result === 'unknown' && answer.keyspaces.every(({ result }) => result !== 'unknown')
-  return isInDoubt && sign === 'OK' ? 'UNKNOWN' : sign
+  const isStale = phase === 'cancelled' || phase === 'failed'
+  return (isInDoubt || isStale) && sign === 'OK' ? 'UNKNOWN' : sign
 }
 
 /** The deciding level comes first. A keyspace without expected requests has none, and shows its quorum. */

@@ -177,7 +177,7 @@ function Pending(): JSX.Element {
     <>
       <Headline badge={pendingBadges[phase]} text={text} />
       <p class={joinClasses('conditions', phase === 'failed' && 'problem')}>
-        {phase === 'cancelled' && 'These are the previous results. '}
+        {answer && !isRunning && 'These are the previous results. '}
         {canTry && (
           <Button look="link" onClick={() => host.send({ kind: isRunning ? 'cancel' : 'ask' })}>
             {isRunning ? 'Cancel' : 'Run again'}

@@ -46,7 +46,7 @@ export function describeClients(view: PanelView, site: ClusterMapDatacenter): Si
   const signs = [...clients.map(({ status }) => status), isWeakest(view, site.name) ? ('AT RISK' as const) : undefined]
   const omitted = lines.length - maxListedClients
   return {
-    sign: followVerdict(answer, findWorstSign(signs)) ?? (lines.length > 0 ? 'NOTE' : undefined),
+    sign: followVerdict(view.state, findWorstSign(signs)) ?? (lines.length > 0 ? 'NOTE' : undefined),
     lines: omitted > 1 ? [...lines.slice(0, maxListedClients), `and ${omitted} more`] : lines,
   }
 }

@@ -7,6 +7,7 @@ import type { LevelRow, ResultCell } from '../../../server/src/core/reports/what
 import { changeKeyspace } from '../change-values.ts'
 import { Button, Prose } from '../parts/basics.tsx'
 import { Sign } from '../parts/icons.tsx'
+import { followVerdict } from '../result-selection.ts'
 import { useView } from '../view.ts'
 
 /** In pixels, for a level as a column. */
@@ -84,7 +85,7 @@ const baseLabels: { readonly [V in NonNullable<ResultCell['onBase']>]: string } 
 }
 
 function Cell({ row, client }: { readonly row: LevelRow; readonly client: string }): JSX.Element | null {
-  const { selected, select } = useView()
+  const { selected, select, state } = useView()
   const cell = row.cells.find(other => other.client === client)
   if (!cell) return null
   const { status, isExpected, text, onBase } = cell
@@ -97,7 +98,7 @@ function Cell({ row, client }: { readonly row: LevelRow; readonly client: string
       onClick={() => select({ choice: { keyspace: selected!.name, row: row.label, client } })}
     >
       {onBase && <span class="on-base">{baseLabels[onBase]} → </span>}
-      <Sign name={status === 'FAIL' && !isExpected ? 'UNUSED' : status} />
+      <Sign name={status === 'FAIL' && !isExpected ? 'UNUSED' : followVerdict(state, status)!} />
       {text}
     </button>
   )

@@ -98,7 +98,7 @@ function MenuEntry({ tab, choose, close }: MenuEntryProps): JSX.Element {
 }
 
 /** A system keyspace only gets a tab if it has a problem, and then at the end, where it moves no other. */
-function listTabs({ answer, selected, showsSystemKeyspaces }: PanelView): readonly KeyspaceTab[] {
+function listTabs({ state, answer, selected, showsSystemKeyspaces }: PanelView): readonly KeyspaceTab[] {
   const tabs = (answer?.keyspaces ?? []).flatMap(keyspace =>
     keyspace.names.map(name => ({
       name,
@@ -113,7 +113,7 @@ function listTabs({ answer, selected, showsSystemKeyspaces }: PanelView): readon
       ({ name, sign = 'OK', isSystem }) =>
         !isSystem || showsSystemKeyspaces || sign !== 'OK' || name === selected?.name,
     )
-    .map(tab => ({ ...tab, sign: followVerdict(answer, tab.sign) }))
+    .map(tab => ({ ...tab, sign: followVerdict(state, tab.sign) }))
     .sort((a, b) => Number(a.isSystem) - Number(b.isSystem) || compareNaturally(a.name, b.name))
 }
 
