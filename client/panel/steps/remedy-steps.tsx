@@ -10,7 +10,7 @@ import { Step } from './step.tsx'
 
 /** The steps are siblings with keys, so that the button of a remedy is the same element before and during its trial. */
 export function listRemedySteps(answer: WhatIfAnswer): readonly JSX.Element[] {
-  const { services, remedies = [], remedyLimits = [], statements = [], triedRemedy } = answer
+  const { services, remedies = [], remedyLimits = [], statements = [], triedRemedy, earlierRemedies = [] } = answer
   const offered = remedies.filter(({ id }) => id !== triedRemedy?.id)
   const unused = new Set<OfferedRemedy | number>([...offered, ...remedyLimits.keys()])
 
@@ -41,6 +41,10 @@ export function listRemedySteps(answer: WhatIfAnswer): readonly JSX.Element[] {
   const isCertain = otherLines.every(index => statements[index]!.result === 'fails')
   const verb = isCertain ? `fail${otherLines.length === 1 ? 's' : ''}` : 'may fail'
   return [
+    // They are still part of the trial, and so are their conditions. Undo only takes back the last one.
+    ...earlierRemedies.map(({ id, title, condition }) => (
+      <Step key={`earlier ${id}`} sign="remedy" title={title} note={condition} />
+    )),
     ...(triedRemedy ? [<RemedyStep key={triedRemedy.id} remedy={triedRemedy} others={[]} lines={[]} />] : []),
     ...ofServices,
     ...listAdvice(leftIds, [...remedyLimits.keys()], []),
