@@ -24,6 +24,8 @@ interface Memory {
   selection: Selection
   /** The failure stays when the cluster changes, also across a cluster that does not have it. */
   carried: readonly string[]
+  /** The failures that the page has sent since the last result. The host may still be working on any of them. */
+  asked: readonly string[]
   /** The host has opened another failure, and its answer has not been shown yet. */
   isNewSubject: boolean
 }
@@ -44,6 +46,7 @@ export function createSession(redraw: () => void): Session {
     question: { cluster: '', lose: [] },
     selection: { query: '', showsSystemKeyspaces: false },
     carried: [],
+    asked: [],
     isNewSubject: true,
   }
   const host = connectToHost(message => {
@@ -61,6 +64,7 @@ export function createSession(redraw: () => void): Session {
       // One edit of a field fires several events.
       if (JSON.stringify(next) === JSON.stringify(memory.question) && host.kind !== 'saved') return
       memory.question = next
+      memory.asked = [...memory.asked, String(next.lose)]
       host.send({ kind: 'lose', ...next })
     },
     select(change) {
@@ -90,7 +94,7 @@ function receive(memory: Memory, { clusters = memory.clusters, now }: MessageToW
 
   // A trial may rename the nodes that are down, and the search for the smallest failure selects some. Any other
   // failure that the page did not ask for comes from a lens or a command.
-  const isUnasked = [previous, memory.question].every(known => String(known?.lose) !== String(lose))
+  const isUnasked = ![String(previous?.lose), ...memory.asked].includes(String(lose))
   const isOpened =
     cluster !== previous?.cluster ||
     (keyspace !== undefined && keyspace !== previous.keyspace) ||
@@ -106,6 +110,7 @@ function receive(memory: Memory, { clusters = memory.clusters, now }: MessageToW
   Object.assign(memory, {
     clusters,
     state: now,
+    asked: phase === 'ready' && memory.asked.at(-1) === String(lose) ? [] : memory.asked,
     question: { cluster, lose, replication, values, trial, ring },
     selection: { ...memory.selection, choice, tab },
     isNewSubject: memory.isNewSubject || isOpened,
