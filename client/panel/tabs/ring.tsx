@@ -1,6 +1,7 @@
 /** The token rings of the selected keyspace, with the search for a key and the replicas of one range. */
 
 import type { JSX } from 'preact'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { DrawnRing, RingAnswer } from '../../../server/src/core/reports/what-if/ring-answer.ts'
 import { Button, Prose } from '../parts/basics.tsx'
 import { Icon } from '../parts/icons.tsx'
@@ -96,18 +97,35 @@ function KeyFields({ ring }: { readonly ring: RingAnswer }): JSX.Element | null 
       </label>
       {table.columns.map(({ name, type }, index) => (
         <label key={`${table.name} ${name}`} class="quiet">
-          {name}{' '}
-          <input
-            class="key"
-            placeholder={type}
-            spellcheck={false}
-            defaultValue={state.ring?.key?.[index] ?? ''}
-            onChange={({ currentTarget }) => setKey(index, currentTarget.value)}
-          />
+          {name} <KeyField type={type} value={state.ring?.key?.[index] ?? ''} set={value => setKey(index, value)} />
         </label>
       ))}
       <output class="quiet">{token === undefined ? keyResult : `Token ${token}`}</output>
     </>
+  )
+}
+
+interface KeyFieldProps {
+  readonly type: string
+  readonly value: string
+  set(value: string): void
+}
+
+/** A move to another range drops the key, which must not stay beside replicas that are not its own. */
+function KeyField({ type, value, set }: KeyFieldProps): JSX.Element {
+  const field = useRef<HTMLInputElement>(null)
+  useLayoutEffect(() => {
+    if (field.current !== document.activeElement) field.current!.value = value
+  }, [value])
+
+  return (
+    <input
+      ref={field}
+      class="key"
+      placeholder={type}
+      spellcheck={false}
+      onChange={({ currentTarget }) => set(currentTarget.value)}
+    />
   )
 }
 

@@ -16,10 +16,13 @@ import { LevelMenu } from './level-menu.tsx'
 const maxNodesWithoutSearch = 24
 
 export function Toolbar(): JSX.Element {
-  const { map, clusters, isNarrow, state } = useView()
+  const { map, clusters, isNarrow, state, query } = useView()
   const region = useArrowKeys()
   const showsName = !isNarrow || map.isMesh
   const name = nameCluster(map)
+
+  // A search from a larger cluster still dims the map, so its field stays until it is cleared.
+  const hasSearch = listMapNodes(map).length > maxNodesWithoutSearch || query !== ''
   return (
     <div class="toolbar" role="toolbar" aria-label="Cluster and keyspace" ref={region}>
       {showsName && clusters.length === 1 && map.title && <b class="cluster">{map.title}</b>}
@@ -30,7 +33,7 @@ export function Toolbar(): JSX.Element {
       )}
       <KeyspaceTabs />
       {state.savedOn && <span class="quiet saved-on">saved on {state.savedOn}</span>}
-      {listMapNodes(map).length > maxNodesWithoutSearch && <Search />}
+      {hasSearch && <Search />}
       <LevelMenu />
       <CommandMenu />
     </div>
