@@ -25,7 +25,7 @@ function formatDot({ className, children }: Element): string {
 }
 
 /** Returns a window with the given body, and the ways in which a user reads and operates it. */
-function createWindow(body: string, width: number) {
+function createWindow(body: string, width = 1024) {
   const window = new Window({ width })
   onTestFinished(() => window.happyDOM.close())
   window.document.body.innerHTML = body
@@ -55,8 +55,9 @@ function createWindow(body: string, width: number) {
       return settle()
     },
     /** Types into a field and presses Enter, or chooses from a list. */
-    set(name: string, value: string | number): Promise<void> {
-      const field = Object.assign(find(name, 'input, select'), { value: String(value) })
+    set(target: string | HTMLElement, value: string | number): Promise<void> {
+      const field = typeof target === 'string' ? find(target, 'input, select') : target
+      Object.assign(field, { value: String(value) })
       for (const type of ['input', 'keydown', 'change'])
         field.dispatchEvent(new window.KeyboardEvent(type, { key: 'Enter' }))
       return settle()
@@ -98,9 +99,13 @@ export async function openPage(files: readonly SourceFile[], first: Partial<What
     clusters = maps
     answer({ ...message, lose: carryFailure(message.lose, before, after!) })
   }
+
+  let held: MessageFromWhatIfPage[] | undefined
   const postMessage = (message: MessageFromWhatIfPage): void => {
     sent.push(message)
-    queueMicrotask(() => receive(JSON.parse(JSON.stringify(message))))
+    const copy = JSON.parse(JSON.stringify(message))
+    if (held) held.push(copy)
+    else queueMicrotask(() => receive(copy))
   }
   script.runInContext(Object.assign(window, { acquireVsCodeApi: () => ({ postMessage, setState: () => {} }) }))
   await settle()
@@ -113,5 +118,29 @@ export async function openPage(files: readonly SourceFile[], first: Partial<What
       answer({ cluster: now.cluster, lose })
       return settle()
     },
+    /** Sends another state, such as that of a simulation that was canceled. */
+    post(change: Partial<WhatIfState>): Promise<void> {
+      post(change)
+      return settle()
+    },
+    /** Makes the host busy. The function that it returns answers what the page has sent since. */
+    hold(): () => Promise<void> {
+      held = []
+      return () => {
+        const messages = held!
+        held = undefined
+        messages.forEach(receive)
+        return settle()
+      }
+    },
+    getMessage: () => ({ clusters, now }),
   }
+}
+
+/** Opens the HTML of a saved page or a report, with the page's current script in place of its own. */
+export async function openSavedPage(html: string) {
+  const { window, page } = createWindow(html.slice(html.indexOf('<main'), html.lastIndexOf('<script>')))
+  script.runInContext(window)
+  await settle()
+  return page
 }

@@ -1,0 +1,144 @@
+/** Tests the lines of the map, and how its layout follows from the size of the cluster. */
+
+import { describe, expect, test } from 'vitest'
+import { type Box, type Curve, connectBoxes, formatPath, splitCurve } from '../../../client/panel/map/curves.ts'
+import { chooseLayout, labelNodes, numberNodes } from '../../../client/panel/map/map-layout.ts'
+import type { ClusterMap, ClusterMapNode } from '../../../server/src/core/reports/cluster-map.ts'
+
+const box = (x: number, y: number): Box => ({ x, y, width: 100, height: 30 })
+const getMiddle = (curve: Curve) => splitCurve(curve, 0.5)[1][0]
+
+describe('a line', () => {
+  test.each([
+    ['beside', box(400, 100), [150, 100, 350, 100]],
+    ['below', box(100, 400), [100, 115, 100, 385]],
+    ['diagonal to', box(400, 400), [115, 115, 385, 385]],
+  ])('of a mesh goes from edge to edge, to a host %s the other', (_, other, expected) => {
+    const [from, , , to] = connectBoxes(box(100, 100), other, 'straight', 800)
+    expect([from.x, from.y, to.x, to.y].map(Math.round)).toEqual(expected)
+  })
+
+  test.each(['straight', 'wired', 'sagging'] as const)('that is %s has a path between boxes without a size', shape => {
+    const empty = { x: 0, y: 0, width: 0, height: 0 }
+    expect(formatPath(connectBoxes(empty, empty, shape, 0))).toMatch(/^M[\d. ]+C[\d. ]+$/)
+  })
+
+  test('between two cards joins the facing sides, in either direction', () => {
+    const [left, right] = [box(100, 100), box(600, 160)]
+    const curve = connectBoxes(left, right, 'wired', 800)
+    expect([curve[0].x, curve[3].x]).toEqual([150, 550])
+    expect(connectBoxes(right, left, 'wired', 800)).toEqual(curve.toReversed())
+  })
+
+  test('starts at its own place on the side of a node', () => {
+    const starts = [-900, 40, 100, 160, 900].map(y => connectBoxes(box(100, 100), box(600, y), 'wired', 800)[0].y)
+    expect(starts).toEqual([90, 95.2, 100, 104.8, 110])
+  })
+
+  test('inside a card bends outward, and encloses that of neighbors', () => {
+    const reach = (x: number, y: number) => getMiddle(connectBoxes(box(x, 100), box(x, y), 'wired', 800)).x
+    expect(reach(200, 140)).toBeLessThan(150)
+    expect(reach(200, 180)).toBeLessThan(reach(200, 140))
+    expect(reach(600, 140)).toBeGreaterThan(650)
+    expect(reach(600, 180)).toBeGreaterThan(reach(600, 140))
+  })
+
+  test('over cells sags below its hosts, and a longer one below a shorter', () => {
+    const depth = (x: number) => getMiddle(connectBoxes(box(100, 100), box(x, 100), 'sagging', 800)).y
+    expect(depth(250)).toBeGreaterThan(115)
+    expect(depth(700)).toBeGreaterThan(depth(250))
+  })
+
+  test('splits into two parts that meet on it', () => {
+    const arch: Curve = [
+      { x: 0, y: 0 },
+      { x: 0, y: 80 },
+      { x: 80, y: 80 },
+      { x: 80, y: 0 },
+    ]
+    expect(splitCurve(arch, 0.25).map(formatPath)).toEqual([
+      'M0.0 0.0C0.0 20.0 5.0 35.0 12.5 45.0',
+      'M12.5 45.0C35.0 75.0 80.0 60.0 80.0 0.0',
+    ])
+  })
+})
+
+const range = (length: number): readonly number[] => Array.from({ length }, (_, index) => index + 1)
+const createNode = (name: string) => ({ name }) as ClusterMapNode
+
+interface Shape {
+  readonly sites?: number
+  readonly racks?: number
+  readonly perRack?: number
+  readonly tunnels?: number
+  readonly gateways?: readonly string[]
+}
+
+/** Has only what the layout reads. */
+function createMap({ sites = 1, racks = 1, perRack = 1, tunnels = 0, gateways = [] }: Shape): ClusterMap {
+  let count = 0
+  const createRack = (rack: number) => ({
+    name: `r${rack}`,
+    nodes: range(perRack).map(() => createNode(`db${++count}`)),
+  })
+  return {
+    sites: range(sites).map(site => ({ name: `dc${site}`, gateways, racks: range(racks).map(createRack) })),
+    links: [{ count: tunnels }],
+  } as unknown as ClusterMap
+}
+
+describe('the layout', () => {
+  test.each([
+    [1, 'single', 'single'],
+    [2, 'pair', 'pair'],
+    [3, 'row', 'stack'],
+    [4, 'row', 'stack'],
+    [5, 'grid', 'grid'],
+  ])('of %i datacenters is %s, or %s if narrow', (sites, wide, narrow) => {
+    expect(chooseLayout(createMap({ sites }), 1200, false).arrangement).toBe(wide)
+    expect(chooseLayout(createMap({ sites }), 546, true).arrangement).toBe(narrow)
+  })
+
+  const getStyle = (shape: Shape, width: number) => {
+    const map = createMap(shape)
+    return labelNodes(map.sites[0]!, chooseLayout(map, width, width < 720)).style
+  }
+
+  test.each([
+    [12, 'box'],
+    [13, 'number'],
+    [60, 'number'],
+    [61, 'cell'],
+    [200, 'cell'],
+    [201, 'bar'],
+  ])('draws each of %i nodes as a %s', (racks, style) => {
+    expect(getStyle({ racks }, 1200)).toBe(style)
+  })
+
+  test('numbers the nodes where their names do not fit', () => {
+    expect(getStyle({ sites: 2, perRack: 6 }, 1800)).toBe('box')
+    expect(getStyle({ sites: 2, perRack: 6 }, 546)).toBe('number')
+  })
+
+  test.each<[Shape, boolean]>([
+    [{ sites: 2, racks: 4, tunnels: 28 }, true],
+    [{ sites: 2, racks: 5, tunnels: 25 }, false],
+    [{ sites: 2, racks: 2, perRack: 2, tunnels: 28 }, false],
+    [{ sites: 3, racks: 2, tunnels: 15 }, false],
+    [{ sites: 3, racks: 9, tunnels: 30, gateways: ['gw'] }, true],
+    [{ sites: 3, racks: 9, tunnels: 31, gateways: ['gw'] }, false],
+    [{ sites: 2, racks: 3 }, false],
+  ])('of %j draws all tunnels: %s', (shape, expected) => {
+    expect(chooseLayout(createMap(shape), 1200, false).drawsAllTunnels).toBe(expected)
+  })
+
+  test.each([
+    ['by their own numbers', ['db14', 'db3', '10.0.0.7'], ['14', '3', '7']],
+    ['by name if two have one number', ['r10-n1', 'r2-n1', 'r2-n2'], ['3', '1', '2']],
+    ['by name if one has no number', ['db7', 'backup'], ['2', '1']],
+    ['by name if a number is too long', ['db1000', 'db9'], ['2', '1']],
+  ])('numbers nodes %s', (_, names, expected) => {
+    const numbers = numberNodes(names.map(createNode))
+    expect(names.map(name => numbers.get(name))).toEqual(expected)
+  })
+})
