@@ -46,18 +46,23 @@ export function findSiteCell(keyspace: KeyspaceAnswer, site: string): ResultCell
   return expected.toSorted(compareCells)[0] ?? findCell(findDefaultRow(keyspace))
 }
 
+type ShownAnswer = Pick<WhatIfState, 'answer' | 'phase'>
+
 /**
- * Nothing gets a tick if the verdict is unknown for a reason that no keyspace shows, such as a broken route, or if the
- * answer is left over from before a simulation that did not finish.
+ * Checks whether no result deserves a tick: the answer is unknown for a reason that no keyspace shows, such as a broken
+ * route, or it is left over from before a simulation that did not finish.
  */
-export function followVerdict<S extends string>(
-  { answer, phase }: Pick<WhatIfState, 'answer' | 'phase'>,
-  sign: S | undefined,
-): S | 'UNKNOWN' | undefined {
-  const isInDoubt = answer?.result === 'unknown' && answer.keyspaces.every(({ result }) => result !== 'unknown')
-  const isStale = phase === 'cancelled' || phase === 'failed'
-  return (isInDoubt || isStale) && sign === 'OK' ? 'UNKNOWN' : sign
+export const isInDoubt = ({ answer, phase }: ShownAnswer): boolean =>
+  phase === 'cancelled' || phase === 'failed' || (answer?.result === 'unknown' && !hasUnknownKeyspace(answer))
+
+/** With nothing down, the verdict is about the weakest point. It may be unknown although every request succeeds now. */
+export function followVerdict<S extends string>(state: ShownAnswer, sign: S | undefined): S | 'UNKNOWN' | undefined {
+  const isUnexplained = state.answer?.banner.status === 'UNKNOWN' && !hasUnknownKeyspace(state.answer)
+  return sign === 'OK' && (isUnexplained || isInDoubt(state)) ? 'UNKNOWN' : sign
 }
+
+const hasUnknownKeyspace = ({ keyspaces }: WhatIfAnswer): boolean =>
+  keyspaces.some(({ result }) => result === 'unknown')
 
 /** The deciding level comes first. A keyspace without expected requests has none, and shows its quorum. */
 function findDefaultRow({ rows, result, isSystem }: KeyspaceAnswer): LevelRow {

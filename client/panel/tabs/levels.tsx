@@ -7,7 +7,7 @@ import type { LevelRow, ResultCell } from '../../../server/src/core/reports/what
 import { changeKeyspace } from '../change-values.ts'
 import { Button, Prose } from '../parts/basics.tsx'
 import { Sign } from '../parts/icons.tsx'
-import { followVerdict } from '../result-selection.ts'
+import { isInDoubt } from '../result-selection.ts'
 import { useView } from '../view.ts'
 
 /** In pixels, for a level as a column. */
@@ -89,6 +89,7 @@ function Cell({ row, client }: { readonly row: LevelRow; readonly client: string
   const cell = row.cells.find(other => other.client === client)
   if (!cell) return null
   const { status, isExpected, text, onBase } = cell
+  const sign = status === 'OK' && isInDoubt(state) ? 'UNKNOWN' : status
   return (
     <button
       type="button"
@@ -98,7 +99,7 @@ function Cell({ row, client }: { readonly row: LevelRow; readonly client: string
       onClick={() => select({ choice: { keyspace: selected!.name, row: row.label, client } })}
     >
       {onBase && <span class="on-base">{baseLabels[onBase]} → </span>}
-      <Sign name={status === 'FAIL' && !isExpected ? 'UNUSED' : followVerdict(state, status)!} />
+      <Sign name={status === 'FAIL' && !isExpected ? 'UNUSED' : sign} />
       {text}
     </button>
   )

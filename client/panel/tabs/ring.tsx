@@ -95,10 +95,13 @@ function KeyFields({ ring }: { readonly ring: RingAnswer }): JSX.Element | null 
           ))}
         </select>
       </label>
-      {table.columns.map(({ name, type }, index) => (
-        <label key={`${table.name} ${name}`} class="quiet">
-          {name} <KeyField type={type} value={state.ring?.key?.[index] ?? ''} set={value => setKey(index, value)} />
-        </label>
+      {table.columns.map((column, index) => (
+        <KeyField
+          key={`${table.name} ${column.name}`}
+          {...column}
+          value={state.ring?.key?.[index] ?? ''}
+          set={value => setKey(index, value)}
+        />
       ))}
       <output class="quiet">{token === undefined ? keyResult : `Token ${token}`}</output>
     </>
@@ -106,26 +109,30 @@ function KeyFields({ ring }: { readonly ring: RingAnswer }): JSX.Element | null 
 }
 
 interface KeyFieldProps {
+  readonly name: string
   readonly type: string
   readonly value: string
   set(value: string): void
 }
 
 /** A move to another range drops the key, which must not stay beside replicas that are not its own. */
-function KeyField({ type, value, set }: KeyFieldProps): JSX.Element {
+function KeyField({ name, type, value, set }: KeyFieldProps): JSX.Element {
   const field = useRef<HTMLInputElement>(null)
   useLayoutEffect(() => {
     if (field.current !== document.activeElement) field.current!.value = value
   }, [value])
 
   return (
-    <input
-      ref={field}
-      class="key"
-      placeholder={type}
-      spellcheck={false}
-      onChange={({ currentTarget }) => set(currentTarget.value)}
-    />
+    <label class="quiet">
+      {name}{' '}
+      <input
+        ref={field}
+        class="key"
+        placeholder={type}
+        spellcheck={false}
+        onChange={({ currentTarget }) => set(currentTarget.value)}
+      />
+    </label>
   )
 }
 
