@@ -18,7 +18,7 @@ import type { WhatIfQuestion } from '../../../server/src/core/reports/what-if/wh
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { parseWhatIfParams } from '../../../server/src/lsp/from-lsp.ts'
 import { getSketchSnapshot } from '../../../server/src/lsp/new-cluster-handler.ts'
-import { load } from '../../support/ask-panel.ts'
+import { ask, load } from '../../support/ask-panel.ts'
 import { unwrap } from '../../support/unwrap.ts'
 import { type ClusterSpec, threeRacks, writeCluster } from '../remedies/cluster-spec.ts'
 
@@ -90,6 +90,13 @@ describe('with a schema alone', () => {
     expect(larger.marks).toEqual(['nodes oslo', 'rf shop oslo'])
     expect(larger.answer.triedRemedy!.title).toBe('Raise shop to RF 3')
     expect(larger.answer.trialPlan!.command).toContain('change-factor')
+  })
+
+  test('a remedy stays after the nodes are saved, although its failed node has another name', () => {
+    const larger = start().tryIt().setSize('oslo', { nodes: 5 })
+    const saved = loadTexts(create('shop', "'oslo': 2"), larger.save())
+    const answer = ask(saved, { lose: larger.question.lose, trial: larger.question.trial })
+    expect([answer.result, answer.triedRemedy?.title]).toEqual(['ok', 'Raise shop to RF 3'])
   })
 
   test('Undo keeps a later change, and the end of the trial does not', () => {
@@ -254,4 +261,22 @@ describe('with counted nodes', () => {
     expect([changed.getSize('oslo'), changed.answer.triedRemedy]).toEqual([{ nodes: 7, racks: 3 }, undefined])
     expect(changed.save()).toBe(config.replace('4', '7'))
   })
+})
+
+test.each([
+  ['{ oslo: 2, riga: 2 }', '{ oslo: 2, riga: 1 }'],
+  ['"SimpleStrategy:2"', '"SimpleStrategy:2"'],
+])('saving never puts the RF of a remedy in place of the stated %s', (before, after) => {
+  const write = (replication: string) => `datacenters:
+  oslo: { nodes: 3, racks: 3 }
+  riga: { nodes: 3, racks: 3 }
+keyspaces:
+  shop:
+    replication: ${replication}
+`
+  const changed = open(load([{ path: 'foretell.yaml', text: write(before) }]), [])
+    .tryIt()
+    .setRf('riga', 1)
+  expect(changed.getFactors()).toEqual({ oslo: 3, riga: 1 })
+  expect(changed.save()).toBe(write(after))
 })

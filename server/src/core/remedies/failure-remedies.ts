@@ -28,12 +28,15 @@ export function findFailureRemedies(
   kindOrTargets: FailureKind | readonly string[],
   maxKeyspaces = 3,
 ): readonly KeyspaceRemedies[] {
-  const isHypothetical = Boolean(subject.selection.levels ?? subject.selection.operations)
+  const { levels, operations } = subject.selection
+  const { triedLevels } = subject.scenario.cluster
+  const isHypothetical = ({ name }: Keyspace): boolean => Boolean(levels ?? operations ?? triedLevels?.get(name))
+
   return listFailingKeyspaces(subject, assessment, kindOrTargets)
     .slice(0, maxKeyspaces)
     .map(({ keyspace, createGoal }) => ({
       keyspace: keyspace.name,
-      ...findRemedies(createGoal(keyspace), isHypothetical),
+      ...findRemedies(createGoal(keyspace), isHypothetical(keyspace)),
     }))
 }
 

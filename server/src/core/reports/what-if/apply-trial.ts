@@ -30,7 +30,7 @@ import type { ChangedControl, TrialControl, TriedRemedy, WhatIfQuestion } from '
 type Trial = Pick<WhatIfQuestion, 'cluster' | 'replication' | 'values' | 'trial'>
 
 export interface AppliedTrial extends TriedCluster {
-  /** The tried remedies, oldest first. Empty if one of them is no longer offered. */
+  /** The tried remedies, oldest first. Empty if the last one is no longer offered. */
   readonly steps: readonly TrialStep[]
 }
 

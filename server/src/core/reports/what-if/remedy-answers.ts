@@ -9,7 +9,12 @@ import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { KeyspaceRemedies } from '../../remedies/failure-remedies.ts'
 import { findClientRemedies, findFailureRemedies } from '../../remedies/failure-remedies.ts'
 import { type AssessedCluster, assessFailure, prepareAssessment } from '../../simulation/verdict/assess-failure.ts'
-import { computeScorecard, findWeakestRow, type Scorecard } from '../../simulation/verdict/scorecard.ts'
+import {
+  computeScorecard,
+  findWeakestRow,
+  type Scorecard,
+  type ScorecardRow,
+} from '../../simulation/verdict/scorecard.ts'
 import { adviseOnDependency } from '../../simulation/wording/dependency-messages.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -25,9 +30,7 @@ interface AdviceContext {
   readonly snapshot: Snapshot
   readonly page: FailureTextReportData
   readonly scorecard: Scorecard | undefined
-  /**
-   * The keyspace whose lens or hover opened the panel, unless something is being tried: its findings are stale then.
-   */
+  /** The keyspace whose lens or hover opened the panel. Not set in a trial, to which its findings do not apply. */
   readonly focus: string | undefined
 }
 
@@ -92,11 +95,20 @@ const searchForWeakest = memoizeWithKey(
 
     // Roles have their remedy with the requests that read them.
     const worst = selectWorstResults(row.assessment).find(({ source }) => source !== 'login')
-    const results = row.assessment.results.filter(({ keyspace }) => !worst || keyspace === worst.keyspace)
-    return findFailureRemedies(subject, { ...row.assessment, results }, row.kind, 1)
+    return searchInRow(subject, row, worst?.keyspace).slice(0, 1)
   },
   ({ scenario }) => [scenario],
 )
+
+/** Without a keyspace, searches for the first few that fail. */
+function searchInRow(
+  subject: AssessedCluster,
+  { assessment, kind }: ScorecardRow,
+  name: string | undefined,
+): readonly KeyspaceRemedies[] {
+  const results = assessment.results.filter(({ keyspace }) => keyspace === (name ?? keyspace))
+  return findFailureRemedies(subject, { ...assessment, results }, kind)
+}
 
 /** A search simulates several changes, so only the first rows get one. */
 const maxSearchedServices = 6
@@ -170,7 +182,9 @@ function describeOtherAdvice(
 
 /** Repeats the search that offered a remedy. Returns undefined if the files have changed, so that it no longer does. */
 export function* findOffer({ snapshot, cluster }: TriedCluster, trial: TriedRemedy): Task<Offer | undefined> {
-  const offered = yield* buildFailureReportTask(snapshot, { cluster, lose: trial.lose })
+  // Saving a size renames the assumed nodes. The failure is then looked for in the scorecard.
+  let offered = yield* buildFailureReportTask(snapshot, { cluster, lose: trial.lose })
+  if (!offered.ok) offered = yield* buildFailureReportTask(snapshot, { cluster, lose: [] })
   const page = offered.ok ? offered.value.pages[0] : undefined
   if (!page) return undefined
 
@@ -179,6 +193,10 @@ export function* findOffer({ snapshot, cluster }: TriedCluster, trial: TriedReme
   const shared = findServiceOffer(page, trial.keyspaces ?? [])
   if (shared && isAsked(shared)) return shared
 
-  const ofWeakest = asksForWeakest(page) ? searchForWeakest(page.subject, yield* computeScorecard(page.subject)) : []
-  return listOffers(ofWeakest).find(isAsked) ?? listOffers(searchRemedies(snapshot, page, trial.keyspace)).find(isAsked)
+  const rows = asksForWeakest(page) ? (yield* computeScorecard(page.subject)).rows : []
+  for (const row of rows) {
+    const offer = listOffers(searchInRow(page.subject, row, trial.keyspace)).find(isAsked)
+    if (offer) return offer
+  }
+  return listOffers(searchRemedies(snapshot, page, trial.keyspace)).find(isAsked)
 }

@@ -17,7 +17,7 @@ import type { TriedKeyspace } from './tried-values.ts'
 import { getTriedCluster, stateValues } from './tried-values.ts'
 import type { WhatIfQuestion } from './what-if-question.ts'
 
-export interface StateRequest extends Pick<WhatIfQuestion, 'cluster' | 'replication' | 'values'> {
+export interface StateRequest extends Pick<WhatIfQuestion, 'cluster' | 'replication' | 'values' | 'trial'> {
   /** `values` saves the trial. The others add lines with placeholders: for an outage, a workload or the memory. */
   readonly subject: 'values' | 'missing' | 'levels' | 'memory'
   /** The keyspace of the workload, or the real name of the assumed keyspace. */

@@ -16,7 +16,7 @@ import { formatReplication } from '../../simulation/scenario/replication-option.
 import { assumedKeyspaceName, type Scenario } from '../../simulation/scenario/scenario.ts'
 import { listTrialMarks } from './trial-marks.ts'
 import type { TriedKeyspace } from './tried-values.ts'
-import type { TrialControl, WhatIfQuestion } from './what-if-question.ts'
+import type { TrialControl, TriedRemedy, WhatIfQuestion } from './what-if-question.ts'
 
 export interface TrialAnswer {
   readonly changes: readonly string[]
@@ -34,7 +34,7 @@ export interface TrialAnswer {
 export function listStatableKeyspaces(
   original: Cluster,
   simulated: Cluster,
-  { replication, values }: WhatIfQuestion,
+  { replication, values, trial }: WhatIfQuestion,
 ): readonly TriedKeyspace[] {
   const find = (name: string): Keyspace | undefined => original.keyspaces.find(other => other.name === name)
   const isShown = (keyspace: Keyspace | undefined): boolean =>
@@ -42,8 +42,17 @@ export function listStatableKeyspaces(
   const names = replication === undefined ? [] : listUserKeyspaceNames(simulated)
   return [
     ...names.filter(name => !isShown(find(name))).map(name => ({ name, replication })),
-    ...(values?.keyspaces ?? []).filter(tried => tried.replication !== undefined && find(tried.name)?.stated),
+    ...(values?.keyspaces ?? []).filter(
+      tried => tried.replication !== undefined && find(tried.name)?.stated && !isTakenOver(tried.name, trial),
+    ),
   ]
+}
+
+/** A replication that replaces a remedy's as a whole, as after a change of strategy, still has the remedy's numbers. */
+function isTakenOver(name: string, trial: TriedRemedy | undefined): boolean {
+  if (!trial) return false
+  const isWhole = ({ value, keyspace, datacenter }: TrialControl) => value === 'rf' && keyspace === name && !datacenter
+  return (trial.changed ?? []).some(isWhole) || isTakenOver(name, trial.on?.trial)
 }
 
 /** `remedies` has the titles of the tried remedies. */
