@@ -23,7 +23,7 @@ function createFiles(isPeerMissing: boolean): ReadonlyMap<string, string> {
     return { ...node, address: `10.99.0.${node.id}`, peers }
   })
 
-  const files = writeNetwork(hosts, 'site', false).set('schema.cql', schema)
+  const files = writeNetwork(hosts).set('schema.cql', schema)
   for (const { name, site, rack } of nodes)
     files.set(`${site}/${name}/cassandra-rackdc.properties`, `dc=${site}\nrack=r${rack}\n`)
   return files
@@ -101,7 +101,7 @@ async function useMouse(stage: Stage): Promise<void> {
     await verdict('ok', 'TRIAL')
     assert.equal(await factor.inputValue(), '3')
     await mouse.click(...position)
-    await whatIf.locator('main[aria-busy="false"] .trial[data-tip*="4"]').waitFor()
+    await verdict('fail', 'RF 4 in zurich')
     assert.equal(await factor.inputValue(), '4')
     await picture('raised-twice')
 
@@ -115,7 +115,7 @@ async function useMouse(stage: Stage): Promise<void> {
     // This line runs straight between the two nodes, and no other crosses its middle.
     const [left, right] = [await measure(whatIf.locator('[data-host="vie1"]')), await measure(node)]
     await mouse.click((left.x + left.width + right.x) / 2, left.y + left.height / 2)
-    await whatIf.locator('main[aria-busy="false"] .headline', { hasText: 'With tunnel vie1/zrh1 cut' }).waitFor()
+    await verdict('ok', 'With tunnel vie1/zrh1 cut')
     await picture('cut-tunnel')
 
     await whatIf.getByRole('button', { name: 'tunnel vie1 – zrh1, cut' }).click()
@@ -157,11 +157,15 @@ async function useKeyboard({ editor, step, verdict, whatIf }: Stage): Promise<vo
 }
 
 async function findMissingPeer(stage: Stage, checkAccessibility: () => Promise<void>): Promise<void> {
-  const { editor, folder, step, pictureOfPanel, whatIf } = stage
+  const { editor, folder, step, pictureOfPanel, verdict, whatIf } = stage
   const path = 'zurich/zrh2/wg0.conf'
   const mark = whatIf.getByRole('button', { name: /^tunnel zrh2 – vie3, broken/ })
 
   await step('a missing peer is marked', async () => {
+    // With RF 3, the peer is the only fault.
+    writeFileSync(join(folder, 'schema.cql'), schema.replace("'zurich': 2", "'zurich': 3"))
+    await verdict('ok')
+
     writeFileSync(join(folder, path), createFiles(true).get(path)!)
     await mark.waitFor()
     await whatIf.locator('main[aria-busy="false"] .verdict:not(.pending)').waitFor()
@@ -182,7 +186,7 @@ export async function loseRackOfForty(stage: Stage): Promise<void> {
   const { step, pictureOfPanel, resizePanel, verdict, whatIf } = stage
   await step('each of forty nodes is drawn, and a rack takes its seven down', async () => {
     await openAlone(stage, '40 nodes')
-    await resizePanel(1040, 760)
+    await resizePanel(1040, 670)
     await whatIf.getByRole('button', { name: 'rack r2 of dc1' }).click()
     await verdict('ok', 'rack r2')
     assert.equal(await whatIf.locator('.node').count(), 40)
