@@ -1,6 +1,7 @@
 /** The line of a card that shows how many replicas are up and needed, and what becomes of the datacenter's clients. */
 
 import type { JSX } from 'preact'
+import { sumBy } from '../../../server/src/core/collections/lists.ts'
 import { formatList } from '../../../server/src/core/format/text-format.ts'
 import type { ClusterMapDatacenter } from '../../../server/src/core/reports/cluster-map.ts'
 import type { ReplicaCount } from '../../../server/src/core/reports/what-if/keyspace-answers.ts'
@@ -13,6 +14,9 @@ import { type PanelView, useView } from '../view.ts'
 const maxDots = 12
 const maxListedClients = 8
 const maxTightLength = 24
+
+/** A tight card has two lines for the count, and each dot takes the room of some letters. */
+const [maxTightLetters, lettersPerDot] = [48, 4]
 
 export interface SiteClients {
   /** Not set if the datacenter has no clients worth a sign. */
@@ -69,9 +73,13 @@ export function Quorum({ site, clients, isRoomy }: QuorumProps): JSX.Element {
   const text = deciding && `${prefix}${isShort ? deciding.text : deciding.longText}`
   const tip = clients.lines.join('\n')
 
+  const dotted = counts.filter(({ total }) => total <= maxDots)
+  const letters = (text?.length ?? 0) + lettersPerDot * sumBy(dotted, ({ total }) => total)
+  const hasDots = isRoomy || letters <= maxTightLetters
+
   return (
     <div class={joinClasses('quorum', deciding && chooseTone(deciding, isAtRisk))}>
-      {counts.map(count => count.total <= maxDots && <Dots key={count.text} count={count} isAtRisk={isAtRisk} />)}
+      {hasDots && dotted.map(count => <Dots key={count.text} count={count} isAtRisk={isAtRisk} />)}
       <span class={absent ? 'count name' : 'count'} data-tip={deciding?.longText}>
         {absent ? `No replicas of ${selected!.name}` : text}
       </span>

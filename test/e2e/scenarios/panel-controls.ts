@@ -131,7 +131,7 @@ export async function selectRange(stage: Stage): Promise<void> {
     await verdict('ok', 'db2 down')
 
     const viewport = editor.page.viewportSize()!
-    await stage.resizePanel(1040, 940)
+    await stage.resizePanel(1040, 895)
     await stage.pictureOfPanel('panel-ring')
     await editor.page.setViewportSize(viewport)
 

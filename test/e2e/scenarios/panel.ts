@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { createRunningNodes, formatStatus } from '../../support/saved-outputs.ts'
+import { measure } from '../measure.ts'
 import { findIcon } from './cluster-view.ts'
 import type { Stage } from './stage-types.ts'
 
@@ -16,7 +17,8 @@ export function writeQuorumClients(folder: string): void {
   )
 }
 
-export async function networkFailures({ editor, step, picture, status, verdict, whatIf }: Stage): Promise<void> {
+export async function networkFailures(stage: Stage): Promise<void> {
+  const { editor, step, picture, status, verdict, whatIf } = stage
   const { page, runCommand } = editor
   const link = whatIf.getByRole('button', { name: /^link amsterdam – frankfurt/ })
   const expectCutLink = async () => {
@@ -60,6 +62,13 @@ export async function networkFailures({ editor, step, picture, status, verdict, 
     await page.keyboard.press('Escape')
     await whatIf.getByRole('dialog').waitFor({ state: 'detached' })
     await picture('tunnel')
+
+    await stage.resizePanel(546, 508)
+    await whatIf.locator('.panel.narrow').waitFor()
+    await picture('tunnel-narrow')
+    const [row, count] = [whatIf.locator('.quorum').first(), whatIf.locator('.count').first()]
+    assert.ok((await measure(count)).height <= (await measure(row)).height, 'the long count overflows its row')
+
     await whatIf.getByRole('button', { name: 'tunnel db1 – db4, cut' }).click()
     await expectAllUp()
   })
