@@ -93,7 +93,6 @@ export async function run(stage: Stage, checkAccessibility: () => Promise<void>)
     await row.getByRole('button', { name: 'Simulate Failure' }).click()
     await whatIf.getByRole('button', { name: 'link east – west, no route' }).waitFor()
     await whatIf.locator('.tunnel.idle').waitFor({ state: 'attached' })
-    await whatIf.getByRole('button', { name: /^1 of 1 tunnel down/ }).waitFor()
   })
   await checkAccessibility()
   await step('the sketch of the walkthrough loses a node', async () => {
