@@ -100,8 +100,8 @@ export function changeFactor(
 
   // One RF cannot be taken out of a change of strategy, so the user takes over all of them.
   const findRfSet = (datacenter: string) => findSet(question, { value: 'rf', keyspace: names[0], datacenter })
-  const [set, pending] = [findRfSet(site), question.values?.keyspaces.find(({ name }) => name === names[0])]
-  if (set && set.from === undefined && !parseFactors(pending?.replication).some(([name]) => name === site))
+  const [set, pending] = [findRfSet(''), question.values?.keyspaces.find(({ name }) => name === names[0])]
+  if (set && set.from === undefined && !parseFactors(pending?.replication).some(([name]) => name !== 'SimpleStrategy'))
     return changeKeyspace(question, keyspace, { replication: format(factors, undefined) })
 
   const own = factors.flatMap(([name, shown]): readonly Factor[] => {

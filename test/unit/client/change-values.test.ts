@@ -199,6 +199,16 @@ describe('with two datacenters', () => {
     expect([changed.getFactors(), changed.answer.triedRemedy]).toEqual([{ east: 3, west: 2 }, undefined])
   })
 
+  test('a keyspace keeps its new strategy with a further datacenter', () => {
+    const config = 'datacenters:\n  east: { nodes: 3, racks: 3 }\n'
+    const schema = "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2};"
+    const snapshot = loadTexts(schema, config)
+    const { question, answer } = open(snapshot, []).tryIt()
+
+    const added = changeSite(changeFactor(question, answer.keyspaces[0]!, 'west', 2), { name: 'west', nodes: 3 }, {})
+    expect(Object.fromEntries(ask(snapshot, added).keyspaces[0]!.settings!.factors)).toEqual({ east: 3, west: 2 })
+  })
+
   test('a sketch keeps a remedy when another RF changes', () => {
     const tried = open(unwrap(getSketchSnapshot('east:2,west:3')), []).tryIt()
     const [name] = tried.answer.keyspaces[0]!.names
