@@ -178,6 +178,21 @@ test('the fix for a removed option also removes its AND', () => {
     table(" WITH comment = 'x'"),
   )
   checkFix('repair/removed-table-option', table(' WITH read_repair_chance = 0.1'), table(''))
+  checkFix(
+    'repair/removed-table-option',
+    table(" WITH comment = 'a -- b' -- why\n  AND read_repair_chance = 0.1"),
+    table(" WITH comment = 'a -- b' -- why\n  "),
+  )
+})
+
+test.each([
+  "WITH comment = 'x' AND -- from 3.11\n  read_repair_chance = 0.1",
+  "WITH read_repair_chance = 0.1 -- from 3.11\n  AND comment = 'x'",
+  'WITH /* from 3.11 */ read_repair_chance = 0.1',
+  "WITH comment = 'x' AND -- old and\n  read_repair_chance = 0.1",
+])('a removed option has no fix that would leave its keyword behind: %s', options => {
+  const script = `#- cassandra: 4.1\n#- schema.cql\nCREATE TABLE shop.t (id int PRIMARY KEY) ${options};\n`
+  expect(getFindings('repair/removed-table-option', script).map(({ fixes }) => fixes())).toEqual([[]])
 })
 
 test('the fix renames old compression options', () => {

@@ -6,6 +6,7 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { createSpan } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
+import { stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
 import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import type { CqlTableError } from '../../validation/cql/validate-table.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
@@ -113,21 +114,26 @@ function buildFixes(
 
   if (!property || kind === 'bad-value' || kind === 'unknown-map-option') return []
   const { text } = span.file
-  const index = properties.indexOf(property)
   let { start, end } = property.span
   const followingAnd = /^\s*and\s+/i.exec(text.slice(end, span.end))
   const precedingText = text.slice(Math.max(span.start, start - 200), start)
   const andLength = measureTrailingWord('and', precedingText)
   const withLength = measureTrailingWord('with', precedingText)
 
-  // One keyword must go with the property. A keyword that a comment separates from it is not found, and stays.
+  // One keyword must go with the property. If a comment stands between them, there is no fix.
   if (andLength > 0) start -= andLength
   else if (followingAnd) end += followingAnd[0].length
   else if (withLength > 0 && properties.length === 1) {
     // An ALTER statement is not valid without an option.
     if (!/^(?:create)/i.test(text.slice(span.start, span.end))) return []
     start -= withLength
-  } else if (index < 0) return []
+  } else return []
+
+  // After `comment = 'x' -- why`, the line break must stay, or the comment would swallow the `;`. An "and" that ends
+  // such a comment is no keyword.
+  const keywordStart = end - text.slice(start, end).trimStart().length
+  if (endsInComment(text, span.start, keywordStart)) return []
+  if (endsInComment(text, span.start, start)) start = keywordStart
 
   return [
     {
@@ -148,3 +154,7 @@ function measureTrailingWord(word: string, text: string): number {
   if (trimmed === text || trimmed.slice(prefix.length).toLowerCase() !== word || /\w$/.test(prefix)) return 0
   return text.length - prefix.trimEnd().length
 }
+
+/** Checks whether a comment would swallow a `;` at `offset`. */
+const endsInComment = (text: string, from: number, offset: number): boolean =>
+  stripCqlCommentsAndStrings(`${text.slice(from, offset)} ;\n`).at(-1) !== ';'
