@@ -118,6 +118,26 @@ spec:
     expect(listClientFindings(text)).toEqual(['warning client/unknown-datacenter collector.yaml'])
   })
 
+  test.each([
+    ['false', ['warning client/localhost-in-container collector.yaml']],
+    ['true', []],
+  ])('with hostNetwork: %s, localhost gives %j', (value, expected) => {
+    const text = `#- cluster: 1x3
+#- collector.yaml
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: collector }
+spec:
+  template:
+    spec:
+      hostNetwork: ${value}
+      containers:
+        - image: jaegertracing/jaeger-collector:1.76.0
+          env: [{ name: CASSANDRA_SERVERS, value: localhost }, { name: CASSANDRA_LOCAL_DC, value: dc1 }]
+`
+    expect(listClientFindings(text).filter(finding => finding.includes('localhost'))).toEqual(expected)
+  })
+
   test('a job that takes one host is not told to add others', () => {
     expect(listClientFindings(jaegerSchema(''))).toEqual([])
   })

@@ -25,7 +25,12 @@ import { buildKustomizations } from '../kubernetes/kustomize/kustomizations.ts'
 import { findKubernetesObjectsByKind, type KubernetesObject, listManifests } from '../kubernetes/objects.ts'
 import { readPodMounts } from '../kubernetes/pod-mounts.ts'
 import { expandReferences, readPodVariables } from '../kubernetes/pod-variables.ts'
-import { findManifestField, readKubernetesListField, readManifestString } from '../kubernetes/resource-fields.ts'
+import {
+  findManifestField,
+  readKubernetesListField,
+  readManifestBoolean,
+  readManifestString,
+} from '../kubernetes/resource-fields.ts'
 import { findPodTemplate, kubernetesWorkloadKinds } from '../kubernetes/workloads.ts'
 import { type ApplicationContainer, getImageBaseName, readLaunchValues, readMounts } from './application-container.ts'
 
@@ -147,11 +152,12 @@ function readWorkload(object: KubernetesObject, configMaps: ConfigMaps): readonl
   const containers = readKubernetesListField(spec, 'containers')
 
   // Only a container that is alone has `localhost` to itself. An init container with a restart policy keeps running.
-  // Any value of `hostNetwork` gives `shared`. Clients treat `host` differently only in Compose, for published ports.
+  // `hostNetwork: true` gives `shared`. Clients treat `host` differently only in Compose, for published ports.
   const hasSidecar = readKubernetesListField(spec, 'initContainers').some(init =>
     findManifestField(init, 'restartPolicy'),
   )
-  const isAlone = containers.length === 1 && !hasSidecar && !findManifestField(spec, 'hostNetwork')
+  const usesHostNetwork = findManifestField(spec, 'hostNetwork') && readManifestBoolean(spec, 'hostNetwork') !== false
+  const isAlone = containers.length === 1 && !hasSidecar && !usesHostNetwork
 
   return containers.map((container, index) => {
     const { variables, unreadSources } = readPodVariables(container, { name, object, template }, configMaps)
