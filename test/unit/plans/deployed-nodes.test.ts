@@ -28,3 +28,28 @@ test('writes a replication factor to a new script, because the command that hold
   expect(plan.steps[1]!.files).toMatchObject([{ path: 'schema_001_alter_replication.cql' }])
   expect(getRfIn(plan.steps[1]!.after.cluster.keyspaces[0], 'amsterdam')).toBe(2)
 })
+
+test('new pods of a StatefulSet that spans racks get different numbers', () => {
+  const statefulSet = `apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: store }
+spec:
+  serviceName: store
+  replicas: 2
+  template:
+    spec:
+      containers:
+        - name: cassandra
+          image: cassandra:4.1
+          env:
+            - { name: CASSANDRA_SEEDS, value: store-0.store }
+            - { name: CASSANDRA_ENDPOINT_SNITCH, value: Ec2Snitch }
+`
+  const racks = 'nodes:\n  store-0: { datacenter: eu, rack: a }\n  store-1: { datacenter: eu, rack: b }\n'
+  const state = createClusterState([
+    { path: 'store.yaml', text: statefulSet },
+    { path: 'foretell.yaml', text: racks },
+  ])
+  const hosts = ['a', 'b'].map(rack => ({ name: `new-${rack}`, address: '', rack }))
+  expect(requirePlan('add-node', { datacenter: 'eu', hosts }, state).title).toContain('store-2 and store-3')
+})

@@ -133,14 +133,18 @@ export function adaptRequestToStatefulSet(
   const datacenter = findRequestedDatacenter(request, cluster)
   if (procedure !== 'add-node' || !datacenter) return ok(request)
 
-  // Each new pod gets the next number in the StatefulSet of its rack. This assumes that no StatefulSet spans racks.
+  // Each new pod gets the next number in the StatefulSet of its rack, which may also serve other racks.
   // Racks are not filled in here: the procedure refuses a host without one.
-  const hosts: NewHost[] = []
-  for (const host of request.hosts) {
+  const lastOrdinals = new Map<Node, number>()
+  const hosts = request.hosts.map((host): NewHost => {
     const reference = datacenter.nodes.find(({ location }) => knownValue(location.rack) === host.rack)
     const siblings = reference ? listSiblings(reference) : []
-    const ordinal = Math.max(...siblings.map(getOrdinal)) + 1 + hosts.filter(({ rack }) => rack === host.rack).length
-    hosts.push(siblings.length > 0 ? { ...host, name: `${getDeclaredName(reference!)}-${ordinal}` } : host)
-  }
+    const [first] = siblings
+    if (!first) return host
+
+    const ordinal = (lastOrdinals.get(first) ?? Math.max(...siblings.map(getOrdinal))) + 1
+    lastOrdinals.set(first, ordinal)
+    return { ...host, name: `${getDeclaredName(first)}-${ordinal}` }
+  })
   return ok({ ...request, hosts })
 }
