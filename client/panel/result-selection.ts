@@ -24,7 +24,8 @@ export function selectResult(
   { keyspaces, lose, result, scorecard }: Pick<WhatIfAnswer, 'keyspaces' | 'lose' | 'result' | 'scorecard'>,
   choice: ResultChoice | undefined,
 ): SelectedResult | undefined {
-  const weakest = lose.length === 0 && result !== 'fails' ? scorecard?.weakKeyspaces[0] : undefined
+  const weakest =
+    lose.length === 0 && result !== 'fails' ? (scorecard?.weakest?.keyspace ?? scorecard?.weakKeyspaces[0]) : undefined
   const find = (name: string | undefined): KeyspaceAnswer | undefined =>
     keyspaces.find(({ names }) => names.some(other => other === name))
   const name = [choice?.keyspace, weakest, keyspaces[0]?.names[0]].find(find)
