@@ -28,7 +28,8 @@ export async function saveWhatIfPage(
     .map(map => ({ ...map, brokenTunnels: (map.brokenTunnels ?? []).map(({ uri: _, ...tunnel }) => tunnel) }))
   const statements = now.answer?.statements?.map(({ uri: _, ...statement }) => statement)
   const answer = now.answer && { ...now.answer, ...(statements && { statements }) }
-  const saved: SavedWhatIfPage = { clusters, now: { ...now, answer, savedOn: today }, answers: answer ? [answer] : [] }
+  const shown = { ...now, answer, document: undefined, savedOn: today }
+  const saved: SavedWhatIfPage = { clusters, now: shown, answers: answer ? [answer] : [] }
 
   const data = packJson(saved)
   await vscode.workspace.fs.writeFile(target, new TextEncoder().encode(renderStandaloneHtml(style, script, data)))

@@ -46,7 +46,7 @@ test('a saved page names the file of a broken tunnel, but no URI of this machine
   const statements = [{ file: 'store.py', line: 3, says: 'fails', result: 'fails', uri }] as never
   const html = await save({
     clusters: clusters.map(map => ({ ...map, brokenTunnels: map.brokenTunnels!.map(tunnel => ({ ...tunnel, uri })) })),
-    now: { ...now, answer: { ...now.answer!, statements } },
+    now: { ...now, answer: { ...now.answer!, statements }, ...{ document: uri } },
   })
   expect(html).toContain('store.py')
   expect(html).not.toContain('anna')
