@@ -40,8 +40,9 @@ export function chooseClusterTitle(name: string, all: readonly string[]): string
   if (formatClusterName(name) !== name) return undefined
 
   const split = (text: string) => {
-    const [, stem = text, path = ''] = /^(.*?) \((.*)\)$/.exec(text) ?? []
-    return { stem, folders: path.split('/') }
+    const open = text.endsWith(')') ? text.indexOf(' (') : -1
+    if (open < 0) return { stem: text, folders: [''] }
+    return { stem: text.slice(0, open), folders: text.slice(open + 2, -1).split('/') }
   }
   const { stem, folders } = split(name)
   const namesakes = all.map(split).filter(other => other.stem === stem)

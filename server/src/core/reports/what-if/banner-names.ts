@@ -47,7 +47,7 @@ export function nameUnit(cluster: Cluster, unit: FailureUnit, place?: string): s
     case 'datacenter':
       return unit.name === unnamedDatacenter || unit.name === unknownDatacenter ? 'the datacenter' : unit.name
     case 'rack': {
-      const name = /^rack/i.test(unit.rack) ? unit.rack : `rack ${unit.rack}`
+      const name = unit.rack.toLowerCase().startsWith('rack') ? unit.rack : `rack ${unit.rack}`
       return cluster.datacenters.length === 1 || unit.datacenter === place ? name : `${name} of ${unit.datacenter}`
     }
     case 'link':
