@@ -14,10 +14,10 @@ export function listRemedySteps(answer: WhatIfAnswer): readonly JSX.Element[] {
   const offered = remedies.filter(({ id }) => id !== triedRemedy?.id)
   const unused = new Set<OfferedRemedy | number>([...offered, ...remedyLimits.keys()])
 
-  // What several services share is shown once, with the first of them.
+  // What several services share is shown once, with the first of them. A later one goes on with its other remedies.
   const listAdvice = (ids: readonly string[], limits: readonly number[], lines: readonly number[]): JSX.Element[] => {
     const own = ids.flatMap(id => offered.find(remedy => remedy.id === id) ?? [])
-    const [first, ...others] = own[0] && unused.has(own[0]) ? own.filter(remedy => unused.has(remedy)) : []
+    const [first, ...others] = own.filter(remedy => unused.has(remedy))
     for (const remedy of own) unused.delete(remedy)
     return [
       ...(first ? [<RemedyStep key={first.id} remedy={first} others={others} lines={lines} />] : []),
@@ -29,10 +29,21 @@ export function listRemedySteps(answer: WhatIfAnswer): readonly JSX.Element[] {
 
   // The verdict already says what fails, if that is one thing and no named application.
   const ofServices = services.flatMap(({ name, isClient, says, remedyIds = [], limits = [], statements: lines }) => {
+    const isShared = offered.some(remedy => remedy.id === remedyIds[0] && !unused.has(remedy))
     const advice = listAdvice(remedyIds, limits, lines)
     const hasRemedy = advice[0]?.type === RemedyStep
     const details = !hasRemedy && lines.length > 0 && <Statements indexes={lines} />
-    const row = <Step key={`service ${name}`} sign="FAIL" title={isClient ? name : ''} text={says} details={details} />
+    const note = isShared ? 'A remedy for this is above.' : undefined
+    const row = (
+      <Step
+        key={`service ${name}`}
+        sign="FAIL"
+        title={isClient ? name : ''}
+        text={says}
+        note={note}
+        details={details}
+      />
+    )
     return isClient || services.length > 1 || details ? [row, ...advice] : advice
   })
 
