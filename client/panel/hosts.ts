@@ -22,8 +22,8 @@ export function connectToHost(listener: Listener): WhatIfHost {
     kind: 'editor',
     send(message) {
       if (message.kind === 'lose') {
-        const { cluster, lose, replication, values } = message
-        editor.setState({ cluster, lose, replication, values })
+        const { cluster, lose, replication, values, trial } = message
+        editor.setState({ cluster, lose, replication, values, trial })
       }
       editor.postMessage(message)
     },

@@ -225,10 +225,8 @@ async function showSmallestFailure(
   state: PanelState,
   request: SmallestFailureParams,
 ): Promise<void> {
-  // The search is for the cluster without a remedy.
-  const { sketch, trial, document } = state.selection
-  state.selection = { ...state.selection, trial: undefined, weakest: undefined }
-  if (trial) await refreshPanel(server, state, true)
+  const { sketch, document } = state.selection
+  state.selection = { ...state.selection, weakest: undefined }
   state.smallestFailure = await requestSmallestFailure(server.client, { ...request, sketch, document })
   const [nodes] = state.smallestFailure.sets
   if (nodes) state.selection = { ...state.selection, lose: nodes.map(name => `node:${name}`) }

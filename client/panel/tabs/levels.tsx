@@ -130,10 +130,10 @@ function Reason(): JSX.Element {
 /** Finds the smallest sets of nodes that break the selected request, and steps through them. */
 function SmallestFailure(): JSX.Element {
   const { selected, state, host, ask } = useView()
-  const { cluster, lose, replication, values, smallest } = state
+  const { cluster, lose, replication, values, trial, smallest } = state
   const { name: keyspace, row, cell } = selected!
   const { operation, level } = row
-  const request = { cluster, keyspace, operation, level, clientDatacenter: cell.client, replication, values }
+  const request = { cluster, keyspace, operation, level, clientDatacenter: cell.client, replication, values, trial }
 
   const sets = (smallest?.sets ?? []).map(set => set.map(name => `node:${name}`))
   const index = sets.findIndex(set => set.length === lose.length && set.every(id => lose.includes(id)))

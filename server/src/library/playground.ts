@@ -59,7 +59,7 @@ self.onmessage = ({ data: request }) => {
   if (request.kind === 'lose') question = request
   else {
     smallest = findSmallestFailure(snapshot, request.request)
-    question = { ...question, trial: undefined, lose: smallest.sets[0]?.map(name => `node:${name}`) ?? question.lose }
+    question = { ...question, lose: smallest.sets[0]?.map(name => `node:${name}`) ?? question.lose }
   }
   postAnswer(snapshot)
 }
