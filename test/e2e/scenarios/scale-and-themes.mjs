@@ -65,8 +65,8 @@ export async function numbersOnPage(stage, modules) {
   const { step, whatIf } = stage
   await whatIfPage(stage, { modules, nodes: 12, lose: [/^node db1,/], in: [] })
   await step('nodes that are left tell their load, the link its use, and a number opens its formula', async () => {
-    await whatIf.locator('.node[data-tip*="about +"]').first().waitFor()
-    await whatIf.getByRole('button', { name: /^link .*to ireland.*about 1\.6 %/ }).waitFor()
+    await whatIf.locator('.node[data-tip*="about 25 %"]').first().waitFor()
+    await whatIf.getByRole('button', { name: /^link ireland – virginia, .*about 1\.6 %/ }).waitFor()
     await whatIf.getByRole('tab', { name: 'Estimates' }).click()
     await whatIf.locator('.delivery', { hasText: 'at least' }).waitFor()
     await whatIf.locator('summary', { hasText: 'Hint delivery after' }).press('Enter')
