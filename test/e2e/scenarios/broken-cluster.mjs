@@ -3,14 +3,14 @@
  */
 
 /** @param {import('../stage.mjs').Stage} stage */
-export async function brokenCluster({ editor, step, picture, whatIf }) {
+export async function brokenCluster({ editor, step, picture, whatIf, verdict }) {
   const { page, runCommand, openFile, quickInput, typeInPalette, word, clickWord } = editor
   const markers = page.locator('.markers-panel-container')
   const problem = text => markers.locator('.monaco-list-row', { hasText: text }).first()
   const button = name => whatIf.getByRole('button', { name, exact: true })
   const reset = async () => {
     await button('Reset').click()
-    await whatIf.locator('.verdict.warn', { hasText: 'leaves sessions no node to spare' }).waitFor()
+    await verdict('warn', 'leaves sessions no node to spare')
   }
 
   await step('the extension starts on the folder', async () => {
@@ -100,7 +100,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await page.locator('.tab.active', { hasText: 'What if…' }).waitFor()
     await whatIf.locator('.verdict:not(.pending)').waitFor()
     await whatIf.getByRole('button', { name: /^rack rack2 of frankfurt/ }).click()
-    await whatIf.locator('.verdict.fail', { hasText: 'With rack2 down, shop fails in frankfurt' }).waitFor()
+    await verdict('fail', 'With rack2 down, shop fails in frankfurt')
     await runCommand('View: Toggle Panel Visibility')
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await whatIf.locator('.keyspace', { hasText: 'shop' }).click()
@@ -114,7 +114,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
   await step('the map by mouse: a press brings a node back and loses another, and the answer follows', async () => {
     await reset()
     await whatIf.getByRole('button', { name: /^node ams1/ }).click()
-    await whatIf.locator('.verdict.fail', { hasText: 'With ams1 down' }).waitFor()
+    await verdict('fail', 'With ams1 down')
     await picture('what-if')
   })
 
@@ -123,7 +123,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await page.keyboard.press('ArrowDown')
     await whatIf.locator('.node[data-host="ams2"]:focus').waitFor()
     await page.keyboard.press('Space')
-    await whatIf.locator('.verdict.fail', { hasText: 'With ams1 and ams2 down' }).waitFor()
+    await verdict('fail', 'With ams1 and ams2 down')
     // The answer is drawn anew, yet the keyboard stays where it was.
     await whatIf.locator('.node[data-host="ams2"][aria-pressed="true"]:focus').waitFor()
     await whatIf.getByRole('button', { name: /^QUORUM from amsterdam/ }).focus()
@@ -144,7 +144,7 @@ export async function brokenCluster({ editor, step, picture, whatIf }) {
     await button('End trial').click()
     await whatIf.locator('.keyspace[data-tip="shop: RF amsterdam: 3, frankfurt: 3"]').waitFor()
     await whatIf.locator('.trial').waitFor({ state: 'detached' })
-    await whatIf.locator('.verdict.fail', { hasText: 'With ams1 and ams2 down' }).waitFor()
+    await verdict('fail', 'With ams1 and ams2 down')
   })
 
   await step('the smallest failure that breaks a request is shown, and the next one', async () => {

@@ -3,7 +3,7 @@ import { cpSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } 
 import { join } from 'node:path'
 
 /** @param {import('../stage.mjs').Stage} stage */
-export async function changes({ editor, folder, step, picture, whatIf, status }) {
+export async function changes({ editor, folder, step, picture, whatIf, verdict, status }) {
   const { page, runCommand, openFile, quickInput, word, clickWord } = editor
   const problem = text => page.locator('.markers-panel-container .monaco-list-row', { hasText: text }).first()
   const edit = (path, change) => writeFileSync(join(folder, path), change(readFileSync(join(folder, path), 'utf8')))
@@ -12,11 +12,11 @@ export async function changes({ editor, folder, step, picture, whatIf, status })
     await status('6 nodes in 2 datacenters')
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^node fra1/ }).click()
-    await whatIf.locator('.verdict.ok', { hasText: 'With fra1 down' }).waitFor()
+    await verdict('ok', 'With fra1 down')
     edit('schema.cql', text => text.replace("'amsterdam': 3, 'frankfurt': 3", "'amsterdam': 3, 'frankfurt': 1"))
-    await whatIf.locator('.verdict.fail', { hasText: 'With fra1 down' }).waitFor()
+    await verdict('fail', 'With fra1 down')
     await editor.showMap()
-    await whatIf.locator('.verdict.fail', { hasText: 'With fra1 down' }).waitFor()
+    await verdict('fail', 'With fra1 down')
     await picture('loss-stays')
   })
 

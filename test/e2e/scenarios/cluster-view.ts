@@ -9,6 +9,12 @@ import type { Stage } from './stage-types.ts'
 export const findIcon = (page: Page) => page.locator('.activitybar').getByRole('tab', { name: 'Foretell' })
 const findRow = (page: Page, label: string) => page.locator(`.part.sidebar .monaco-list-row[aria-label^="${label}"]`)
 
+/** Unlike the search for a file, the explorer works while the editor is still loading its extensions. */
+export async function openInExplorer(page: Page, name: string): Promise<void> {
+  await page.locator('.explorer-folders-view').getByText(name, { exact: true }).dblclick()
+  await page.locator('.tab.active', { hasText: name }).waitFor()
+}
+
 export async function selectInContextMenu(page: Page, label: string, item: string): Promise<void> {
   await findRow(page, label).click({ button: 'right' })
   // The menu ignores clicks for a moment after it opens, but not keys.
@@ -17,11 +23,11 @@ export async function selectInContextMenu(page: Page, label: string, item: strin
 }
 
 /** Runs in a folder that has no cluster, and a subfolder `samples`. */
-export async function emptyState({ editor, folder, step, picture, status, whatIf }: Stage): Promise<void> {
-  const { page, runCommand, openFile, quickInput, pickFolder } = editor
+export async function emptyState({ editor, folder, step, picture, status, whatIf, verdict }: Stage): Promise<void> {
+  const { page, runCommand, quickInput, pickFolder } = editor
   const findButton = (name: string) => page.locator('.part.sidebar').getByRole('button', { name })
   await step('an unrelated folder has no icon until a command is run', async () => {
-    await openFile('notes.txt')
+    await openInExplorer(page, 'notes.txt')
     assert.equal(await findIcon(page).count(), 0)
     await runCommand('Foretell: Get Started')
     await page.locator('.getting-started-step', { hasText: 'Sketch a cluster' }).waitFor()
@@ -39,7 +45,7 @@ export async function emptyState({ editor, folder, step, picture, status, whatIf
     await findButton('Diagnose Error or nodetool Output…').click()
     await whatIf.locator('.step', { hasText: /Start \S+ again/ }).waitFor()
     await whatIf.getByRole('button', { name: /^node 10\.1\.0\.3/ }).click()
-    await whatIf.locator('.verdict.fail').waitFor()
+    await verdict('fail')
     await picture('pasted')
     assert.equal(await page.locator('.statusbar-item', { hasText: 'HEAD' }).count(), 0)
     await runCommand('View: Close All Editors')

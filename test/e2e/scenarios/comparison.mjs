@@ -15,7 +15,7 @@ const rackdc = 'amsterdam/db3/cassandra-rackdc.properties'
 const rowOf = (page, text) => page.locator('.part.panel .monaco-list-row', { hasText: text }).first()
 
 /** @param {import('../stage.mjs').Stage} stage */
-export async function comparison({ editor, step, picture, whatIf, status }) {
+export async function comparison({ editor, step, picture, whatIf, verdict, status }) {
   const { page, runCommand, openFile, quickInput, typeInPalette, word } = editor
   const lens = text => page.locator('.codelens-decoration a', { hasText: text }).first()
   await step('Compare with Branch… lists the edits by kind, and marks the line that is refused', async () => {
@@ -50,7 +50,7 @@ export async function comparison({ editor, step, picture, whatIf, status }) {
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^node db4/ }).click()
     await whatIf.getByRole('tab', { name: 'Levels' }).click()
-    await whatIf.locator('.verdict.fail', { hasText: 'With db4 down' }).waitFor()
+    await verdict('fail', 'With db4 down')
     await whatIf.locator('[aria-label^="LOCAL_QUORUM from frankfurt: ok before"] .on-base').first().waitFor()
     await whatIf.locator('.compared').waitFor()
     await picture('before-and-after')

@@ -18,7 +18,7 @@ export function write(folder: string): void {
   }
 }
 
-export async function run({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+export async function run({ editor, step, picture, status, whatIf, verdict }: Stage): Promise<void> {
   const { page, openFile } = editor
   await step('the lens names the view', async () => {
     await status('6 nodes')
@@ -29,7 +29,7 @@ export async function run({ editor, step, picture, status, whatIf }: Stage): Pro
   await step('the panel gives no all-clear without the roles', async () => {
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^node db1/ }).click()
-    await whatIf.locator('.verdict.unknown', { hasText: 'With db1 down, requests to billing may fail' }).waitFor()
+    await verdict('unknown', 'With db1 down, requests to billing may fail')
     await whatIf.locator('.step', { hasText: 'The replication of system_auth is unknown' }).waitFor()
     await whatIf.getByRole('tab', { name: 'Levels' }).click()
     await whatIf.getByText('ok if logins work').first().waitFor()

@@ -68,7 +68,7 @@ async function checkKeyboardSimulation({ editor, step, whatIf, picture }: Stage,
 
 /** Runs in the folder of `writeCompose`. */
 export async function composeWorkspace(stage: Stage): Promise<void> {
-  const { editor, step, whatIf } = stage
+  const { editor, step, verdict } = stage
   const [path, problem] = ['deploy/stack.yml', 'does not read CASSANDRA_NUM_TOKEN']
   await checkStart(stage, problem)
   await step('the Compose file has lenses, a hover and a fix', async () => {
@@ -85,7 +85,7 @@ export async function composeWorkspace(stage: Stage): Promise<void> {
   })
   await step('the lens of a service simulates its outage', async () => {
     await findLens(stage, 'Simulate outage of node lon1').click()
-    await whatIf.locator('.verdict.ok', { hasText: 'With lon1 down' }).waitFor()
+    await verdict('ok', 'With lon1 down')
     await editor.runCommand('View: Close All Editors')
   })
   await checkKeyboardSimulation(stage, 'lon2')

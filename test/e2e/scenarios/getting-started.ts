@@ -1,13 +1,13 @@
 /** Follows docs/getting-started.md in samples/one-host, and takes its pictures. */
 import assert from 'node:assert/strict'
 import { measure } from '../measure.ts'
+import { openInExplorer } from './cluster-view.ts'
 import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
-export async function gettingStarted({ editor, step, picture, whatIf }: Stage): Promise<void> {
-  const { page, openFile, goTo, runCommand } = editor
+export async function gettingStarted({ editor, step, picture, whatIf, verdict }: Stage): Promise<void> {
+  const { page, goTo, runCommand } = editor
   const lens = (hasText: string) => page.locator('.codelens-decoration a', { hasText })
-  const verdict = (tone: string, hasText: string) => whatIf.locator(`.verdict.${tone}`, { hasText })
   const failingLens = lens('fails with one node')
   const statement = page.locator('.view-line', { hasText: /CREATE.KEYSPACE/ }).locator('> span')
   const pointAt = async (word: string): Promise<void> => {
@@ -16,7 +16,7 @@ export async function gettingStarted({ editor, step, picture, whatIf }: Stage): 
     await page.mouse.move(x + width - 4, y + height / 2, { steps: 3 })
   }
   await step('the 2 has the warning', async () => {
-    await openFile('schema.cql')
+    await openInExplorer(page, 'schema.cql')
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await page.setViewportSize({ width: 1150, height: 900 })
     await page.locator('.squiggly-warning').waitFor()
@@ -36,41 +36,41 @@ export async function gettingStarted({ editor, step, picture, whatIf }: Stage): 
     const dublin = whatIf.getByRole('button', { name: /^datacenter dublin/ })
     await page.setViewportSize({ width: 1000, height: 900 })
     await runCommand('Foretell: Simulate Failure…')
-    await verdict('warn', 'RF 2 in dublin leaves shop no node to spare').waitFor()
+    await verdict('warn', 'RF 2 in dublin leaves shop no node to spare')
     assert.equal(await whatIf.locator('.node.assumed').count(), 4)
     await picture('nothing-down')
 
     await dublin.click()
-    await verdict('ok', 'With dublin down, requests work if its clients switch').waitFor()
+    await verdict('ok', 'With dublin down, requests work if its clients switch')
     await whatIf.locator('[data-site="london"] .quorum.ok', { hasText: '3 replicas up, 2 needed' }).waitFor()
     await page.mouse.move(0, 0)
     await whatIf.getByRole('tooltip').waitFor({ state: 'hidden' })
     await picture('without-dublin', [whatIf.locator('.verdict'), whatIf.locator('.map')])
 
     await dublin.click()
-    await verdict('warn', 'no node to spare').waitFor()
+    await verdict('warn', 'no node to spare')
     await whatIf.locator('[data-site="dublin"] .node').first().click()
-    await verdict('fail', 'shop fails in dublin').waitFor()
+    await verdict('fail', 'shop fails in dublin')
     await picture('without-a-node')
   })
   await step('Try it shows the remedy without an edit, and the lens leads back to the failure', async () => {
     const remedy = whatIf.locator('.step.remedy', { hasText: 'Raise shop to RF 3 in dublin' })
     await remedy.getByRole('button', { name: 'Try it' }).click()
-    await verdict('ok', 'TRIAL').waitFor()
+    await verdict('ok', 'TRIAL')
     await picture('tried')
     await remedy.getByRole('button', { name: 'Undo' }).click()
-    await verdict('fail', 'shop fails in dublin').waitFor()
+    await verdict('fail', 'shop fails in dublin')
 
     await runCommand('View: Close Editor')
     await failingLens.click()
-    await verdict('fail', 'shop fails in dublin').waitFor()
+    await verdict('fail', 'shop fails in dublin')
   })
   await step('RF 3 tolerates a node, and the comparison says what a running cluster needs', async () => {
     await goTo('3:26')
     await page.keyboard.press('Delete')
     await page.keyboard.type('3')
     await lens('LOCAL_QUORUM tolerates 0 nodes → 1').waitFor()
-    await verdict('ok', 'down').waitFor()
+    await verdict('ok', 'down')
     await runCommand('View: Toggle Problems')
     await page.locator('.markers-panel .monaco-list-row', { hasText: 'higher replication factor' }).first().waitFor()
     await picture('fixed')

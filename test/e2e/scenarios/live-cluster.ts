@@ -57,7 +57,7 @@ export async function nodetoolOutput({ editor, folder, step, picture, whatIf, st
 }
 
 /** Runs in an empty folder. */
-export async function pastedOutput({ editor, folder, step, picture, whatIf, status }: Stage): Promise<void> {
+export async function pastedOutput({ editor, folder, step, picture, whatIf, verdict, status }: Stage): Promise<void> {
   const { page, runCommand, quickInput } = editor
   const output = formatStatus(createRunningNodes(['UN', 'DN', 'UN']))
   const analyzeClipboard = async (text: string) => {
@@ -79,7 +79,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
   await step('a paste is a cluster in the panel, the tree and Problems', async () => {
     await analyzeClipboard(output)
     await whatIf.getByRole('button', { name: /^node 10\.1\.0\.3.*do not restart/ }).click()
-    await whatIf.locator('.verdict.fail').waitFor()
+    await verdict('fail')
     await status('3 nodes')
     await runCommand('Problems: Focus on Problems View')
     const problem = page.locator('.markers-panel-container .monaco-list-row', { hasText: '10.1.0.2 is down' })
@@ -156,14 +156,14 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, stat
     // The button is disabled if the failure has gone with the earlier paste.
     const reset = whatIf.getByRole('button', { name: 'Reset', exact: true })
     if (await reset.isEnabled()) await reset.click()
-    await whatIf.locator('.verdict.unknown', { hasText: 'The error in the pasted text' }).waitFor()
+    await verdict('unknown', 'The error in the pasted text')
     assert.equal(await whatIf.locator('.site .sign.ok, .keyspace .sign.ok').count(), 0)
     await picture('unknown')
   })
 }
 
 /** Runs in a copy of samples/failover. */
-export async function clientFiles({ editor, step, picture, whatIf, status }: Stage): Promise<void> {
+export async function clientFiles({ editor, step, picture, whatIf, verdict, status }: Stage): Promise<void> {
   const { page, runCommand, openFile } = editor
   await step('a Spring file has the quorum hover, completion and definitions', async () => {
     await status('6 nodes')
@@ -181,20 +181,20 @@ export async function clientFiles({ editor, step, picture, whatIf, status }: Sta
   await step('the lens of a HOCON file opens the map with its clients', async () => {
     await openFile('application.conf')
     await findLens(page, 'Simulate failure').click()
-    await whatIf.locator('.verdict.fail').waitFor()
+    await verdict('fail')
     await whatIf.getByRole('button', { name: 'Reset', exact: true }).click()
-    await whatIf.locator('.verdict.warn').waitFor()
+    await verdict('warn')
     await whatIf.locator('.keyspace', { hasText: 'orders' }).click()
     await whatIf.getByRole('button', { name: /^clients in us-east/ }).hover()
     await whatIf.getByRole('tooltip').getByText('Client orders').waitFor()
     await whatIf.getByRole('button', { name: /^datacenter us-east/ }).click()
-    await whatIf.locator('.verdict.fail', { hasText: 'With us-east down, sessions fails' }).waitFor()
+    await verdict('fail', 'With us-east down, sessions fails')
     // The selected keyspace stays, and the card still names the client of the other one.
     await whatIf.locator('.keyspace[aria-pressed="true"]', { hasText: 'orders' }).waitFor()
     await whatIf.locator('[data-site="us-east"] .clients[data-tip^="Client sessions"] .sign.fail').waitFor()
     await picture('failover')
     await whatIf.getByRole('button', { name: /^datacenter us-west/ }).click()
-    await whatIf.locator('.verdict.fail', { hasText: 'With 2 datacenters down' }).waitFor()
+    await verdict('fail', 'With 2 datacenters down')
     await whatIf.locator('[data-site="us-west"] .clients .sign.fail').waitFor()
     await picture('failing')
     await runCommand('View: Close All Editors')

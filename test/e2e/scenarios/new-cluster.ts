@@ -6,7 +6,7 @@ import type { Stage } from './stage-types.ts'
 
 export const write = (): undefined => undefined
 
-export async function run({ editor, folder, step, picture, status, whatIf }: Stage): Promise<void> {
+export async function run({ editor, folder, step, picture, status, whatIf, verdict }: Stage): Promise<void> {
   const { page, quickInput, runCommand, typeInPalette } = editor
   const pick = (text: string) => quickInput.locator('.monaco-list-row', { hasText: text }).first().click()
   const answer = async (prompt: string, text: string) => {
@@ -31,12 +31,12 @@ export async function run({ editor, folder, step, picture, status, whatIf }: Sta
   })
   await step('a node fails in the sketch of a weak design, and in that of a better one', async () => {
     await whatIf.getByRole('button', { name: /^node db4/ }).click()
-    await whatIf.locator('.verdict.fail', { hasText: 'db4' }).waitFor()
+    await verdict('fail', 'db4')
     await picture('sketch')
     await runFromMenu('Change datacenters…')
     await answer('its number of nodes', 'east:3,west:3')
     await whatIf.getByRole('button', { name: /^node db6/ }).click()
-    await whatIf.locator('.verdict.ok', { hasText: 'db6' }).waitFor()
+    await verdict('ok', 'db6')
   })
   const expectDefault = async (prompt: string, text: string) => {
     await quickInput.getByText(prompt).waitFor()
@@ -79,7 +79,7 @@ export async function run({ editor, folder, step, picture, status, whatIf }: Sta
   await step('a gateway of the written cluster fails', async () => {
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^gateway gw-west/ }).click()
-    await whatIf.locator('.verdict.ok', { hasText: 'gw-west' }).waitFor()
+    await verdict('ok', 'gw-west')
     await picture('gateway')
   })
   await step('a second cluster gets the replication that was tried, and opens in a window of its own', async () => {

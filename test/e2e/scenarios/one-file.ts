@@ -24,11 +24,14 @@ export function writeLooseFiles(folder: string): string {
   return ''
 }
 
-export async function withoutFolder({ editor, step, picture, status, whatIf, folder }: Stage): Promise<void> {
+export async function withoutFolder({ editor, step, picture, status, whatIf, verdict, folder }: Stage): Promise<void> {
   const { page, runCommand, openFile } = editor
   await step('an untitled CQL buffer starts the server, and its lens opens the map', async () => {
     // The list of languages is filled once, so it must not open before the extension has loaded.
-    await page.locator('.activitybar [aria-label^="Foretell"]').first().waitFor()
+    // Its icon does not show that, because the editor remembers it from the previous window.
+    await runCommand('Developer: Show Running Extensions')
+    await page.locator('.runtime-extensions-editor .monaco-list-row', { hasText: 'Foretell' }).waitFor()
+    await runCommand('View: Close All Editors')
     await runCommand('File: New Untitled Text File')
     await runCommand('Change Language Mode')
     await editor.typeInPalette('CQL')
@@ -37,7 +40,7 @@ export async function withoutFolder({ editor, step, picture, status, whatIf, fol
     await status('Foretell')
     await page.locator('.squiggly-warning').first().waitFor()
     await page.locator('.codelens-decoration a', { hasText: 'Simulate failure…' }).click()
-    await whatIf.locator('.verdict.fail', { hasText: 'shop fails' }).waitFor()
+    await verdict('fail', 'shop fails')
     await picture('untitled')
   })
   await step('a single schema has a map of its own', async () => {

@@ -8,7 +8,7 @@ export function writeQueryWorkspace(folder: string): void {
   writeFileSync(join(folder, 'queries.cql'), '')
 }
 
-export async function queries({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+export async function queries({ editor, step, picture, status, verdict }: Stage): Promise<void> {
   const { page, openFile, goTo, openQuickFix, runCommand } = editor
   const waitForLine = (hasText: string) => page.locator('.view-line', { hasText }).waitFor()
   const complete = async (typed: string, first: string) => {
@@ -60,6 +60,6 @@ export async function queries({ editor, step, picture, status, whatIf }: Stage):
     await hover.getByText('LOCAL_QUORUM needs a majority of the 3 replicas').waitFor()
     await picture('hover')
     await hover.getByText('Simulate failure…').click()
-    await whatIf.locator('.verdict.ok', { hasText: 'With east1 down' }).waitFor()
+    await verdict('ok', 'With east1 down')
   })
 }

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { openInExplorer } from './cluster-view.ts'
 import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
@@ -80,10 +81,10 @@ ${table};
   'reminders/remind.py': createClient('SELECT due_date FROM loans WHERE member = 1'),
 })
 
-export async function twoClients({ editor, step, picture, whatIf }: Stage): Promise<void> {
-  const { page, openFile, goTo, runCommand } = editor
+export async function twoClients({ editor, step, picture, whatIf, verdict }: Stage): Promise<void> {
+  const { page, goTo, runCommand } = editor
   await step('RF 2 is one warning, whose hover fits', async () => {
-    await openFile('schema.cql')
+    await openInExplorer(page, 'schema.cql')
     await page.locator('.squiggly-warning').first().waitFor()
     await page.locator('[id="status.problems"][aria-label*="Warnings: 1"]').waitFor()
     await goTo('3:24')
@@ -100,6 +101,6 @@ export async function twoClients({ editor, step, picture, whatIf }: Stage): Prom
     assert.equal(await whatIf.locator('.step.remedy').count(), 1)
     await picture('rows')
     await whatIf.getByRole('button', { name: 'Try it' }).click()
-    await whatIf.locator('.verdict.ok').waitFor()
+    await verdict('ok')
   })
 }

@@ -34,7 +34,7 @@ export function writeStatements(folder: string): void {
   }
 }
 
-export async function statements({ editor, step, picture, status, whatIf }: Stage): Promise<void> {
+export async function statements({ editor, step, picture, status, whatIf, verdict }: Stage): Promise<void> {
   const { page, openFile, goTo, runCommand } = editor
   await step('a transaction is marked, and its hover has the quorum math', async () => {
     await status('6 nodes')
@@ -50,7 +50,7 @@ export async function statements({ editor, step, picture, status, whatIf }: Stag
     await openFile('db.py')
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^link dc1 – dc2/ }).click()
-    await whatIf.locator('.verdict.fail', { hasText: 'lightweight transactions of shop fail' }).waitFor()
+    await verdict('fail', 'lightweight transactions of shop fail')
     await whatIf.locator('.step.remedy', { hasText: 'LOCAL_SERIAL' }).getByRole('button', { name: 'Details' }).click()
     const line = whatIf.locator('.statements li')
     await line.getByText('transaction on coupons at SERIAL').waitFor()
