@@ -50,7 +50,7 @@ export async function statements({ editor, step, picture, status, whatIf, verdic
     await openFile('db.py')
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^link dc1 – dc2/ }).click()
-    await verdict('fail', 'lightweight transactions of shop fail')
+    await verdict('fail', 'lightweight transactions on shop fail')
     await whatIf.locator('.step.remedy', { hasText: 'LOCAL_SERIAL' }).getByRole('button', { name: 'Details' }).click()
     const line = whatIf.locator('.statements li')
     await line.getByText('transaction on coupons at SERIAL').waitFor()
