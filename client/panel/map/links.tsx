@@ -49,8 +49,7 @@ export function LinkButton({ between, isIconOnly, style, ...rest }: LinkProps): 
         onClick={() => view.toggle(`link:${a}/${b}`)}
       >
         {(isIconOnly || state) && <Icon name={state ? 'close' : 'link'} />}
-        {!isIconOnly && <span class="name">link</span>}
-        {!isIconOnly && state === 'no route' && <span class="no-route">: no route</span>}
+        {!isIconOnly && <span class="name">{state === 'no route' ? state : 'link'}</span>}
       </button>
     </div>
   )

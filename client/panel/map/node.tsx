@@ -57,6 +57,9 @@ export function NodeButton({ node, style, label, marks }: NodeProps): JSX.Elemen
     .filter(Boolean)
     .join(', ')
 
+  // People who control the page by voice say what they see, such as 31 for db31.
+  const spoken = label && label !== shownName ? `${title}, shown as ${label}` : title
+
   const isDead = states.has('dead')
   const isNamed = style === 'box' || style === 'tile'
   const icon = chooseIcon(states, view.map.isMesh === true)
@@ -64,7 +67,7 @@ export function NodeButton({ node, style, label, marks }: NodeProps): JSX.Elemen
     <button
       type="button"
       class={joinClasses('node', style, ...states.keys())}
-      aria-label={title}
+      aria-label={spoken}
       aria-pressed={isDead ? undefined : isTargetDown(view.state.lose, `node:${name}`)}
       aria-disabled={isDead || undefined}
       data-tip={title}
