@@ -9,6 +9,7 @@ import { joinClasses } from '../parts/basics.tsx'
 import { findWorstSign, Sign, type SignName } from '../parts/icons.tsx'
 import { findSiteCell, followVerdict } from '../result-selection.ts'
 import { type PanelView, useView } from '../view.ts'
+import { listSiteNodes } from './map-layout.ts'
 
 /** More replicas than this are only counted, because nobody can read the number from a row of dots. */
 const maxDots = 12
@@ -49,8 +50,12 @@ export function describeClients(view: PanelView, site: ClusterMapDatacenter): Si
   ]
   const signs = [...clients.map(({ status }) => status), isWeakest(view, site.name) ? ('AT RISK' as const) : undefined]
   const omitted = lines.length - maxListedClients
+
+  // The clients of a datacenter that is down only work if they go elsewhere, which a tick would not say.
+  const sign = followVerdict(view.state, findWorstSign(signs))
+  const mustLeave = sign === 'OK' && listSiteNodes(site).every(({ name }) => answer!.down.includes(name))
   return {
-    sign: followVerdict(view.state, findWorstSign(signs)) ?? (lines.length > 0 ? 'NOTE' : undefined),
+    sign: mustLeave || (!sign && lines.length > 0) ? 'NOTE' : sign,
     lines: omitted > 1 ? [...lines.slice(0, maxListedClients), `and ${omitted} more`] : lines,
   }
 }

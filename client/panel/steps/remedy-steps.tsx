@@ -38,7 +38,7 @@ export function listRemedySteps(answer: WhatIfAnswer): readonly JSX.Element[] {
       <Step
         key={`service ${name}`}
         sign="FAIL"
-        title={isClient ? name : ''}
+        title={isClient ? `${name}:` : ''}
         text={says}
         note={note}
         details={details}
