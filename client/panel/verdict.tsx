@@ -14,7 +14,7 @@ import { useView } from './view.ts'
 const grayAfterMilliseconds = 200
 
 export function Verdict(): JSX.Element {
-  const { state, answer, width } = useView()
+  const { state, answer, map, width } = useView()
   const { phase, problem } = state
   const region = useArrowKeys<HTMLElement>()
 
@@ -27,9 +27,13 @@ export function Verdict(): JSX.Element {
 
   const isCurrent = phase === 'ready' || (phase === 'asking' && !isSlow)
   const banner = isCurrent ? answer?.banner : undefined
+
+  // Requests may work around a broken tunnel, and its mark may be out of view.
+  const brokenCount = banner?.status === 'OK' ? (map.brokenTunnels?.length ?? 0) : 0
   const sentences = [
     ...(problem ? [[{ text: problem, style: 'stressed' } as const]] : []),
     ...(banner?.sentences ?? []),
+    ...(brokenCount > 0 ? [[{ text: `Your files break ${pluralize(brokenCount, 'tunnel')}.` }]] : []),
   ]
   const fit = useFit(region, JSON.stringify([banner?.headline, sentences, width]), banner ? sentences.length : 0)
 

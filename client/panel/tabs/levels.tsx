@@ -11,15 +11,20 @@ import { isInDoubt } from '../result-selection.ts'
 import { useView } from '../view.ts'
 
 /** In pixels, for a level as a column. */
-const minColumnWidth = 150
+const minColumnWidth = 140
 
 export function Levels(): JSX.Element {
   const { selected, answer, width, isNarrow } = useView()
   const [showsAll, setShowsAll] = useState(false)
   if (!selected) return <p class="quiet">No keyspace to show.</p>
 
-  const levels = selected.keyspace.rows
-    .filter(row => showsAll || row.use !== 'rare' || row === selected.row)
+  // If clients only read at a level, its writes are left to the list of all levels.
+  const { rows: all } = selected.keyspace
+  const isInUse = ({ use }: LevelRow): boolean => use === 'used' || use === 'assumed'
+  const isUsual = (row: LevelRow): boolean =>
+    isInUse(row) || (row.use === 'common' && !all.some(other => other.level === row.level && isInUse(other)))
+  const levels = all
+    .filter(row => showsAll || isUsual(row) || row === selected.row)
     .sort((a, b) => consistencyLevelOrder.indexOf(a.level) - consistencyLevelOrder.indexOf(b.level))
   const clients = selected.row.cells.map(({ client }) => client)
   const isTransposed = isNarrow || (levels.length + 1) * minColumnWidth > width
@@ -95,7 +100,7 @@ function Cell({ row, client }: { readonly row: LevelRow; readonly client: string
       type="button"
       class={isExpected ? 'result' : 'result quiet'}
       aria-pressed={cell === selected!.cell}
-      aria-label={`${row.label} from ${client}: ${onBase ? `${baseLabels[onBase]} before, now ` : ''}${text}`}
+      aria-label={`${row.label} from ${client}: ${onBase ? `${baseLabels[onBase]} → ` : ''}${text}`}
       onClick={() => select({ choice: { keyspace: selected!.name, row: row.label, client } })}
     >
       {onBase && <span class="on-base">{baseLabels[onBase]} → </span>}

@@ -179,10 +179,10 @@ test('an application that also runs in the surviving site gets a warning, and no
   expect(read('.site.fail, .sign.fail')).toEqual([])
 })
 
-test('an OK has its warning right below it', async () => {
+test('an OK with a warning is amber, and has the warning right below its headline', async () => {
   const workload = '#- foretell.yaml\nworkloads:\n  - { keyspace: shop, read: QUORUM, write: QUORUM }\n'
   const files = createFiles('1x3', createKeyspace('shop', "'dc1': 3") + createKeyspace('logs', "'dc1': 1") + workload)
   const { read } = await openPage(files, { lose: ['node:db1'] })
-  expect(read('.verdict.ok .conditions')).toEqual([expect.stringMatching(/^Keyspace logs: .* is unavailable/)])
+  expect(read('.verdict.warn .conditions')).toEqual([expect.stringMatching(/^Keyspace logs: .* is unavailable/)])
   expect(read('.steps .warn')).toEqual([])
 })

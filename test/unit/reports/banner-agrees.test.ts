@@ -29,9 +29,9 @@ function listAnswers(folder: string): readonly WhatIfAnswer[] {
 const readBanner = ({ headline, sentences }: Banner): string =>
   [headline, ...sentences.map(phrases => phrases.map(({ text }) => text).join(''))].join('\n')
 
-function expectStatus({ banner, status, lose, scorecard }: WhatIfAnswer, label: string): void {
+function expectStatus({ banner, status, caveat, lose, scorecard }: WhatIfAnswer, label: string): void {
   if (lose.length > 0 || status !== 'OK') {
-    expect(banner.status, label).toBe(status)
+    expect(banner.status, label).toBe(status === 'OK' && caveat?.status === 'WARN' ? 'WARN' : status)
     return
   }
 

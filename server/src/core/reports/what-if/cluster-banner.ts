@@ -68,8 +68,11 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
     countFurtherLines(answer),
     ...listSourceSentences(subject.scenario, namesNodes),
   ]
+
+  // A green badge above "Keyspace logs is unavailable" would read as an all-clear, though that does not count.
+  const hasWarning = answer.status === 'OK' && answer.caveat?.status === 'WARN'
   return {
-    status: forecast?.status ?? answer.status,
+    status: forecast?.status ?? (hasWarning ? 'WARN' : answer.status),
     headline: forecast?.headline ?? buildHeadline(page, result),
     sentences: sentences.flatMap(sentence => {
       if (!sentence || sentence.length === 0) return []
