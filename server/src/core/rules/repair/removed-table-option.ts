@@ -6,7 +6,6 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { createSpan } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
-import { stripCqlCommentsAndStrings } from '../../syntax/cql/detection.ts'
 import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import type { CqlTableError } from '../../validation/cql/validate-table.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
@@ -132,8 +131,8 @@ function buildFixes(
   // After `comment = 'x' -- why`, the line break must stay, or the comment would swallow the `;`. An "and" that ends
   // such a comment is no keyword.
   const keywordStart = end - text.slice(start, end).trimStart().length
-  if (endsInComment(text, span.start, keywordStart)) return []
-  if (endsInComment(text, span.start, start)) start = keywordStart
+  if (mayBeInComment(text, keywordStart)) return []
+  if (mayBeInComment(text, start)) start = keywordStart
 
   return [
     {
@@ -155,6 +154,8 @@ function measureTrailingWord(word: string, text: string): number {
   return text.length - prefix.trimEnd().length
 }
 
-/** Checks whether a comment would swallow a `;` at `offset`. */
-const endsInComment = (text: string, from: number, offset: number): boolean =>
-  stripCqlCommentsAndStrings(`${text.slice(from, offset)} ;\n`).at(-1) !== ';'
+/** A string with `--` on the same line counts too, which at worst withholds the fix. */
+function mayBeInComment(text: string, offset: number): boolean {
+  const line = text.slice(text.lastIndexOf('\n', offset - 1) + 1, offset)
+  return line.includes('--') || line.includes('//')
+}
