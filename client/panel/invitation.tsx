@@ -12,6 +12,7 @@ export function Invitation(): JSX.Element {
   const { state, answer, map, host, ask, getQuestion, canTry, isEditor } = useView()
   const region = useArrowKeys()
   const saves = isTrying(state) && isEditor ? (answer?.tried?.saves ?? []) : []
+
   return (
     <div class="invitation" role="toolbar" aria-label="Trial and failures" ref={region}>
       <Icon name="pointer" />

@@ -86,6 +86,7 @@ interface ResultProps {
 function Result({ banner: { status, headline }, sentences, fit }: ResultProps): JSX.Element {
   const { state, answer } = useView()
   const folded = sentences.length - fit.shown
+
   return (
     <>
       <Headline badge={[<Sign key="sign" name={status} label="Result:" />, status]} text={headline}>

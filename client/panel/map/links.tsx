@@ -81,6 +81,7 @@ export function LinkMenu({ sites }: { readonly sites: readonly string[] }): JSX.
   const pairs = listPairs(sites)
   const cutCount = pairs.filter(pair => getLinkState(view, pair)).length
   const text = `${cutCount > 0 ? `${cutCount} of ` : ''}${pluralize(pairs.length, 'link')}${cutCount > 0 ? ' down' : ''}`
+
   return (
     <Menu
       name="Links"

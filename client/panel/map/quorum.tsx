@@ -73,11 +73,13 @@ export function Quorum({ site, clients, isRoomy }: QuorumProps): JSX.Element {
   const deciding = counts.find(({ isMet }) => !isMet) ?? counts[0]
   const isAtRisk = isWeakest(view, site.name) && answer!.scorecard!.weakest!.keyspace === selected?.name
 
+  // A request may need replicas in several datacenters. The words are about the first that lacks some.
   const absent = selected?.keyspace.datacentersWithoutReplicas.includes(site.name) && !deciding
   const isShort = isNarrow || prefix !== '' || (!isRoomy && (deciding?.longText.length ?? 0) > maxTightLength)
   const text = deciding && `${prefix}${isShort ? deciding.text : deciding.longText}`
   const tip = clients.lines.join('\n')
 
+  // At EACH_QUORUM, a narrow card has no room for two rows of dots beside the words, and the words say more.
   const dotted = counts.filter(({ total }) => total <= maxDots)
   const letters = (text?.length ?? 0) + lettersPerDot * sumBy(dotted, ({ total }) => total)
   const hasDots = isRoomy || letters <= maxTightLetters

@@ -22,6 +22,7 @@ export function Step({ sign, title, text, note, details, children }: StepProps):
   const { isNarrow } = useView()
   const [isOpen, setOpen] = useState(false)
   const word = isOpen ? 'Hide' : 'Details'
+
   return (
     <div class={sign === 'remedy' ? 'step remedy' : 'step'}>
       {sign === 'remedy' ? <Icon name="lightbulb" /> : <Sign name={sign} />}

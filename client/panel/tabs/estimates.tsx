@@ -75,6 +75,7 @@ function Duration({ answer }: { readonly answer: WhatIfAnswer }): JSX.Element {
   const seconds = toSeconds(step)
   const text = formatDuration(Math.round(seconds) * 1000, 'rounded')
   const delivery = estimateDelivery(answer, seconds)
+
   return (
     <div class="duration">
       <h2>If the outage lasts {text}</h2>
