@@ -12,7 +12,7 @@ export async function changes({ editor, folder, step, picture, whatIf, verdict, 
     await status('6 nodes in 2 datacenters')
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^node fra1/ }).click()
-    await verdict('ok', 'With fra1 down')
+    await verdict('warn', 'With fra1 down')
     edit('schema.cql', text => text.replace("'amsterdam': 3, 'frankfurt': 3", "'amsterdam': 3, 'frankfurt': 1"))
     await verdict('fail', 'With fra1 down')
     await editor.showMap()

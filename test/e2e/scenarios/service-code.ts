@@ -97,7 +97,7 @@ export async function twoClients({ editor, step, picture, whatIf, verdict }: Sta
     await page.locator('.codelens-decoration a', { hasText: 'node' }).first().click()
     const failing = whatIf.locator('.step:has(> .sign.fail) .title > b')
     await failing.nth(1).waitFor()
-    assert.deepEqual((await failing.allTextContents()).sort(), ['desk', 'reminders'])
+    assert.deepEqual((await failing.allTextContents()).sort(), ['desk:', 'reminders:'])
     assert.equal(await whatIf.locator('.step.remedy').count(), 1)
     await picture('rows')
     await whatIf.getByRole('button', { name: 'Try it' }).click()
