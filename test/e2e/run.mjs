@@ -173,7 +173,6 @@ const scenarios = {
   'panel-controls': { write: controls.writeSchema, settings: { 'git.enabled': true }, run: controls.stateAndTry },
   'panel-ring': { write: controls.writeTokens, run: atBothWidths(controls.selectRange, 5) },
   'panel-sixty': { write: controls.writeSchema, run: atBothWidths(controls.growToSixty, 60) },
-  'no-folder': { write: oneFile.writeLooseFiles, run: oneFile.withoutFolder },
   'help-dark': { write: copyOf('samples/two-datacenters'), run: oneFile.helpInView },
   'help-light': { write: copyOf('samples/two-datacenters'), settings: inLight, run: oneFile.helpInView },
   'code-alone': { write: code.writeCodeAlone, run: code.codeAlone },
@@ -215,6 +214,8 @@ const scenarios = {
     },
     run: emptyState,
   },
+  // VS Code restores the editors of a window without a folder, so this must not come before `empty-state`.
+  'no-folder': { write: oneFile.writeLooseFiles, run: oneFile.withoutFolder },
   'two-folders': {
     write(folder) {
       copyOf('test/e2e/workspace')(join(folder, 'shop'))

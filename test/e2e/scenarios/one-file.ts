@@ -87,15 +87,6 @@ export async function withoutFolder({ editor, step, picture, status, whatIf, ver
       .waitFor()
     await picture('rules')
   })
-  await step('the edits are discarded, because the next window without a folder would restore them', async () => {
-    const tabs = page.locator('.tabs-container .tab')
-    await page.keyboard.press('Escape')
-
-    for (let count = await tabs.count(); count > 0; count--) {
-      await runCommand('View: Revert and Close Editor')
-      await tabs.nth(count - 1).waitFor({ state: 'detached' })
-    }
-  })
 }
 
 /** For a copy of samples/two-datacenters. */
