@@ -52,18 +52,13 @@ test.each([
 })
 
 test.each([
-  ['the keyspace has RF 2', define('shop', 2), '', 'Raise the RF of shop to 3'],
-  [
-    'three others fail too',
-    ['shop', 'a', 'b', 'c'].map(name => define(name, 2)).join(''),
-    '',
-    'Raise the RF of shop to 3',
-  ],
+  ['the keyspace has RF 2', define('shop', 2), '', 'Raise shop to RF 3'],
+  ['three others fail too', ['shop', 'a', 'b', 'c'].map(name => define(name, 2)).join(''), '', 'Raise shop to RF 3'],
   [
     'the verdict does not count the keyspace',
     define('shop', 2) + define('carts', 3),
     '#- foretell.yaml\nworkloads: [{ keyspace: carts, read: QUORUM, write: QUORUM }]\n',
-    'Raise the RF of shop to 3',
+    'Raise shop to RF 3',
   ],
   ['requests fail with all nodes up', define('shop', 7), '', 'shop'],
   ['roles are on one node', define('system_auth', 1) + define('shop', 3), withLogins, 'system_auth'],
