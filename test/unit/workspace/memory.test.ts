@@ -1,14 +1,16 @@
 /**
- * Tests that old file versions are released, because a language server runs for weeks. Uses weak references and forced
- * garbage collection instead of measuring the heap.
+ * Tests that old file versions are released, because a language server runs for weeks, and that hosts share the text
+ * that their files have in common.
  */
 import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, test } from 'vitest'
+import { createFileInterner } from '../../../server/src/core/source/file-interner.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import { baseName, type SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { healthyCluster } from '../../support/fixture.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 import { share } from '../../support/test-size.ts'
 
@@ -71,3 +73,31 @@ describe.each(share(['two-datacenters', 'compose-two-datacenters', 'k8ssandra-tw
     })
   },
 )
+
+test('the files of many hosts keep no copy of the comments that they share', () => {
+  const hostCount = 200
+  // The check of a renamed setting looks for template tags around it.
+  const oldSetting = '\nread_request_timeout_in_ms: 5000\n'
+  const comments = Array.from({ length: 2000 }, (_, i) => `# Comment ${i} is the same on every host.\n\n`).join('')
+  const measureHeap = () => {
+    collectGarbage()
+    return process.memoryUsage().heapUsed
+  }
+  const measureWorkspace = (start: string) => {
+    const before = measureHeap()
+    const workspace = createWorkspace({}, true)
+    const intern = createFileInterner()
+    for (const [path, text] of healthyCluster(1, hostCount))
+      workspace.apply({
+        set: [intern({ path, text: baseName(path) === 'cassandra.yaml' ? start + text + oldSetting : text })],
+      })
+    Array.from(workspace.check())
+    const size = measureHeap() - before
+    expect(workspace.snapshot().nodes).toHaveLength(hostCount)
+    return size
+  }
+
+  // The first workspace also loads the catalog, and compiles code.
+  const [, plain, commented] = ['', '', comments].map(measureWorkspace)
+  expect(commented! - plain!).toBeLessThan((hostCount * comments.length) / 2)
+})

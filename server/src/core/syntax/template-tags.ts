@@ -48,6 +48,9 @@ const blockEndPattern =
 export const maskTemplateTags = memoize((file: SourceFile): MaskedTemplate => {
   const tags = scanTags(file)
   const parts = tags.map((tag, i) => file.text.slice(tags[i - 1]?.end, tag.start) + maskTag(file.text, tag))
+  // This result lives as long as the file. A text of its own would undo the sharing of `source/file-interner.ts`.
+  const masked = tags.length > 0 ? parts.join('') + file.text.slice(tags.at(-1)!.end) : undefined
+
   const countBefore = (offset: number): number => countLeading(tags, ({ end }) => end <= offset)
   const listTags = (start: number, end: number): readonly TemplateTag[] =>
     tags.slice(
@@ -55,7 +58,9 @@ export const maskTemplateTags = memoize((file: SourceFile): MaskedTemplate => {
       countLeading(tags, tag => tag.start < end),
     )
   return {
-    text: parts.join('') + file.text.slice(tags.at(-1)?.end),
+    get text() {
+      return masked ?? file.text
+    },
     hasStatements: tags.some(({ kind }) => kind === 'statement'),
     listTags,
     findTag: offset => listTags(offset, offset + 1)[0],
