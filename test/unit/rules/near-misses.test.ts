@@ -210,6 +210,16 @@ test('the last part of an address is not taken for a missing port', () => {
   expect(findings.flatMap(({ fixes }) => fixes()).filter(({ title }) => title.includes('":"'))).toEqual([])
 })
 
+test.each([
+  [5, 1],
+  [600, 0],
+])('a WireGuard file with %i quoted addresses has %i fixes for each', (count, fixCount) => {
+  const lines = Array.from({ length: count }, (_, i) => `Address = "10.${i >> 8}.${i & 255}.1/32"\n`)
+  const findings = getFindings('wireguard/refused-value', `#- wg0.conf\n[Interface]\n${lines.join('')}`)
+  expect(findings).toHaveLength(count)
+  expect(findings[0]!.fixes()).toHaveLength(fixCount)
+})
+
 describe('a syntax error in a deployment file', () => {
   const summarize = (text: string) =>
     findAll(text).map(({ span, fixes }) => [offsetToPosition(span.file, span.start).line, fixes()[0]?.title])

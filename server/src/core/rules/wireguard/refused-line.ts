@@ -131,7 +131,7 @@ function buildFixes(error: WireGuardError, parsed: ParsedWireGuard): readonly Fi
     case 'invisible-character':
       return buildReplaceFix('Delete invisible characters', stripInvisible(getSpanText(span)), true, span)
     case 'no-equals':
-      return [...buildColonFix(error), ...createSlipFixes(findWireGuardSlip(span))]
+      return [...buildColonFix(error), ...createSlipFixes(findWireGuardSlip(span, parsed))]
     case 'empty-value':
       return [{ title: 'Delete the line that has no value', safe: false, edits: [deleteLines(span)] }]
     default:

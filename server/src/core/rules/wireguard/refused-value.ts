@@ -120,7 +120,7 @@ PersistentKeepalive = 25
         entities: [settingEntity(parsed, error.word)],
         fixes: () => {
           const fixes = buildFixes(error)
-          return fixes.length > 0 ? fixes : createSlipFixes(findWireGuardSlip(error.span))
+          return fixes.length > 0 ? fixes : createSlipFixes(findWireGuardSlip(error.span, parsed))
         },
       }
     }
@@ -174,7 +174,7 @@ function* checkIpValues(parsed: ParsedWireGuard): Generator<Violation> {
       fixes: () =>
         kind === 'table'
           ? [{ title: `Set Table to ${table}`, safe: suggestion !== undefined, edits: [replaceSpan(span, table)] }]
-          : createSlipFixes(findWireGuardSlip(span)),
+          : createSlipFixes(findWireGuardSlip(span, parsed)),
     }
   }
 }

@@ -5,6 +5,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import { parseWireGuard } from '../../syntax/wireguard/parser.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import { parseCassandraYaml } from '../../syntax/yaml/cassandra-yaml.ts'
 import { parseToolYaml } from '../../syntax/yaml/tool-yaml.ts'
 import { yamlDialects } from '../../syntax/yaml/tool-yaml-dialects.ts'
@@ -94,14 +95,22 @@ const wireGuardRewrites: readonly Rewrite[] = [
   [/Key ?= ?[\w+/]{43}()$/d, '='],
 ]
 
-export function findWireGuardSlip(error: Span): Slip | undefined {
+/** Each attempt parses the file again, so this limits its length times the number of its errors. */
+const maxWireGuardWork = 4_000_000
+
+const listWireGuardErrors = (parsed: ParsedWireGuard): readonly { readonly span: Span }[] => [
+  ...parsed.errors,
+  ...findWgQuickUpErrors(parsed),
+]
+
+export function findWireGuardSlip(error: Span, parsed: ParsedWireGuard): Slip | undefined {
+  if (listWireGuardErrors(parsed).length * error.file.text.length > maxWireGuardWork) return undefined
+
   const line = getLineSpan(error)
   return listRewrites(line, wireGuardRewrites).find(slip => {
-    const parsed = parseWireGuard(correctFile(error.file, slip))
+    const errors = listWireGuardErrors(parseWireGuard(correctFile(error.file, slip)))
     const end = line.start + correctSlip(line, slip).length
-    return [...parsed.errors, ...findWgQuickUpErrors(parsed)].every(
-      ({ span }) => span.start < line.start || span.start > end,
-    )
+    return errors.every(({ span }) => span.start < line.start || span.start > end)
   })
 }
 
