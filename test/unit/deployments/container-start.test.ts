@@ -84,6 +84,16 @@ describe('mounts from outside the workspace', () => {
   })
 })
 
+test.each([
+  ['FROM cassandra:4.1\nCMD ["nodetool", "status"]', []],
+  ['FROM cassandra:4.1\nCMD ["cassandra", "-f"]', ['db shop']],
+  ['FROM cassandra:4.1 AS tool\nCMD ["nodetool", "status"]\nFROM tool', ['db shop']],
+])('ENTRYPOINT keeps only the command of its own stage: %j', (start, nodes) => {
+  const service = compose({ db: { build: '.', environment: { CASSANDRA_CLUSTER_NAME: 'shop' } } })
+  const dockerfile = `#- Dockerfile\n${start}\nENTRYPOINT ["docker-entrypoint.sh"]\n`
+  expect(summarizeNodes(service + dockerfile, 'cluster_name').nodes).toEqual(nodes)
+})
+
 describe('an image that a script builds', () => {
   const project = `${compose({ db: { image: 'cassandra-ssh:latest' } })}#- docker/node/Dockerfile
 ARG BASE=4.1

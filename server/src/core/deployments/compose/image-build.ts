@@ -45,6 +45,8 @@ interface Stage {
   workingDir?: string
   entryPoint?: readonly MappedText[]
   command?: readonly MappedText[]
+  /** Whether the command is from this stage, and not from the one that it builds on. */
+  hasOwnCommand?: boolean
 }
 
 /** The variables of the official image that Dockerfiles use in paths. */
@@ -85,6 +87,7 @@ function startStage(image: MappedText, stages: ReadonlyMap<string, Stage>): Stag
   if (base)
     return {
       ...base,
+      hasOwnCommand: false,
       variables: new Map(base.variables),
       mounts: [...base.mounts],
       buildScripts: [...base.buildScripts],
@@ -157,11 +160,12 @@ function applyInstruction(
     }
     case 'ENTRYPOINT':
       stage.entryPoint = parseCommand(args)
-      // The earlier command was meant for the earlier entrypoint.
-      delete stage.command
+      // Docker drops an inherited command, which was meant for the earlier entrypoint.
+      if (!stage.hasOwnCommand) delete stage.command
       break
     case 'CMD':
       stage.command = parseCommand(args)
+      stage.hasOwnCommand = true
       break
     default:
       if (!isInertKey(dockerfileInstructions, name))
