@@ -4,11 +4,11 @@
  */
 
 /** Formats a list with at most `maxItems` items: `none`, `db1`, `db1 and db2`, `db1, db2 and 5 more`. */
-export function formatList(names: readonly string[], maxItems = 3): string {
+export function formatList(names: readonly string[], maxItems = 3, last: 'and' | 'or' = 'and'): string {
   if (names.length === 0) return 'none'
   if (names.length === 1) return names[0]!
-  if (names.length <= maxItems) return `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`
-  return `${names.slice(0, maxItems - 1).join(', ')} and ${names.length - maxItems + 1} more`
+  if (names.length <= maxItems) return `${names.slice(0, -1).join(', ')} ${last} ${names.at(-1)}`
+  return `${names.slice(0, maxItems - 1).join(', ')} ${last} ${names.length - maxItems + 1} more`
 }
 
 /** Joins names with "or": `east`, `east or west`, `east, north or west`. */

@@ -23,6 +23,7 @@ import {
   type ClusterAnalysisInput,
   getClusterAnalysisInput,
   type MissingFact,
+  toAnalysisReplication,
 } from '../simulation/scenario/cluster-projection.ts'
 import { describeSavedSource, getSavedState, listPartitionerAssumptions } from '../simulation/scenario/saved-state.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -127,6 +128,12 @@ function findReplicasOfAllRanges(
   return isFullyReplicated && replicaNodes.length > 0 ? replicaNodes.map(node => topology.nodes[node]!.name) : undefined
 }
 
+function explainUnreadReplication({ keyspaces }: Cluster, name: string): string {
+  const keyspace = keyspaces.find(other => other.name === name)
+  const replication = keyspace && toAnalysisReplication(keyspace)
+  return replication?.ok === false ? replication.error : 'the replication settings cannot be read'
+}
+
 /** Finds the replicas of a token, or of every range. Returns undefined for a keyspace that is not distributed. */
 function findKeyspaceReplicas(
   cluster: Cluster,
@@ -146,11 +153,7 @@ function findKeyspaceReplicas(
 
   const replication = projection.keyspaces.find(({ name }) => name === keyspace)?.replication
   if (!replication)
-    return createUnknownResult(
-      `replication of ${keyspace}`,
-      projection.unknown.find(({ fact }) => fact === `replication of ${keyspace}`)?.why ??
-        'the replication settings cannot be read',
-    )
+    return createUnknownResult(`replication of ${keyspace}`, explainUnreadReplication(cluster, keyspace))
   if (replication.kind === 'local') return undefined
   if (replication.kind === 'unrecognised')
     return createUnknownResult(`placement of ${keyspace}`, `Foretell does not support the strategy ${replication.name}`)

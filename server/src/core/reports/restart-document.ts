@@ -35,7 +35,7 @@ export function buildRestartBlocks(
   // If some nodes must not be restarted now, that comes first, and the others are only offered one at a time.
   if (blockedNodes.length > 0) {
     const maxNames = verbose ? nodes.length : maxNodesPerBatch
-    const blocked = batches.length === 0 ? 'any node' : formatList(blockedNodes, maxNames).replace(' and ', ' or ')
+    const blocked = batches.length === 0 ? 'any node' : formatList(blockedNodes, maxNames, 'or')
     const asksForReplication =
       !plan.isReplicationEntered && cluster.keyspaces.some(({ name }) => name === assumedKeyspaceName)
     const offer = `${notes.length > 0 ? 'If you accept that, you' : 'You'} can restart ${batches.length > 1 ? 'one at a time: ' : ''}`
@@ -68,7 +68,7 @@ function describeUnprovenNodes(
   if (unprovenReason === undefined || criticalNodes.length === blockedNodes.length) return []
   if (criticalNodes.length === 0) return [`No restart is known to be safe, because ${unprovenReason}.`]
   return [
-    `A restart of ${formatList(criticalNodes, maxNames).replace(' and ', ' or ')} can break a quorum.`,
+    `A restart of ${formatList(criticalNodes, maxNames, 'or')} can break a quorum.`,
     `The other nodes are not known to be safe, because ${unprovenReason}.`,
   ]
 }

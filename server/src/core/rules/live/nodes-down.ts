@@ -149,7 +149,7 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
         uncertain.length > 0 &&
           `Depending on the ${uncertain.every(({ assessment }) => assessment.unmet?.dependency.kind === 'views') ? 'rows' : 'tokens'}, ${describeRequests(uncertain)} may fail now.`,
         critical.length > 0 &&
-          `Do not restart ${formatList(critical, 6).replace(' and ', ' or ')}, because ${describeRequests(atRisk)} could then fail.`,
+          `Do not restart ${formatList(critical, 6, 'or')}, because ${describeRequests(atRisk)} could then fail.`,
         derived && `The \`Owns\` column shows ${formatReplication(derived.replication)}.`,
         !isKnown && 'Restarting another node may make data unavailable.',
         advice && `${advice.fallback}.`,
