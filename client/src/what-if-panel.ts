@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode'
 import type { ClusterMap } from '../../server/src/core/reports/cluster-map.ts'
+import { listMapNodes } from '../../server/src/core/reports/map-nodes.ts'
 import { carryFailure, keepExistingTargets } from '../../server/src/core/reports/what-if/carry-failure.ts'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type { SmallestFailureParams, WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
@@ -309,8 +310,7 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
   }
 }
 
-const countNodes = ({ sites, isMesh }: ClusterMap): number =>
-  isMesh ? 0 : sites.flatMap(({ racks }) => racks.flatMap(({ nodes }) => nodes)).length
+const countNodes = (map: ClusterMap): number => (map.isMesh ? 0 : listMapNodes(map).length)
 
 const savePage = (extensionUri: vscode.Uri, state: PanelState): Promise<void> =>
   saveWhatIfPage(extensionUri, state.clusters, buildHostMessage(state, 'ready', false).now)

@@ -1,6 +1,8 @@
 /** How a cluster is drawn, by its numbers of nodes and datacenters and by the width of the page. */
 
+import { sumBy } from '../../../server/src/core/collections/lists.ts'
 import type { ClusterMap, ClusterMapDatacenter, ClusterMapNode } from '../../../server/src/core/reports/cluster-map.ts'
+import { listMapNodes, listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { compareNaturally } from '../../../server/src/core/strings/compare-strings.ts'
 import { abbreviateNodeNames } from './node-labels.ts'
 
@@ -24,12 +26,7 @@ export const maxNamedNodes = 12
 export const maxDrawnTunnels = 30
 const [maxNumberedNodes, maxCells, maxWiredRacks, maxLabelLength] = [60, 200, 4, 18]
 
-export const listSiteNodes = ({ racks }: ClusterMapDatacenter): readonly ClusterMapNode[] =>
-  racks.flatMap(({ nodes }) => nodes)
-
-export const listMapNodes = ({ sites }: ClusterMap): readonly ClusterMapNode[] => sites.flatMap(listSiteNodes)
-
-export const countTunnels = ({ links }: ClusterMap): number => links.reduce((sum, { count }) => sum + count, 0)
+export const countTunnels = ({ links }: ClusterMap): number => sumBy(links, ({ count }) => count)
 
 export function chooseLayout(map: ClusterMap, width: number, isNarrow: boolean): MapLayout {
   const cards = map.sites.filter(({ racks }) => racks.length > 0)

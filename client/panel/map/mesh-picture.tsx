@@ -1,12 +1,13 @@
 /** The map of a WireGuard mesh without Cassandra: its hosts on an ellipse, with a hub in the center. */
 
 import type { JSX } from 'preact'
+import { listMapNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { compareNaturally } from '../../../server/src/core/strings/compare-strings.ts'
 import { useArrowKeys } from '../parts/arrow-keys.ts'
 import { joinClasses } from '../parts/basics.tsx'
 import { useView } from '../view.ts'
 import { mapInstructions } from './cluster-picture.tsx'
-import { abbreviateNodes, countTunnels, listMapNodes, maxDrawnTunnels, maxNamedNodes } from './map-layout.ts'
+import { abbreviateNodes, countTunnels, maxDrawnTunnels, maxNamedNodes } from './map-layout.ts'
 import { NodeButton } from './node.tsx'
 import { collectNodeMarks } from './node-marks.ts'
 import { TunnelLines } from './tunnel-lines.tsx'

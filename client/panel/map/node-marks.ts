@@ -1,8 +1,8 @@
 /** Collects what the answer says about each node. */
 
+import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { findSiteCell } from '../result-selection.ts'
 import type { PanelView } from '../view.ts'
-import { listSiteNodes } from './map-layout.ts'
 
 export interface NodeMarks {
   /** Saved output shows them as down. */

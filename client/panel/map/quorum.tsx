@@ -4,12 +4,12 @@ import type { JSX } from 'preact'
 import { sumBy } from '../../../server/src/core/collections/lists.ts'
 import { formatList } from '../../../server/src/core/format/text-format.ts'
 import type { ClusterMapDatacenter } from '../../../server/src/core/reports/cluster-map.ts'
+import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import type { ReplicaCount } from '../../../server/src/core/reports/what-if/keyspace-answers.ts'
 import { joinClasses } from '../parts/basics.tsx'
 import { findWorstSign, Sign, type SignName } from '../parts/icons.tsx'
 import { findSiteCell, followVerdict } from '../result-selection.ts'
 import { type PanelView, useView } from '../view.ts'
-import { listSiteNodes } from './map-layout.ts'
 
 /** More replicas than this are only counted, because nobody can read the number from a row of dots. */
 const maxDots = 12

@@ -2,10 +2,11 @@
 
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { Icon } from '../parts/icons.tsx'
 import { type PanelView, useView } from '../view.ts'
 import { type Box, type Curve, type CurveShape, connectBoxes, formatPath, type Point, splitCurve } from './curves.ts'
-import { listSiteNodes, maxNamedNodes } from './map-layout.ts'
+import { maxNamedNodes } from './map-layout.ts'
 import { activateTunnel, compareByUrgency, describeTunnel, getPairKey, listTunnels, type Tunnel } from './tunnels.ts'
 
 /** For a map that has no room for all lines. */

@@ -2,6 +2,7 @@
 
 import type { JSX } from 'preact'
 import { pluralize } from '../../../server/src/core/format/text-format.ts'
+import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import type { Remark } from '../../../server/src/core/reports/what-if/banner.ts'
 import type { WhatIfAnswer } from '../../../server/src/core/reports/what-if/what-if-answer.ts'
 import { changeSite } from '../change-values.ts'
@@ -80,8 +81,8 @@ function listTrialPlan({ trialPlan, triedRemedy, tried }: WhatIfAnswer): readonl
 
 /** A datacenter that is down as a whole is brought back in another way than by replacing its nodes. */
 function listDeadNodes({ map: { snapshot, sites }, host, isEditor }: PanelView): readonly JSX.Element[] {
-  const dead = sites.flatMap(({ racks }) => {
-    const names = racks.flatMap(({ nodes }) => nodes.map(({ name }) => name))
+  const dead = sites.flatMap(site => {
+    const names = listSiteNodes(site).map(({ name }) => name)
     const down = names.filter(name => snapshot?.down.includes(name))
     return down.length < names.length ? down : []
   })

@@ -13,6 +13,8 @@ import { useView } from '../view.ts'
 /** In pixels, for a level as a column. */
 const minColumnWidth = 140
 
+const isInUse = ({ use }: LevelRow): boolean => use === 'used' || use === 'assumed'
+
 export function Levels(): JSX.Element {
   const { selected, answer, width, isNarrow } = useView()
   const [showsAll, setShowsAll] = useState(false)
@@ -20,7 +22,6 @@ export function Levels(): JSX.Element {
 
   // If clients only read at a level, its writes are left to the list of all levels.
   const { rows: all } = selected.keyspace
-  const isInUse = ({ use }: LevelRow): boolean => use === 'used' || use === 'assumed'
   const isUsual = (row: LevelRow): boolean =>
     isInUse(row) || (row.use === 'common' && !all.some(other => other.level === row.level && isInUse(other)))
   const levels = all
@@ -73,13 +74,13 @@ export function Levels(): JSX.Element {
   )
 }
 
-const LevelName = ({ label, use }: LevelRow): JSX.Element =>
-  use === 'used' || use === 'assumed' ? (
-    <b class={use} data-tip={use === 'used' ? 'Your clients use this level' : 'This level is assumed'}>
-      {label}
+const LevelName = (row: LevelRow): JSX.Element =>
+  isInUse(row) ? (
+    <b class={row.use} data-tip={row.use === 'used' ? 'Your clients use this level' : 'This level is assumed'}>
+      {row.label}
     </b>
   ) : (
-    <span class="quiet">{label}</span>
+    <span class="quiet">{row.label}</span>
   )
 
 const baseLabels: { readonly [V in NonNullable<ResultCell['onBase']>]: string } = {
@@ -114,7 +115,7 @@ function Reason(): JSX.Element {
   const { selected, ask, getQuestion, canTry } = useView()
   const { keyspace, row, cell } = selected!
   const kinds = keyspace.settings?.levels.filter(({ choices }) => choices.includes(row.level)) ?? []
-  const canTryLevel = canTry && kinds.length > 0 && (row.use === 'common' || row.use === 'rare')
+  const canTryLevel = canTry && kinds.length > 0 && !isInUse(row)
   const tryLevel = (): void =>
     ask(changeKeyspace(getQuestion(), keyspace, Object.fromEntries(kinds.map(({ kind }) => [kind, row.level]))))
   return (

@@ -20,6 +20,7 @@ import type { WorkloadConfig } from '../core/project-config/project-config.ts'
 import { buildClusterMap } from '../core/reports/cluster-map.ts'
 import { describeNodeLocation } from '../core/reports/failure-target-list.ts'
 import { createKeyspaceJudge, type KeyspaceVerdict } from '../core/reports/keyspace-verdict.ts'
+import { listSiteNodes } from '../core/reports/map-nodes.ts'
 import { listHostFiles } from '../core/reports/mesh/mesh-hosts-report.ts'
 import { describeMeshHost } from '../core/reports/mesh/mesh-map.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
@@ -138,7 +139,7 @@ function buildClusterItem(
   const running = getRunningCluster(declared)
   const { name: cluster, nodes, keyspaces } = running
   const { sites } = buildClusterMap(running)
-  const mapNodes = sites.flatMap(({ racks }) => racks.flatMap(rack => rack.nodes))
+  const mapNodes = sites.flatMap(listSiteNodes)
   const gatewayNodes = new Set(mapNodes.flatMap(({ name, isGateway }) => (isGateway ? name : [])))
   // The tree shows the cluster as it was saved, so `allUp` is false.
   const context = { ...common, cluster, gatewayNodes, down: new Set(getSavedState(running, false)?.down) }

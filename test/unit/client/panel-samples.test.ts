@@ -2,8 +2,8 @@
 
 import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { listMapNodes } from '../../../client/panel/map/map-layout.ts'
 import type { ClusterMap } from '../../../server/src/core/reports/cluster-map.ts'
+import { listMapNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 import { openPage } from './open-page.ts'
 

@@ -1,5 +1,6 @@
-/** Keeps the selected failure when the map changes. The panel's hosts share this file, so it imports only types. */
+/** Keeps the selected failure when the map changes. The panel's hosts share this file, so it imports little. */
 import type { ClusterMap, ClusterMapDatacenter, ClusterMapNode } from '../cluster-map.ts'
+import { listSiteNodes } from '../map-nodes.ts'
 
 /** Keeps the targets that still exist, because files may have changed since they were selected. */
 export function keepExistingTargets(
@@ -22,7 +23,6 @@ export function keepExistingTargets(
   return lose.filter(id => targetIds.has(id) || (id.startsWith('tunnel:') && !areAllTunnelsListed))
 }
 
-const listNodes = ({ racks }: ClusterMapDatacenter): readonly ClusterMapNode[] => racks.flatMap(({ nodes }) => nodes)
 const isStandIn = ({ isAssumed, isCounted }: ClusterMapNode): boolean => (isAssumed ?? isCounted) === true
 
 /** Ids by the name that is shown. An assumed node keeps that name when its id changes. */
@@ -33,7 +33,7 @@ const listTargets = (site: ClusterMapDatacenter): readonly Targets[] => [
   new Map([[site.name, `dc:${site.name}`]]),
   new Map(site.racks.filter(({ name }) => name !== '').map(({ name }) => [name, `rack:${site.name}/${name}`])),
   new Map(
-    listNodes(site)
+    listSiteNodes(site)
       .filter(isStandIn)
       .map(({ name, shownName = name }) => [shownName, `node:${name}`]),
   ),
