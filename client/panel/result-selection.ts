@@ -49,12 +49,15 @@ export function findSiteCell(keyspace: KeyspaceAnswer, site: string): ResultCell
 
 type ShownAnswer = Pick<WhatIfState, 'answer' | 'phase'>
 
+/** Checks whether the answer is from before a simulation that did not finish. The files may have changed since. */
+export const isLeftOver = ({ phase }: ShownAnswer): boolean => phase === 'cancelled' || phase === 'failed'
+
 /**
- * Checks whether no result deserves a tick: the answer is unknown for a reason that no keyspace shows, such as a broken
- * route, or it is left over from before a simulation that did not finish.
+ * Checks whether no result deserves a tick: the answer is left over, or unknown for a reason that no keyspace shows,
+ * such as a broken route.
  */
-export const isInDoubt = ({ answer, phase }: ShownAnswer): boolean =>
-  phase === 'cancelled' || phase === 'failed' || (answer?.result === 'unknown' && !hasUnknownKeyspace(answer))
+export const isInDoubt = (state: ShownAnswer): boolean =>
+  isLeftOver(state) || (state.answer?.result === 'unknown' && !hasUnknownKeyspace(state.answer))
 
 /** With nothing down, the verdict is about the weakest point. It may be unknown although every request succeeds now. */
 export function followVerdict<S extends string>(state: ShownAnswer, sign: S | undefined): S | 'UNKNOWN' | undefined {

@@ -7,6 +7,7 @@ import type { WhatIfScorecard } from '../../server/src/core/reports/what-if/what
 import { useArrowKeys } from './parts/arrow-keys.ts'
 import { joinClasses } from './parts/basics.tsx'
 import { Sign, toneBySign } from './parts/icons.tsx'
+import { isLeftOver } from './result-selection.ts'
 import { useView } from './view.ts'
 
 type Row = WhatIfScorecard['rows'][number]
@@ -19,10 +20,13 @@ const nameAction = (kind: FailureKind): string => `${kind === 'link' || kind ===
 const estimateWidth = ({ kind, status, condition }: Row): number =>
   66 + 6.3 * `${nameAction(kind)}${status}${condition?.long ?? ''}`.length
 
+const withdrawTick = (row: Row): Row =>
+  row.status === 'OK' ? { ...row, status: 'UNKNOWN', says: `Previous result: ${row.says}` } : row
+
 export function Scorecard(): JSX.Element {
   const { answer, state, ask, width, isNarrow } = useView()
   const region = useArrowKeys()
-  const rows = answer?.scorecard?.rows ?? []
+  const rows = (answer?.scorecard?.rows ?? []).map(row => (isLeftOver(state) ? withdrawTick(row) : row))
   const isShort = isNarrow || rows.length > maxWideKinds || sumBy(rows, estimateWidth) > width - 40
 
   // The results are for one failure at a time, and promise nothing about several.

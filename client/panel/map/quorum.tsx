@@ -8,7 +8,7 @@ import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import type { ReplicaCount } from '../../../server/src/core/reports/what-if/keyspace-answers.ts'
 import { joinClasses } from '../parts/basics.tsx'
 import { findWorstSign, Sign, type SignName } from '../parts/icons.tsx'
-import { findSiteCell, followVerdict } from '../result-selection.ts'
+import { findSiteCell, followVerdict, isInDoubt } from '../result-selection.ts'
 import { type PanelView, useView } from '../view.ts'
 
 /** More replicas than this are only counted, because nobody can read the number from a row of dots. */
@@ -85,7 +85,7 @@ export function Quorum({ site, clients, isRoomy }: QuorumProps): JSX.Element {
   const hasDots = isRoomy || letters <= maxTightLetters
 
   return (
-    <div class={joinClasses('quorum', deciding && chooseTone(deciding, isAtRisk))}>
+    <div class={joinClasses('quorum', deciding && chooseTone(deciding, isAtRisk), isInDoubt(view.state) && 'doubted')}>
       {hasDots && dotted.map(count => <Dots key={count.text} count={count} isAtRisk={isAtRisk} />)}
       <span class={absent ? 'count name' : 'count'} data-tip={deciding?.longText}>
         {absent ? `No replicas of ${selected!.name}` : text}

@@ -99,10 +99,10 @@ test.each([
   ['cancelled', undefined, /^CANCELED With db1 down/],
   ['failed', 'The simulation failed.', /^NO RESULT The simulation failed\.$/],
 ] as const)(
-  'after a simulation that was %s, the verdict is gray and no card has a tick',
+  'after a simulation that was %s, the verdict is gray and nothing has a tick',
   async (phase, problem, text) => {
     const { read, click, post, sent } = await openPage(createFiles('1x3', shop), { lose: ['node:db1'] })
-    const ticks = '.verdict .sign.ok, .keyspace .sign.ok, .site .sign.ok, .levels .sign.ok'
+    const ticks = '.sign.ok, .quorum:not(.doubted) .dots.ok'
     await click('Levels')
     expect(read(ticks)).not.toEqual([])
 
