@@ -43,8 +43,8 @@ const documentationPictures = {
   typo: 'misspelled-datacenter',
 }
 
-/** Longer than any good run; a hung one ends. */
-const patience = setTimeout(() => abort('no result after 28 minutes'), 28 * 60_000)
+/** Longer than any good scenario, and than installing the tools. It starts again with each scenario. */
+const patience = setTimeout(() => abort('no result after 12 minutes'), 12 * 60_000)
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => abort(signal))
 
 /** VS Code runs in its own process group, and would outlive this process. */
@@ -292,6 +292,7 @@ try {
     // VS Code sometimes drops a key press while it redraws a widget. In CI, two scenarios may try again.
     for (const attempt of [name, `${name}-again`]) {
       console.log(`${attempt} (at ${Math.round(process.uptime())} s)`)
+      patience.refresh()
       const folder = join(workspaces, attempt)
       mkdirSync(folder, { recursive: true })
       try {
