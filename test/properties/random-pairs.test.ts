@@ -107,6 +107,13 @@ describe('two workspaces side by side have the same findings as each alone', () 
     expectUnion(keyspaces!, status!)
   })
 
+  test('a single container in another folder does not hide that a node runs as its own cluster', () => {
+    const [rings, container] = ['live/separate-rings', 'deploy/variable-without-effect'].map(
+      id => examples.find(({ name }) => name === id)!,
+    )
+    expectUnion(rings!, container!)
+  })
+
   test(`${pairCount} random pairs, seed ${seed}, ${corpus ? 'with' : 'without'} the corpus`, () => {
     const workspaceArbitrary = fc.constantFrom(...workspacesWithCluster)
     const property = fc.property(workspaceArbitrary, workspaceArbitrary, (first, second) => {

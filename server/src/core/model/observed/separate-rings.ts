@@ -6,9 +6,10 @@ import type { ObservedNode } from './observed.ts'
 
 /** Sets `separateRings` on the cluster that has the files, or else the most members. */
 export function markSeparateRings(clusters: readonly JoinedCluster[]): readonly JoinedCluster[] {
+  const countFiles = (ring: JoinedCluster): number => (hasOwnFiles(ring, clusters) ? ring.declared.length : 0)
   const rings = clusters
     .filter(cluster => cluster.observed?.hasMemberList && listMembers(cluster).every(hasIpAddress))
-    .sort((a, b) => b.declared.length - a.declared.length || b.withoutFiles.length - a.withoutFiles.length)
+    .sort((a, b) => countFiles(b) - countFiles(a) || b.withoutFiles.length - a.withoutFiles.length)
   const marked = new Map<JoinedCluster, JoinedCluster>()
   const separated = new Set<JoinedCluster>()
   for (const [index, main] of rings.entries()) {
@@ -25,9 +26,23 @@ const listMembers = ({ matches, withoutFiles }: JoinedCluster): readonly Observe
 
 const hasIpAddress = ({ address }: ObservedNode): boolean => normalizeIpAddress(address ?? '') !== undefined
 
+/**
+ * A single container fits any lone node of its datacenter. That does not explain why the node was saved in one file
+ * with a ring that has no files.
+ */
+function hasOwnFiles(
+  { declared, matches, observed, withoutFiles }: JoinedCluster,
+  all: readonly JoinedCluster[],
+): boolean {
+  if (declared.length !== 1 || matches.size > 0 || isPrintedOnDeployed(observed!, declared)) return declared.length > 0
+
+  const isSavedAlongside = ({ span }: ObservedNode): boolean => span.file === withoutFiles[0]?.span.file
+  return !all.some(other => other.declared.length === 0 && other.withoutFiles.some(isSavedAlongside))
+}
+
 function isSplitFrom(other: JoinedCluster, main: JoinedCluster, all: readonly JoinedCluster[]): boolean {
   const [name, mainName] = [other, main].map(({ observed }) => observed?.clusterName?.value)
-  if (other.declared.length > 0 || (name !== undefined && mainName !== undefined && name !== mainName)) return false
+  if (hasOwnFiles(other, all) || (name !== undefined && mainName !== undefined && name !== mainName)) return false
   const [members, mainMembers] = [listMembers(other), listMembers(main)]
   const addresses = new Set(members.map(({ address }) => address))
   if (mainMembers.some(({ address }) => addresses.has(address))) return false
