@@ -8,6 +8,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { findScriptUse } from '../../server/src/core/model/joins/script-use.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { buildSnapshot } from '../support/check.ts'
@@ -65,6 +66,16 @@ function isLoneBesideContainers(...pair: readonly NamedWorkspace[]): boolean {
   return lone?.yaml !== undefined && !lone.deployment && !second
 }
 
+/** If a deployment runs scripts, the other scripts of its project are only assumed to run, whichever folder they are in. */
+function leavesScriptUnrun(first: NamedWorkspace, second: NamedWorkspace): boolean {
+  const countUnrun = (files: readonly SourceFile[]) =>
+    findScriptUse([...buildSnapshot(toFixture(files)).parsed.values()]).unrun.size
+  // A foretell.yaml makes its folder a project of its own.
+  if ([first, second].some(({ files }) => files.some(({ path }) => path === 'foretell.yaml'))) return false
+  const [one, other] = [moveIntoFolder('one', first.files), moveIntoFolder('other', second.files)]
+  return countUnrun([...one, ...other]) > countUnrun(one) + countUnrun(other)
+}
+
 /**
  * Changes the cluster name, addresses and host IDs. Nodes with the same cluster name and a shared seed form one
  * cluster, wherever their files are, and so do saved outputs with the same host IDs.
@@ -118,7 +129,7 @@ describe('two workspaces side by side have the same findings as each alone', () 
     const workspaceArbitrary = fc.constantFrom(...workspacesWithCluster)
     const property = fc.property(workspaceArbitrary, workspaceArbitrary, (first, second) => {
       fc.pre(!sharesKeys(first, second) && !sharesOperatorCluster(first, second))
-      fc.pre(!isLoneBesideContainers(first, second))
+      fc.pre(!isLoneBesideContainers(first, second) && !leavesScriptUnrun(first, second))
       expectUnion(first, second)
     })
     fc.assert(property, { numRuns: pairCount, seed })
