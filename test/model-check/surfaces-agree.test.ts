@@ -7,6 +7,7 @@ import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { findKeyspaceLens } from '../support/keyspace-lens.ts'
 import { shareOfRuns } from '../support/test-size.ts'
 import { unwrap } from '../support/unwrap.ts'
+import { formatVerdict } from '../support/verdict-text.ts'
 import type { ClusterSpec } from './cluster-spec.ts'
 import { compareHover } from './compare-resilience.ts'
 import { buildReferenceModel, type FailedUnit } from './model-failure.ts'
@@ -21,7 +22,7 @@ const toTarget = ({ unit, name }: FailedUnit) => `${unit === 'datacenter' ? 'dc'
 function simulate(snapshot: Snapshot, units: readonly FailedUnit[]) {
   const request = { lose: units.map(toTarget), failOnOutage: true, allUp: true }
   const { clusters, gate } = unwrap(buildFailureReport(snapshot, request)).report
-  return { result: clusters[0]!.result, passesGate: gate!.passed, headline: clusters[0]!.headline }
+  return { result: clusters[0]!.result, passesGate: gate!.passed, verdict: formatVerdict(clusters[0]!) }
 }
 
 function drawCase(seed: number) {
@@ -134,10 +135,10 @@ test.each(seeds)('a hidden fact makes a verdict unknown or is named as an assump
   const snapshot = createSnapshot(hide(renderDeployment(cluster, clients), cluster, hidden!))
   const drawNode = (): FailedUnit => ({ unit: 'node', name: random.oneOf(others) })
   for (const units of [[], [drawNode()], [drawNode(), drawNode()], singles.datacenter.slice(0, 1)]) {
-    const { result, passesGate, headline } = simulate(snapshot, units)
+    const { result, passesGate, verdict } = simulate(snapshot, units)
     const truth = judgeInModel(model, requests, units)
     if (passesGate) expect(truth.result, fact).toBe('ok')
-    const assumption = { 'the schema': / RF /, 'a rack': /one rack for/, 'a client': /assuming LOCAL_QUORUM/ }[fact]
-    if (!assumption?.test(headline)) expect([truth.result, 'unknown'], `${fact}: ${headline}`).toContain(result)
+    const isNamed = fact === 'the schema' && /Assumed: .* RF /.test(verdict)
+    if (!isNamed) expect([truth.result, 'unknown'], `${fact}: ${verdict}`).toContain(result)
   }
 })
