@@ -73,7 +73,7 @@ export async function raiseAsPrinted(cluster: PlanCluster, rows: Rows, schema: s
     (await runCommand(command.split(' '), [['schema.cql', schema]])).output
   const help = /help: (.+?)\n\n/s.exec(await print('check'))![1]!.replace(/\s+/g, ' ')
   console.log(`RF 2 to 3\n  help: ${help}`)
-  if (!help.includes(`takes ${listLiveNodes(cluster).length} nodes`)) throw new Error('the help wants other nodes')
+  if (!help.includes(`needs ${listLiveNodes(cluster).length} nodes`)) throw new Error('the help wants other nodes')
   const plan = await print(/`foretell (plan [^`]+)`/.exec(help)![1]!)
   await readDuring(cluster, rows, help, async () => {
     for (const [, label, text = '', next = ''] of plan.matchAll(/^ {2}(CQL|Run|Do|Restart) +(.+)(?=\n +(.+))/gm))
