@@ -30,10 +30,7 @@ const { values } = parseArgs({
 const editCount = Number(values.edits)
 const seed = Number(values.seed)
 const rounds = 10
-/**
- * The allowed heap growth in MiB, regardless of the number of edits. Compiled code and full caches take 33 MiB after
- * 10,000 edits.
- */
+/** The allowed heap growth in MiB, regardless of the number of edits. It includes compiled code and full caches. */
 const maxHeapGrowthMib = 40
 /** The number of files that are created or deleted at once. */
 const bulkFileCount = Math.min(2000, editCount)
