@@ -6,6 +6,7 @@ import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, test } from 'vitest'
+import { memoize } from '../../../server/src/core/cache/memoize.ts'
 import { createFileInterner } from '../../../server/src/core/source/file-interner.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import { baseName, type SourceFile } from '../../../server/src/core/source/source-file.ts'
@@ -16,6 +17,11 @@ import { share } from '../../support/test-size.ts'
 
 setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void
+
+function measureHeap(): number {
+  collectGarbage()
+  return process.memoryUsage().heapUsed
+}
 
 const editCount = 40
 /**
@@ -79,10 +85,6 @@ test('the files of many hosts keep no copy of the comments that they share', () 
   // The check of a renamed setting looks for template tags around it.
   const oldSetting = '\nread_request_timeout_in_ms: 5000\n'
   const comments = Array.from({ length: 2000 }, (_, i) => `# Comment ${i} is the same on every host.\n\n`).join('')
-  const measureHeap = () => {
-    collectGarbage()
-    return process.memoryUsage().heapUsed
-  }
   const measureWorkspace = (start: string) => {
     const before = measureHeap()
     const workspace = createWorkspace({}, true)
@@ -100,4 +102,33 @@ test('the files of many hosts keep no copy of the comments that they share', () 
   // The first workspace also loads the catalog, and compiles code.
   const [, plain, commented] = ['', '', comments].map(measureWorkspace)
   expect(commented! - plain!).toBeLessThan((hostCount * comments.length) / 2)
+})
+
+test('memoized functions keep no room for keys that are gone', () => {
+  const [functionCount, keyCount] = [200, 2000]
+  const functions = Array.from({ length: functionCount }, (_, index) => memoize((_key: object) => index))
+  const callAll = () => {
+    const keys = Array.from({ length: keyCount }, () => ({}))
+    for (const memoized of functions) keys.forEach(memoized)
+  }
+
+  const before = measureHeap()
+  callAll()
+  // An empty slot for each call would take 16 bytes.
+  expect(measureHeap() - before).toBeLessThan(functionCount * keyCount * 4)
+  expect(functions[7]!({})).toBe(7)
+})
+
+test('a key keeps no result of a memoized function that is gone', () => {
+  const [functionCount, resultLength] = [100, 10_000]
+  const key = {}
+  const callAll = () => {
+    for (let i = 0; i < functionCount; i++) memoize((_key: object) => new Array(resultLength).fill(i))(key)
+  }
+
+  const before = measureHeap()
+  callAll()
+  // Each element of a result takes 8 bytes.
+  expect(measureHeap() - before).toBeLessThan(functionCount * resultLength * 2)
+  expect(memoize((same: object) => same)(key)).toBe(key)
 })

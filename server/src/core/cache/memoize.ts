@@ -3,14 +3,25 @@
  * immutable, so a result is never invalidated.
  */
 
+/**
+ * Each object has its own table of results, which is released with it. A table per function would stay at its largest
+ * size after its keys are gone. The functions are held weakly, because some exist for only one snapshot.
+ */
+const resultsByObject = new WeakMap<WeakKey, WeakMap<object, unknown>>()
+
 /** Memoizes a function of one object. */
 export function memoize<K extends WeakKey, V>(compute: (key: K) => V): (key: K) => V {
-  const results = new WeakMap<K, V>()
-  return key => {
-    const cached = results.get(key)
-    if (cached !== undefined || results.has(key)) return cached as V
+  return function memoized(key: K): V {
+    let results = resultsByObject.get(key)
+    if (!results) {
+      results = new WeakMap()
+      resultsByObject.set(key, results)
+    }
+
+    const cached = results.get(memoized)
+    if (cached !== undefined || results.has(memoized)) return cached as V
     const result = compute(key)
-    results.set(key, result)
+    results.set(memoized, result)
     return result
   }
 }

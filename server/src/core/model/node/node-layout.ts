@@ -10,6 +10,7 @@ import { listEnvironmentNames } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import { getNodeDatacenter, type Node } from './node.ts'
 import { findHostInFileName, isGenericFolder } from './node-draft.ts'
 import { numberedLocationPattern } from './path-labels.ts'
@@ -26,10 +27,12 @@ export function getNodeCassandraYamlPath(node: Node): string {
   )
 }
 
+const getOriginPath = memoize((span: Span): string => resolveOrigin(span).file.path)
+
 /** Returns the path of the workspace file that declares a node. */
-export const getDeclaringPath = memoize((node: Node): string =>
-  node.deployed ? resolveOrigin(node.deployed.span).file.path : getNodeCassandraYamlPath(node),
-)
+export function getDeclaringPath(node: Node): string {
+  return node.deployed ? getOriginPath(node.deployed.span) : getNodeCassandraYamlPath(node)
+}
 
 /** Counts the leading folders that two paths share. */
 export function countCommonFolders(a: string, b: string): number {
