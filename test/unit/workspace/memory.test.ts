@@ -2,7 +2,6 @@
  * Tests that old file versions are released, because a language server runs for weeks, and that hosts share the text
  * that their files have in common.
  */
-import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, test } from 'vitest'
@@ -18,9 +17,23 @@ import { share } from '../../support/test-size.ts'
 setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void
 
+const getHeapSize = () => process.memoryUsage().heapUsed
+
 function measureHeap(): number {
   collectGarbage()
-  return process.memoryUsage().heapUsed
+  return getHeapSize()
+}
+
+/**
+ * Collects garbage until the assertion about `read` holds. One collection is not enough: the JIT compiler retains what
+ * it is working on, which takes long on a busy machine. The timeout only ends the wait for a real leak.
+ */
+function expectAfterCollection<T>(read: () => T) {
+  const collectAndRead = () => {
+    collectGarbage()
+    return read()
+  }
+  return expect.poll(collectAndRead, { interval: 1, timeout: 30_000 })
 }
 
 const editCount = 40
@@ -30,8 +43,8 @@ const editCount = 40
  */
 const shouldBeReleased = (edit: number) => edit >= 5 && edit < 20
 
-/** Applies a series of edits, and returns the paths of the old, replaced files that are still reachable. */
-async function findRetainedFiles(getFiles: (edit: number) => readonly SourceFile[]): Promise<readonly string[]> {
+/** Applies a series of edits, and expects that none of the old, replaced files stays reachable. */
+async function expectReleasedFiles(getFiles: (edit: number) => readonly SourceFile[]): Promise<void> {
   const workspace = createWorkspace({}, true)
   const watched: WeakRef<SourceFile>[] = []
   let previousFiles: readonly SourceFile[] = []
@@ -46,14 +59,9 @@ async function findRetainedFiles(getFiles: (edit: number) => readonly SourceFile
     if (shouldBeReleased(edit)) watched.push(...set.map(file => new WeakRef(file)))
     previousFiles = files
   }
-  const listRetained = () => watched.flatMap(file => file.deref()?.path ?? [])
-  // A WeakRef keeps its target alive until the current task ends, and the JIT compiler retains what it is working on.
-  for (let attempt = 0; attempt < 10 && listRetained().length > 0; attempt++) {
-    await setImmediate()
-    collectGarbage()
-  }
+
+  await expectAfterCollection(() => watched.flatMap(file => file.deref()?.path ?? [])).toEqual([])
   expect(workspace.snapshot().parsed.size).toBeGreaterThan(0)
-  return listRetained()
 }
 
 const namePattern = /(?<=cluster_?name["']?[:=] ?["']?|^dc=|KEYSPACE (?!IF)|\bname: )\w+/gim
@@ -69,13 +77,11 @@ describe.each(share(['two-datacenters', 'compose-two-datacenters', 'k8ssandra-tw
         ...file,
         text: file.text.replace(namePattern, `$&${edit}`) + '\n'.repeat(edit),
       })
-      expect(await findRetainedFiles(edit => files.map(other => (other === file ? editFile(edit) : other)))).toEqual([])
+      await expectReleasedFiles(edit => files.map(other => (other === file ? editFile(edit) : other)))
     })
 
     test('releases files whose folder was moved', async () => {
-      expect(
-        await findRetainedFiles(edit => files.map(({ path, text }) => ({ path: `take${edit}/${path}`, text }))),
-      ).toEqual([])
+      await expectReleasedFiles(edit => files.map(({ path, text }) => ({ path: `take${edit}/${path}`, text })))
     })
   },
 )
@@ -94,17 +100,19 @@ test('the files of many hosts keep no copy of the comments that they share', () 
         set: [intern({ path, text: baseName(path) === 'cassandra.yaml' ? start + text + oldSetting : text })],
       })
     Array.from(workspace.check())
-    const size = measureHeap() - before
-    expect(workspace.snapshot().nodes).toHaveLength(hostCount)
-    return size
+    return { workspace, size: measureHeap() - before }
   }
 
   // The first workspace also loads the catalog, and compiles code.
-  const [, plain, commented] = ['', '', comments].map(measureWorkspace)
-  expect(commented! - plain!).toBeLessThan((hostCount * comments.length) / 2)
+  const measured = ['', '', comments].map(measureWorkspace)
+  const [, plain, commented] = measured
+  expect(commented!.size - plain!.size).toBeLessThan((hostCount * comments.length) / 2)
+
+  // All workspaces live until here. One that was released during the next measurement would be subtracted from it.
+  for (const { workspace } of measured) expect(workspace.snapshot().nodes).toHaveLength(hostCount)
 })
 
-test('memoized functions keep no room for keys that are gone', () => {
+test('memoized functions keep no room for keys that are gone', async () => {
   const [functionCount, keyCount] = [200, 2000]
   const functions = Array.from({ length: functionCount }, (_, index) => memoize((_key: object) => index))
   const callAll = () => {
@@ -115,11 +123,11 @@ test('memoized functions keep no room for keys that are gone', () => {
   const before = measureHeap()
   callAll()
   // An empty slot for each call would take 16 bytes.
-  expect(measureHeap() - before).toBeLessThan(functionCount * keyCount * 4)
+  await expectAfterCollection(() => getHeapSize() - before).toBeLessThan(functionCount * keyCount * 4)
   expect(functions[7]!({})).toBe(7)
 })
 
-test('a key keeps no result of a memoized function that is gone', () => {
+test('a key keeps no result of a memoized function that is gone', async () => {
   const [functionCount, resultLength] = [100, 10_000]
   const key = {}
   const callAll = () => {
@@ -129,6 +137,6 @@ test('a key keeps no result of a memoized function that is gone', () => {
   const before = measureHeap()
   callAll()
   // Each element of a result takes 8 bytes.
-  expect(measureHeap() - before).toBeLessThan(functionCount * resultLength * 2)
+  await expectAfterCollection(() => getHeapSize() - before).toBeLessThan(functionCount * resultLength * 2)
   expect(memoize((same: object) => same)(key)).toBe(key)
 })
