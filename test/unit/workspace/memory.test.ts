@@ -17,23 +17,9 @@ import { share } from '../../support/test-size.ts'
 setFlagsFromString('--expose-gc')
 const collectGarbage = runInNewContext('gc') as () => void
 
-const getHeapSize = () => process.memoryUsage().heapUsed
-
 function measureHeap(): number {
   collectGarbage()
-  return getHeapSize()
-}
-
-/**
- * Collects garbage until the assertion about `read` holds. One collection is not enough: the JIT compiler retains what
- * it is working on, which takes long on a busy machine. The timeout only ends the wait for a real leak.
- */
-function expectAfterCollection<T>(read: () => T) {
-  const collectAndRead = () => {
-    collectGarbage()
-    return read()
-  }
-  return expect.poll(collectAndRead, { interval: 1, timeout: 30_000 })
+  return process.memoryUsage().heapUsed
 }
 
 const editCount = 40
@@ -60,7 +46,13 @@ async function expectReleasedFiles(getFiles: (edit: number) => readonly SourceFi
     previousFiles = files
   }
 
-  await expectAfterCollection(() => watched.flatMap(file => file.deref()?.path ?? [])).toEqual([])
+  const listRetained = () => {
+    collectGarbage()
+    return watched.flatMap(file => file.deref()?.path ?? [])
+  }
+  // A WeakRef keeps its target alive until the current task ends, and the JIT compiler retains what it is working on,
+  // which takes long on a busy machine. The timeout only ends the wait for a real leak.
+  await expect.poll(listRetained, { interval: 1, timeout: 30_000 }).toEqual([])
   expect(workspace.snapshot().parsed.size).toBeGreaterThan(0)
 }
 
@@ -112,7 +104,7 @@ test('the files of many hosts keep no copy of the comments that they share', () 
   for (const { workspace } of measured) expect(workspace.snapshot().nodes).toHaveLength(hostCount)
 })
 
-test('memoized functions keep no room for keys that are gone', async () => {
+test('memoized functions keep no room for keys that are gone', () => {
   const [functionCount, keyCount] = [200, 2000]
   const functions = Array.from({ length: functionCount }, (_, index) => memoize((_key: object) => index))
   const callAll = () => {
@@ -123,11 +115,11 @@ test('memoized functions keep no room for keys that are gone', async () => {
   const before = measureHeap()
   callAll()
   // An empty slot for each call would take 16 bytes.
-  await expectAfterCollection(() => getHeapSize() - before).toBeLessThan(functionCount * keyCount * 4)
+  expect(measureHeap() - before).toBeLessThan(functionCount * keyCount * 4)
   expect(functions[7]!({})).toBe(7)
 })
 
-test('a key keeps no result of a memoized function that is gone', async () => {
+test('a key keeps no result of a memoized function that is gone', () => {
   const [functionCount, resultLength] = [100, 10_000]
   const key = {}
   const callAll = () => {
@@ -137,6 +129,6 @@ test('a key keeps no result of a memoized function that is gone', async () => {
   const before = measureHeap()
   callAll()
   // Each element of a result takes 8 bytes.
-  await expectAfterCollection(() => getHeapSize() - before).toBeLessThan(functionCount * resultLength * 2)
+  expect(measureHeap() - before).toBeLessThan(functionCount * resultLength * 2)
   expect(memoize((same: object) => same)(key)).toBe(key)
 })
