@@ -5,7 +5,8 @@ import { type Connection, ErrorCodes } from 'vscode-languageserver'
 import { isPrivateKeyName } from '../core/source/key-file.ts'
 import { describeLimit, type InputLimit, inputLimits } from '../core/source/limits.ts'
 import { fileNotFoundError } from '../core/source/source-file.ts'
-import { isContentCandidate, isLikelyConfigPath, shouldReadFile } from '../core/syntax/file-kind.ts'
+import { isContentCandidate, isLikelyConfigPath, isSchemaCandidate, shouldReadFile } from '../core/syntax/file-kind.ts'
+import { hasInventoryPath } from '../core/syntax/inventory-detection.ts'
 import { type ListFilesParams, listFilesRequest, type ReadFileParams, readFileRequest } from '../lsp/custom-requests.ts'
 import { allFilesGlob, excludedFoldersGlob } from '../lsp/file-globs.ts'
 import type { FileText, LanguageServerHost } from '../lsp/host.ts'
@@ -98,6 +99,9 @@ function parseReadFileResponse(response: unknown): FileText | undefined {
 const likelySchemaPathPattern = /cassandra|scylla|cql|schema|keyspace|nodetool|migrat|database|\bdb\b/i
 
 function sortCandidates(uris: readonly string[], folder: string): readonly string[] {
-  const isLikely = (uri: string) => likelySchemaPathPattern.test(uri.slice(folder.length))
+  const isLikely = (uri: string): boolean => {
+    const path = uri.slice(folder.length)
+    return likelySchemaPathPattern.test(path) || (hasInventoryPath(path) && !isSchemaCandidate(path))
+  }
   return [...uris.filter(isLikely), ...uris.filter(uri => !isLikely(uri))]
 }

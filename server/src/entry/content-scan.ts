@@ -1,6 +1,6 @@
 /**
- * Searches a file on disk for a schema or saved output, reading into a shared buffer. This runs for every source file
- * and text file.
+ * Searches a file on disk for a schema, saved output or an inventory, reading into a shared buffer. This runs for every
+ * source file and text file.
  */
 
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
@@ -17,6 +17,7 @@ import {
   isSearchedToEnd,
   mentionsSavedOutput,
 } from '../core/syntax/file-kind.ts'
+import { mayBeInventory, mayHoldInventory } from '../core/syntax/inventory-detection.ts'
 import { isTableUser } from '../core/syntax/table-users.ts'
 import { describeFileError } from './file-errors.ts'
 import { decodeFileText, maxFileSize, readBytes } from './file-text.ts'
@@ -46,10 +47,11 @@ export function hasRelevantContent(path: string, tables?: ReadonlySet<string>): 
 function searchFile(path: string, descriptor: number): boolean {
   const mayHaveSchema = isSchemaCandidate(path)
   const outputLength = isSavedOutputCandidate(path) ? getOutputSearchLength(path) : 0
-  const length = mayHaveSchema ? candidateStartLength : Math.min(outputLength, candidateStartLength)
+  const isOnlyForOutput = !mayHaveSchema && !mayHoldInventory(path)
+  const length = isOnlyForOutput ? Math.min(outputLength, candidateStartLength) : candidateStartLength
   let bytes = readPart(descriptor, 0, length)
   const start = toSearchText(bytes)
-  if (isKafkaSink(path, start)) return true
+  if (isKafkaSink(path, start) || mayBeInventory({ path, text: start })) return true
   if ((mayHaveSchema && isRelevantSource(path, start)) || mentionsSavedOutput(start.slice(0, outputLength))) return true
   if (mayHaveSchema && bytes.length === length && isSearchedToEnd(path, start))
     return fstatSync(descriptor).size <= maxFileSize && isRelevantSource(path, toSearchText(readBytes(path)))

@@ -34,6 +34,7 @@ import { configuresTool } from './cql/tool-settings.ts'
 import { mayConcernClusterOrMesh, mayDeclareNodes } from './deployment-candidates.ts'
 import { detectFileEncryption, type FileEncryption, isFileKindCertainFromName } from './encrypted-file.ts'
 import { mayBeImageScript, parseImageScript } from './image-script.ts'
+import { mayBeInventory, mayHoldInventory } from './inventory-detection.ts'
 import { isOtherProgramJvmOptions } from './jvm/detection.ts'
 import { parseEnvironmentScript } from './jvm/environment-script.ts'
 import { parseJvmOptions } from './jvm/jvm-options.ts'
@@ -90,7 +91,12 @@ const detectFileKind = (file: SourceFile): FileKind | undefined =>
 
 /** Returns whether a host must read a file, based on its path. */
 export function shouldReadFile(path: string): boolean {
-  return hasSchemaCandidateExtension(path) || isConfigCandidate(path) || isSavedOutputCandidate(path)
+  return (
+    hasSchemaCandidateExtension(path) ||
+    isConfigCandidate(path) ||
+    isSavedOutputCandidate(path) ||
+    mayHoldInventory(path)
+  )
 }
 
 function isConfigCandidate(path: string): boolean {
@@ -126,16 +132,17 @@ export function isSchemaCandidate(path: string): boolean {
 }
 
 /**
- * Returns whether a file is read only because it may contain a schema or saved output. Hosts search such a file first,
- * and discard it if it mentions neither.
+ * Returns whether a file is read only because it may contain a schema, saved output or an inventory. Hosts search such
+ * a file first, and discard it if it has none.
  */
 export function isContentCandidate(path: string): boolean {
-  return (isSchemaCandidate(path) && !isBuildFile(path)) || isSearchedOnlyForOutput(path)
+  return (isSchemaCandidate(path) && !isBuildFile(path)) || isSearchedOnlyForText(path)
 }
 
-/** Returns whether only saved output can make a file relevant, as with `status` or `run.log`. */
-function isSearchedOnlyForOutput(path: string): boolean {
-  return isSavedOutputCandidate(path) && !hasSchemaCandidateExtension(path) && !isConfigCandidate(path)
+/** Returns whether only saved output or an inventory can make a file relevant, as with `status` or `production`. */
+function isSearchedOnlyForText(path: string): boolean {
+  const mayHaveText = isSavedOutputCandidate(path) || mayHoldInventory(path)
+  return mayHaveText && !hasSchemaCandidateExtension(path) && !isConfigCandidate(path)
 }
 
 /** The start of a schema candidate, which shows whether the rest is worth searching. */
@@ -190,7 +197,7 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (isDependencyList(path)) return !findDriverDependency(file)
   if (isPrivateKeyName(path)) return !findFileKey(file)
   if (isSavedOutputCandidate(path) && mentionsSavedOutput(file.text.slice(0, getOutputSearchLength(path)))) return false
-  if (mayConcernRepairs(file)) return false
+  if (mayConcernRepairs(file) || mayBeInventory(file)) return false
   if (isServicePath(path)) return !mayConfigureClient(file)
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !isRelevantSource(path, file.text)
   return isIrrelevantConfig(file)

@@ -3,9 +3,9 @@
  * which is not possible for a file with a syntax error.
  */
 import { memoize } from '../../cache/memoize.ts'
-import { mayStartWithEnvironment } from '../../source/environments.ts'
 import { hasTemplateSuffix } from '../../source/placeholder.ts'
-import { baseName, type SourceFile } from '../../source/source-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import { hasIniGroups, hasInventoryPath, hasYamlGroups, isYamlInventory } from '../../syntax/inventory-detection.ts'
 
 export type AnsibleFileRole =
   | { readonly kind: 'template' | 'playbook' | 'other' }
@@ -43,7 +43,7 @@ export const guessAnsibleFileRole = memoize((file: SourceFile): AnsibleFileRole 
     (parts[roleIndex - 2] === 'roles' || /^main\.ya?ml$/.test(parts.at(-1)!) || parts[roleIndex] === 'tasks')
   if (isYaml && isInRole) return { kind: 'role', folder: parts.slice(0, roleIndex).join('/') }
 
-  return guessInventory(file, isYaml || text.startsWith('---')) ?? (isYaml ? { kind: 'other' } : undefined)
+  return guessInventory(file) ?? (isYaml ? { kind: 'other' } : undefined)
 })
 
 /** A playbook is a list at its top level. Its first dash may be the mistake, so a play's own keys count too. */
@@ -54,24 +54,15 @@ function startsWithList(text: string): boolean {
   )
 }
 
-function guessInventory({ path, text }: SourceFile, isYaml: boolean): AnsibleFileRole | undefined {
-  const hasInventoryPath = /(?:^|[/._-])(?:hosts?|inventor(?:y|ies))(?:[/._-]|$)/i.test(path)
-  const hasEnvironmentName =
-    mayStartWithEnvironment(baseName(path)) || /\.ini$/i.test(path) || path.includes('environments/')
-  if (!hasInventoryPath && !hasEnvironmentName) return undefined
-  if (isYaml) {
-    const hasGroups = /^[ \t]+["']?(?:hosts|children)\b/m.test(text) && !/^(?:apiVersion|services)\b/m.test(text)
-    return hasGroups && (hasInventoryPath || /^all\b|\bansible_/m.test(text))
-      ? { kind: 'inventory', isYaml }
-      : undefined
-  }
-  if (
-    /\.(?!ini$)[a-z]{1,10}$/.test(path) &&
-    !mayStartWithEnvironment(baseName(path).split(/^(?:hosts|inventory)\./)[1] ?? '')
-  )
-    return undefined
-  // Other programs have INI files too, and those consist of assignments.
-  const hasAnsibleSyntax = /^\[[\w-]+:(?:children|vars)\]|[ \t]ansible_\w+=/m.test(text)
-  const hasHostList = /^\[[\w-]+\]?[ \t]*\r?\n[\w.:[\]-]+(?:[ \t]+\w+=.*)?\r?$/m.test(text)
-  return hasAnsibleSyntax || hasHostList ? { kind: 'inventory', isYaml } : undefined
+function guessInventory(file: SourceFile): AnsibleFileRole | undefined {
+  const { path, text } = file
+  if (!hasInventoryPath(path)) return undefined
+  if (!isYamlInventory(file)) return hasIniGroups(text) ? { kind: 'inventory', isYaml: false } : undefined
+
+  // Helm values and manifests have `hosts` too, and are often named after an environment.
+  const isForAnsible =
+    /(?:^|[/._-])(?:hosts?|inventor(?:y|ies))(?:[/._-]|$)/i.test(path) || /^all\b|\bansible_/m.test(text)
+  return isForAnsible && hasYamlGroups(text) && !/^(?:apiVersion|services)\b/m.test(text)
+    ? { kind: 'inventory', isYaml: true }
+    : undefined
 }

@@ -2,7 +2,9 @@
 
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
-import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getSpanKey, type Span } from '../../source/span.ts'
+import type { ParsedWireGuard, WireGuardEndpoint } from '../../syntax/wireguard/syntax-tree.ts'
 import { isUnfilledAddress } from '../../validation/wireguard/unfilled-values.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { listGatewayInterfaces } from '../shared/gateway-interfaces.ts'
@@ -75,19 +77,36 @@ function* checkEndpoints(parsed: ParsedWireGuard): Generator<Violation> {
   const [first, ...rest] = namedEndpoints
   if (!first) return
   const resolver = parsed.managed ? 'systemd-networkd' : 'wg'
-  const hosts = namedEndpoints.map(({ host }) => host)
+  const line = findTemplateLine(parsed, first)
+  const hosts = line ? 'the host name in this Endpoint' : namedEndpoints.map(({ host }) => host)
   yield {
-    span: first.hostSpan,
+    ...(line ? { span: line, formerSpan: first.hostSpan } : { span: first.hostSpan }),
     headline: msg`${resolver} resolves ${hosts} only once, when the interface starts`,
     detail: parsed.managed
       ? 'This host cannot connect until a DNS server responds. It will not notice if the IP address changes later.'
       : 'If no DNS server responds, wg will give up after 72 s of retries, and the interface will not come up.',
     help: 'Use an IP address instead of the host name',
-    related: rest
-      .slice(0, 20)
-      .map(({ hostSpan }) => ({ span: hostSpan, message: 'another endpoint with a host name' })),
+    related: line
+      ? [{ span: first.hostSpan, message: 'a host name that the line gets' }]
+      : rest.slice(0, 20).map(({ hostSpan }) => ({ span: hostSpan, message: 'another endpoint with a host name' })),
     entities: [settingEntity(parsed, 'Endpoint')],
   }
+}
+
+/**
+ * Finds the Endpoint key of a template whose line gives a name to every peer, as `Endpoint = {{ peer }}:51820` does.
+ * The names in the inventory are then right. If the line also gives addresses, the name itself is the one to replace.
+ */
+function findTemplateLine({ peers }: ParsedWireGuard, first: WireGuardEndpoint): Span | undefined {
+  const entries = peers.flatMap(({ endpoint, settings }) => {
+    const span = settings.findLast(({ key }) => key === 'Endpoint')?.keySpan
+    return span && endpoint.kind === 'known' ? { span, origin: resolveOrigin(span), endpoint: endpoint.value } : []
+  })
+  const own = entries.find(({ endpoint }) => endpoint === first)
+  if (!own || own.origin.file.path === resolveOrigin(first.hostSpan).file.path) return undefined
+
+  const ofLine = entries.filter(({ origin }) => getSpanKey(origin) === getSpanKey(own.origin))
+  return ofLine.every(({ endpoint }) => endpoint.form === 'name') ? own.span : undefined
 }
 
 /** Checks for `localhost`, reserved example names and placeholder words. */

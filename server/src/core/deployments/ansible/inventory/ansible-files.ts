@@ -6,14 +6,15 @@
 import { memoize } from '../../../cache/memoize.ts'
 import { addToGroup } from '../../../collections/group-by.ts'
 import { unique } from '../../../collections/lists.ts'
-import { mayStartWithEnvironment } from '../../../source/environments.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, dirName, getCommonFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { hasInventoryPluginKey } from '../../../syntax/deployment-candidates.ts'
+import { hasInventoryPath, isCalledInventory, mayBeInventory } from '../../../syntax/inventory-detection.ts'
 import type { DeploymentSources } from '../../deployment.ts'
 import { hasFileNamePart } from '../plays/name-flow.ts'
 import { parsePlaybook } from '../plays/playbooks.ts'
 import { mentionsNodeSoftware } from '../plays/target-file.ts'
+import { parseAnsibleConfig } from './ansible-config.ts'
 import { isInventoryFile } from './inventory-sources.ts'
 
 export interface AnsibleFiles {
@@ -38,16 +39,6 @@ export interface AnsibleFiles {
 
 const rolePathPattern = /^((?:.*\/)?roles\/[^/]+)\/(?:tasks|defaults|vars|templates|files|meta|handlers)\//
 const yamlFilePattern = /\.ya?ml$/
-/** File name suffixes that are never read as part of an inventory folder. */
-const ignoredSuffixPattern =
-  /(?:~|\.(?:orig|cfg|retry|bak|swp|md|txt|rst|pyc|pyo|rpm|j2|sh|py|json|toml|cql|conf|properties|options))$/
-
-/** Matches names such as `hosts.ini`, `prod_inventory` and `staging`. */
-function isInventoryName(name: string): boolean {
-  const words = name.toLowerCase().split(/[._-]/)
-  if (words.some(word => /^(?:hosts?|inventor(?:y|ies))$/.test(word))) return true
-  return words.at(-1) === 'ini' || (!name.includes('.') && mayStartWithEnvironment(name))
-}
 
 /**
  * Returns the key of a `group_vars` or `host_vars` file: its parent folder, its kind, and the name of its group or
@@ -87,16 +78,18 @@ const classifyFile = memoize((file: SourceFile): FileCategory => {
   if (isTemplatePath(path)) return { kind: 'template' }
   if (baseName(path) === 'ansible.cfg') return { kind: 'config' }
   if (isDynamicInventory(file)) return { kind: 'dynamic-inventory' }
-  if (mayBeInventory(path) && isInventoryFile(file)) return { kind: 'inventory' }
+  if (hasInventoryPath(path) && isStaticInventory(file)) return { kind: 'inventory' }
   if (isPlaybook(file)) return { kind: 'playbook' }
   return /(?:^|\/)(?:vars|defaults|tasks|files)\//.test(path) ? { kind: 'support' } : { kind: 'nothing' }
 })
+
+const isStaticInventory = memoize((file: SourceFile): boolean => mayBeInventory(file) && isInventoryFile(file))
 
 const isPlaybook = (file: SourceFile): boolean => yamlFilePattern.test(file.path) && parsePlaybook(file).length > 0
 
 function isDynamicInventory({ path, text }: SourceFile): boolean {
   if (yamlFilePattern.test(path)) return !path.endsWith('cassandra.yaml') && hasInventoryPluginKey(text)
-  return mayBeInventory(path) && text.startsWith('#!')
+  return isCalledInventory(path) && text.startsWith('#!')
 }
 
 const mentionsNodes = memoize(
@@ -135,22 +128,35 @@ export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'
   if (!hasNodeTemplate && !all.some(mentionsNodes)) return undefined
 
   const listFiles = (kind: FileCategory['kind']) => all.filter(file => classifyFile(file).kind === kind)
+  const configs = listFiles('config')
+  const inventories = unique([...listFiles('inventory'), ...listFilesOfConfiguredFolders(configs, byPath)])
+
   for (const folder of new Set(templates.map(({ path }) => getAnsibleTemplateRoot(path)))) {
     const files = listRoleMainFiles(folder, byPath)
     if (files.length > 0 && !roles.has(folder)) roles.set(folder, files)
   }
 
   return {
-    all: unique([...all, ...[...roles.values()].flat()]),
+    all: unique([...all, ...inventories, ...[...roles.values()].flat()]),
     variableFiles: [...variables.values()].flat(),
     variables: new Map([...variables].map(([name, files]) => [name, selectVariableFiles(name, files)])),
     roles,
     templates,
-    configs: listFiles('config'),
-    inventories: listFiles('inventory'),
+    configs,
+    inventories,
     dynamicInventories: listFiles('dynamic-inventory'),
     playbooks: listFiles('playbook'),
   }
+}
+
+/** Lists the inventories in the folders that ansible.cfg names, whatever they are called. */
+function listFilesOfConfiguredFolders(
+  configs: readonly SourceFile[],
+  byPath: DeploymentSources['byPath'],
+): readonly SourceFile[] {
+  const folders = new Set(configs.flatMap(config => parseAnsibleConfig(config).inventory?.paths ?? []))
+  if (folders.size === 0) return []
+  return [...byPath.values()].filter(file => folders.has(dirName(file.path)) && isStaticInventory(file))
 }
 
 /** Lists the files that may define variables. A play can load any YAML file, so those about nodes count too. */
@@ -188,10 +194,4 @@ function selectVariableFiles(name: string, files: readonly SourceFile[]): readon
     if (match) return [match]
   }
   return []
-}
-
-function mayBeInventory(path: string): boolean {
-  const name = baseName(path)
-  if (name.startsWith('.') || ignoredSuffixPattern.test(name)) return false
-  return isInventoryName(name) || /(?:^|\/)(?:inventor(?:y|ies)|environments)\//.test(`${dirName(path)}/`)
 }

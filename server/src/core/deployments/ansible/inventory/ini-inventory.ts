@@ -8,37 +8,13 @@ import { memoize } from '../../../cache/memoize.ts'
 import { createExcerptFactory, getExcerptSpan } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
+import { iniSectionPattern } from '../../../syntax/inventory-detection.ts'
 import { createJinjaInteger, type JinjaValue } from '../jinja/value.ts'
 import { parseHostRange } from './host-range.ts'
 import type { InventoryEntry, InventoryHostEntry } from './inventory-entries.ts'
 import { parseAnsibleIniValue } from './python-literal.ts'
 
-const sectionPattern = /^\[([^:\]\s]+)(?::(\w+))?\]\s*(?:#.*)?$/
 const groupNamePattern = /^([^:\]\s]+)\s*(?:#|$)/
-
-const lineValidators: { readonly [sectionKind: string]: (line: string) => boolean } = {
-  hosts: line => /^[\w.:[\]-]+(?:\s+(?:[\w.]+=|#)|$)/.test(line) && !/^-{3}|:$/.test(line),
-  children: () => true,
-  vars: line => line.includes('='),
-}
-
-/**
- * Checks whether a text is an INI inventory: it lists hosts or groups, and has no line that belongs to another file
- * format.
- */
-export function looksLikeIniInventory(text: string): boolean {
-  let sectionKind = 'hosts'
-  let hostCount = 0
-  for (const match of text.matchAll(/[^\r\n]+/g)) {
-    const line = match[0].trim()
-    if (line === '' || /^[#;]/.test(line)) continue
-    const header = sectionPattern.exec(line)
-    if (header) sectionKind = header[2] ?? 'hosts'
-    else if (/^\[.*\]$/.test(line) || !lineValidators[sectionKind]?.(line)) return false
-    else if (sectionKind === 'hosts') hostCount++
-  }
-  return hostCount > 0 && Object.hasOwn(lineValidators, sectionKind)
-}
 
 export function parseIniInventory(file: SourceFile, cache: GenerationalCache): readonly InventoryEntry[] {
   const excerpt = createExcerptFactory(file, cache)
@@ -47,7 +23,7 @@ export function parseIniInventory(file: SourceFile, cache: GenerationalCache): r
   for (const match of file.text.matchAll(/[^\r\n]+/g)) {
     const line = match[0].trim()
     if (line === '' || line[0] === '#' || line[0] === ';') continue
-    const header = sectionPattern.exec(line)
+    const header = iniSectionPattern.exec(line)
     if (header) {
       ;[, group = '', sectionKind = 'hosts'] = header
       const nameStart = match.index + match[0].indexOf('[') + 1

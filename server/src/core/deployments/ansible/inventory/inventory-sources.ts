@@ -9,8 +9,9 @@ import { unique } from '../../../collections/lists.ts'
 import { isStageWord, listEnvironmentNames, mayStartWithEnvironment, splitWords } from '../../../source/environments.ts'
 import { baseName, dirName, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan } from '../../../source/span.ts'
+import { isInventoryFolder, isYamlInventory, looksLikeIniInventory } from '../../../syntax/inventory-detection.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
-import { looksLikeIniInventory, parseIniInventory } from './ini-inventory.ts'
+import { parseIniInventory } from './ini-inventory.ts'
 import type { InventoryEntry } from './inventory-entries.ts'
 import { isUtf16 } from './variables-file.ts'
 import { findYamlInventoryRoot, parseYamlInventory } from './yaml-inventory.ts'
@@ -23,10 +24,8 @@ export interface InventorySource {
   readonly files: readonly SourceFile[]
 }
 
-const isYaml = ({ path, text }: SourceFile): boolean => /\.(?:ya?ml|json)$/.test(path) || /^---/.test(text)
-
 export function isInventoryFile(file: SourceFile): boolean {
-  return isYaml(file) ? findYamlInventoryRoot(file) !== undefined : looksLikeIniInventory(file.text)
+  return isYamlInventory(file) ? findYamlInventoryRoot(file) !== undefined : looksLikeIniInventory(file.text)
 }
 
 /** Checks for one of several inventories that are used in place of each other. */
@@ -81,8 +80,6 @@ function splitByEnvironment(files: readonly SourceFile[]): readonly (readonly So
   return inventories.length > 1 ? inventories : [files]
 }
 
-const isInventoryFolder = (folder: string): boolean => /(?:^|\/)(?:inventory|hosts)$|\/inventories\/[^/]+$/.test(folder)
-
 export interface InventoryContents {
   readonly entries: readonly InventoryEntry[]
   /** The files that Ansible cannot read. It skips them with a warning. */
@@ -101,7 +98,7 @@ function readInventoryFile(file: SourceFile, cache: GenerationalCache): Inventor
     const reason = `Ansible will find no hosts in this inventory because it is saved as ${encoding}. Save it as plain UTF-8.`
     return { entries: [], gaps: [{ span: createSpan(file, 0, 0), reason }] }
   }
-  const entries = isYaml(file) ? parseYamlInventory(file, cache) : parseIniInventory(file, cache)
+  const entries = isYamlInventory(file) ? parseYamlInventory(file, cache) : parseIniInventory(file, cache)
   const invalid = entries.find(entry => entry.kind === 'hosts' && entry.names.length === 0)
   if (invalid?.kind !== 'hosts') return { entries, gaps: [] }
   const reason = 'This host range is invalid, so the hosts of this inventory are unknown. Write it like `db[01:10]`.'
