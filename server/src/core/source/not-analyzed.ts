@@ -50,7 +50,7 @@ export interface NotAnalyzed {
    * it only configures containers that the files declare, and `start` that it starts nodes in a way that is not read.
    */
   readonly kind?: 'limit' | 'client' | 'setup' | 'start'
-  /** What else such a script may do: set a replication that was not read, or the level of clients. */
+  /** What else such a script may do: set a replication that was not read, the level of clients, or logins. */
   readonly maySet?: readonly Aspect[]
   /** Set if the input is for this database. It then changes nothing in a Cassandra cluster. */
   readonly otherDatabase?: string

@@ -1,15 +1,20 @@
 /** Parser for Dockerfile instructions and for their arguments in exec form and shell form. Spans are preserved. */
 import { inputLimits, throwIfOverLimit } from '../../source/limits.ts'
-import { concatMappedText, type MappedText, mapWholeFile, sliceMappedText } from '../../source/mapped-text.ts'
+import {
+  concatMappedText,
+  emptyMappedText,
+  type MappedText,
+  mapWholeFile,
+  sliceMappedText,
+} from '../../source/mapped-text.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
-import { joinShellWordSegments, scanShellWord } from '../../syntax/shell/shell-words.ts'
 
 export interface DockerInstruction {
   /** The keyword in upper case, such as `FROM`. */
   readonly name: string
   readonly span: Span
-  /** The text after the keyword, with continuation lines joined, followed by the lines of its here-document. */
+  /** The text after the keyword, with continuation lines joined, followed by the lines of its here-documents. */
   readonly args: MappedText
 }
 
@@ -18,7 +23,7 @@ export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] 
   const instructions: DockerInstruction[] = []
   let parts: MappedText[] = []
   let start = 0
-  let heredocEnd: string | undefined
+  let heredocEnds: string[] = []
 
   const flush = () => {
     const instruction = concatMappedText(parts)
@@ -31,10 +36,10 @@ export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] 
   }
 
   for (const { 0: line, index } of text.text.matchAll(/[^\n]+/g)) {
-    if (heredocEnd !== undefined) {
+    if (heredocEnds.length > 0) {
       parts.push(sliceMappedText(text, index - 1, index + line.trimEnd().length))
-      if (line.trim() === heredocEnd) heredocEnd = undefined
-      if (heredocEnd === undefined) flush()
+      if (line.trim() === heredocEnds[0]) heredocEnds.shift()
+      if (heredocEnds.length === 0) flush()
       continue
     }
 
@@ -42,8 +47,12 @@ export function parseDockerfile(file: SourceFile): readonly DockerInstruction[] 
     if (parts.length === 0) start = index
     const continuation = /\\[ \t\r]*$/.exec(line)
     parts.push(sliceMappedText(text, index, index + (continuation?.index ?? line.trimEnd().length)))
-    heredocEnd = continuation ? undefined : /(?<!<)<<-?["']?([A-Za-z_]\w*)/.exec(line)?.[1]
-    if (!continuation && heredocEnd === undefined) flush()
+    if (continuation) continue
+
+    // The here-documents start after the last line of the instruction.
+    const words = parts.map(part => part.text).join('')
+    heredocEnds = [...words.matchAll(/(?<!<)<<-?["']?([A-Za-z_][\w.-]*)/g)].map(match => match[1]!)
+    if (heredocEnds.length === 0) flush()
   }
 
   flush()
@@ -60,16 +69,47 @@ export function parseExecForm(args: MappedText): readonly MappedText[] | undefin
   )
 }
 
-/** Splits the shell form into words at whitespace, and removes quotes. */
-export function splitShellForm(args: MappedText): readonly MappedText[] {
+/** Splits arguments at the whitespace outside quotes, and unquotes each word as `unquoteDockerValue` does. */
+export const splitDockerWords = (args: MappedText): readonly MappedText[] => scanWords(args, true)
+
+/**
+ * Removes quotes and escapes as BuildKit's lexer does, which knows no operators such as `<`. A `$` that starts no
+ * variable is doubled, so the result is ready for `interpolateCompose`.
+ */
+export const unquoteDockerValue = (value: MappedText): MappedText => scanWords(value, false)[0] ?? emptyMappedText
+
+/** A backslash escapes nothing in single quotes, and only three characters in double quotes. */
+const canEscape = (char = '', quote?: string): boolean => !quote || (quote === '"' && '"$\\'.includes(char))
+
+function scanWords(args: MappedText, splitsAtSpace: boolean): readonly MappedText[] {
+  const { text } = args
   const words: MappedText[] = []
-  for (let offset = 0; offset < args.text.length; ) {
-    const whitespaceLength = /^\s+/.exec(args.text.slice(offset, offset + 1000))?.[0].length ?? 0
-    offset += whitespaceLength
-    if (whitespaceLength > 0 || offset >= args.text.length) continue
-    const word = scanShellWord(args.text, offset, 'shell')
-    words.push(joinShellWordSegments(args, word.segments))
-    offset = word.end
+  let parts: MappedText[] = []
+  let start = 0
+  let quote: string | undefined
+
+  /** Keeps the text before an offset, and continues at another. */
+  const cut = (end: number, next: number): void => {
+    parts.push(sliceMappedText(args, start, end))
+    start = next
   }
-  return words
+
+  for (let offset = 0; offset < text.length; offset++) {
+    const char = text[offset]!
+    const isEscape = char === '\\' && canEscape(text[offset + 1], quote)
+    if (isEscape) cut(offset, ++offset)
+
+    if (text[offset] === '$' && (isEscape || quote === "'")) cut(offset + 1, offset)
+    else if (char === quote || (!quote && (char === '"' || char === "'"))) {
+      cut(offset, offset + 1)
+      quote = quote ? undefined : char
+    } else if (splitsAtSpace && !quote && /\s/.test(char)) {
+      cut(offset, offset + 1)
+      words.push(concatMappedText(parts))
+      parts = []
+    }
+  }
+
+  cut(text.length, text.length)
+  return [...words, concatMappedText(parts)].filter(word => word.text !== '')
 }

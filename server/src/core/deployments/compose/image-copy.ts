@@ -2,7 +2,6 @@
 import { findMappedSpan, type MappedText } from '../../source/mapped-text.ts'
 import { baseName, dirName, joinPath } from '../../source/source-file.ts'
 import type { ContainerMount } from '../image/container-mount.ts'
-import { parseExecForm, splitShellForm } from './dockerfile.ts'
 import { type ComposeWorkspaceFiles, readFolderFiles } from './tracked-sources.ts'
 
 /** The configuration folders, which exist in the base image. A file that is copied to a folder goes into it. */
@@ -12,26 +11,25 @@ const configFilePattern = /^(?:cassandra|jvm)[\w.-]{0,40}\.(?:ya?ml|properties|s
 export function resolveImageCopy(
   sources: ComposeWorkspaceFiles,
   { context, workdir }: { readonly context: string; readonly workdir: string },
-  args: MappedText,
+  words: readonly MappedText[],
 ): readonly ContainerMount[] {
-  // A here-document, as in `COPY <<EOF /etc/app.conf`, ends the paths after its target.
-  const allWords = splitShellForm(args)
-  const heredoc = allWords.findIndex(({ text }) => text.startsWith('<<'))
-  const words = parseExecForm(args) ?? (heredoc < 0 ? allWords : allWords.slice(0, heredoc + 2))
   const paths = words.filter(({ text }) => text !== '' && !text.startsWith('--'))
   const last = paths.at(-1)
   if (!last || paths.length < 2) return []
 
   // The last path is the target. It is a folder if there are several sources, or if its name shows it.
   const target = joinPath(workdir, last.text)
-  const isFromContext = heredoc < 0 && !allWords.some(({ text }) => text.startsWith('--from='))
+  const isFromContext = !words.some(({ text }) => text.startsWith('--from='))
   const isFolderTarget = paths.length > 2 || /(?:\/|^\.)$/.test(last.text) || configFolderPattern.test(target)
 
   return paths.slice(0, -1).flatMap((source): ContainerMount[] => {
     const layer = { isLayer: true, isReadOnly: false, span: findMappedSpan(source)! }
-    const path = joinPath(context, source.text.replace(/^\/+/, ''))
+    const path = joinPath(context, source.text.replace(/^(?:\/+|<<-?)/, ''))
     const name = baseName(path)
     const fileTarget = isFolderTarget ? joinPath(target, name) : target
+
+    // A here-document, as in `COPY <<EOF /etc/app.conf`, is not read.
+    if (source.text.startsWith('<<')) return [{ ...layer, target: fileTarget, content: 'unknown' }]
 
     const file = isFromContext ? sources.byPath.get(path) : undefined
     if (file) return [{ ...layer, target: fileTarget, content: file }]
@@ -53,6 +51,10 @@ function readSourceFiles(sources: ComposeWorkspaceFiles, path: string): ReturnTy
   const matches = (name: string) => !name.includes('/') && name.startsWith(prefix) && name.endsWith(suffix)
   return new Map([...readFolderFiles(sources, dirName(path))].filter(([name]) => matches(name)))
 }
+
+/** Checks whether a layer that was not read may replace a configuration file. */
+export const mayHideConfig = ({ target, content }: ContainerMount): boolean =>
+  content === 'unknown' && (configFolderPattern.test(target) || configFilePattern.test(baseName(target)))
 
 /** Checks whether a layer has configuration files, but its destination depends on a variable of the base image. */
 export function hasUnknownConfigTarget({ target, content }: ContainerMount): boolean {

@@ -3,7 +3,8 @@
  * or what its scripts write into the files at startup, so the files belong to the image and do not count as a node.
  */
 
-import { nodeAspects } from '../../source/not-analyzed.ts'
+import type { MappedText } from '../../source/mapped-text.ts'
+import { type NotAnalyzed, nodeAspects } from '../../source/not-analyzed.ts'
 import { baseName, dirName, listAncestorFolders } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import { isDockerfileName } from '../../syntax/image-script.ts'
@@ -14,6 +15,7 @@ import { analyzeScriptEffects } from '../image/script-effects.ts'
 import { analyzeStartCommand } from '../image/start-command.ts'
 import { createSkippedDeployments, listNotAnalyzed, skipOtherDatabase } from '../skipped-input.ts'
 import { type BuiltImage, simulateImageBuild } from './image-build.ts'
+import { mayHideConfig } from './image-copy.ts'
 import { type ComposeWorkspaceFiles, cacheWithFileReads } from './tracked-sources.ts'
 
 const configFilePattern =
@@ -63,7 +65,11 @@ function readImage(sources: ComposeWorkspaceFiles, path: string, isBuilt: boolea
   const usedPaths = new Set(listConfigPaths(built))
   const reason =
     'The image contains Cassandra configuration, but no Compose file builds it. The nodes that run it were not checked.'
-  const notAnalyzed = listNotAnalyzed(isBuilt ? [] : [{ span, reason }], nodeAspects)
+  const scope = onlyCopiesFiles(built, command) && describeStart(built)
+  const notAnalyzed = listNotAnalyzed(isBuilt ? [] : [{ span, reason }], nodeAspects).map(entry => ({
+    ...entry,
+    ...scope,
+  }))
   return usedPaths.size === 0
     ? undefined
     : { kind: 'image', scope: path, nodes: [], nonNodes: [], schemas: [], usedPaths, image, notAnalyzed }
@@ -83,6 +89,39 @@ function listInstalledPaths({ target, content }: ContainerMount): readonly strin
       ? [[target, content] as const]
       : [...content].map(([name, file]) => [`${target}/${name}`, file] as const)
   return copies.flatMap(([copy, { path }]) => (installedPathPattern.test(copy) ? path : []))
+}
+
+/**
+ * Checks whether the image is the official one with other files, and nothing edits or overrides them. Only the way that
+ * its nodes are started is then unknown, as with `docker run`.
+ */
+function onlyCopiesFiles(built: BuiltImage, command: ReturnType<typeof analyzeStartCommand>): boolean {
+  if (identifyCassandraImage(built.image)?.entryPoint !== 'official') return false
+  if (built.hasUnknownFiles || built.mounts.some(mayHideConfig)) return false
+  if (command.kind !== 'entry-point' || command.shellCode.length + command.unreadScripts.length > 0) return false
+
+  // The entrypoint writes variables into the files, and Java properties override them.
+  const options = [...command.args, ...[...built.variables.values()].map(({ value }) => value)]
+  if ([...built.variables.keys()].some(name => name.startsWith('CASSANDRA_'))) return false
+  if (options.some(({ text }) => text.includes('-Dcassandra.'))) return false
+
+  // A script that a RUN calls is not read, so it may edit anything.
+  const runs = (built.buildScripts ?? []).map(({ text }) => text)
+  const callsScript = ({ text }: MappedText): boolean =>
+    /\.(?:sh|bash|py)\b/.test(text) ||
+    built.mounts.some(({ target }) => !/\.|cassandra$/.test(baseName(target)) && text.includes(baseName(target)))
+  return !runs.some(callsScript) && analyzeScriptEffects(runs).edits.length === 0
+}
+
+/** No node gets the settings of the image, so the logins that they enable stay a doubt. */
+function describeStart({ mounts }: BuiltImage): Pick<NotAnalyzed, 'kind' | 'maySet'> {
+  const hasLogins = mounts
+    .flatMap(listMountedFiles)
+    .some(
+      ({ path, text }) =>
+        configFilePattern.test(path) && /^authenticator:(?!\s*(?:class_name ?: *)?[\w."']*AllowAll)/m.test(text),
+    )
+  return { kind: 'start', ...(hasLogins && { maySet: ['authentication'] }) }
 }
 
 /**

@@ -39,7 +39,7 @@ export function settleGaps(
         return names.length === 0 || names.some(name => !findStatedKeyspace(cluster.config, name))
       case 'authentication':
         // An image may bring its own cassandra.yaml, and logins are a demand that no list of nodes settles.
-        if (setup === 'listed') return cluster.config.authentication === undefined
+        if (setup === 'listed' || entry.kind === 'start') return cluster.config.authentication === undefined
         return !setup && cluster.config.authentication?.value !== false
       case 'clients':
         return (
