@@ -19,6 +19,7 @@ import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projecti
 import { buildScenario, type Scenario, type ScenarioOptions } from '../simulation/scenario/scenario.ts'
 import { type AssessedCluster, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { assumeKeyspaces } from './assume-keyspaces.ts'
 import { addSavedErrors } from './diagnosis/saved-errors.ts'
 import { selectByReplication } from './select-by-replication.ts'
 
@@ -52,7 +53,8 @@ export function toScenarioOptions({ replication, keyspace, allUp, noAuth, strict
   return { replication, allUp, noAuth, strict, keyspaces: keyspaces.length > 0 ? keyspaces : undefined }
 }
 
-export function selectScenarios(snapshot: Snapshot, request: ScenarioRequest): Result<readonly SelectedScenario[]> {
+export function selectScenarios(files: Snapshot, request: ScenarioRequest): Result<readonly SelectedScenario[]> {
+  const snapshot = request.replication === undefined ? files : assumeKeyspaces(files, request.replication)
   const named =
     request.cluster === undefined ? snapshot.clusters : selectNamedClusters(snapshot.clusters, request.cluster)
   if (named.length === 0 && request.cluster !== undefined) {

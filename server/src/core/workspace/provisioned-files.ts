@@ -37,11 +37,15 @@ export function applyProvisioningScripts(files: readonly ParsedFile[]): readonly
   return files.map(file => {
     if (file.kind !== 'cassandra-yaml' || file.encryption) return file
     const identity = readIdentity(file)
-    for (const script of scripts) {
+    const users = scripts.flatMap(script => {
       const action = findAction(script, file.file.path, identity, yamlPaths.size === 1)
-      if (action) return markProvisioned(file, JSON.stringify([script.file.path, action, script.markers]))
-    }
-    return file
+      return action ? { script, action } : []
+    })
+
+    // Several scripts may edit the file, and a marker of any of them is a placeholder.
+    const [first] = users
+    const markers = unique(users.flatMap(({ script }) => script.markers))
+    return first ? markProvisioned(file, JSON.stringify([first.script.file.path, first.action, markers])) : file
   })
 }
 

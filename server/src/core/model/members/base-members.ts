@@ -5,9 +5,11 @@ import { knownValue } from '../../source/fact.ts'
 import { getSpanKey } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { isStatedNode } from '../cluster/cluster.ts'
+import { findOwnAddress } from '../node/host-drafts.ts'
 import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
 import { isOnlyListed } from '../node/node-draft.ts'
+import { isCommon } from '../node/path-labels.ts'
 
 export interface BaseMembers {
   /** The stated members that would take the place of a removed host, by `getMemberKey`. */
@@ -39,7 +41,12 @@ export function findBaseMembers(before: readonly Cluster[], after: readonly Clus
 
 const isOnlyStated = (node: Node): boolean => isStatedNode(node) && isOnlyListed(node.draft)
 const listHosts = (nodes: readonly Node[]): readonly Node[] =>
-  nodes.filter(({ draft, files }) => files.length > 0 && !isOnlyListed(draft) && !draft.hasNoHostName)
+  nodes.filter(
+    ({ draft, files }) => files.length > 0 && !isOnlyListed(draft) && (!draft.hasNoHostName || isSampleOfSite(draft)),
+  )
+
+/** A file with an address stands for one host, even in a folder that is named after its datacenter. */
+const isSampleOfSite = ({ name, yaml }: Node['draft']): boolean => !isCommon(name) && !!yaml && !!findOwnAddress(yaml)
 
 function listStandIns(before: readonly Cluster[], cluster: Cluster): readonly ListedMember[] {
   // If no host is left, the files were replaced by a description, and not a host by a count.

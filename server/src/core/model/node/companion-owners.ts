@@ -1,8 +1,10 @@
 /** Decides which nodes get a companion file, such as cassandra-rackdc.properties, jvm.options or wg0.conf. */
 
+import { lazy } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { baseName, dirName, isInFolder, listAncestorFolders } from '../../source/source-file.ts'
+import { findOwnAddress, type HostContext, isNamedAfterDatacenter } from './host-drafts.ts'
 import type { CompanionFile, NodeDraft } from './node-draft.ts'
 import { addCompanionFile, getHostFolder, getNodeDraftPath } from './node-draft.ts'
 import {
@@ -26,6 +28,7 @@ export function assignCompanionFiles(
   all: readonly NodeDraft[],
   companions: readonly CompanionFile[],
   root: string,
+  { listDatacenters }: Pick<HostContext, 'listDatacenters'>,
 ): CompanionFile[] {
   const fragments = new Set(all.flatMap(({ fragment }) => fragment ?? []))
   const drafts = all.filter(({ yaml }) => !yaml || !fragments.has(yaml))
@@ -44,14 +47,40 @@ export function assignCompanionFiles(
   const isMesh = companions.filter(({ kind }) => kind === 'wireguard').length > 1
   const findByName = createNameLookup(drafts)
 
-  const loose = companions.filter(companion => {
+  const isSite = (draft: NodeDraft): boolean =>
+    draft.yaml !== undefined &&
+    findOwnAddress(draft.yaml) !== undefined &&
+    isNamedAfterDatacenter(draft, listDatacenters)
+  const getTunnelsByFolder = lazy(() =>
+    groupBy(
+      companions.filter(({ kind }) => kind === 'wireguard'),
+      ({ file }) => getHostFolder(file.path),
+    ),
+  )
+
+  /** The host in `sites/riga` does not own `riga-2.conf`. It gets such a WireGuard file by its address. */
+  const mayOwn = (draft: NodeDraft, { kind, file: { path } }: CompanionFile): boolean => {
+    if (!isSite(draft) || (!isMesh && isInFolder(root, draft.hostFolder))) return true
+    const isInOwnFolder = getHostFolder(path) === draft.hostFolder
+    const namesOtherHost = (name: string): boolean => name !== draft.name && name.includes(draft.name)
+    if (kind !== 'wireguard') return !namesOtherHost(getLabel(path))
+    return (
+      isInOwnFolder && (/^wg\d*\./.test(baseName(path)) || getTunnelsByFolder().get(draft.hostFolder)!.length === 1)
+    )
+  }
+
+  // The rack files come first, because they tell which nodes are named after their datacenter.
+  const owned = new Set<CompanionFile>()
+  for (const companion of companions.toSorted((a, b) => Number(b.kind === 'rackdc') - Number(a.kind === 'rackdc'))) {
     const folders = listAncestorFolders(companion.file.path).slice(0, mayBeForeign(companion) ? 1 : undefined)
     const nearest = byFolder.get(folders.find(folder => byFolder.has(folder))!) ?? []
     const isAmbiguous = companion.kind === 'wireguard' ? isMesh : mayBeForeign(companion)
     const owner = findOnly(nearest) ?? findByName(companion) ?? (isAmbiguous ? undefined : findOnly(rootDrafts))
-    if (owner) addCompanionFile(owner, companion)
-    return !owner
-  })
+    if (!owner || !mayOwn(owner, companion)) continue
+    addCompanionFile(owner, companion)
+    owned.add(companion)
+  }
+  const loose = companions.filter(companion => !owned.has(companion))
 
   const shared = shareFiles(
     drafts.filter(({ role }) => role === 'node'),

@@ -69,11 +69,12 @@ function assignByLocation(drafts: readonly NodeDraft[], context: GatherContext):
   const companions = listUnclaimedCompanions(context)
   const testDrafts = drafts.filter(draft => draft.role === 'test')
   const root = getCommonFolder(context.files.map(({ file }) => file.path))
-  assignCompanionFiles(testDrafts, companions.filter(isTest), root)
+  assignCompanionFiles(testDrafts, companions.filter(isTest), root, context)
   return assignCompanionFiles(
     drafts.filter(draft => draft.role !== 'test'),
     companions.filter(companion => !isTest(companion)),
     root,
+    context,
   )
 }
 

@@ -84,7 +84,7 @@ const readSetting = (yaml: ParsedCassandraYaml, name: string): string | undefine
   knownValue(getRawSetting(yaml, latestStableSeries, name))
 
 /** Finds an address or host name that fits only one host. */
-const findOwnAddress = (yaml: ParsedCassandraYaml): string | undefined =>
+export const findOwnAddress = (yaml: ParsedCassandraYaml): string | undefined =>
   ['listen_address', 'broadcast_address']
     .map(name => readSetting(yaml, name))
     .find(address => address && !['localhost', '127.0.0.1', '0.0.0.0'].includes(address))
@@ -203,9 +203,17 @@ function createHost({ file: { path } }: HostFile, fields: Partial<NodeDraft>): N
 }
 
 /**
- * Marks the drafts without an address that are named after a datacenter or rack. `listDatacenters` gives the names that
+ * Checks whether a draft is named after its datacenter, as `sites/riga` is. `listDatacenters` gives the names that
  * other sources have.
  */
+export const isNamedAfterDatacenter = (
+  { name, rackdc, config }: NodeDraft,
+  listDatacenters: () => readonly string[],
+): boolean =>
+  !config.span &&
+  (rackdc ? namesPlace(name, readPlace(rackdc, 'dc')) : listDatacenters().some(other => namesPlace(name, other)))
+
+/** Marks the drafts that are named after their datacenter, and those without an address that are named after a rack. */
 export function markPlaces(drafts: readonly NodeDraft[], listDatacenters: () => readonly string[]): void {
   const namesDatacenter = ({ name }: NodeDraft): boolean => listDatacenters().some(other => namesPlace(name, other))
   const isPlace = (draft: NodeDraft): boolean =>
@@ -218,6 +226,12 @@ export function markPlaces(drafts: readonly NodeDraft[], listDatacenters: () => 
   const unaddressed = drafts.filter(
     ({ yaml, fragment, config }) => !fragment && !config.span && !(yaml && findOwnAddress(yaml)),
   )
+
+  // A file with an address is one host's, but the name of its datacenter is not that host's name.
+  for (const draft of drafts)
+    if (draft.yaml && findOwnAddress(draft.yaml) && isNamedAfterDatacenter(draft, listDatacenters))
+      draft.hasNoHostName = true
+
   for (const siblings of groupBy(unaddressed, getParent).values()) {
     // Siblings decide together, so that a typo in `dc=` does not turn a datacenter into a host.
     const areAllPlaces = 2 * siblings.filter(isPlace).length >= siblings.length
