@@ -15,7 +15,7 @@ import { getWireGuardTerms } from '../wireguard-terms.ts'
 export default defineRule({
   id: 'mesh/slow-keepalive',
   scope: 'mesh',
-  effects: ['breaks-later', 'tidies'],
+  effects: ['breaks-later', 'informs', 'tidies'],
   certainty: 'proven',
   versions: 'all',
   title: 'missing or slow WireGuard keepalive',
@@ -25,6 +25,7 @@ export default defineRule({
       joinSentences(
         'Host A sets it to 30 seconds or more, and may be behind NAT.',
         'Foretell suspects NAT if the WireGuard file of host B has no Endpoint for A.',
+        'Exactly 30 seconds is only an info.',
       ),
       'A tunnel between two Cassandra nodes has no keepalive.',
     ),
@@ -74,6 +75,30 @@ PersistentKeepalive = 25
 `,
   moreInvalid: [
     `
+#- db1/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+MTU = 1420
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 30
+#                     ^^ 💡 info[mesh/slow-keepalive]: 30 s
+#- db2/wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb2///////////////////A=
+Address = 10.20.1.12/24
+ListenPort = 51820
+MTU = 1420
+
+[Peer]
+PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
+AllowedIPs = 10.20.1.11/32
+`,
+    `
 #- cluster: 1x2
 #- mesh: 2
 #- dc1/db1/wg0.conf
@@ -103,6 +128,9 @@ Endpoint = 192.0.2.2:51820
   },
 })
 
+/** The seconds after which Linux forgets a UDP connection that has had no reply. */
+const natTimeout = 30
+
 const findKeepaliveSetting = ({ section }: MeshPeer) =>
   section.settings.findLast(({ key }) => key === 'PersistentKeepalive')
 
@@ -110,14 +138,23 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
   const { remote, iface, reverse } = peer
   const interval = knownValue(peer.section.keepalive)
   const setting = findKeepaliveSetting(peer)
-  if (!remote || !setting || interval === undefined || interval < 30 || reverse?.section.endpoint.kind !== 'absent')
+  if (
+    !remote ||
+    !setting ||
+    interval === undefined ||
+    interval < natTimeout ||
+    reverse?.section.endpoint.kind !== 'absent'
+  )
     return undefined
 
   const terms = getWireGuardTerms(iface.file)
   const [localName, remoteName] = [nameInterface(iface), nameInterface(remote)]
+
+  // An interval that equals the timeout is common, and enough for most routers.
+  const isTooSlow = interval > natTimeout
   return {
     span: setting.valueSpan,
-    effect: 'breaks-later',
+    effect: isTooSlow ? 'breaks-later' : 'informs',
     headline: text`Host ${localName} sends a keepalive only every ${interval} s, which may be too slow for NAT`,
     detail: joinTexts(
       'A NAT router can forget an idle connection after 30 s.',
@@ -134,7 +171,7 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
     fixes: () => [
       {
         title: `Set ${terms.key('PersistentKeepalive')} to 25`,
-        safe: true,
+        safe: isTooSlow,
         edits: [replaceSpan(setting.valueSpan, '25')],
       },
     ],

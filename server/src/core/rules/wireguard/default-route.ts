@@ -1,10 +1,12 @@
-/** Reports AllowedIPs that route all traffic of a Cassandra node into the tunnel. */
+/** Reports AllowedIPs that route all traffic of a Cassandra node or its gateway into the tunnel. */
 
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
 import { ipPrefixEntity } from '../../model/entity.ts'
 import { routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
-import { defineRule } from '../rule.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { listGatewayInterfaces } from '../shared/gateway-interfaces.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
 
 const ipv4Halves = ['0.0.0.0/1', '128.0.0.0/1']
@@ -16,10 +18,10 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   versions: 'all',
-  title: 'WireGuard default route on a Cassandra node',
+  title: 'WireGuard default route on a Cassandra node or its gateway',
   description: joinParagraphs(
     joinSentences(
-      'Reports a default route, such as `0.0.0.0/0` or `::/0`, in the AllowedIPs of a Cassandra node.',
+      'Reports a default route, such as `0.0.0.0/0` or `::/0`, in the AllowedIPs of a Cassandra node or of a gateway that carries its traffic.',
       'Two /1 ranges, such as `0.0.0.0/1` and `128.0.0.0/1`, also form a default route.',
     ),
     'Files with `Table = off` or a separate routing table are not reported.',
@@ -27,7 +29,7 @@ export default defineRule({
   rationale: joinParagraphs(
     joinSentences(
       'With `AllowedIPs = 0.0.0.0/0`, all IPv4 traffic without a more specific route goes through the peer.',
-      'If the peer goes down, the node may lose access to backups, package mirrors and monitoring.',
+      'If the peer goes down, the host may lose access to backups, package mirrors and monitoring.',
     ),
     "Do not use `0.0.0.0/1, 128.0.0.0/1` instead. That creates a routing loop for WireGuard's own packets.",
   ),
@@ -60,43 +62,47 @@ PersistentKeepalive = 25
 #- cluster: 1x2
 #- mesh: 2
 `,
-  *check({ parsed, belongsToNode }) {
-    if (parsed.kind !== 'wireguard' || !belongsToNode) return
-
-    const help = `List only the networks of the mesh in ${getWireGuardTerms(parsed).key('AllowedIPs')}`
-    const routes = new Set(parsed.managed?.routes.map(({ value }) => formatIpPrefix(value)))
-    const usesMainTable = parsed.interface.table.kind !== 'unknown' && routesAllowedIps({ file: parsed })
-    const prefixes = parsed.peers
-      .flatMap(peer =>
-        peer.allowedIps.map(prefix => ({ text: formatIpPrefix(toIpPrefix(prefix, prefix.length)), span: prefix.span })),
-      )
-      .filter(({ text }) => usesMainTable || routes.has(text))
-
-    for (const { text, span } of prefixes)
-      if (text === '0.0.0.0/0' || text === '::/0')
-        yield {
-          span,
-          headline: `${text} is a default route into the tunnel`,
-          detail: joinSentences(
-            msg`All ${text === '::/0' && 'IPv6 '}traffic without`,
-            'a more specific route will go through this peer.',
-          ),
-          help,
-          entities: [ipPrefixEntity(parsed, text)],
-        }
-
-    for (const pair of [ipv4Halves, ipv6Halves]) {
-      const [lower, upper] = pair.map(half => prefixes.find(({ text }) => text === half))
-      if (lower && upper)
-        yield {
-          span: lower.span,
-          headline: msg`Together, ${pair} form a default route into the tunnel`,
-          detail:
-            'Traffic without a more specific route will go into the tunnel, even the encrypted packets themselves.',
-          help,
-          related: [{ span: upper.span, message: 'the other half of the default route' }],
-          entities: [ipPrefixEntity(parsed, pair[0]!)],
-        }
-    }
-  },
+  // On any other host, such as a laptop, a default route is the purpose of a VPN.
+  check: ({ parsed, belongsToNode }) => (parsed.kind === 'wireguard' && belongsToNode ? checkRoutes(parsed) : []),
+  checkCluster: cluster =>
+    listGatewayInterfaces(cluster, ({ file }) => [...checkRoutes(file)].length > 0).flatMap(({ file }) => [
+      ...checkRoutes(file),
+    ]),
 })
+
+function* checkRoutes(parsed: ParsedWireGuard): Generator<Violation> {
+  const help = `List only the networks of the mesh in ${getWireGuardTerms(parsed).key('AllowedIPs')}`
+  const routes = new Set(parsed.managed?.routes.map(({ value }) => formatIpPrefix(value)))
+  const usesMainTable = parsed.interface.table.kind !== 'unknown' && routesAllowedIps({ file: parsed })
+  const prefixes = parsed.peers
+    .flatMap(peer =>
+      peer.allowedIps.map(prefix => ({ text: formatIpPrefix(toIpPrefix(prefix, prefix.length)), span: prefix.span })),
+    )
+    .filter(({ text }) => usesMainTable || routes.has(text))
+
+  for (const { text, span } of prefixes)
+    if (text === '0.0.0.0/0' || text === '::/0')
+      yield {
+        span,
+        headline: `${text} is a default route into the tunnel`,
+        detail: joinSentences(
+          msg`All ${text === '::/0' && 'IPv6 '}traffic without`,
+          'a more specific route will go through this peer.',
+        ),
+        help,
+        entities: [ipPrefixEntity(parsed, text)],
+      }
+
+  for (const pair of [ipv4Halves, ipv6Halves]) {
+    const [lower, upper] = pair.map(half => prefixes.find(({ text }) => text === half))
+    if (lower && upper)
+      yield {
+        span: lower.span,
+        headline: msg`Together, ${pair} form a default route into the tunnel`,
+        detail: 'Traffic without a more specific route will go into the tunnel, even the encrypted packets themselves.',
+        help,
+        related: [{ span: upper.span, message: 'the other half of the default route' }],
+        entities: [ipPrefixEntity(parsed, pair[0]!)],
+      }
+  }
+}

@@ -8,11 +8,12 @@ import { deleteLines } from '../shared/line-edits.ts'
 export default defineRule({
   id: 'wireguard/rewritten-at-down',
   scope: 'file',
-  effects: ['breaks-later'],
+  effects: ['informs', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'WireGuard file that wg-quick overwrites',
-  description: 'Reports `SaveConfig = true` in a WireGuard file.',
+  description:
+    'Reports `SaveConfig = true` in a WireGuard file. It is a warning if comments name the peers, and an info otherwise.',
   rationale: joinParagraphs(
     'With `SaveConfig = true`, wg-quick overwrites the WireGuard file whenever the interface goes down:',
     bulletList(
@@ -38,8 +39,27 @@ Address = 10.20.1.11/24
 ListenPort = 51820
 MTU = 1420
 SaveConfig = true
-#^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: will overwrite
+#^^^^^^^^^^^^^^^^ 💡 info[wireguard/rewritten-at-down]: will overwrite
 `,
+  moreInvalid: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+ListenPort = 51820
+MTU = 1420
+SaveConfig = true
+#^^^^^^^^^^^^^^^^ 💡 warning[wireguard/rewritten-at-down]: comments that name the peers
+
+# db2
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/32
+Endpoint = 192.0.2.2:51820
+PersistentKeepalive = 25
+`,
+  ],
   valid: `
 #- wg0.conf
 [Interface]
@@ -57,10 +77,12 @@ SaveConfig = false
     )
       return
     const lines = parsed.interface.settings.filter(({ key }) => key === 'SaveConfig').map(({ lineSpan }) => lineSpan)
+    const namesPeers = parsed.peers.some(({ name }) => name !== undefined)
     yield {
       span: lines.at(-1)!,
+      effect: namesPeers ? 'breaks-later' : 'informs',
       headline: 'SaveConfig is true, so wg-quick will overwrite this file when the interface goes down',
-      detail: 'Comments and any edits made while the interface was up will be lost.',
+      detail: `${namesPeers ? 'The comments that name the peers' : 'Comments'} and any edits made while the interface was up will be lost.`,
       help: 'Copy any `wg set` changes into this file, then delete the SaveConfig line',
       entities: [settingEntity(parsed, 'SaveConfig')],
       // Delete every SaveConfig line, or an earlier one would take effect.
