@@ -16,7 +16,7 @@ describeRule('deploy/data-not-persistent', [
   [
     'only the commit log',
     compose({ db1: { volumes: ['log:/var/lib/cassandra/commitlog'] } }),
-    'is not on a persistent volume',
+    'is in an anonymous volume',
   ],
   ['volume for backups', compose({ db1: { volumes: ['copies:/backup/cassandra'] } })],
   ['emptyDir', manifest({ container: mountData('/var/lib/cassandra'), pod: emptyDir }), 'emptyDir'],

@@ -153,3 +153,9 @@ export function listStatefulSetRejections({ before, after }: BeforeAfter<Node>):
   if (!oldSet || !newSet || oldSet.name.value !== newSet.name.value || changesNamespace({ before, after })) return []
   return listFieldChanges(oldSet.immutableFields, newSet.immutableFields)
 }
+
+/** Of the known images, only the official one declares a volume. */
+export function isInAnonymousVolume({ deployed }: Node, { volume, directory }: StorageLocation): boolean {
+  if (!deployed?.container?.composeService) return false
+  return volume ? volume.name !== 'tmpfs' : directory.startsWith('/var/lib/cassandra/')
+}

@@ -1,8 +1,9 @@
 /** Reads the schedule of Cassandra's built-in repair from cassandra.yaml. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { type CassandraVersion, isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
+import { findFirstPatchWithSetting } from '../../catalog/settings-since-patch.ts'
 import { readManifestString } from '../../deployments/kubernetes/resource-fields.ts'
 import { isGuessed } from '../../source/basis.ts'
 import type { Located, Span } from '../../source/span.ts'
@@ -17,6 +18,10 @@ const intervalType = findQuantityType('DurationSpec.IntSecondsBound')!
 /** Cassandra 5.0 starts the scheduler only with this system property. */
 export const autoRepairProperty = 'cassandra.autorepair.enable'
 
+/** Checks for a stated release that is older than the patch release of its series that added auto repair. */
+export const lacksAutoRepair = ({ series, patch }: CassandraVersion): boolean =>
+  patch !== undefined && patch < (findFirstPatchWithSetting(series, 'auto_repair') ?? 0)
+
 const findAutoRepair = ({ yaml }: Node): YamlNode | undefined =>
   yaml?.root?.kind === 'mapping' ? findYamlEntry(yaml.root, 'auto_repair')?.value : undefined
 
@@ -27,10 +32,11 @@ export function findAutoRepairSwitch(node: Node): { readonly state: SchedulerSta
   const enabled = readManifestString(findAutoRepair(node), 'enabled')
   const isEnabled = parseYamlBoolean(enabled?.value ?? 'false')
   if (!enabled || isEnabled === false) return undefined
-  return { state: isEnabled ? judgeProperty(node) : 'unknown', span: enabled.span }
+  return { state: isEnabled ? judgeAutoRepairProperty(node) : 'unknown', span: enabled.span }
 }
 
-function judgeProperty(node: Node): SchedulerState {
+/** Decides whether a node has the scheduler, which the table option `auto_repair` needs too. */
+export function judgeAutoRepairProperty(node: Node): SchedulerState {
   if (isVersionCertainlySince(node.version, '6.0')) return 'runs'
   const { flags, properties } = getJvmFacts(node)
   const property = properties.get(autoRepairProperty)

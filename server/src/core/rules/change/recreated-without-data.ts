@@ -4,13 +4,12 @@ import {
   describeStorage,
   findStorageChange,
   hasKnownStorage,
+  isInAnonymousVolume,
   isPersistent,
   listStorageLocations,
-  type StorageLocation,
 } from '../../changes/deployment/storage-changes.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
-import type { Node } from '../../model/node/node.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -138,9 +137,3 @@ spec:
 
 const unlistedFieldPattern =
   /^(?:labels|annotations|healthcheck|cpu_shares|deploy\.(?:labels|resources\.reservations))\b/
-
-/** Of the known images, only the official one declares a volume. */
-function isInAnonymousVolume({ deployed }: Node, { volume, directory }: StorageLocation): boolean {
-  if (!deployed?.container?.composeService) return false
-  return volume ? volume.name !== 'tmpfs' : directory.startsWith('/var/lib/cassandra/')
-}

@@ -11,6 +11,7 @@ import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts } from '../../format/text.ts'
 import { usesEveryDatacenter } from '../../model/client/client-routing.ts'
+import { prepareClients } from '../../model/client/prepare-clients.ts'
 import { getRingReplication, getWorkloads, type Workload } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { workloadEntity } from '../../model/entity.ts'
@@ -19,6 +20,7 @@ import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import {
   type Access,
   countOverlap,
+  hasOneDatacenter,
   listReadWritePairs,
   listStaleReads,
   listStaleStatements,
@@ -119,7 +121,7 @@ workloads:
     if (!keyspace.cluster || !replication) return
 
     const reported: StaleRead[] = []
-    for (const workload of getWorkloads(keyspace)) {
+    for (const workload of [...getWorkloads(keyspace), ...listUnplacedWorkloads(keyspace)]) {
       const staleReads = listStaleReads(workload)
       const [stale] = staleReads
       const strong = workload.config?.strong
@@ -135,7 +137,9 @@ workloads:
 
       yield {
         span: location.span,
-        goal: { keyspace, workload: isOnlyWriter ? workload : undefined },
+        ...(workload.keyspace === keyspace
+          ? { goal: { keyspace, workload: isOnlyWriter ? workload : undefined } }
+          : { restsOn: workload.config?.levelsFrom?.client }),
         effect: strong ? 'breaks-promise' : 'informs',
         ...problem,
         ...(holdsLocally && offerStrongLocal(workload)),
@@ -149,6 +153,21 @@ workloads:
     yield* checkStatements(keyspace, replication, reported)
   },
 })
+
+/**
+ * Lists the workloads of the keyspace's clients whose contact points, such as a DNS name, match no node.
+ * Answers try them in this cluster, and with one datacenter there is only one place for them.
+ */
+function listUnplacedWorkloads(keyspace: Keyspace): readonly Workload[] {
+  const { unplacedClients = [] } = keyspace.cluster!
+  if (unplacedClients.length === 0 || !hasOneDatacenter(keyspace)) return []
+
+  const tried = prepareClients(keyspace.cluster!, 'answer').keyspaces.find(({ name }) => name === keyspace.name)
+  return (tried ? getWorkloads(tried) : []).filter(({ config }) => {
+    const client = config?.levelsFrom?.client
+    return client && !client.hasAssumedKeyspace && unplacedClients.some(({ span }) => span === client.span)
+  })
+}
 
 /** Reports each pair of levels once, with all its tables. */
 function* checkStatements(
@@ -186,13 +205,6 @@ function isWorthAnInfo({ read, write, cause }: StaleRead): boolean {
 
 const isPlacedByAssumption = ({ workload, level }: Access): boolean =>
   workload.clients.length === 0 && isLocalLevel(level) && !hasOneDatacenter(workload.keyspace)
-
-/** A local level then works in only one place, so nothing is left to assume. */
-function hasOneDatacenter(keyspace: Keyspace): boolean {
-  const replication = getRingReplication(keyspace)!
-  if (replication.kind === 'simple') return keyspace.cluster!.datacenters.length <= 1
-  return [...replication.rfByDatacenter.values()].filter(({ total }) => total > 0).length === 1
-}
 
 function offerStrongLocal({ config }: Workload): Pick<Violation, 'help' | 'fixes'> {
   const edits = [{ span: config!.spans.get('strong')!, newText: 'local' }]

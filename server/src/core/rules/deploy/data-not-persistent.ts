@@ -1,8 +1,9 @@
-/** Reports a container whose data or commit log is deleted together with the container. */
+/** Reports a container whose data or commit log does not outlast the container. */
 import {
   describeStorage,
   directorySettings,
   hasKnownStorage,
+  isInAnonymousVolume,
   isPersistent,
   listStorageLocations,
   type StorageLocation,
@@ -31,8 +32,9 @@ export default defineRule({
   rationale: joinParagraphs(
     joinSentences(
       'The node loses data when its container is removed.',
-      'Files outside a persistent volume are deleted with the container,',
-      'and an emptyDir volume is deleted with the pod.',
+      'Files outside a volume are deleted with the container, and an emptyDir volume is deleted with the pod.',
+      'The official image keeps /var/lib/cassandra in an anonymous volume.',
+      'After `docker compose down`, that volume stays on the host, but the next container starts with an empty one.',
     ),
     'Replication does not protect the data, because a rolling update empties one node after another.',
   ),
@@ -127,7 +129,9 @@ function checkData(
   isOnOneMachine: boolean,
 ): Violation | undefined {
   const unit = container.composeService ? 'container' : 'pod'
-  const headline = `The data is not on a persistent volume, and will be lost when the ${unit} is removed`
+  const headline = isInAnonymousVolume(node, data)
+    ? 'The data is in an anonymous volume, so the node starts empty after docker compose down'
+    : `The data is not on a persistent volume, and will be lost when the ${unit} is removed`
   const isImageFolder = data.directory.startsWith(`${container.storageFolder}/`)
   const mountPoint = code(isImageFolder ? container.storageFolder.replace(/\/data$/, '') : data.directory)
 
@@ -171,13 +175,16 @@ function checkData(
   }
 }
 
-function reportCommitLog(node: Node, { directory, volume }: StorageLocation): Violation {
+function reportCommitLog(node: Node, location: StorageLocation): Violation {
+  const { directory, volume } = location
   const dataVolume = listStorageLocations(node, 'data_file_directories')[0]!.volume!
   return {
     span: volume?.spans.at(-1) ?? findTargetSpan(dataVolume),
     effect: 'breaks-later',
     ...(volume ? { appliesTo: 'production' } : {}),
-    headline: 'The commit log is not persistent, so removing the container will lose unflushed writes',
+    headline: isInAnonymousVolume(node, location)
+      ? 'The commit log is in an anonymous volume, so unflushed writes are missing after docker compose down'
+      : 'The commit log is not persistent, so removing the container will lose unflushed writes',
     detail: text`Node ${node} has only its data on a persistent volume.`,
     help: `Run \`nodetool drain\`, then mount a second persistent volume at ${code(directory)}`,
     cause: directory,

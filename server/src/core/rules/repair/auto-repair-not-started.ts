@@ -1,29 +1,40 @@
-/** Reports an `auto_repair` block that Cassandra 5.0 ignores, because its Java property is not set. */
+/** Reports an `auto_repair` block or table option that Cassandra 5.0 cannot use without its Java property. */
 
 import { listSeriesBetween } from '../../catalog/cassandra-version.ts'
+import { acceptsTableOption } from '../../catalog/cql-table-options.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { nodeSettingEntity } from '../../model/entity.ts'
-import { autoRepairProperty, findAutoRepairSwitch } from '../../model/repair/auto-repair.ts'
+import { nodeSettingEntity, tableEntity } from '../../model/entity.ts'
+import {
+  autoRepairProperty,
+  findAutoRepairSwitch,
+  judgeAutoRepairProperty,
+  lacksAutoRepair,
+} from '../../model/repair/auto-repair.ts'
+import { findCqlProperty } from '../../validation/cql/replication-map.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
   id: 'repair/auto-repair-not-started',
   scope: 'node',
-  effects: ['breaks-later', 'informs'],
+  effects: ['breaks-later', 'informs', 'refuses'],
   certainty: 'proven',
   versions: listSeriesBetween('5.0', '6.0'),
   title: 'auto_repair without its Java property',
   description: joinSentences(
     `Reports \`auto_repair\` that is enabled on Cassandra 5.0 without \`-D${autoRepairProperty}=true\`.`,
-    'It is an info if the JVM options of the node are not in the workspace.',
+    'Also reports the table option `auto_repair`, which Cassandra 5.0 rejects without that property.',
+    'Each is an info if the JVM options of the node are not in the workspace.',
   ),
-  rationale: 'The node starts and logs one line, but schedules no repair. Without repairs, deleted rows can come back.',
+  rationale:
+    'With the setting, the node starts and logs one line, but schedules no repair. Without repairs, deleted rows can come back.',
   remedy: joinSentences(
     `Add \`-D${autoRepairProperty}=true\` to the JVM options of every node, and restart one node at a time.`,
     'The property changes the schema, so all nodes must first run a release that supports it.',
   ),
   errorMessages: ['Auto-repair service is disabled via JVM property'],
-  sources: ['Measured: a node of Cassandra 5.0.9 without the property logs that the service is disabled'],
+  sources: [
+    'Measured: a node of Cassandra 5.0.9 without the property logs that the service is disabled, and rejects the table option',
+  ],
   supersededBy: [{ rule: 'settings/*', sharing: 'setting', minSeverity: 'error' }],
   invalid: `
 #- cassandra: 5.0
@@ -36,6 +47,17 @@ auto_repair:
 -Xss256k
 `,
   moreInvalid: [
+    `
+#- compose.yaml
+services:
+  db:
+    image: cassandra:5.0.9
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 1};
+CREATE TABLE shop.carts (id int PRIMARY KEY)
+  WITH auto_repair = {'full_enabled': 'true'};
+--     ^^^^^^^^^^^ error[repair/auto-repair-not-started]: cassandra.autorepair.enable
+`,
     `
 #- cassandra: 5.0
 #- cluster: 1x1
@@ -61,10 +83,42 @@ auto_repair:
     yield {
       span,
       effect: isCertain ? 'breaks-later' : 'informs',
-      headline: `auto_repair will repair nothing ${isCertain ? 'because Java does not get' : 'unless Java gets'} -D${autoRepairProperty}=true`,
+      headline: `auto_repair will repair nothing ${describeProperty(isCertain)}`,
       detail: 'Cassandra 5.0 starts its repair scheduler only with that property.',
-      help: 'Add it to the JVM options of every node, once all of them run a release with `auto_repair`',
+      help: `Add it ${whereToAdd}`,
       entities: [nodeSettingEntity(node, 'auto_repair')],
     }
   },
+  *checkCluster({ nodes, keyspaces }) {
+    const uses = keyspaces.flatMap(keyspace =>
+      keyspace.tables.flatMap(table =>
+        table.statements.flatMap(({ properties }) => {
+          const property = findCqlProperty(properties, 'auto_repair')
+          return property ? { keyspace, table, span: property.name.span } : []
+        }),
+      ),
+    )
+    if (uses.length === 0) return
+
+    // repair/removed-table-option reports a release that lacks the option.
+    const states = nodes
+      .filter(({ version }) => acceptsTableOption('auto_repair', version.series) && !lacksAutoRepair(version))
+      .map(judgeAutoRepairProperty)
+    if (states.length === 0 || states.some(state => state === 'runs' || state === 'unknown')) return
+
+    const isCertain = states.every(state => state === 'lacks-property')
+    for (const { keyspace, table, span } of uses)
+      yield {
+        span,
+        effect: isCertain ? 'refuses' : 'informs',
+        headline: `Cassandra 5.0 rejects the table option auto_repair ${describeProperty(isCertain)}`,
+        help: `Remove the option, or add the property ${whereToAdd}`,
+        entities: [tableEntity(keyspace, table)],
+      }
+  },
 })
+
+const whereToAdd = 'to the JVM options of every node, once all of them run a release with `auto_repair`'
+
+const describeProperty = (isMissing: boolean): string =>
+  `${isMissing ? 'because Java does not get' : 'unless Java gets'} -D${autoRepairProperty}=true`

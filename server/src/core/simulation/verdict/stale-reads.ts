@@ -54,11 +54,23 @@ export interface StaleRead extends ReadWritePair {
 
 /** Lists the reads that may miss a write at levels that the files state, those within a datacenter first. */
 export function listStaleReads(workload: Workload): readonly StaleRead[] {
+  // A client that is only likely in this cluster counts if there is one place for it, and no promise rests on it.
+  const takesGuesses =
+    !workload.config?.strong && !!getRingReplication(workload.keyspace) && hasOneDatacenter(workload.keyspace)
+  const counts = takesGuesses ? hasOwnLevel : isCertain
+
   const stale = listReadWritePairs(workload)
-    .filter(({ read, write }) => isCertain(read) && isCertain(write))
+    .filter(({ read, write }) => counts(read) && counts(write))
     .flatMap(pair => findStaleRead(pair) ?? [])
   const order = ['same-datacenter', 'other-datacenter', 'joining']
   return stale.sort((a, b) => order.indexOf(a.cause) - order.indexOf(b.cause))
+}
+
+/** A local level then works in only one place, so nothing is left to assume. */
+export function hasOneDatacenter(keyspace: Keyspace): boolean {
+  const replication = getRingReplication(keyspace)!
+  if (replication.kind === 'simple') return keyspace.cluster!.datacenters.length <= 1
+  return [...replication.rfByDatacenter.values()].filter(({ total }) => total > 0).length === 1
 }
 
 interface StatementAccess extends Access {
@@ -112,10 +124,11 @@ function listStatementAccesses(
 }
 
 /** The level of a statement holds only for its table, so `listStaleStatements` compares it. */
-function isCertain({ workload: { levelsAssumed, config } }: Access): boolean {
-  const source = config?.levelsFrom
-  return !levelsAssumed && source?.profile.requests !== 'statements' && !isGuessed(source?.client)
-}
+const hasOwnLevel = ({ workload: { levelsAssumed, config } }: Access): boolean =>
+  !levelsAssumed && config?.levelsFrom?.profile.requests !== 'statements'
+
+const isCertain = (access: Access): boolean =>
+  hasOwnLevel(access) && !isGuessed(access.workload.config?.levelsFrom?.client)
 
 function findStaleRead({ read, write }: ReadWritePair): StaleRead | undefined {
   const cause = findStaleCause(read.workload.keyspace, read, write)

@@ -10,6 +10,24 @@ const storedMistake = tagged(
   ),
 )
 
+const missingAddressCauses = [
+  tagged(
+    'address-not-on-host',
+    cause(
+      '`listen_address` or `rpc_address` is not an address of this host or container.',
+      'Use one from `ip address`. A public address belongs in `broadcast_address` and `broadcast_rpc_address`.',
+      'reach/address-not-on-node',
+    ),
+  ),
+  tagged(
+    'tunnel-not-up',
+    cause(
+      'The interface that has the address, such as a WireGuard tunnel, is not up yet.',
+      'Check `ip address`, and order the service of Cassandra after that of the interface, such as `wg-quick@wg0`.',
+    ),
+  ),
+]
+
 export const startupErrors: readonly KnownError[] = [
   {
     kind: 'startup',
@@ -195,23 +213,7 @@ export const startupErrors: readonly KnownError[] = [
       'failed to bind to … Cannot assign requested address',
     ],
     meaning: 'The node cannot listen on its configured address.',
-    causes: [
-      tagged(
-        'address-not-on-host',
-        cause(
-          '`listen_address` or `rpc_address` is not an address of this host or container.',
-          'Use one from `ip address`. A public address belongs in `broadcast_address` and `broadcast_rpc_address`.',
-          'reach/address-not-on-node',
-        ),
-      ),
-      tagged(
-        'tunnel-not-up',
-        cause(
-          'The interface that has the address, such as a WireGuard tunnel, is not up yet.',
-          'Check `ip address`, and order the service of Cassandra after that of the interface, such as `wg-quick@wg0`.',
-        ),
-      ),
-    ],
+    causes: missingAddressCauses,
   },
   {
     kind: 'startup',
@@ -232,6 +234,16 @@ export const startupErrors: readonly KnownError[] = [
         'identity/port-collision',
         'deploy/host-network-shared',
       ),
+    ],
+  },
+  {
+    kind: 'startup',
+    precedence: 'broad',
+    messages: ['failed to bind to:'],
+    meaning: 'The node cannot listen for other nodes.',
+    causes: [
+      ...missingAddressCauses,
+      cause('Another process has the port.', 'Find it with `ss -ltnp`.', 'identity/port-collision'),
     ],
   },
   {
