@@ -1,13 +1,14 @@
 /**
- * Extracts the CQL that shell commands pass to cqlsh: after `-e`, in here-documents, piped from `echo` or `cat`, and in
- * nested commands. Every character keeps its origin. Shell expansions other than constants are left as written, which
- * parsers treat as unknown.
+ * Extracts the CQL that shell commands pass to cqlsh: after `-e`, in here-documents, piped from `echo`, `printf` or
+ * `cat`, and in nested commands. Every character keeps its origin. Shell expansions other than constants are left as
+ * written, which parsers treat as unknown.
  */
 
 import { inputLimits, LimitExceededError } from '../../source/limits.ts'
 import {
   concatMappedText,
   createComputedMappedText,
+  emptyMappedText,
   findMappedSpan,
   type MappedText,
   sliceMappedText,
@@ -61,14 +62,20 @@ function scanCommand(
   const { words } = command
   const cqlshIndex = words.findIndex(({ text }) => /^cqlsh(?:\.py|-[\w.]+)?$/.test(baseName(text)))
   if (cqlshIndex >= 0)
-    return getCqlshInput(command, words.slice(cqlshIndex + 1)).map(text => substituteVariable(text, variables))
+    return getCqlshInput(command, words.slice(cqlshIndex + 1), variables).map(text =>
+      substituteVariable(text, variables),
+    )
   // Look into `bash -c "…"` and `ssh host '…'`, but not into text that is only printed or matched.
   if (/^(?:echo|printf|log\w*|info|die|grep|sed|cat)$/.test(words[0]?.text ?? '')) return []
   return words.filter(({ text }) => /cqlsh\s/.test(text)).flatMap(text => scanScript(text, depth + 1, environment))
 }
 
 /** Returns the CQL that cqlsh receives. `--execute` takes precedence over standard input. */
-function getCqlshInput(command: ShellCommand, options: readonly MappedText[]): readonly MappedText[] {
+function getCqlshInput(
+  command: ShellCommand,
+  options: readonly MappedText[],
+  variables: Variables,
+): readonly MappedText[] {
   for (const [index, option] of options.entries()) {
     const prefixLength = /^--execute=/.exec(option.text)?.[0].length
     if (prefixLength !== undefined) return [sliceMappedText(option, prefixLength)]
@@ -76,14 +83,22 @@ function getCqlshInput(command: ShellCommand, options: readonly MappedText[]): r
     if (/^-e./s.test(option.text)) return [sliceMappedText(option, 2)]
   }
   if (command.input) return [command.input]
-  return command.pipedFrom ? getCommandOutput(command.pipedFrom) : []
+  return command.pipedFrom ? getCommandOutput(command.pipedFrom, variables) : []
 }
 
-function getCommandOutput(command: ShellCommand): readonly MappedText[] {
+function getCommandOutput(command: ShellCommand, variables: Variables): readonly MappedText[] {
   const [program, ...args] = command.words
   const name = program?.text
   if (name === 'cat') return command.input ? [command.input] : []
-  if (name !== 'echo' && name !== 'printf') return []
+  if (name === 'tee') return command.pipedFrom ? getCommandOutput(command.pipedFrom, variables) : []
+  if (name === 'printf') {
+    const [format, ...values] = args
+      .slice(args[0]?.text === '--' ? 1 : 0)
+      .map(arg => substituteVariable(arg, variables))
+    return format ? [expandEscapes(applyFormat(format, values))] : []
+  }
+  if (name !== 'echo') return []
+
   const firstOperand = args.findIndex(({ text }) => !/^-[neE]+$/.test(text))
   const words = firstOperand < 0 ? [] : args.slice(firstOperand)
   const createSeparator = (word: MappedText) =>
@@ -92,6 +107,25 @@ function getCommandOutput(command: ShellCommand): readonly MappedText[] {
     words.flatMap((word, index) => (index === 0 ? [word] : [createSeparator(word), word])),
   )
   return [expandEscapes(output)]
+}
+
+/** Replaces each conversion, such as `%s`, with its value. `printf` repeats the format while values are left. */
+function applyFormat(format: MappedText, values: readonly MappedText[]): MappedText {
+  const conversions = [...format.text.matchAll(/%(?:%|[-+#.\d]{0,9}[a-z])/g)]
+  const parts: MappedText[] = []
+  let used = 0
+
+  do {
+    let offset = 0
+    for (const { 0: conversion, index } of conversions) {
+      const value = conversion === '%%' ? sliceMappedText(format, index, index + 1) : values[used++]
+      parts.push(sliceMappedText(format, offset, index), value ?? emptyMappedText)
+      offset = index + conversion.length
+    }
+    parts.push(sliceMappedText(format, offset))
+  } while (used > 0 && used < values.length)
+
+  return concatMappedText(parts)
 }
 
 /**

@@ -4,8 +4,10 @@
  */
 import { memoize } from '../../cache/memoize.ts'
 import { findMappedSpan, type MappedText, mapWholeFile, toRenderedFile } from '../../source/mapped-text.ts'
+import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { RenderedFile } from '../../source/rendered-file.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
+import { createSpan } from '../../source/span.ts'
 import type { Deployment, DeploymentSources } from '../deployment.ts'
 import { findCqlInShell } from './cql-in-shell.ts'
 
@@ -25,12 +27,39 @@ const extractSchemas: (file: SourceFile) => readonly RenderedFile[] = memoize(fi
   file.text.includes('cqlsh') ? toSchemaFiles(findCqlInShell(mapWholeFile(file)), file.path) : [],
 )
 
+const printedKeyspacePattern =
+  /\b(?:echo|printf)\s(?<between>[^\n]{0,500}?)(?<head>\b(?:create|alter) keyspace [^\n]{1,100}?)\swith\s/gi
+
+/** Lists the keyspace statements that a script prints, and that may reach cqlsh by a detour, such as a file. */
+const listPrintedStatements = memoize((file: SourceFile): readonly NotAnalyzed[] => {
+  if (!file.text.includes('cqlsh')) return []
+  const schemas = extractSchemas(file)
+  const origins = schemas.flatMap(({ segments }) => segments.map(({ origins }) => origins.at(-1)!))
+  const text = file.text.replace(/\\\r?\n/g, continuation => ' '.repeat(continuation.length))
+
+  return [...text.matchAll(printedKeyspacePattern)].flatMap(({ 0: match, index, groups }) => {
+    const offset = index + match.indexOf(groups!.head!)
+    const isRead = origins.some(({ start, end }) => start <= offset && offset < end)
+    // A script may log a statement that it also runs, or tell its user what to run.
+    const isMessage = groups!.between!.includes('cqlsh') || schemas.some(schema => schema.text.includes(groups!.head!))
+    const isComment = text
+      .slice(text.lastIndexOf('\n', index) + 1, index)
+      .trimStart()
+      .startsWith('#')
+    if (isRead || isMessage || isComment) return []
+
+    const reason = 'This keyspace statement may reach cqlsh in a way that is not followed.'
+    return notAnalyzedAt(createSpan(file, offset, offset), reason, ['replication'])
+  })
+})
+
 export function readShellSchemaDeployments({ byPath }: DeploymentSources): readonly Deployment[] {
   return [...byPath.values()].flatMap(file => {
-    const schemas = isShellScript(file.path) ? extractSchemas(file) : []
-    if (schemas.length === 0) return []
-    return [
-      { kind: 'shell', scope: dirName(file.path), nodes: [], nonNodes: [], schemas, usedPaths: new Set<string>() },
-    ]
+    if (!isShellScript(file.path)) return []
+    const [schemas, notAnalyzed] = [extractSchemas(file), listPrintedStatements(file)]
+    if (schemas.length + notAnalyzed.length === 0) return []
+
+    const scope = dirName(file.path)
+    return [{ kind: 'shell', scope, nodes: [], nonNodes: [], schemas, notAnalyzed, usedPaths: new Set<string>() }]
   })
 }
