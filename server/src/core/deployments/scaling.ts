@@ -4,11 +4,13 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
+import { findMappedSpan, mapWholeFile, sliceMappedText } from '../source/mapped-text.ts'
 import { notAnalyzedAt } from '../source/not-analyzed.ts'
 import { baseName, dirName, getCommonFolder, type SourceFile } from '../source/source-file.ts'
-import { createSpan, type Span } from '../source/span.ts'
+import type { Span } from '../source/span.ts'
 import { mayScaleWorkloads, scalingToolPattern } from '../syntax/scaling-commands.ts'
 import type { Deployment, NodeGroup } from './deployment.ts'
+import { expandShellConstants } from './embedded-cql/shell-constants.ts'
 
 interface ScalingCommand {
   readonly span: Span
@@ -62,10 +64,11 @@ function selectClosest(groups: readonly NodeGroup[], { path }: SourceFile): read
 
 const listScalingCommands = memoize((file: SourceFile): readonly ScalingCommand[] => {
   if (!mayScaleWorkloads(file)) return []
-  const joined = file.text.replace(/\\\r?\n/g, continuation => ' '.repeat(continuation.length))
+  const script = expandShellConstants(mapWholeFile(file), new Map())
+  const joined = script.text.replace(/\\\r?\n/g, continuation => ' '.repeat(continuation.length))
   return [...joined.matchAll(/[^\n]+/g)].flatMap(({ 0: line, index }) => {
     if (!scalingToolPattern.test(line)) return []
-    const span = createSpan(file, index, index)
+    const span = findMappedSpan(sliceMappedText(script, index, index + line.length))!
     return line
       .split(/(?:^|\s)#/, 1)[0]!
       .split(/&&|[;|]/)
@@ -91,10 +94,14 @@ function readCommand(words: readonly string[]): readonly Scaling[] {
 
 const toCount = (text: string | undefined): number => (/^\d+$/.test(text ?? '') ? Number(text) : Infinity)
 
-/** A name with a variable stands for all names that start like it. */
+/** A name with variables stands for all names that start and end like it. One that is only a variable names nothing. */
 function isNamed({ name }: NodeGroup, text: string): boolean {
   const variable = text.search(/[${]/)
-  return variable < 0 ? name === text : name.startsWith(text.slice(0, variable))
+  if (variable < 0) return name === text
+
+  const start = text.slice(0, variable)
+  const end = /(?:[})][-_.]?|[-.])([\w.-]{1,200})$/.exec(text.slice(variable))?.[1] ?? ''
+  return start + end !== '' && name.startsWith(start) && name.endsWith(end)
 }
 
 /** Reads `up --scale db=3`, `scale db=3`, and `service scale stack_db=3` of a swarm. */
@@ -111,9 +118,13 @@ function readComposeCommand(args: readonly string[]): readonly Scaling[] {
   })
 }
 
+/** In `--set cassandra.host=db`, the chart is that of a client. */
+const namesCassandraChart = (arg: string): boolean =>
+  arg.includes('=') ? /cassandra\.replicaCount=/i.test(arg) : /cassandra/i.test(arg)
+
 function readHelmCommand(args: readonly string[]): readonly Scaling[] {
   const count = /\breplicaCount=([^\s,]+)/.exec(args.join(' '))?.[1]
-  if (count === undefined || !args.some(arg => /cassandra/i.test(arg))) return []
+  if (count === undefined || !args.some(namesCassandraChart)) return []
   return [{ count: toCount(count), matches: ({ isFromChart = false }) => isFromChart }]
 }
 
@@ -143,11 +154,20 @@ function readKubectlCommand(args: readonly string[]): readonly Scaling[] {
   const operands = args.filter((arg, i) => i > verb && !arg.startsWith('-') && !valueOptionPattern.test(args[i - 1]!))
   const [resource = '', ...names] = operands.flatMap(operand => operand.split('/'))
   const kind = kindsByResourceName.get(resource.split('.')[0]!.toLowerCase())
-  const selectsByLabel = args.some(arg => /^(?:--all$|-l|--selector)/.test(arg))
+
+  // The labels of a group are not known, so a selector must have its name or Cassandra's: `-l app=web` is for others.
+  const labels = args
+    .filter((arg, i) => [arg, args[i - 1] ?? ''].some(word => /^(?:-l|--selector)/.test(word)))
+    .flatMap(arg => arg.split(/[=,]/))
+  const isSelected = (group: NodeGroup): boolean =>
+    args.includes('--all') ||
+    labels.some(label => /cassandra/i.test(label)) ||
+    [...labels, ...names].some(name => isNamed(group, name))
+
   const matches = (group: NodeGroup) => {
     const { path } = group.count.span.file
     if (args.includes('-f')) return operands.some(file => [path, dirName(path)].map(baseName).includes(baseName(file)))
-    return group.kind === kind && (selectsByLabel || names.some(name => isNamed(group, name)))
+    return group.kind === kind && isSelected(group)
   }
   return [{ count: toCount(count), matches }]
 }

@@ -88,7 +88,7 @@ function readProject(
     schemas: toSchemaFiles(cql, scope),
     usedPaths: new Set(results.flatMap(result => result.usedPaths)),
     projectPaths: nodes.length === 0 ? [] : [...composePaths, ...project.envPaths],
-    nodeGroups: counted.map(({ name, count }) => ({ kind: 'service', name, count })),
+    nodeGroups: counted.flatMap(({ name, count, isScalable }) => (isScalable ? { kind: 'service', name, count } : [])),
     notAnalyzed: listNotAnalyzed(skipped, allAspects),
   }
 

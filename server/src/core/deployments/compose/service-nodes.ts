@@ -33,6 +33,8 @@ export interface ComposeServiceNodes {
   /** The service runs Cassandra, or may do so in an unknown image. */
   readonly isNode: boolean
   readonly count: Located<number>
+  /** Compose refuses to scale a service that has a `container_name`. */
+  readonly isScalable: boolean
   /** Builds the nodes. It is called only after the counts of all services have been checked. */
   readonly getNodes: () => readonly DeployedNode[]
   readonly nonNode?: NonCassandraService
@@ -64,7 +66,17 @@ export function readComposeServiceNodes(
     ...getStartupCql(container),
   ]
   const skipped = first?.skipped ?? []
-  const result = { name, count, cql, skipped, dockerfilePath: image.dockerfilePath, usedPaths: [], getNodes: () => [] }
+  const isScalable = getServiceScalar(projectService.service, 'container_name') === undefined
+  const result = {
+    name,
+    count,
+    isScalable,
+    cql,
+    skipped,
+    dockerfilePath: image.dockerfilePath,
+    usedPaths: [],
+    getNodes: () => [],
+  }
 
   if (first?.kind !== 'node')
     return {
