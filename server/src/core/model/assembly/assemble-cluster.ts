@@ -23,7 +23,8 @@ import type { Node } from '../node/node.ts'
 import { listObservedKeyspaces } from '../observed/observed-keyspaces.ts'
 import type { RepairJob } from '../repair/repair-job.ts'
 
-export interface ClusterAssemblyInput extends Pick<Cluster, 'unplacedClients' | 'mayHaveOtherClients' | 'stated'> {
+export interface ClusterAssemblyInput
+  extends Pick<Cluster, 'environment' | 'unplacedClients' | 'mayHaveOtherClients' | 'stated'> {
   /** The only other nodes are for developers. */
   readonly isBesideContainer?: boolean
   /** The keyspaces that scripts create in other clusters. */

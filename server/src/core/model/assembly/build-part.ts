@@ -10,6 +10,7 @@ import type { Client } from '../client/client.ts'
 import { isExampleFile } from '../client/contact-nodes.ts'
 import { addClientSchemas } from '../client/packaged-clients.ts'
 import type { Cluster } from '../cluster/cluster.ts'
+import { detectClusterEnvironment } from '../cluster/cluster-environment.ts'
 import { isIgnoredDatacenterNamed } from '../cluster/ignored-locations.ts'
 import { findNearestClusterIndexes } from '../cluster/nearest-clusters.ts'
 import { isSetupForDevelopers } from '../cluster/single-node.ts'
@@ -143,6 +144,7 @@ export function buildPartModel(
   const production = findStatedProduction(groups)
   const outlines = finalGroups.map((group, i) => ({
     name: names[i]!,
+    environment: detectClusterEnvironment(names[i]!, group),
     nodes: group,
     clients: clientsByGroup.get(groups[i]!) ?? [],
     stated: part.statedByGroup.get(groups[i]!),
@@ -195,7 +197,7 @@ function lendSchemas(byCluster: JoinedPart['schemasByCluster'], production: numb
 interface JoinedPart
   extends Pick<ClusterAssemblyInput, 'meshes' | 'templates'>,
     Pick<SchemaClusterAssignment, 'schemasByCluster'> {
-  readonly outlines: readonly Pick<Cluster, 'name' | 'nodes' | 'clients' | 'config' | 'stated'>[]
+  readonly outlines: readonly Pick<Cluster, 'name' | 'environment' | 'nodes' | 'clients' | 'config' | 'stated'>[]
   readonly members: readonly Pick<Cluster, 'nodes' | 'unpairedNodes'>[]
   readonly assumedClients: readonly (readonly Client[])[]
   readonly selected: SelectedKeyspaces

@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { SkippedInput } from '../../deployments/skipped-input.ts'
 import type { DatacenterProjectConfig, ProjectConfig } from '../../project-config/project-config.ts'
+import type { Environment } from '../../source/environments.ts'
 import type { Fact } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
 import type { CqlKeyspaceStatement, CqlTableStatement, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -25,6 +26,8 @@ export interface Cluster {
   readonly kind: 'cluster'
   /** The `cluster_name`, followed by the cluster's folder if several clusters have that name. */
   readonly name: string
+  /** What its name or its files show. Undefined if they name none. */
+  readonly environment?: Environment | undefined
   /** The counted nodes, in path order. Empty if the files have only a schema. */
   readonly nodes: readonly Node[]
   readonly datacenters: readonly Datacenter[]

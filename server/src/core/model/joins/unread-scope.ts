@@ -58,16 +58,16 @@ function couldReach(platform: Platform | undefined, cluster: Cluster): boolean {
 
 /** Checks whether a path names another cluster or another environment, and not this one. */
 function namesOnlyOthers(path: string, cluster: Cluster, clusters: readonly Cluster[]): boolean {
-  const describe = ({ name, nodes: [node] }: Cluster) => ({
+  const describe = ({ name, environment, nodes: [node] }: Cluster) => ({
     id: name,
     name: knownValue(node!.clusterName) ?? '',
-    environment: detectEnvironment(`${getNodeCassandraYamlPath(node!)} ${name}`),
+    environment,
   })
   // A folder around this cluster's own files names no other, and a pipeline in `ci` deploys any environment.
   const shared = countCommonFolders(path, getNodeCassandraYamlPath(cluster.nodes[0]!))
   const rest = path.split('/').slice(shared).join('/')
   const all = clusters.map(describe)
-  const [environment, own] = [detectEnvironment(rest, 'ci'), describe(cluster).environment]
+  const [environment, own] = [detectEnvironment(rest, 'ci'), cluster.environment]
   const exists = environment === 'development' || all.some(other => other.environment === environment)
   if (environment && own && environment !== own && exists) return true
   const named = selectNamed(

@@ -21,8 +21,6 @@ import type { KeyspaceRecord } from '../../syntax/saved-output/saved-output.ts'
 import type { CqlReplication } from '../../validation/cql/replication.ts'
 import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
 import type { Cluster, PossibleReplication } from '../cluster/cluster.ts'
-import type { Node } from '../node/node.ts'
-import { getNodeCassandraYamlPath } from '../node/node-layout.ts'
 import { normalizeReplication } from './competing-definitions.ts'
 import { getCqlSchemaPath } from './schema-precedence.ts'
 import { getSeries } from './script-series.ts'
@@ -124,15 +122,12 @@ const getEnvironment = (step: KeyspaceStep): Environment | undefined => detectEn
 const isStated = ({ script }: KeyspaceStep, { config }: Cluster): boolean =>
   config.own !== undefined && isStatedSchema(config, config.own, getCqlSchemaPath(script))
 
-export const detectClusterEnvironment = ([node]: readonly Node[]): Environment | undefined =>
-  node && detectEnvironment(`${getNodeCassandraYamlPath(node)} ${knownValue(node.clusterName) ?? ''}`)
-
 /**
  * `staging/replication.cql` does not run in production, or on a cluster that has a script of its own. Elsewhere it may.
  * A cluster whose name shows no environment prefers the scripts for production.
  */
 function selectForCluster(histories: readonly History[], cluster: Cluster): readonly History[] {
-  const named = detectClusterEnvironment(cluster.nodes)
+  const named = cluster.environment
   const steps = histories.flat()
   const own = named ?? 'production'
   const created = steps.filter(isCreation).map(getEnvironment)

@@ -17,7 +17,6 @@ import { getNodeCassandraYamlPath } from '../cluster/gather-clusters.ts'
 import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { isOnlyObserved } from '../observed/cluster-membership.ts'
 import { listSchemaDatacenters } from './gather-keyspaces.ts'
-import { detectClusterEnvironment } from './possible-replication.ts'
 
 /**
  * The properties of a cluster that schemas are matched against. The cluster itself is assembled later, from its nodes
@@ -44,7 +43,7 @@ export interface SchemaClusterMatch {
   readonly isGuess: boolean
 }
 
-export type ClusterOutline = Pick<SchemaMatchCluster, 'name' | 'nodes' | 'clients' | 'config'>
+export type ClusterOutline = Pick<SchemaMatchCluster, 'name' | 'nodes' | 'clients' | 'config' | 'environment'>
 
 export function profileClusterForSchemas(
   outline: ClusterOutline,
@@ -53,7 +52,6 @@ export function profileClusterForSchemas(
 ): SchemaMatchCluster {
   const { nodes } = outline
   const datacenters = nodes.map(getNodeDatacenter)
-  const namedEnvironment = detectClusterEnvironment(nodes)
   return {
     ...outline,
     name: outline.name.split(' (', 1)[0]!,
@@ -61,7 +59,7 @@ export function profileClusterForSchemas(
     datacenters: new Set(datacenters.filter(name => name !== undefined)),
     hasUnknownDatacenter: datacenters.includes(undefined),
     mayHaveOtherNodes,
-    environment: namedEnvironment ?? (nodes.length === 1 && !mayHaveOtherNodes ? 'development' : undefined),
+    environment: outline.environment ?? (nodes.length === 1 && !mayHaveOtherNodes ? 'development' : undefined),
   }
 }
 

@@ -7,6 +7,7 @@ import type { NodeConfig, ProjectConfig } from '../../project-config/project-con
 import { detectEnvironment, isStageWord, listOtherEnvironments } from '../../source/environments.ts'
 import { baseName } from '../../source/source-file.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
+import { detectClusterEnvironment } from '../cluster/cluster-environment.ts'
 import { statedClusterName } from '../cluster/cluster-name.ts'
 import { nameClusters } from '../cluster/name-clusters.ts'
 import { isSetupForDevelopers } from '../cluster/single-node.ts'
@@ -140,7 +141,7 @@ function chooseTopLevelTakers(
   return keepBest(
     real.filter(mayTake).filter(candidate => real.length === 1 || hasHost(candidate) || hasDatacenter(candidate)),
     hasHost,
-    ({ cluster }) => detectEnvironment(getDeclaringPath(cluster.nodes[0]!)) === 'production',
+    ({ cluster, name }) => detectClusterEnvironment(name, cluster.nodes) === 'production',
   )
 }
 
