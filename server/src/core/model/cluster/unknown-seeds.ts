@@ -8,8 +8,9 @@ import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { listMapDatacenters } from '../keyspace/map-replicas.ts'
 import { getNodeDatacenter, type Node } from '../node/node.ts'
-import type { Cluster } from './cluster.ts'
+import { areAllStated, type Cluster } from './cluster.ts'
 import { fitsNodes, hasFurtherPeers } from './further-nodes.ts'
+import { isClusterComplete } from './knowledge.ts'
 import { findIntendedSeedName, getResolvedSeedMap, getSeedNodes } from './seed-map.ts'
 
 interface SeedLocation {
@@ -21,8 +22,8 @@ interface SeedLocation {
 export type SeedsByAddress = ReadonlyMap<string, readonly SeedLocation[]>
 
 /**
- * Groups the seed entries that match no node by address, with one location per file. Skips lists without any known
- * node, which belong to a cluster outside the workspace.
+ * Groups the seed entries that match no node by address, with one location per file. A list without any known node
+ * belongs to a cluster outside the workspace, and counts only if all lists are like that.
  */
 function findUnknownSeeds(cluster: Cluster): SeedsByAddress {
   // With only one node in the workspace, the addresses of the other nodes are unknown.
@@ -30,9 +31,12 @@ function findUnknownSeeds(cluster: Cluster): SeedsByAddress {
   if (cluster.nodes.some(node => node.addresses.effectiveBroadcast.kind !== 'known')) return new Map()
   const configuredAddresses = new Set([...cluster.config.nodes.values()].flatMap(node => node.address?.value ?? []))
   const unknownSeeds = new Map<string, SeedLocation[]>()
+  const countsAll = hasOnlyUnknownSeeds(cluster)
   for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
-    if (!seeds.some(seed => typeof seed.target !== 'string' && !isLoopback(seed.entry.value.address ?? '127.0.0.1')))
-      continue
+    const hasKnownNode = seeds.some(
+      seed => typeof seed.target !== 'string' && !isLoopback(seed.entry.value.address ?? '127.0.0.1'),
+    )
+    if (!hasKnownNode && !countsAll) continue
     for (const { entry, target } of seeds) {
       if (target !== 'stranger' || configuredAddresses.has(entry.value.address!)) continue
       const locations = unknownSeeds.get(entry.value.address!) ?? []
@@ -43,6 +47,15 @@ function findUnknownSeeds(cluster: Cluster): SeedsByAddress {
   }
   return unknownSeeds
 }
+
+/** Checks that no node is a seed: every entry is the address of some other machine. */
+export const hasOnlyUnknownSeeds = memoize((cluster: Cluster): boolean => {
+  const { editableLists } = getResolvedSeedMap(cluster)
+  const seeds = [...editableLists.values()].flat().filter(({ target }) => target !== 'empty')
+  return (
+    seeds.length > 0 && seeds.every(({ target, entry }) => target === 'stranger' && !isLoopback(entry.value.address!))
+  )
+})
 
 /** Lists the addresses and names in the seed lists that belong to no known node, as messages may quote them. */
 export const listSeedsWithoutFiles = memoize((cluster: Cluster): readonly string[] =>
@@ -65,6 +78,8 @@ export const classifyUnknownSeeds = memoize((cluster: Cluster): UnknownSeeds => 
   if (all.size === 0 || cluster.observed?.hasAllMembers) return { mistaken: all, unexplained: new Map() }
   const peers = listPeersWithoutFiles(cluster)
   const candidates = [...all].filter(([address]) => !peers.has(address))
+  if (hasOnlyUnknownSeeds(cluster)) return classifyForeignSeeds(cluster, new Map(candidates))
+
   const typos = new Map(candidates.filter(([address, [first]]) => isTypo(cluster, address, first!.node)))
   const isWhole =
     candidates.length === all.size &&
@@ -72,6 +87,13 @@ export const classifyUnknownSeeds = memoize((cluster: Cluster): UnknownSeeds => 
   const others = new Map(isWhole ? candidates.filter(([address]) => !typos.has(address)) : [])
   return others.size === 1 ? { mistaken: all, unexplained: new Map() } : { mistaken: typos, unexplained: others }
 })
+
+/** A datacenter may be seeded from another one, so such a list is wrong only if foretell.yaml has all the nodes. */
+function classifyForeignSeeds(cluster: Cluster, seeds: SeedsByAddress): UnknownSeeds {
+  return areAllStated(cluster.nodes) && isClusterComplete(cluster)
+    ? { mistaken: seeds, unexplained: new Map() }
+    : { mistaken: new Map(), unexplained: seeds }
+}
 
 /** A removed node leaves both a stale seed and too high an RF, so the RF alone does not show that the seed exists. */
 function lacksOtherSigns(cluster: Cluster): boolean {

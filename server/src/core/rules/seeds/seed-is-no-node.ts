@@ -1,4 +1,4 @@
-/** Reports a seed address that belongs to no node, in a list that also names known nodes. */
+/** Reports a seed address that belongs to no node. */
 
 import { unique } from '../../collections/lists.ts'
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -10,7 +10,7 @@ import {
   getResolvedSeedMap,
   listMissingSeeds,
 } from '../../model/cluster/seed-map.ts'
-import { classifyUnknownSeeds, type SeedsByAddress } from '../../model/cluster/unknown-seeds.ts'
+import { classifyUnknownSeeds, hasOnlyUnknownSeeds, type SeedsByAddress } from '../../model/cluster/unknown-seeds.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { Violation } from '../rule.ts'
@@ -29,7 +29,7 @@ export default defineRule({
     'Reports a seed address that matches no node of the cluster, for example because of a typo.',
     joinSentences(
       'The rule applies only when Foretell knows the addresses of all nodes.',
-      'It checks only seed lists that contain at least one known node.',
+      'If no node is a seed, the list gets an info, or a warning once foretell.yaml lists the nodes.',
     ),
     joinSentences(
       'It warns about a near miss of the seed that a neighbor lists instead, about a seed that saved output does not show,',
@@ -74,10 +74,13 @@ seed_provider:
   *check(cluster) {
     yield* checkHostNames(cluster)
     const { mistaken, unexplained } = classifyUnknownSeeds(cluster)
+    const noSeedText =
+      hasOnlyUnknownSeeds(cluster) &&
+      'None of the nodes is a seed, so a new node cannot start unless one of these addresses answers.'
     if (mistaken.size > 0)
       yield {
         ...describeSeeds(cluster, mistaken),
-        detail: 'New nodes will get no answer from a seed that does not exist.',
+        detail: noSeedText || 'New nodes will get no answer from a seed that does not exist.',
         help: 'Use the address of an existing node',
         helpVersusFix: 'vaguer',
         helpNote: 'If the seed does exist, add its files or the output of `nodetool status`',
@@ -87,8 +90,10 @@ seed_provider:
       yield {
         ...describeSeeds(cluster, unexplained),
         effect: 'informs',
-        detail: 'Foretell takes them for hosts whose files are elsewhere.',
-        help: 'To check that they exist, add their files or the output of `nodetool status`',
+        detail: joinSentences(noSeedText, 'Foretell takes them for hosts whose files are elsewhere.'),
+        help: noSeedText
+          ? 'Use the addresses of your nodes. If these seeds do exist, add their files or the output of `nodetool status`'
+          : 'To check that they exist, add their files or the output of `nodetool status`',
       }
   },
 })
