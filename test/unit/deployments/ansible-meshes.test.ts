@@ -64,7 +64,8 @@ test('names hosts after the inventory, whatever their interface is called', () =
 
 test('reports a duplicate address in the inventory', () => {
   const snapshot = analyzeProject({ ...project, hosts: inventory.replace('10.4.0.3', '10.4.0.2') })
-  expect(listProblems(snapshot)).toEqual(['mesh/duplicate-address hosts'])
+  // On the third host, two peers then have that address.
+  expect(listProblems(snapshot)).toEqual(['wireguard/stolen-prefix hosts', 'mesh/duplicate-address hosts'])
 })
 
 test.each([undefined, `lookup('file', peer)`])('keeps two inventories with the same addresses apart', key => {

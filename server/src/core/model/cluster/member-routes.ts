@@ -13,11 +13,13 @@ import {
   prefixesOverlap,
   toIpPrefix,
 } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import { findInternodeAddress } from '../mesh/forwarding-tables.ts'
-import { findAllowedRoute, listHostPeers } from '../mesh/host-graph.ts'
-import type { Mesh, MeshHost, MeshPeer } from '../mesh/mesh.ts'
+import { findAllowedRoute, listClaimants, listHostPeers } from '../mesh/host-graph.ts'
+import type { Mesh, MeshHost, MeshInterface, MeshPeer } from '../mesh/mesh.ts'
 import { getMeshAddressKeys, isHostPrefix, isSameAddress, toHostPrefix } from '../mesh/mesh-queries.ts'
 import { enablesForwarding } from '../mesh/mesh-routes.ts'
+import { hasOnlyBlankedKeys, isInterfaceRejected } from '../mesh/node-faults.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster } from './cluster.ts'
 
@@ -37,6 +39,8 @@ export interface RouteKnowledge {
    */
   readonly state: 'no-tunnels' | 'traced' | 'assumed' | 'open'
   readonly hostsLackingPeers: readonly Node[]
+  /** The hosts whose own file shows that a tunnel to a member without a file carries nothing. */
+  readonly hostsWithFaults: readonly MeshHost[]
   readonly possibleGateways: readonly PossibleGateway[]
 }
 
@@ -59,19 +63,28 @@ interface HostView {
 }
 
 export function judgeRoutes({ mesh, nodes }: Cluster): RouteKnowledge {
-  const settled = { hostsLackingPeers: [], possibleGateways: [] }
+  const settled = { hostsLackingPeers: [], hostsWithFaults: [], possibleGateways: [] }
   if (!mesh) return { state: 'no-tunnels', ...settled }
   if (nodes.every(({ wireguard }) => wireguard.length > 0)) return { state: 'traced', ...settled }
 
+  const all = nodes.map(node => toMember(mesh, node))
+  const suspects = all.every(({ hasFile }) => hasFile) ? [] : mesh.hosts
+  const hostsWithFaults = suspects.filter(host => hasFaultyTunnel(mesh, viewFrom(host, all)))
+
   // Assumed nodes have their own limits, and no program acts on a result that rests on them.
-  const members = nodes.filter(({ isAssumed }) => !isAssumed).map(node => toMember(mesh, node))
+  const members = all.filter(({ node }) => !node.isAssumed)
   const views = members.every(({ hasFile }) => hasFile) ? [] : mesh.hosts.map(host => viewFrom(host, members))
 
   const hostsLackingPeers = views.filter(lacksPeers).map(({ own }) => own!.node)
   // Every host of a datacenter names the same gateways.
   const named = groupBy(views.flatMap(listPossibleGateways), ({ node, carries }) => `${carries} ${node.name}`)
   const possibleGateways = [...named.values()].map(([first]) => first!)
-  return { state: hostsLackingPeers.length > 0 ? 'open' : 'assumed', hostsLackingPeers, possibleGateways }
+  return {
+    state: hostsLackingPeers.length > 0 ? 'open' : 'assumed',
+    hostsLackingPeers,
+    hostsWithFaults,
+    possibleGateways,
+  }
 }
 
 function toMember(mesh: Mesh, node: Node): Member {
@@ -116,6 +129,58 @@ function lacksPeers({ host, network, byPeer, unaddressed }: HostView): boolean {
       peer.prefixes.some(({ prefix }) => prefixesOverlap(prefix, network)),
   )
   return spare.length < unaddressed.length
+}
+
+/** Routes are traced only between files, so these faults would go unnoticed if the other end has none. */
+function hasFaultyTunnel(mesh: Mesh, view: HostView): boolean {
+  const { host, own, network } = view
+  const needed = (peer: MeshPeer): boolean => mayLeadToMemberWithoutFile(view, peer)
+  if (host.interfaces.flatMap(listPeersSharingKeys).some(needed)) return true
+  // The routes of a gateway are traced as far as the nodes behind it.
+  if (!own) return false
+
+  const isRejected = (iface: MeshInterface): boolean =>
+    isInterfaceRejected(mesh, iface) &&
+    !hasOnlyBlankedKeys(mesh, iface) &&
+    (iface.addresses.some(({ address }) => own.address && isSameAddress(address, own.address)) ||
+      iface.peers.some(needed))
+  const losesRange = (peer: MeshPeer): boolean =>
+    peer.prefixes.some(
+      ({ prefix, entry, isOverridden }) =>
+        isOverridden &&
+        network &&
+        prefixesOverlap(prefix, network) &&
+        listClaimants({ peer, prefix, entry }).some(other => other !== peer && !haveSameKey(other, peer)),
+    )
+  return host.interfaces.some(isRejected) || listHostPeers(host).some(peer => losesRange(peer) && needed(peer))
+}
+
+/** Placeholders are no equal keys, even if they are spelled alike. */
+const haveSameKey = ({ section: a }: MeshPeer, { section: b }: MeshPeer): boolean =>
+  a.publicKey.kind === 'known' && a.publicKey.value === knownValue(b.publicKey)
+
+/** wg makes one peer of the sections that have one key. That is harmless only if they have the same AllowedIPs. */
+function listPeersSharingKeys({ peers, file }: MeshInterface): readonly MeshPeer[] {
+  if (file.linesMayBeElsewhere) return []
+  const describe = ({ prefixes }: MeshPeer): string =>
+    prefixes
+      .map(({ prefix }) => getIpPrefixMapKey(prefix))
+      .sort()
+      .join()
+  const byKey = groupBy(peers, peer => knownValue(peer.section.publicKey) ?? peer)
+  return [...byKey.values()].filter(group => group.length > 1 && new Set(group.map(describe)).size > 1).flat()
+}
+
+function mayLeadToMemberWithoutFile({ network, byPeer, unaddressed }: HostView, peer: MeshPeer): boolean {
+  // The default route of a host that does not listen on the tunnel is for the internet.
+  const prefixes = peer.prefixes.map(({ prefix }) => prefix).filter(({ length }) => network || length > 0)
+  const isCovered = ({ address, hasFile }: Member): boolean =>
+    !hasFile && prefixes.some(prefix => prefixContains(prefix, address!))
+  if ([...byPeer.values()].some(members => members.some(isCovered))) return true
+
+  // A laptop has no `Endpoint`.
+  const isServer = peer.section.endpoint.kind !== 'absent'
+  return unaddressed.length > 0 && isServer && prefixes.some(prefix => network && prefixesOverlap(prefix, network))
 }
 
 function listPossibleGateways(view: HostView): readonly PossibleGateway[] {

@@ -19,7 +19,7 @@ import { isShareableSubnet } from './mesh-interfaces.ts'
 import { isLeftoverPair, isSameAddress } from './mesh-queries.ts'
 import { findPeerForAddress, isRoutedElsewhere, routesAllowedIps } from './mesh-routes.ts'
 import { findPeerWithPublicEndpoint } from './private-endpoints.ts'
-import { doPresharedKeysMatch } from './wireguard-keys.ts'
+import { doPresharedKeysMatch, hasUnansweredKeyHook } from './wireguard-keys.ts'
 
 /** Why an Endpoint cannot lead to the peer. A loopback address can, through a forwarder. */
 export type EndpointProblem =
@@ -85,7 +85,7 @@ const getTunnelStates = memoize((mesh: Mesh) =>
     const isInDoubt =
       isLeftoverPair(peer) ||
       keys.includes('doubtful') ||
-      [peer.iface, peer.remote].some(end => end && doubtful.has(end))
+      [peer.iface, peer.remote].some(end => end && (doubtful.has(end) || hasUnansweredKeyHook(end)))
     return state === 'works' && isInDoubt ? 'uncertain' : state
   }),
 )

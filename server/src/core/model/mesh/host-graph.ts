@@ -1,12 +1,12 @@
 /** The hosts of a mesh as a graph: where each [Peer] section leads, including to hosts whose files are elsewhere. */
 
 import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
-import { groupBy } from '../../collections/group-by.ts'
-import { type IpAddress, type IpPrefix, PrefixTable } from '../../ip/ip-network.ts'
+import { addToGroup, groupBy } from '../../collections/group-by.ts'
+import { getIpPrefixMapKey, type IpAddress, type IpPrefix, PrefixTable } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import type { WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
-import type { Mesh, MeshHost, MeshPeer } from './mesh.ts'
+import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { isShareableSubnet } from './mesh-interfaces.ts'
 import { findEndpointHost } from './mesh-queries.ts'
 import { enablesForwarding } from './mesh-routes.ts'
@@ -33,6 +33,18 @@ const getAllowedRoutes = memoize((host: MeshHost): PrefixTable<AllowedRoute> => 
 /** Finds the most specific entry for an address among all interfaces of a host. */
 export const findAllowedRoute = (host: MeshHost, address: IpAddress): AllowedRoute | undefined =>
   getAllowedRoutes(host).find(address)
+
+/** Lists the sections that have the prefix of a route. If there are several, all but one get none of its traffic. */
+export const listClaimants = ({ peer, prefix }: AllowedRoute): readonly MeshPeer[] =>
+  indexClaimants(peer.iface).get(getIpPrefixMapKey(prefix))!
+
+const indexClaimants = memoize(({ peers }: MeshInterface): ReadonlyMap<string | number, readonly MeshPeer[]> => {
+  const claimants = new Map<string | number, MeshPeer[]>()
+  for (const peer of peers)
+    for (const key of new Set(peer.prefixes.map(({ prefix }) => getIpPrefixMapKey(prefix))))
+      addToGroup(claimants, key, peer)
+  return claimants
+})
 
 /** Returns what the sections for one host without files have in common. */
 export const identifyExternalPeer = (peer: MeshPeer): string | undefined =>

@@ -16,6 +16,7 @@ import {
   getPeerHost,
   getPeersByHost,
   isExternalHost,
+  listClaimants,
   listHostPeers,
   mayBeGateway,
 } from './host-graph.ts'
@@ -102,7 +103,10 @@ export function findRouteFaults(
     (a, b) => Boolean(formerGateways?.has(a) && formerGateways.has(b)) || areGatewaysLinked(mesh, a, b),
   )
 
-  for (const pair of pairs)
+  for (const pair of pairs) {
+    // wireguard/stolen-prefix has the cause. Without knowing whose each section is, any edit would be a guess.
+    if (isRoutedByGuess(pair.a, pair.b) || isRoutedByGuess(pair.b, pair.a)) continue
+
     for (const gap of findGaps(pair)) {
       const fault = getFault(gap)
       fault.sources.add(gap.source)
@@ -111,6 +115,7 @@ export function findRouteFaults(
       fault.restsOn ??= [gap.target.site, gap.source.site].find(site => getBasis(site).kind === 'likely')
       fault.isDirect &&= gap.host.node === gap.source.nodes[0] && gap.next.node === gap.target.nodes[0]
     }
+  }
   return faults
 }
 
@@ -154,6 +159,13 @@ function createGapFinder(
         : []
     return [...ownLans, ...(findFewestGaps(mesh, a, b, relays) ?? tunnel).filter(({ host }) => isReadable(host))]
   }
+}
+
+/** Checks whether several sections claim the address of a node, and it is unknown which host one of them is for. */
+function isRoutedByGuess({ host }: RouteEnd, { address }: RouteEnd): boolean {
+  const route = findAllowedRoute(host, address)
+  const claimants = route ? listClaimants(route) : []
+  return claimants.length > 1 && claimants.some(({ remote, section }) => !remote && section.publicKey.kind !== 'known')
 }
 
 const hasOtherLink = ({ host }: RouteEnd, { address }: RouteEnd): boolean =>

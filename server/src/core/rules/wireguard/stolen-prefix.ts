@@ -11,6 +11,7 @@ import {
 } from '../../ip/ip-network.ts'
 import { ipPrefixEntity, peerEntity } from '../../model/entity.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
+import { knownValue } from '../../source/fact.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
@@ -99,22 +100,22 @@ interface PrefixClaim {
   readonly prefix: WireGuardPrefix
 }
 
-/**
- * Groups peers by masked prefix, in file order and with each peer once. Skips peers with unknown keys, which may turn
- * out to be the same peer.
- */
+/** Groups peers by masked prefix, in file order and with each peer once. */
 function groupClaimsByPrefix({ peers }: ParsedWireGuard): Iterable<readonly PrefixClaim[]> {
-  const claimsByPrefix = new Map<string | number, Map<string, PrefixClaim>>()
+  const claimsByPrefix = new Map<string | number, Map<string | WireGuardPeer, PrefixClaim>>()
   for (const peer of peers) {
-    if (peer.publicKey.kind !== 'known') continue
+    // Sections with one key are one peer. A placeholder stands for a key of its own, even if all read `REDACTED`.
+    if (peer.publicKey.kind === 'absent') continue
+    const identity = knownValue(peer.publicKey) ?? peer
+
     for (const prefix of peer.allowedIps) {
       const key = getIpPrefixMapKey(toIpPrefix(prefix, prefix.length))
-      const claimsByKey = claimsByPrefix.get(key) ?? new Map<string, PrefixClaim>()
-      claimsByPrefix.set(key, claimsByKey)
-      if (!claimsByKey.has(peer.publicKey.value)) claimsByKey.set(peer.publicKey.value, { peer, prefix })
+      const claimsByPeer = claimsByPrefix.get(key) ?? new Map<string | WireGuardPeer, PrefixClaim>()
+      claimsByPrefix.set(key, claimsByPeer)
+      if (!claimsByPeer.has(identity)) claimsByPeer.set(identity, { peer, prefix })
     }
   }
-  return [...claimsByPrefix.values()].map(claimsByKey => [...claimsByKey.values()])
+  return [...claimsByPrefix.values()].map(claimsByPeer => [...claimsByPeer.values()])
 }
 
 function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[]): Violation {
@@ -161,8 +162,10 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
   }
 }
 
-function formatPeerName({ name, publicKey }: WireGuardPeer): string {
-  return name ?? (publicKey.kind === 'known' ? formatPublicKey(publicKey.value) : 'the peer')
+function formatPeerName({ name, publicKey, endpoint, header }: WireGuardPeer): string {
+  if (name !== undefined) return name
+  if (publicKey.kind === 'known') return formatPublicKey(publicKey.value)
+  return knownValue(endpoint)?.host ?? `(line ${getLineNumber(header)})`
 }
 
 function buildSingleAddressFix(hostClaims: readonly PrefixClaim[], terms: WireGuardTerms): Fix {

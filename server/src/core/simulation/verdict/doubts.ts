@@ -36,7 +36,7 @@ import { listClusterGaps, type WorkspaceContext } from './cluster-gaps.ts'
 import { canAddReplicas, canChangeReplication } from './gap-scope.ts'
 import type { AskedRequests } from './needed-sites.ts'
 import { listNeededSites } from './needed-sites.ts'
-import { listSplitDoubts, type NetworkDoubt } from './network-doubts.ts'
+import { listSplitDoubts, listTunnelDoubts, type NetworkDoubt } from './network-doubts.ts'
 import { settleGaps } from './settle-gaps.ts'
 
 /** An error in the same file as the saved output. It is explained if the saved state gives that error. */
@@ -93,6 +93,8 @@ export function listDoubts(
   const silent = (savedState?.down ?? []).filter(({ observed }) => findUnansweredView(observed))
   const doubts: readonly (Doubt | false)[] = [
     ...listSplitDoubts(cluster, expected.requests),
+    // Saved output shows whether the nodes see each other now. A strict result asks `findUnconfirmed` in any case.
+    ...(cluster.observed || scenario.isStrict ? [] : listTunnelDoubts(cluster)),
     ...listKeyspaceDoubts(scenario, expected, workspace),
     ...listDatacenterDoubts(cluster, expected),
     findStalledJoin(scenario, expected),
@@ -127,6 +129,9 @@ export function findUnconfirmed(cluster: Cluster, covers: (keyspace: string) => 
     cluster.keyspaces.some(({ name, stated }) => stated === 'over-script' && covers(name))
   )
     return { reason: 'contradicted' }
+
+  const [faultyTunnels] = listTunnelDoubts(cluster)
+  if (faultyTunnels) return faultyTunnels
 
   const { isUnconfirmed, routes } = getKnowledge(cluster)
   if (isUnconfirmed) return { reason: 'unconfirmed-members' }

@@ -24,12 +24,17 @@ export type NetworkDoubt =
   | { readonly reason: 'broken-route'; readonly cluster: Cluster; readonly fault: RouteFault }
   /** No route is at fault, but the tunnels do not come up. */
   | { readonly reason: 'split-datacenters'; readonly names: readonly [string, string]; readonly isProven: boolean }
-  | { readonly reason: 'loopback-nodes' | 'uncovered-seeds' | 'outside-ring'; readonly nodes: readonly string[] }
+  | {
+      readonly reason: 'loopback-nodes' | 'uncovered-seeds' | 'faulty-tunnels' | 'outside-ring'
+      readonly nodes: readonly string[]
+    }
   | { readonly reason: 'assumed-network'; readonly assumption: string }
 
 /** Checks whether a doubt is about replicas that are apart. Answers lead with these. */
 export const isSplitDoubt = ({ reason }: { readonly reason: string }): boolean =>
-  ['broken-route', 'split-datacenters', 'loopback-nodes', 'uncovered-seeds', 'outside-ring'].includes(reason)
+  ['broken-route', 'split-datacenters', 'loopback-nodes', 'uncovered-seeds', 'faulty-tunnels', 'outside-ring'].includes(
+    reason,
+  )
 
 export function listSplitDoubts(
   cluster: PreparedCluster,
@@ -70,6 +75,12 @@ function listSeedDoubts(cluster: PreparedCluster): readonly NetworkDoubt[] {
     cluster.hasAssumedNodes || (!cluster.observed && getKnowledge(cluster).routes.state !== 'traced')
   const nodes = assumesRoutes ? unique(listUncoveredSeeds(cluster).map(({ node }) => node.name)) : []
   return nodes.length > 0 ? [{ reason: 'uncovered-seeds', nodes }] : []
+}
+
+/** A member without a WireGuard file is taken to be reachable, but not from a host whose own file rules that out. */
+export function listTunnelDoubts(cluster: Cluster): readonly NetworkDoubt[] {
+  const nodes = getKnowledge(cluster).routes.hostsWithFaults.map(({ name }) => name)
+  return nodes.length > 0 ? [{ reason: 'faulty-tunnels', nodes }] : []
 }
 
 /** Local requests succeed on both sides of a split, while the replicas diverge. */

@@ -158,6 +158,10 @@ const describeNodeDoubt = {
     cause: msg`[node|nodes] ${nodes} [has|have] a seed that no WireGuard peer allows`,
     help: seeFinding,
   }),
+  'faulty-tunnels': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`an error in the WireGuard file of ${nodes} cuts [that host|those hosts] off from other nodes`,
+    help: seeFinding,
+  }),
   'outside-ring': (nodes: readonly string[]): DoubtText => ({
     cause: msg`[node|nodes] ${nodes} may be outside the ring, given [its|their] cluster name, partitioner or seeds`,
     help: seeFinding,
