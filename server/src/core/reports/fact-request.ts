@@ -16,7 +16,7 @@ import { buildScenario } from '../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { UnstatedFact } from '../simulation/verdict/missing-facts.ts'
-import { listMissingFacts } from '../simulation/verdict/missing-facts.ts'
+import { isBeyondFacts, listMissingFacts } from '../simulation/verdict/missing-facts.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { dirName } from '../source/source-file.ts'
@@ -24,6 +24,8 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface FactRequest {
   readonly facts: readonly UnstatedFact[]
+  /** The facts could change the answer, but its doubts would remain. */
+  readonly settlesNothing?: boolean | undefined
   /** Set if the workspace has several clusters, so that the lines go under `clusters`. */
   readonly scope: { readonly name: string; readonly schemas: readonly string[] } | undefined
 }
@@ -36,10 +38,9 @@ export function requestFacts(
 ): FactRequest {
   if (!takesStatedFacts(cluster) && listRealClusters(snapshot, cluster).length > 0)
     return { facts: [], scope: undefined }
-  return {
-    facts: listMissingFacts(cluster, listStandaloneMeshes(snapshot), subject, isOneFailure),
-    scope: findScope(snapshot, cluster),
-  }
+
+  const facts = listMissingFacts(cluster, listStandaloneMeshes(snapshot), subject, isOneFailure)
+  return { facts, settlesNothing: subject && isBeyondFacts(subject, facts), scope: findScope(snapshot, cluster) }
 }
 
 const listRealClusters = ({ clusters }: Snapshot, { config }: Cluster): readonly Cluster[] =>
@@ -161,7 +162,9 @@ const aboutOutages = (requests: readonly FactRequest[]): readonly FactRequest[] 
 
 /** Returns undefined if no stated fact would decide anything. */
 export function askForFacts(requests: readonly FactRequest[], needsNames = false): FactBlock | undefined {
-  const deciding = requests.flatMap(({ facts }) => facts).filter(({ assumed }) => !assumed)
+  const deciding = requests
+    .flatMap(({ facts, settlesNothing }) => (settlesNothing && !needsNames ? [] : facts))
+    .filter(({ assumed }) => !assumed)
   if (deciding.length === 0) return undefined
   const orSaved = deciding.every(({ fact }) => fact === 'nodes') && ', or save the output of `nodetool status` here'
   const orAltered =

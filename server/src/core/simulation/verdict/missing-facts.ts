@@ -20,8 +20,10 @@ import { isAboutClients } from '../../source/not-analyzed.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { assumedKeyspaceName } from '../scenario/scenario.ts'
 import type { AssessedCluster } from './assess-failure.ts'
+import type { Doubt } from './doubts.ts'
 import { canChangeReplication, mayChangeMembers } from './gap-scope.ts'
 import { listNeededSites } from './needed-sites.ts'
+import { isSplitDoubt } from './network-doubts.ts'
 import { maySetLevels } from './settle-gaps.ts'
 
 export type UnstatedFact = {
@@ -72,7 +74,9 @@ export function listMissingFacts(
   ]).filter(name => name !== unnamedDatacenter && !containsPlaceholder(name))
 
   const gaps = (subject?.doubts ?? []).flatMap(doubt =>
-    doubt.reason === 'not-analyzed' && !doubt.isAssumption ? doubt.entries : [],
+    doubt.reason === 'not-analyzed' && !doubt.isAssumption
+      ? doubt.entries.filter(entry => canBeSettled(entry, cluster))
+      : [],
   )
   const context = { cluster, subject, sites, gaps, isProduction }
 
@@ -96,6 +100,29 @@ export function listMissingFacts(
       : []),
     ...(cluster.nodes.some(lacksMemory) ? [{ fact: 'memory', assumed: true } as const] : []),
   ]
+}
+
+/** Checks whether an answer is in doubt only for reasons that no fact removes, such as a broken tunnel. */
+export function isBeyondFacts({ doubts, scenario }: AssessedCluster, facts: readonly UnstatedFact[]): boolean {
+  const isBeyond = (doubt: Doubt): boolean => {
+    if (doubt.reason === 'not-analyzed') return !doubt.entries.some(entry => canBeSettled(entry, scenario.cluster))
+    return doubt.reason === 'unresolved-name' ? doubt.kind === 'level' : isSplitDoubt(doubt)
+  }
+
+  // Logins with an unknown replication are no doubt, and still make a result unknown.
+  const lacksRoles = facts.some(fact => fact.fact === 'replication' && fact.keyspace === authKeyspaceName)
+  return doubts.length > 0 && doubts.every(isBeyond) && !lacksRoles
+}
+
+/**
+ * Checks whether lines in foretell.yaml are the way to settle an entry. They cannot stand in for the rest of saved
+ * output that is cut off, for nodes beside a saved list of them, or for a WireGuard file that was not read.
+ */
+function canBeSettled(entry: NotAnalyzed, { observed }: Cluster): boolean {
+  const { kind, file, affects } = entry
+  if (kind === 'setup' || kind === 'start') return true
+  if (observed?.outputs.some(({ span }) => span.file.path === file)) return false
+  return mayChangeMembers(entry) ? !observed?.hasMemberList : !affects.includes('network')
 }
 
 interface Context {
@@ -123,7 +150,9 @@ function askForNodes(
 
   // Unread input may start further nodes, unless foretell.yaml or an operator's resource lists those of the datacenter.
   const hasUnreadSetup = subject?.doubts.some(
-    doubt => doubt.reason === 'not-analyzed' && doubt.entries.some(mayChangeMembers),
+    doubt =>
+      doubt.reason === 'not-analyzed' &&
+      doubt.entries.some(entry => mayChangeMembers(entry) && canBeSettled(entry, cluster)),
   )
   const isUnknown = (name: string): boolean => {
     const datacenter = cluster.datacenters.find(other => other.name === name)
