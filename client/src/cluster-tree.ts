@@ -73,14 +73,14 @@ function getCollapsibleState({ kind, children, result }: ClusterTreeNode): vscod
 }
 
 /** Red is for what is wrong now. What would fail is amber, so that a node named there does not look down. */
-function getIcon({ kind, isDown, isCurrent, hasErrors, result }: ClusterTreeNode): vscode.ThemeIcon {
+function getIcon({ kind, isDown, isCurrent, hasErrors, hasWarning, result }: ClusterTreeNode): vscode.ThemeIcon {
   const red = new vscode.ThemeColor('problemsErrorIcon.foreground')
   if (isDown || (isCurrent && result === 'fails')) return new vscode.ThemeIcon('error', red)
   if (isCurrent) return new vscode.ThemeIcon('pulse', result === 'ok' ? red : undefined)
   if (hasErrors) return new vscode.ThemeIcon(icons[kind], red)
-  if (result === 'ok') return new vscode.ThemeIcon('pass', new vscode.ThemeColor('testing.iconPassed'))
-  if (result === 'fails')
+  if (result === 'fails' || hasWarning)
     return new vscode.ThemeIcon('warning', new vscode.ThemeColor('problemsWarningIcon.foreground'))
+  if (result === 'ok') return new vscode.ThemeIcon('pass', new vscode.ThemeColor('testing.iconPassed'))
   if (result === 'unknown') return new vscode.ThemeIcon('question')
   const color = kind === 'gap' ? new vscode.ThemeColor('problemsWarningIcon.foreground') : undefined
   return new vscode.ThemeIcon(icons[kind], color)
@@ -94,7 +94,8 @@ function toTreeItem(node: ClusterTreeNode): vscode.TreeItem {
   item.iconPath = getIcon(node)
   // The context menus in package.json match these words.
   item.contextValue = [kind, loseId && 'losable', isDown && 'down', node.isPasted && 'pasted'].filter(Boolean).join(' ')
-  const role = kind === 'scorecard' ? node.result : kind
+  const status = node.hasWarning ? 'warning' : node.result
+  const role = kind === 'scorecard' ? status : kind
   item.accessibilityInformation = { label: `${kind === 'gap' ? '' : `${role} `}${name}, ${detail}` }
   if (at) {
     // With a resource URI, the editor colors the item by its problems, as in the Explorer.

@@ -7,7 +7,7 @@
 import { unique } from '../core/collections/lists.ts'
 import type { RawFinding } from '../core/findings/finding.ts'
 import { indexNodeErrors } from '../core/findings/node-errors.ts'
-import { joinSentences } from '../core/format/message-template.ts'
+import { joinSentences, msg } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import type { Client } from '../core/model/client/client.ts'
 import type { Cluster, Datacenter, Keyspace } from '../core/model/cluster/cluster.ts'
@@ -58,7 +58,7 @@ export function buildClusterTree(
 }
 
 function buildScorecardItem(
-  { result, now, warning, caveat, lines, weakestPoint, assumed, notes }: ClusterScorecard,
+  { result, now, warning, caveat, lines, weakestPoint, assumed, notes, restartWarning }: ClusterScorecard,
   cluster: string,
 ): ClusterTreeNode {
   const buildRow = ({ result, condition, effect, target }: (typeof lines)[number]): ClusterTreeNode => ({
@@ -73,18 +73,19 @@ function buildScorecardItem(
   const children = [...(now ? [{ ...buildRow(now), isCurrent: true }] : []), ...lines.map(buildRow)]
 
   const names = {
-    ok: 'Tolerates any single failure',
+    ok: restartWarning ? msg`${restartWarning.nodes} will not start again` : 'Tolerates any single failure',
     unknown: 'Failure tolerance unknown',
     // Without a weakest point, either something fails already or only the traffic of a lost datacenter must move.
     fails: now?.result === 'fails' ? 'Requests fail now' : 'Traffic must move if a datacenter fails',
   }
-  const detail = joinSentences(warning, caveat, assumed, ...notes)
+  const detail = joinSentences(restartWarning?.says, warning, caveat, assumed, ...notes)
   return {
     kind: 'scorecard',
     name: weakestPoint ? `Weakest point: ${weakestPoint}` : names[result],
     detail: detail.replaceAll('`', ''),
     result,
     ...(now?.result === 'fails' && { isCurrent: true }),
+    ...(restartWarning && { hasWarning: true }),
     cluster,
     children,
   }

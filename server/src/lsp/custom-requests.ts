@@ -304,6 +304,8 @@ export interface ClusterTreeNode {
   readonly isCurrent?: boolean
   /** The files of this node have errors, which `tooltip` lists. */
   readonly hasErrors?: boolean
+  /** Set for a scorecard if some node will not start again, whatever `result` is. `detail` names it. */
+  readonly hasWarning?: boolean
   readonly cluster: string
   readonly at?: LspFileLocation
   readonly children: readonly ClusterTreeNode[]

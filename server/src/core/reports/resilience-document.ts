@@ -28,7 +28,7 @@ import { listScorecardSteps, toStepBlock } from './next-steps.ts'
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
 import type { ResilienceReportResult, ResilienceTextReportData } from './resilience-report.ts'
 import { listRestartConditions } from './restart-conditions.ts'
-import { buildRestartBlocks } from './restart-document.ts'
+import { buildRestartBlocks, buildUnstartableBlocks } from './restart-document.ts'
 import { buildAssumptionBlocks, buildFooterBlocks, describeCluster, sortLargestClusterFirst } from './scenario-lines.ts'
 import { omitQuotedEntries } from './simulated-coverage.ts'
 import { selectTableRows } from './table-selection.ts'
@@ -94,20 +94,23 @@ function buildClusterBlocks(
   text: ScorecardText,
   verbose: boolean,
 ): readonly ReportBlock[] {
-  const { scenario, restartPlan } = page
+  const { scenario, restartPlan, restartWarning } = page
   const { cluster } = scenario
   const { size, assumptions, now, warning, lines, caveat, weakestPoint, notes } = text
   const closing = [...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []), ...notes]
   return [
     { kind: 'title', text: `${describeCluster(cluster)}: ${size}`, note: formatAssumptions(assumptions) },
     ...(now ? [buildScorecardBlock([now])] : []),
+    ...buildWarningBlocks(restartWarning?.says),
     ...buildWarningBlocks(warning),
     buildScorecardBlock(lines),
     ...buildWarningBlocks(caveat),
     ...closing.map(sentences => ({ kind: 'paragraph', text: sentences }) as const),
     ...listScorecardSteps(page, page.scorecard, verbose).map(toStepBlock),
     ...buildResilienceTables(page, verbose),
-    ...buildRestartBlocks(cluster, restartPlan, listRestartConditions(page), verbose),
+    ...(restartWarning && restartPlan.batches.length > 1
+      ? buildUnstartableBlocks(restartWarning)
+      : buildRestartBlocks(cluster, restartPlan, listRestartConditions(page), verbose)),
     ...(verbose ? buildAssumptionBlocks(page.assuming, getClusterAnalysisInput(cluster).unknown, scenario) : []),
   ]
 }

@@ -16,7 +16,7 @@ import { ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import type { Estimate } from '../format/estimate.ts'
 import { getRingReplication } from '../model/client/workload.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
@@ -41,6 +41,7 @@ import type { FactRequest } from './fact-request.ts'
 import { requestAllFacts, requestFacts } from './fact-request.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
+import { findRestartWarning, type RestartWarning, type UnstartableNodes } from './restart-errors.ts'
 import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
 import {
   type ScenarioRequest,
@@ -87,6 +88,8 @@ export interface ClusterResilience extends AnswerAssumptions {
   readonly restartBatches: readonly (readonly string[])[]
   /** With `snapshot`: the nodes that must not be restarted until the down nodes are back. They are in no batch. */
   readonly unsafeToRestart?: readonly string[]
+  /** Set if some nodes will not start again once they are stopped. `restartBatches` does not leave them out. */
+  readonly restartErrors?: readonly UnstartableNodes[]
   readonly assuming: readonly string[]
 }
 
@@ -98,6 +101,7 @@ export interface ResilienceTextReportData extends Pick<ClusterResilience, 'workl
   readonly rows: readonly ResilienceRowWithLatency[]
   readonly representatives: KeyspaceRepresentatives
   readonly restartPlan: ClusterRestartPlan
+  readonly restartWarning: RestartWarning | undefined
 }
 
 export interface ResilienceReport {
@@ -129,10 +133,12 @@ export function* buildResilienceReportTask(
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const pages: ResilienceTextReportData[] = []
+  if (selection.value.some(({ original }) => hasKnownNodes(original))) yield* snapshot.check()
   for (const selected of selection.value)
     pages.push({
       ...(yield* analyzeCluster(selected, request)),
       missing: requestFacts(snapshot, selected.original, selected),
+      restartWarning: findRestartWarning(snapshot, selected.scenario.cluster),
     })
   const clusters = pages.map(reportCluster)
   const meshes = selectMeshes(snapshot, request).map(mesh => buildMeshResilience(mesh, snapshot.coverage))
@@ -179,6 +185,7 @@ function reportCluster(page: ResilienceTextReportData): ClusterResilience {
     workloads: workloads.map(reportSizes),
     restartBatches: restartPlan.batches,
     ...(scenario.savedState && { unsafeToRestart: restartPlan.blockedNodes }),
+    ...(page.restartWarning && { restartErrors: page.restartWarning.errors }),
     assuming,
   }
 }
@@ -198,7 +205,7 @@ export function limitResilienceRows({ report, pages }: ResilienceReportResult, m
 function* analyzeCluster(
   selected: SelectedScenario,
   request: ResilienceRequest,
-): Task<Omit<ResilienceTextReportData, 'missing'>> {
+): Task<Omit<ResilienceTextReportData, 'missing' | 'restartWarning'>> {
   const { original, scenario, selection: filter } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = getClusterAnalysisInput(cluster)

@@ -10,12 +10,20 @@ import type { ClusterRestartPlan, InterruptedWorkload } from '../simulation/verd
 import { nameViews } from '../simulation/wording/dependency-messages.ts'
 import { describeKeyspaces } from '../simulation/wording/summary-lines.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
+import type { RestartWarning } from './restart-errors.ts'
 
 const maxNodesPerBatch = 12
 
 const replicationHint = 'If you know the replication, enter it with `--replication`. If keyspaces differ, try each.'
 
 export const noFailoverNote = 'A restart does not count on a failover to another datacenter.'
+
+/** Each batch counts on the nodes of the earlier ones being up again, so no order is safe while one will not start. */
+export const buildUnstartableBlocks = ({ nodes }: RestartWarning): readonly ReportBlock[] =>
+  buildReportListBlock('Rolling restart', [
+    msg`Do not begin a rolling restart, because [node|nodes] ${nodes} will not come back.`,
+    'Fix the errors that `foretell check` reports, and run this command again to get the order.',
+  ])
 
 /** `conditions` are further sentences about what can go wrong in the offered restarts. */
 export function buildRestartBlocks(

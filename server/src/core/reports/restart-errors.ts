@@ -13,15 +13,14 @@ import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { toOneBasedRange } from '../source/one-based-range.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
+/** A member of a saved ring that is paired with no files, such as a pod's address, may be any of the unpaired nodes. */
+const listOwnNodes = (cluster: Cluster, node: Node): readonly Node[] =>
+  isOnlyObserved(node) ? (cluster.unpairedNodes ?? []) : [node.declared ?? node]
+
 /** Lists the nodes whose files the named ones may start with. */
 function listStoppedNodes(cluster: Cluster, names: readonly string[]): ReadonlySet<Node> {
   const named = new Set(names)
-  // A member of a saved ring that is paired with no files, such as a pod's address, may be any of the unpaired nodes.
-  return new Set(
-    cluster.nodes
-      .filter(({ name }) => named.has(name))
-      .flatMap(node => (isOnlyObserved(node) ? (cluster.unpairedNodes ?? []) : (node.declared ?? node))),
-  )
+  return new Set(cluster.nodes.filter(({ name }) => named.has(name)).flatMap(node => listOwnNodes(cluster, node)))
 }
 
 /** Lists the startup errors of some nodes of a cluster, each with only those nodes. */
@@ -50,6 +49,45 @@ export function* checkLostNodes(
   if (stopped.size === 0 || !hasKnownNodes(cluster)) return []
   yield* snapshot.check()
   return listErrorsOf(snapshot, stopped)
+}
+
+/** An error that keeps nodes from starting. They serve requests until they are stopped. */
+export interface UnstartableNodes {
+  readonly nodes: readonly string[]
+  readonly rule: string
+  readonly file: string
+  /** One-based. */
+  readonly line: number
+  readonly says: string
+}
+
+export interface RestartWarning {
+  /** Every node that will not start again, by the name that simulations give it. */
+  readonly nodes: readonly string[]
+  readonly errors: readonly UnstartableNodes[]
+  /** One text for all the errors. */
+  readonly says: string
+}
+
+/** Finds the nodes of a simulated cluster that will not start again, whether or not any is down. It runs the rules. */
+export function findRestartWarning(snapshot: Snapshot, cluster: Cluster): RestartWarning | undefined {
+  if (!hasKnownNodes(cluster)) return undefined
+  const names = cluster.nodes.map(({ name }) => name)
+  const found = listRestartErrors(snapshot, cluster, names).filter(({ isExcerpt }) => !isExcerpt)
+  if (found.length === 0) return undefined
+
+  const errors = found.map((error): UnstartableNodes => {
+    const { rule, span } = error.finding
+    const broken = new Set(error.nodes)
+    return {
+      nodes: cluster.nodes.flatMap(node => (listOwnNodes(cluster, node).some(own => broken.has(own)) ? node.name : [])),
+      rule,
+      file: span.file.path,
+      line: toOneBasedRange(span).start.line,
+      says: describeRestartErrors([error])[0]!,
+    }
+  })
+  return { nodes: unique(errors.flatMap(({ nodes }) => nodes)), errors, says: describeRestartErrors(found)[0]! }
 }
 
 /** Returns one text for all the errors, or none if there are no errors. */

@@ -18,22 +18,25 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { addSavedErrors } from './diagnosis/saved-errors.ts'
 import type { FailureOverviewLine } from './failure-overview.ts'
 import type { ResilienceTextReportData } from './resilience-report.ts'
+import { findRestartWarning, type RestartWarning } from './restart-errors.ts'
 
 export interface ClusterScorecard extends ScorecardText {
   /** The worst result of any line. */
   readonly result: Verdict
   /** The assumptions as a sentence. */
   readonly assumed: string | false
+  readonly restartWarning: RestartWarning | undefined
 }
 
 export function buildClusterScorecard(cluster: Cluster, snapshot: Snapshot): ClusterScorecard {
   const subject = addSavedErrors(prepareAssessment(buildScenario(cluster), {}, snapshot), snapshot, cluster)
   const text = describeScorecard(subject, runToCompletion(computeScorecard(subject)))
   const result = findWorstVerdict(listScorecardLines(text).map(line => line.result))
-  return { ...text, result, assumed: formatAssumptions(text.assumptions) }
+  const restartWarning = findRestartWarning(snapshot, subject.scenario.cluster)
+  return { ...text, result, assumed: formatAssumptions(text.assumptions), restartWarning }
 }
 
-interface ReportScorecard extends Omit<ClusterScorecard, 'lines' | 'now' | 'result'> {
+interface ReportScorecard extends Omit<ClusterScorecard, 'lines' | 'now' | 'result' | 'restartWarning'> {
   readonly lines: readonly Pick<FailureOverviewLine, 'status' | 'says'>[]
 }
 
@@ -47,6 +50,6 @@ export function describeReportScorecard(page: ResilienceTextReportData): ReportS
   return {
     ...text,
     assumed: formatAssumptions(text.assumptions),
-    lines: [...warn(text.warning), ...lines, ...warn(text.caveat)],
+    lines: [...warn(page.restartWarning?.says), ...warn(text.warning), ...lines, ...warn(text.caveat)],
   }
 }
