@@ -88,6 +88,8 @@ const successorRules: Readonly<Record<string, string>> = {
   'assertions/undecidable': 'assertions/failed',
   // The running cluster already has the weakness that its replication brings into the file.
   'live/drift-keyspace': 'failure/lost-with-one-node',
+  // Traffic between datacenters exists only once the snitch tells them apart.
+  'snitch/simple-in-multi-datacenter': 'security/internode-plaintext',
   // Once a host's key is unknown, a section without its address looks like a section for another host.
   'mesh/address-not-allowed': 'mesh/one-sided-peer',
 }

@@ -16,6 +16,8 @@ export interface CheckRequest {
   readonly format: CliCommandOptions<'check'>['format']
   readonly failOn: CliCommandOptions<'check'>['fail-on']
   readonly fix: boolean
+  /** The cluster has never run, so `fix` also applies fixes that are not safe. */
+  readonly notDeployed: boolean
   /** Prints the fixes as a patch instead of writing them. */
   readonly diff: boolean
   /** The file name of the text on standard input. Undefined if standard input is not read. */
@@ -37,7 +39,7 @@ export interface CheckRequest {
 
 export function parseCheckRequest(argv: readonly string[]): CheckRequest {
   const { values, positionals } = parseCliArguments('check', argv)
-  const { stdin, isolated, fix, diff, 'stdin-filename': stdinFilename } = values
+  const { stdin, isolated, fix, diff, 'not-deployed': notDeployed, 'stdin-filename': stdinFilename } = values
 
   if (stdin && stdinFilename === undefined)
     throw new UsageError('Option --stdin requires --stdin-filename NAME, which determines the type of the file.')
@@ -46,6 +48,11 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
   if (values['include-suppressed'] && values.format !== 'sarif')
     throw new UsageError('Option --include-suppressed requires --format sarif.')
   if (diff && !fix) throw new UsageError('Option --diff requires --fix.')
+  if (notDeployed && !fix) throw new UsageError('Option --not-deployed requires --fix.')
+  if (notDeployed && isolated)
+    throw new UsageError(
+      'Option --not-deployed cannot be used with --isolated, because its fixes depend on the whole cluster.',
+    )
   if (isolated && values.cluster !== undefined)
     throw new UsageError('Option --cluster cannot be used with --isolated, because an isolated file has no cluster.')
 
@@ -57,6 +64,7 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
     format: values.format,
     failOn: values['fail-on'],
     fix,
+    notDeployed,
     diff,
     stdinFilename,
     isolated,

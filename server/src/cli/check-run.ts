@@ -1,5 +1,6 @@
 /** The state that the steps of `foretell check` share once the files are read. */
 
+import type { Mending } from '../core/workspace/mending/mend-cluster.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { CheckRequest } from './check-request.ts'
 import type { CliHost } from './host.ts'
@@ -13,6 +14,8 @@ export interface CheckRun {
   readonly snapshot: Snapshot
   /** The number of fixes that were applied. */
   readonly fixCount: number
+  /** What `--not-deployed` changed and left. */
+  readonly mending?: Mending | undefined
   readonly host: CliHost
   formatPath(path: string): string
 }

@@ -24,12 +24,13 @@ import { type CheckRequest, matchesRuleSelector, meetsSeverityThreshold, parseCh
 import type { CheckRun } from './check-run.ts'
 import { getCoverageStatus } from './coverage.ts'
 import { createLogInputError } from './explain.ts'
-import { applySafeFixes, type FixResult, summarizeFixes } from './fix-files.ts'
+import { applyFixes, type FixResult } from './fix-files.ts'
 import type { CliHost } from './host.ts'
 import { stdinPath } from './host.ts'
 import { type LoadedWorkspace, loadWorkspace, selectClusters } from './load-workspace.ts'
 import { printFixesAsUnifiedDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
+import { printFixSummary } from './print-fix-summary.ts'
 import { runWithProgress } from './progress.ts'
 import { listInputFileIds, requireSafeOutput, writeReport } from './write-report.ts'
 
@@ -48,13 +49,14 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
   const isSelected = createFindingFilter(request, workspace)
   runWithProgress(workspace.workspace.check(), 'Running rules', host)
   const fixResult: FixResult = request.fix
-    ? applySafeFixes(workspace, isSelected, host, !request.diff)
+    ? applyFixes(request, workspace, isSelected, host)
     : { snapshot: workspace.snapshot, fixCount: 0, failedWrites: 0, changes: [] }
 
   const formatPath = (path: string) => host.formatPath(workspace.root, path)
   // With --diff, the fixes were made only in memory, so the findings are those of the files as they are.
   const snapshot = request.diff ? workspace.snapshot : fixResult.snapshot
-  const run: CheckRun = { request, workspace, snapshot, fixCount: fixResult.fixCount, host, formatPath }
+  const { fixCount, mending } = fixResult
+  const run: CheckRun = { request, workspace, snapshot, fixCount, mending, host, formatPath }
   const findings = selectFindings(run, isSelected)
   const emptyError = checkForEmptyRun(run)
 
@@ -67,9 +69,9 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
     request.outputFile === undefined
   const report = () => (isRepeated ? '' : printFindings(findings, run))
   const text = request.diff ? escapeCiCommands(printFixesAsUnifiedDiff(fixResult.changes, formatPath)) : report()
-  // The pretty report counts the fixes itself. Other formats and an empty diff do not, so standard error does.
-  if (request.fix && (request.diff ? text === '' : request.format !== 'pretty') && !request.quiet)
-    host.writeStderr(`${summarizeFixes(fixResult.fixCount, findings).join('\n')}\n`)
+  // The pretty report counts the fixes itself. Other formats and a patch do not, so standard error does.
+  if (request.fix && (request.diff ? text === '' || mending : request.format !== 'pretty') && !request.quiet)
+    host.writeStderr(`${printFixSummary(findings, run).join('\n')}\n`)
   const failedWrites = fixResult.failedWrites + (writeReport(text, request.outputFile, host) ? 1 : 0)
 
   if (emptyError !== undefined) host.writeStderr(`foretell: ${emptyError}\n`)

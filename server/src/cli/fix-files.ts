@@ -1,23 +1,22 @@
-/** Implements `--fix`: applies the safe fixes of the selected findings, and edits only files in the given paths. */
+/** Implements `--fix`: applies the fixes of the selected findings, and edits only files in the given paths. */
 
 import { groupBy } from '../core/collections/group-by.ts'
 import { unique } from '../core/collections/lists.ts'
 import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
-import { pluralize } from '../core/format/text-format.ts'
 import type { Fix } from '../core/rules/rule.ts'
 import { getLinkTarget, type SourceFile, withText } from '../core/source/source-file.ts'
 import { applyEdits } from '../core/source/text-edit.ts'
+import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
+import { type FixedFileChange, type Mending, mendCluster } from '../core/workspace/mending/mend-cluster.ts'
+import { listMendableClusters, selectMendingScope } from '../core/workspace/mending/mending-scope.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
+import type { CheckRequest } from './check-request.ts'
 import type { CliHost } from './host.ts'
-import type { LoadedWorkspace } from './load-workspace.ts'
-
-/** A file before and after fixes. */
-export interface FixedFileChange {
-  readonly before: SourceFile
-  readonly after: SourceFile
-}
+import { type LoadedWorkspace, selectClusters } from './load-workspace.ts'
+import { runWithProgress } from './progress.ts'
+import { UsageError } from './usage.ts'
 
 export interface FixResult {
   /** The state of the files on disk afterwards, or the state that a dry run would produce. */
@@ -27,37 +26,47 @@ export interface FixResult {
   /** The number of files that could not be written. These errors have already been printed. */
   readonly failedWrites: number
   readonly changes: readonly FixedFileChange[]
+  readonly mending?: Mending | undefined
 }
 
 /** The result of fixing files in memory. */
 interface FixAttempt {
-  readonly fixes: readonly Fix[]
+  /** For each fix, the paths of the files that it edits. */
+  readonly fixes: readonly (readonly string[])[]
   readonly changes: readonly FixedFileChange[]
+  readonly mending?: Mending
 }
+
+/** Fixes the files that `canEdit` accepts, and puts the result into the workspace. */
+type Fixer = (canEdit: (file: SourceFile) => boolean) => FixAttempt
 
 /** Fixes that need more passes than this are only undoing each other. */
 const maxPasses = 20
 
 /**
- * Applies the safe fixes. A fix that edits several files is applied to none of them if one cannot be written. If
- * `write` is false, only computes the changes.
+ * Applies the fixes that the request asks for. A fix that edits several files is applied to none of them if one cannot
+ * be written. With `--diff`, only computes the changes.
  */
-export function applySafeFixes(
+export function applyFixes(
+  request: CheckRequest,
   workspace: LoadedWorkspace,
   isSelected: (finding: Finding) => boolean,
   host: CliHost,
-  write: boolean,
 ): FixResult {
+  const write = !request.diff
   const failures = new Map<string, string>()
   const canEdit = ({ path }: SourceFile) => workspace.isRequested(path) && !failures.has(path)
+  const fix: Fixer = request.notDeployed
+    ? createMender(request, workspace, isSelected, host)
+    : isEditable => fixInMemory(workspace, isSelected, isEditable)
 
-  let attempt = fixInMemory(workspace, isSelected, canEdit)
+  let attempt = fix(canEdit)
   for (;;) {
     const obstacles = findObstacles(attempt.changes, workspace, write ? host : undefined)
     if (obstacles.length === 0) break
     for (const [path, reason] of obstacles) failures.set(path, reason)
     workspace.updateFiles(attempt.changes.map(({ before }) => before))
-    attempt = fixInMemory(workspace, isSelected, canEdit)
+    attempt = fix(canEdit)
   }
 
   if (write) for (const [path, reason] of writeChanges(attempt.changes, workspace, host)) failures.set(path, reason)
@@ -67,14 +76,45 @@ export function applySafeFixes(
     )
 
   const unwritten = attempt.changes.filter(({ before }) => failures.has(before.path))
+  const isWritten = (paths: readonly string[]) => paths.every(path => !failures.has(path))
+  const { mending } = attempt
   return {
+    mending: mending && { ...mending, applied: mending.applied.filter(({ paths }) => isWritten(paths)) },
     snapshot:
       unwritten.length > 0
         ? workspace.updateFiles(unwritten.map(({ before }) => before))
         : workspace.workspace.snapshot(),
-    fixCount: attempt.fixes.filter(({ edits }) => edits.every(({ span }) => !failures.has(span.file.path))).length,
+    fixCount: attempt.fixes.filter(isWritten).length,
     failedWrites: failures.size,
     changes: attempt.changes.filter(change => !unwritten.includes(change)),
+  }
+}
+
+/** Throws a UsageError if it is unclear which cluster has never run, or if saved output shows that it has. */
+function createMender(
+  { cluster }: CheckRequest,
+  workspace: LoadedWorkspace,
+  isSelected: (finding: Finding) => boolean,
+  host: CliHost,
+): Fixer {
+  const { snapshot, root, files } = workspace
+  selectClusters(listMendableClusters(snapshot), cluster)
+  const scope = selectMendingScope(snapshot, cluster)
+  if (!scope.ok) {
+    const reason = describeRefusal(scope.error, path => host.formatPath(root, path))
+    const advice =
+      scope.error.kind === 'needs-cluster'
+        ? 'Add --cluster with the name of the one that has never run.'
+        : 'Run `foretell check` to see the condition of each fix.'
+    throw new UsageError(`${reason} Nothing was changed. ${advice}`)
+  }
+
+  const paths = new Set(files.map(({ path }) => path))
+  return isEditable => {
+    const canEdit = (file: SourceFile) => paths.has(file.path) && isEditable(file)
+    const mending = runWithProgress(mendCluster(snapshot, { scope: scope.value, isSelected, canEdit }), 'Fixing', host)
+    workspace.updateFiles(mending.changes.map(({ after }) => after))
+    return { fixes: mending.applied.map(step => step.paths), changes: mending.changes, mending }
   }
 }
 
@@ -102,7 +142,10 @@ function fixInMemory(
     snapshot = workspace.updateFiles(rewritten)
   }
   const changes = workspace.files.map(before => ({ before, after: files.get(before.path)! }))
-  return { fixes, changes: changes.filter(({ before, after }) => before.text !== after.text) }
+  return {
+    fixes: fixes.map(({ edits }) => edits.map(({ span }) => span.file.path)),
+    changes: changes.filter(({ before, after }) => before.text !== after.text),
+  }
 }
 
 /** Returns safe fixes that do not overlap, at most one for each occurrence of a finding. */
@@ -157,20 +200,4 @@ function writeChanges(
     const error = host.writeFile(root, after.path, after.text, before.text)
     return error ? sameFile.map(change => [change.before.path, error.reason] as const) : []
   })
-}
-
-/** Says what `--fix` applied, and which of the remaining findings have a fix that it did not apply. */
-export function summarizeFixes(fixCount: number, remaining: readonly Finding[]): readonly string[] {
-  const fixable = remaining.map(finding => finding.fixes()).filter(fixes => fixes.length > 0)
-  const unwritten = fixable.filter(fixes => fixes.some(({ safe }) => safe)).length
-  const unsafe = fixable.length - unwritten
-  return [
-    `${pluralize(fixCount, 'fix', 'fixes')} applied.`,
-    ...(unwritten > 0 ? [`The automatic fix for ${pluralize(unwritten, 'finding')} could not be applied.`] : []),
-    ...(unsafe > 0
-      ? [
-          `The fix for ${pluralize(unsafe, 'finding')} needs your review. Apply it in an editor, or edit the file yourself.`,
-        ]
-      : []),
-  ]
 }

@@ -10,8 +10,9 @@ import { escapeControlCharacters } from '../core/format/escape.ts'
 import { findLineReplacements, type LineDiffHunk, splitLinesWithBreaks } from '../core/source/line-diff.ts'
 import { containsSecret, redactLineInContext } from '../core/source/redact-secrets.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
+import type { FixedFileChange } from '../core/workspace/mending/mend-cluster.ts'
 import { mayHoldUnrecognizedSecret } from '../core/workspace/quoted-lines.ts'
-import type { FixedFileChange } from './fix-files.ts'
+import { publicKeyLinePattern } from './print-json.ts'
 
 const contextLines = 3
 
@@ -50,7 +51,11 @@ function buildHunks(file: SourceFile, after: readonly string[]): string[] {
   }
 
   return groups.map(group => {
-    const changed = group.flatMap(({ from, to, start, end }) => [...before.slice(from, to), ...after.slice(start, end)])
+    // A fix writes only real public keys, but the line that it replaces may have a private one by mistake.
+    const changed = group.flatMap(({ from, to, start, end }) => [
+      ...before.slice(from, to),
+      ...after.slice(start, end).filter(line => !publicKeyLinePattern.test(line)),
+    ])
     if (changed.some(containsSecret))
       return `# line ${group[0]!.from + 1}: a change of a line with a secret is not shown\n`
 

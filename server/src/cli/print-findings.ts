@@ -16,6 +16,7 @@ import type { CheckRun } from './check-run.ts'
 import { warnAboutCoverage } from './coverage.ts'
 import { selectClusters } from './load-workspace.ts'
 import { printConciseFindings, printGitlab, printJunit } from './print-ci-formats.ts'
+import { printFixSummary } from './print-fix-summary.ts'
 import { type CheckSummary, printJsonFindings } from './print-json.ts'
 import { printPrettyReport } from './print-pretty.ts'
 import { printGithub, printMarkdownFindings } from './print-review-formats.ts'
@@ -35,7 +36,7 @@ export function printFindings(findings: readonly Finding[], run: CheckRun): stri
 }
 
 function printInFormat(findings: readonly Finding[], run: CheckRun): string {
-  const { request, snapshot, fixCount, host, formatPath, workspace } = run
+  const { request, snapshot, host, formatPath, workspace } = run
   const summary = buildSummary(run)
 
   switch (request.format) {
@@ -71,7 +72,7 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
       return printPrettyReport({
         findings: revealFindings(findings, isWanted),
         ...summary,
-        fixCount: request.fix ? fixCount : undefined,
+        listFixLines: () => printFixSummary(findings, run),
         ...terminal,
         quiet: request.quiet,
         verbose: request.verbose,

@@ -98,9 +98,11 @@ function findingToJson(reported: Finding, causedBy: string | undefined, formatPa
     id: finding.id,
     ...(causedBy !== undefined && { causedBy }),
     about: finding.names(),
-    fixes: listPrintableFixes(finding).map(({ title, safe, edits }) => ({
+    fixes: listPrintableFixes(finding).map(({ title, safe, caveat, caution, edits }) => ({
       title,
       safe,
+      ...(caveat && caveat.conditions.length > 0 && { conditions: caveat.conditions }),
+      ...(caution && { caution }),
       edits: edits.map(({ span, newText }) => ({ ...toLocation(span), newText })),
     })),
     ...(finding.remedies && {
@@ -115,7 +117,7 @@ function findingToJson(reported: Finding, causedBy: string | undefined, formatPa
 }
 
 /** The line that a fix writes for the public key of a peer, in WireGuard files and in netplan. */
-const publicKeyLinePattern = /^\s*(?:PublicKey\s*=|- keys: \{ public: )/
+export const publicKeyLinePattern = /^\s*(?:PublicKey\s*=|- keys: \{ public: )/
 
 /**
  * Returns the fixes whose text may be printed. A fix that would repeat a secret is available only through `--fix` and

@@ -20,7 +20,7 @@ import { offsetToPosition } from '../core/source/line-index.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import type { Span } from '../core/source/span.ts'
 import { printCoverage } from './coverage.ts'
-import { summarizeFixes } from './fix-files.ts'
+import { wrapText } from './print-document.ts'
 import {
   formatOtherOccurrences,
   getSeverityColor,
@@ -43,8 +43,8 @@ import {
 
 export interface PrettyReport extends CheckSummary {
   readonly findings: readonly Finding[]
-  /** The number of fixes that were applied before this report. Undefined without `--fix`. */
-  readonly fixCount?: number | undefined
+  /** Says what `--fix` did or could do. */
+  readonly listFixLines?: () => readonly string[]
   readonly columns: number
   readonly colors: boolean
   /** Prints the findings without the summary. */
@@ -202,12 +202,9 @@ function printSummary(report: PrettyReport, { paint, width }: TerminalLayout): s
   lines.push(...summarizeQueries(report))
   for (const note of formatSavedOutputNotes(report.savedOutputs, report.formatPath))
     lines.push(...wordWrap(replaceControlCharacters(note), report.columns))
-  const fixable = report.findings.filter(
-    finding => finding.hasSafeFix?.() ?? finding.fixes().some(fix => fix.safe),
-  ).length
-  if (report.fixCount !== undefined) lines.push(...summarizeFixes(report.fixCount, report.findings))
-  else if (fixable > 0)
-    lines.push(paint.faint(`Run \`foretell check --fix\` to fix ${pluralize(fixable, 'finding')} automatically.`))
+  // The items of a list are indented, and stay on one line so that they can be searched.
+  for (const line of report.listFixLines?.() ?? [])
+    lines.push(...(line.startsWith(' ') ? [line] : wrapText(line, width, width)))
   return lines
 }
 

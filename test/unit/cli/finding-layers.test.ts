@@ -27,6 +27,7 @@ describe('check', () => {
       `  help: ${help}`,
       '',
       expect.stringMatching(/^1 warning in .* For details, use --verbose\.$/),
+      'If this cluster is not deployed yet, `foretell check --fix --not-deployed` can fix it.',
       '',
     ])
   })

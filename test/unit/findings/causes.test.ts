@@ -126,7 +126,9 @@ test.each([
   ["'dc1': 3, 'DC2': 5", ["Change the datacenter name to 'dc2'"]],
 ])('with two mistakes in %s, the light bulb has a fix for each that is reported', (factors, titles) => {
   const schema = `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${factors}};\n`
-  const fixes = listFailures(exampleCluster('2x3', {}, schema)).flatMap(({ requireFixes }) => requireFixes('all'))
+  const fixes = foldConsequences(listFailures(exampleCluster('2x3', {}, schema))).flatMap(({ requireFixes }) =>
+    requireFixes('all'),
+  )
   expect(fixes.map(({ title }) => title)).toEqual(titles)
 })
 
@@ -146,12 +148,12 @@ test('a line that is commented out on one node is restored', () => {
   expect(applyEdits(finding!.span.file, finding!.fixes()[0]!.edits)).toContain('dc=dc1\nrack=r3\n')
 })
 
-test('an unsafe fix that reveals a warning is in the light bulb, but not in reports', () => {
+test('a fix that uncovers a warning elsewhere is in reports too', () => {
   const services = ['a', 'b', 'c'].map(
     name => `  ${name}:\n    image: cassandra:5.0\n    environment: { CASSANDRA_SEEDS: a }\n`,
   )
   const [finding] = listFailures(`#- compose.yaml\nservices:\n${services.join('').replace('  b:\n    ', '  b:\n\t')}`)
-  expect(listTitles(finding)).toEqual([])
+  expect(listTitles(finding)).toEqual(['Correct the indentation'])
   expect(finding!.requireFixes('all').map(({ title }) => title)).toEqual(['Correct the indentation'])
 })
 

@@ -59,7 +59,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
     ...(violation.cause === undefined ? {} : { cause: violation.cause }),
     ...(violation.goal && { goal: violation.goal }),
     ...(violation.query && { query: violation.query }),
-    ...omitUndefined({ plan, newName: violation.newName }),
+    ...omitUndefined({ plan, newName: violation.newName, trialEdits: violation.trialEdits }),
     ...(violation.changesStored && { changesStored: violation.changesStored }),
     fixes: context => buildFixes(rule.id, violation, context),
   }
@@ -233,6 +233,13 @@ function mergeFixes([first, ...others]: readonly (readonly Fix[])[]): readonly F
       ? fix.title
       : `${fix.title} (and ${pluralize(matching.length, 'similar fix', 'similar fixes')})`
     const harms = [fix, ...matching].flatMap(part => part.harms ?? [])
-    return { title, safe: fix.safe, edits: [...edits.values()], ...(harms.length > 0 && { harms }) }
+    const caution = [fix, ...matching].find(part => part.caution)?.caution
+    return {
+      ...fix,
+      title,
+      edits: [...edits.values()],
+      ...(harms.length > 0 && { harms }),
+      ...(caution && { caution }),
+    }
   })
 }

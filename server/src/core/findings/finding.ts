@@ -58,6 +58,7 @@ export interface RawFinding {
   /** Other entities that the problem affects. */
   readonly relatedEntities: readonly Entity[]
   readonly fixes: (context: FixContext) => readonly Fix[]
+  readonly trialEdits?: Violation['trialEdits']
   readonly newName?: string
   readonly changesStored?: readonly StoredValueChange[]
   /** Lists what following the help can harm. Set once the fixes are assessed. */
@@ -121,8 +122,8 @@ export interface Finding extends FindingOccurrence {
   readonly isInferred?: true
   /** Set where consequences are folded (`consequences.ts`): the findings that it stands for, the most severe first. */
   readonly consequences?: readonly Finding[]
-  /** Set if `fixes` tries each fix on a copy of the workspace, which this avoids where it can. */
-  readonly hasSafeFix?: () => boolean
+  /** Set if `fixes` tries each fix on a copy of the workspace. This lists them without that cost. */
+  readonly listUntriedFixes?: () => readonly Fix[]
 }
 
 /** A finding as shown at one of its occurrences, with the message, related locations and fixes of that occurrence. */

@@ -4,7 +4,7 @@ import { lazy } from '../cache/memoize.ts'
 import { renderText } from '../format/text.ts'
 import { composeMessage } from '../rules/compose-message.ts'
 import type { Fix } from '../rules/rule.ts'
-import type { Finding, FindingOccurrence } from './finding.ts'
+import type { Finding, FindingOccurrence, RawFinding } from './finding.ts'
 
 type Revision = (occurrence: FindingOccurrence) => Partial<Finding>
 
@@ -23,7 +23,7 @@ export const mapFixes = (
 })
 
 export const withHelp = (
-  occurrence: FindingOccurrence,
+  occurrence: RawFinding,
   help: string,
 ): Pick<FindingOccurrence, 'help' | 'briefHelp' | 'helpParts' | 'helpVersusFix' | 'message' | 'plan'> => ({
   help,

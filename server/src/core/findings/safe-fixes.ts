@@ -3,6 +3,10 @@ import { countLeading } from '../collections/lists.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { Finding } from './finding.ts'
 
+/** Avoids trying the fixes of a finding that has no safe one. */
+export const hasSafeFix = ({ fixes, listUntriedFixes = fixes }: Finding): boolean =>
+  listUntriedFixes().some(({ safe }) => safe) && fixes().some(({ safe }) => safe)
+
 /**
  * Combines the safe fixes of the findings into one list of non-overlapping edits. If a finding has several safe fixes,
  * uses the first.

@@ -10,7 +10,7 @@ import { getMembershipBasis } from '../model/joins/cluster-members.ts'
 import { conditionsByAssumption, describeAssumption } from '../model/joins/describe-basis.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import { composeMessage } from '../rules/compose-message.ts'
-import type { FindingEffect, Severity, Violation } from '../rules/rule.ts'
+import type { FindingEffect, Fix, Severity, Violation } from '../rules/rule.ts'
 import { severityByEffect } from '../rules/rule.ts'
 import { type Assumption, type Basis, certain, getBasis, isUsable, type Joined } from '../source/basis.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
@@ -124,6 +124,13 @@ export function stateAssumptions(finding: RawFinding): RawFinding {
     headline,
     detail,
     message: renderText(composeMessage({ ...finding, headline, detail })),
-    fixes: context => finding.fixes(context).map(fix => ({ ...fix, safe: false })),
+    fixes: context => finding.fixes(context).map(doubtFix),
   }
 }
+
+/** A value that the other files agree on does not depend on the assumption. */
+const doubtFix = (fix: Fix): Fix => ({
+  ...fix,
+  safe: false,
+  caution: fix.caution ?? (fix.isRestoring ? undefined : 'guess'),
+})

@@ -112,6 +112,22 @@ export interface RelatedLocation {
   readonly message: string
 }
 
+/**
+ * Why a person must choose a fix, even for a cluster that has never run. It is a `guess` if another reading of the
+ * files fits too.
+ */
+export type FixCaution = 'deletes-data' | 'weakens-guarantee' | 'locks-out' | 'guess'
+
+/** The parts of a title that has conditions, for a front end that shows them apart. */
+export interface FixCaveat {
+  /** The title without them. */
+  readonly action: string
+  /** What deploying the fix does, such as `moves replicas`. */
+  readonly effects: readonly string[]
+  /** Each is worded to follow "only if". The help of the finding says what to do otherwise. */
+  readonly conditions: readonly string[]
+}
+
 export interface Fix {
   /** An imperative phrase in the user's terms, such as `Set phi_convict_threshold to 12`. It has no condition. */
   readonly title: string
@@ -123,6 +139,14 @@ export interface Fix {
   readonly edits: readonly TextEdit[]
   /** What deploying the edits can harm. `workspace/fix-harms` sets it, and no rule does. */
   readonly harms?: readonly FixHarm[]
+  /** What the advice takes for granted, to follow "only if": `reads must see the latest write`. It joins the title. */
+  readonly premise?: string | undefined
+  /** Set together with the conditions of the title. */
+  readonly caveat?: FixCaveat
+  /** `--fix --not-deployed` skips a fix that has one. `workspace/fix-harms` adds those that it can tell. */
+  readonly caution?: FixCaution | undefined
+  /** It writes the value that the other files agree on, so it is no guess. */
+  readonly isRestoring?: true
 }
 
 /** The information that a fix can use in addition to its rule's subject. */
@@ -150,9 +174,10 @@ export interface ViolationText {
   readonly help: Wording
   /**
    * The help gets the conditions of the first fix, unless it advises something else. If it is `vaguer`, as in "Choose
-   * another name", the title of a fix with a condition replaces it. A `harmless` one needs no condition.
+   * another name", the title of a fix with a condition replaces it. One that is `replaced` gives way to any first
+   * fix, whose value depends on the other nodes. A `harmless` one needs no condition.
    */
-  readonly helpVersusFix?: 'vaguer' | 'harmless' | undefined
+  readonly helpVersusFix?: 'vaguer' | 'replaced' | 'harmless' | undefined
   /** A sentence without a final period that ends the help, after any conditions, which do not limit it. */
   readonly helpNote?: string | undefined
 }
@@ -235,6 +260,11 @@ export interface Violation extends ViolationText {
   readonly newName?: string
   /** Creates the fixes on demand. */
   readonly fixes?: (context: FixContext) => readonly Fix[]
+  /**
+   * Edits that remove the violation but are no good advice, such as an RF that fits too few nodes. They are never
+   * offered, and only tried, to find the consequences of a violation without a fix.
+   */
+  readonly trialEdits?: readonly TextEdit[] | undefined
 }
 
 /** What a finding about a query is about, so that it can be compared with an error message. */

@@ -6,7 +6,7 @@ import type { GenerationalCache } from '../cache/generational-cache.ts'
 import type { Task } from '../control-flow/task.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { createEntityResolver, type EntityResolver } from '../findings/entity-names.ts'
-import type { RawFinding } from '../findings/finding.ts'
+import type { Finding, RawFinding } from '../findings/finding.ts'
 import type { Model, VersionOverride } from '../model/build-model.ts'
 import type { FileSubject } from '../model/file-subject.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
@@ -14,6 +14,7 @@ import { listStandIns } from '../model/node/stand-in-nodes.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { traceCauses } from './causes/trace-causes.ts'
+import { isAmongRaw } from './causes/try-fix.ts'
 import { checkClusters } from './check-clusters.ts'
 import {
   runFileRules,
@@ -37,6 +38,7 @@ export interface CheckedModel extends CheckResult {
   readonly subjects: ReadonlyMap<ParsedFile, FileSubject>
   readonly joins: FileJoins
   readonly harms: HarmContext
+  readonly wasReported: Snapshot['wasReported']
   /** The ids of the findings that are left out, because they depend on a merge conflict. */
   readonly conflictEffects: ReadonlySet<string>
   /** The raw findings that an incremental check carries over. Most involve more than one file or node. */
@@ -105,7 +107,7 @@ export function* checkModel(
     names,
     today: options.today,
     isolated,
-    sources: { nodes: model.nodes, renderedFiles, withTexts },
+    sources: { nodes: model.nodes, parsed: snapshot.parsed, renderedFiles, withTexts },
     hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),
     joins,
   }
@@ -119,7 +121,8 @@ export function* checkModel(
     return { ...all, findings: all.findings.filter(({ id }) => !conflictEffects.has(id)) }
   }
 
-  const result = yield* traceCauses({ snapshot, options, names, rawFindings, harms, finalize })
+  const wasReported = (finding: Finding) => isAmongRaw(finding, rawFindings, names)
+  const result = yield* traceCauses({ snapshot, options, names, rawFindings, harms, wasReported, finalize })
   return {
     ...result,
     findings: stateAllHarms(result.findings, options),
@@ -128,6 +131,7 @@ export function* checkModel(
     subjects,
     joins,
     conflictEffects,
+    wasReported,
     crossNodeFindings: rawFindings.slice(localCount),
   }
 }

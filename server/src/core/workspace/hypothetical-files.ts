@@ -28,6 +28,7 @@ export function createForks(
       const revised = files.map(revise)
       return revised.every((file, i) => file === files[i]) ? getSnapshot() : fork(revised, options)
     },
+    withMending: mendsPath => fork(files, { ...options, mendsPath }),
     withPaths: mapPath => fork(moveFiles(files, mapPath), forkOptions),
   }
 }

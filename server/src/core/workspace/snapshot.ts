@@ -111,6 +111,8 @@ export interface Snapshot {
   readonly failedRules: readonly string[]
   /** Rules whose fixes have thrown so far. Fixes are computed on demand. */
   readonly failedFixes: readonly string[]
+  /** Checks whether a rule reported a finding of an edited copy here too, even if another finding superseded it. */
+  wasReported(finding: Finding): boolean
   /** Computes the findings in steps. Otherwise they are computed all at once when they are first read. */
   check(): Task<void>
   /** Returns the checked snapshot that the edits would produce. This snapshot and the workspace are not changed. */
@@ -128,6 +130,8 @@ export interface Snapshot {
   ): Snapshot
   /** Returns the snapshot in which each file is replaced by its revision, or this one if none differs. */
   withFiles(revise: (file: SourceFile) => SourceFile): Snapshot
+  /** Returns the same files with the option `mendsPath`, which the results of its `withFiles` keep. */
+  withMending(mendsPath: (path: string) => boolean): Snapshot
   /** Returns the snapshot in which the files are moved to other paths. */
   withPaths(mapPath: (path: string) => string): Snapshot
   /** Returns the findings of a file as an editor shows them: consequences folded, and one entry for each occurrence. */

@@ -42,6 +42,11 @@ export interface WorkspaceOptions {
   readonly wholePaths?: ReadonlySet<string>
   /** Do not search for the causes of findings, because nobody is shown them. */
   readonly skipsCauses?: boolean
+  /**
+   * Set while fixes are applied one by one to the files that it accepts. Each result is checked, so no fix is vetted,
+   * and causes are traced at any size.
+   */
+  readonly mendsPath?: (path: string) => boolean
   /** The files are hypothetical, and nobody is offered their fixes, so the conditions of those are not worded. */
   readonly isFork?: boolean
   /** Revises each deployment after it is read. Plans use this to simulate edits that they cannot write to a file. */

@@ -309,6 +309,7 @@ function takeSnapshot(
       return [...getChecked().names.failedFixes]
     },
     getFileFindings,
+    wasReported: finding => getChecked().wasReported(finding),
     ...createForks(files, options, fork, () => snapshot),
     *check() {
       yield* check()

@@ -29,6 +29,7 @@ import {
 import { defineRule, type Violation, type ViolationText } from '../rule.ts'
 import { formatDatacenters, locateConsistencyLevel } from '../shared/workload-findings.ts'
 import { hasClientsInJoiningDatacenter } from './level-advice.ts'
+import { offerQuorums, type Quorum } from './quorum-fix.ts'
 
 export default defineRule({
   id: 'consistency/read-may-miss-write',
@@ -75,7 +76,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- foretell.yaml
 workloads:
   - { keyspace: shop, read: ONE, write: ONE, strong: true, clients: [dc1] }
-#                           ^^^ error[consistency/read-may-miss-write]: 1 + 1
+#                           ^^^ 💡 error[consistency/read-may-miss-write]: 1 + 1
 `,
   moreInvalid: [
     `
@@ -85,7 +86,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- foretell.yaml
 workloads:
   - { keyspace: shop, read: ONE, write: ONE, clients: [dc1] }
-#                           ^^^ info[consistency/read-may-miss-write]: 1 + 1
+#                           ^^^ 💡 info[consistency/read-may-miss-write]: 1 + 1
 `,
     `
 #- cluster: 2x3
@@ -142,6 +143,7 @@ workloads:
           : { restsOn: workload.config?.levelsFrom?.client }),
         effect: strong ? 'breaks-promise' : 'informs',
         ...problem,
+        fixes: () => offerQuorums(staleReads, chooseQuorum(replication, workload), Boolean(strong)),
         ...(holdsLocally && offerStrongLocal(workload)),
         detail: joinTexts(problem.detail, strong && `This violates \`strong: ${strong}\` in foretell.yaml.`),
         related: [{ span: writeSpan, message: `writes at ${write.level}` }, ...(location.related ?? [])],
@@ -181,12 +183,14 @@ function* checkStatements(
     const { read, write } = alike[0]!
     const tables = unique(alike.map(({ table }) => table))
     const isLocal = replication.kind !== 'simple' && [read, write].some(({ level }) => isLocalLevel(level))
+    const quorum = isLocal ? 'LOCAL_QUORUM' : 'QUORUM'
     yield {
       span: read.use.span!,
       effect: 'informs',
       ...describeSameDatacenterStaleRead(replication, alike[0]!),
       headline: msg`Reads of [table|tables] ${tables} at ${read.level} may miss the latest write at ${write.level}`,
-      help: `If reads must see the latest write, read and write at ${isLocal ? 'LOCAL_QUORUM' : 'QUORUM'}`,
+      help: `If reads must see the latest write, read and write at ${quorum}`,
+      fixes: () => offerQuorums(alike, quorum, false),
       related: [{ span: write.use.span!, message: `writes at ${write.level}` }],
       restsOn: read.client,
       entities: [keyspace],
@@ -210,15 +214,14 @@ function offerStrongLocal({ config }: Workload): Pick<Violation, 'help' | 'fixes
   const edits = [{ span: config!.spans.get('strong')!, newText: 'local' }]
   return {
     help: 'If each datacenter reads only what it wrote, set `strong: local`. Otherwise read and write at QUORUM',
-    fixes: () => [{ title: 'Change to `strong: local`', safe: false, edits }],
+    fixes: () => [{ title: 'Change to `strong: local`', safe: false, caution: 'weakens-guarantee', edits }],
   }
 }
 
 function describeStaleRead(replication: RingReplication, stale: StaleRead): ViolationText {
   const { read, write, cause } = stale
   if (cause === 'joining') return describeReadBeforeRebuild(replication, stale)
-  const level = isLocalQuorumEnough(replication, read.workload) ? 'LOCAL_QUORUM' : 'QUORUM'
-  const help = `If reads must see the latest write, read and write at ${level}`
+  const help = `If reads must see the latest write, read and write at ${chooseQuorum(replication, read.workload)}`
   if (cause === 'same-datacenter') return { ...describeSameDatacenterStaleRead(replication, stale), help }
   return {
     headline: joinSentences(
@@ -233,6 +236,9 @@ function describeStaleRead(replication: RingReplication, stale: StaleRead): Viol
     help,
   }
 }
+
+const chooseQuorum = (replication: RingReplication, workload: Workload): Quorum =>
+  isLocalQuorumEnough(replication, workload) ? 'LOCAL_QUORUM' : 'QUORUM'
 
 function isLocalQuorumEnough(replication: RingReplication, workload: Workload): boolean {
   if (replication.kind === 'simple' || hasClientsInJoiningDatacenter(workload)) return false

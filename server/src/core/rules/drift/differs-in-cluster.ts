@@ -124,7 +124,7 @@ authenticator: PasswordAuthenticator
             const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
             return edits.length === 0
               ? []
-              : [{ title: `Copy ${name} from node ${example.node.name}`, safe: false, edits }]
+              : [{ title: `Copy ${name} from node ${example.node.name}`, safe: false, edits, isRestoring: true }]
           },
         }
       }

@@ -136,7 +136,7 @@ phi_convict_threshold: 8
             const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
             return edits.length === 0
               ? []
-              : [{ title: `Copy ${name} from node ${example.node.name}`, safe: false, edits }]
+              : [{ title: `Copy ${name} from node ${example.node.name}`, safe: false, edits, isRestoring: true }]
           },
         }
       }

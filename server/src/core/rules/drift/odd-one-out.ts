@@ -81,7 +81,7 @@ export function reportOddLine(line: OddLine): Violation {
     // Each odd line has consequences of its own, so findings with equal messages stay apart.
     cause: getSpanKey(resolveOrigin(span)),
     related: [{ span: witness, message: 'The line that it disagrees with' }],
-    fixes: () => [{ title, safe: false, edits: [edit] }],
+    fixes: () => [{ title, safe: false, edits: [edit], ...(!line.isWeak && { isRestoring: true }) }],
   }
 }
 

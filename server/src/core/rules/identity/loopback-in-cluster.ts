@@ -7,13 +7,13 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listensOnlyOnLoopback, spansHosts } from '../../model/cluster/loopback-nodes.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { listWireGuardAddresses } from '../../model/mesh/wireguard-addresses.ts'
 import { areOnOneMachine } from '../../model/node/exposure.ts'
 import { broadcastsLoopback } from '../../model/node/loopback-seeds.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan, listSpansByFile, type SpanSharedByNodes } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
+import { findOwnAddress } from '../shared/own-address.ts'
 import { supersededByEntrypointBypassed } from '../shared/supersessions.ts'
 
 export default defineRule({
@@ -100,9 +100,7 @@ function reportLoopbackAddress(cluster: Cluster, { span, nodes }: SpanSharedByNo
   const [node] = nodes
   const broadcast = node!.addresses.effectiveBroadcast
   const address = knownValue(broadcast)
-  const suggestion =
-    node!.config.address?.value ??
-    node!.wireguard.flatMap(listWireGuardAddresses).find(candidate => !isLoopback(candidate))
+  const suggestion = findOwnAddress(node!, cluster.nodes)
   return {
     span,
     headline:
@@ -129,6 +127,15 @@ function reportAllOnLoopback(cluster: Cluster, sharedSpans: readonly SpanSharedB
     related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: 'also a loopback address' })),
     entities: [cluster],
     relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'listen_address')]),
+    fixes: () => {
+      const edits = sharedSpans.flatMap(({ span, nodes: [node] }) => {
+        const newText = findFactSpan(node!.addresses.effectiveBroadcast) && findOwnAddress(node!, cluster.nodes)
+        return newText ? { span, newText } : []
+      })
+      return edits.length === nodes.length
+        ? [{ title: "Replace it with each node's own address", safe: false, edits }]
+        : []
+    },
   }
 }
 

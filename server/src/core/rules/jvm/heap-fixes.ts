@@ -1,5 +1,6 @@
 /** The size to which a heap that is too large should shrink, and the edits that set it. */
 
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import { parseKubernetesQuantity } from '../../deployments/kubernetes/quantities.ts'
 import { getHeap } from '../../model/node/heap.ts'
 import { getJvmFacts, parseJvmSize } from '../../model/node/jvm-facts.ts'
@@ -26,19 +27,23 @@ export function findAdvisedHeapBytes(node: Node, memory: number): number {
 export const hasConcurrentCollector = (node: Node): boolean =>
   getHeap(node).collectors.some(({ name }) => name === 'ZGC' || name === 'Shenandoah')
 
-/** Prefers the size that most other nodes of the datacenter have, so that the node does not differ from them. */
-function chooseHeapBytes(node: Node, clusterNodes: readonly Node[], memory: number): number {
-  const datacenter = getNodeDatacenter(node)
-  const sizes = clusterNodes
-    .filter(other => other !== node && getNodeDatacenter(other) === datacenter)
-    .flatMap(other => knownValue(getHeap(other).maxBytes) ?? [])
-    .filter(bytes => bytes <= Math.min(maxCompressedHeapBytes, memory / 2))
-  return Number(findMostFrequent(sizes.map(String)) ?? findAdvisedHeapBytes(node, memory))
-}
+/** Finds the most frequent size among those that fit. Every node of a large cluster may ask. */
+const findUsualHeapBytes = memoizeWithKey(
+  (clusterNodes: readonly Node[], datacenter: string | undefined, memory: number): number | undefined => {
+    const sizes = clusterNodes
+      .filter(other => getNodeDatacenter(other) === datacenter)
+      .flatMap(other => knownValue(getHeap(other).maxBytes) ?? [])
+      .filter(bytes => bytes <= Math.min(maxCompressedHeapBytes, memory / 2))
+    return sizes.length > 0 ? Number(findMostFrequent(sizes.map(String))) : undefined
+  },
+  (clusterNodes, datacenter, memory) => [clusterNodes, `${memory} ${datacenter}`],
+)
 
 /** Lowers the initial and maximum heap size together, and keeps the young generation within a quarter of them. */
 export function createHeapFixes(node: Node, { getClusterNodes }: FixContext, memory = Infinity): readonly Fix[] {
-  const heap = chooseHeapBytes(node, getClusterNodes(node), memory)
+  // The size of the other nodes of the datacenter comes first, so that the node does not differ from them.
+  const heap =
+    findUsualHeapBytes(getClusterNodes(node), getNodeDatacenter(node), memory) ?? findAdvisedHeapBytes(node, memory)
   if (heap < minHeapBytes) return []
 
   const formatSize = (bytes: number) =>

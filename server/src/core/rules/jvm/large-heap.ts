@@ -6,7 +6,7 @@ import { formatBytes } from '../../format/text-format.ts'
 import { getHeap } from '../../model/node/heap.ts'
 import { defineRule } from '../rule.ts'
 import { nameNode } from '../shared/node-messages.ts'
-import { hasConcurrentCollector } from './heap-fixes.ts'
+import { createHeapFixes, hasConcurrentCollector } from './heap-fixes.ts'
 import { largeHeapBytes } from './heap-thresholds.ts'
 
 export default defineRule({
@@ -38,7 +38,7 @@ export default defineRule({
 #- dc1/db1/jvm-server.options
 -Xms24G
 -Xmx24G
-#^^^^^^ info[jvm/large-heap]: 24 GiB
+#^^^^^^ 💡 info[jvm/large-heap]: 24 GiB
 -XX:+UseG1GC
 `,
   valid: `
@@ -56,8 +56,16 @@ export default defineRule({
       span: maxBytes.span ?? node.span,
       headline: `With a heap of ${formatBytes(maxBytes.value)}, a full GC may get a node marked down`,
       detail: text`It may pause ${nameNode(node)} for longer than the other nodes wait.`,
-      help: 'Use a heap of 8 to 16 GiB, unless measurements show that you need more',
+      help: 'Use a heap of 8 to 16 GiB',
+      helpVersusFix: 'replaced',
+      helpNote: 'Keep the larger heap only if measurements show that you need it',
       entities: [node],
+      // The heap gets at most half of the memory that is passed here.
+      fixes: context =>
+        createHeapFixes(node, context, 2 * largeHeapBytes).map(fix => ({
+          ...fix,
+          premise: 'measurements show no need for more',
+        })),
     }
   },
 })

@@ -54,7 +54,11 @@ export function describeUnlistedHost(
       }))
 
       const isDraft = edits.some(({ newText }) => newText.includes('<'))
-      return [{ title: isDraft ? `${title}, with placeholders to fill in` : title, safe: false, edits }]
+      return [
+        isDraft
+          ? { title: `${title}, with placeholders to fill in`, safe: false, caution: 'guess', edits }
+          : { title, safe: false, edits },
+      ]
     }),
   }
 }

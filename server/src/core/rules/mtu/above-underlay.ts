@@ -9,6 +9,7 @@ import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
+import { adviseOnUnmeasuredMtu, type MtuAdvice } from './advised-mtu.ts'
 import { describeOversizedEffect } from './oversized-effect.ts'
 
 export default defineRule({
@@ -89,6 +90,9 @@ network:
       const { underlayMtu, maxMtu, outerFamily, isConfigured } = budget
       const terms = getWireGuardTerms(iface.file)
       const packetLength = String(computeOuterPacketLength(mtu, mtu, outerFamily))
+      const advice: MtuAdvice = isConfigured
+        ? { mtu: maxMtu, help: `Set ${code(terms.assign('MTU', maxMtu))}` }
+        : adviseOnUnmeasuredMtu(mesh, iface, budget)
 
       yield {
         span: setting.valueSpan,
@@ -100,25 +104,21 @@ network:
           `WireGuard adds ${underlayMtu - maxMtu} bytes to each packet.`,
           describeOversizedEffect(mesh),
         ),
-        help: isConfigured
-          ? `Set ${code(terms.assign('MTU', maxMtu))}`
-          : `Find the path MTU, and set ${terms.noun('MTU')} to the path MTU minus ${underlayMtu - maxMtu}`,
+        help: advice.help,
         related:
           isConfigured && mesh.config.underlayMtu
             ? [{ span: mesh.config.underlayMtu.span, message: 'the network MTU in foretell.yaml' }]
             : [],
         entities: [settingEntity(iface.file, 'MTU')],
         relatedEntities: [hostEntity(iface)],
-        fixes: () =>
-          isConfigured
-            ? [
-                {
-                  title: `Set ${terms.key('MTU')} to ${maxMtu}`,
-                  safe: false,
-                  edits: [replaceSpan(setting.valueSpan, String(maxMtu))],
-                },
-              ]
-            : [],
+        fixes: () => [
+          {
+            title: `Set ${terms.key('MTU')} to ${advice.mtu}`,
+            safe: false,
+            premise: advice.premise,
+            edits: [replaceSpan(setting.valueSpan, String(advice.mtu))],
+          },
+        ],
       }
     }
   },

@@ -16,6 +16,7 @@ import { listGatewayInterfaces } from '../shared/gateway-interfaces.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { insertLinesBelow } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
+import { adviseOnUnmeasuredMtu, type MtuAdvice } from './advised-mtu.ts'
 import { describeOversizedEffect } from './oversized-effect.ts'
 
 export default defineRule({
@@ -60,7 +61,7 @@ export default defineRule({
 #- mesh: 2
 #- dc1/db1/wg0.conf
 [Interface]
-#^^^^^^^^^^ info[mtu/left-to-chance]: 1420
+#^^^^^^^^^^ 💡 info[mtu/left-to-chance]: 1420
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
 Address = 10.20.1.11/24
 ListenPort = 51820
@@ -111,8 +112,7 @@ const isTooLarge = (mesh: Mesh, { peers }: MeshInterface): boolean => peers.some
 function createViolation(mesh: Mesh, iface: MeshInterface, role: 'node' | 'gateway' | 'host'): Violation {
   const span = iface.file.interface.headers[0]!
   const underlayMtus = new Set(iface.peers.flatMap(peer => findConfiguredUnderlayMtu(mesh, peer) ?? []))
-  const budget = findTightestMtuBudget(mesh, iface)
-  const safeMtu = budget?.isConfigured ? budget.maxMtu : undefined
+  const advice = adviseOnMtu(mesh, iface)
 
   const { managed } = iface.file
   const terms = getWireGuardTerms(iface.file)
@@ -131,14 +131,27 @@ function createViolation(mesh: Mesh, iface: MeshInterface, role: 'node' | 'gatew
       ? `Its packets do not fit the network MTU in foretell.yaml. ${describeOversizedEffect(mesh)}`
       : 'That may be too large for the network path to the peers.',
     help:
-      safeMtu === undefined
-        ? `Set ${terms.key('MTU')} to the path MTU from \`tracepath\` minus 60, or minus 80 with IPv6 endpoints`
-        : `Set ${code(terms.assign('MTU', safeMtu))}, the largest value that fits the network MTU in foretell.yaml`,
+      advice?.help ??
+      `Set ${terms.key('MTU')} to the path MTU from \`tracepath\` minus 60, or minus 80 with IPv6 endpoints`,
     entities: [settingEntity(iface.file, 'MTU')],
     relatedEntities: [hostEntity(iface)],
     fixes: () =>
-      safeMtu === undefined || managed
-        ? []
-        : [{ title: `Set MTU to ${safeMtu}`, safe: false, edits: [insertLinesBelow(span, `MTU = ${safeMtu}`)] }],
+      advice && !managed
+        ? [
+            {
+              title: `Set MTU to ${advice.mtu}`,
+              safe: false,
+              premise: advice.premise,
+              edits: [insertLinesBelow(span, `MTU = ${advice.mtu}`)],
+            },
+          ]
+        : [],
   }
+}
+
+function adviseOnMtu(mesh: Mesh, iface: MeshInterface): MtuAdvice | undefined {
+  const budget = findTightestMtuBudget(mesh, iface)
+  if (!budget?.isConfigured) return budget && adviseOnUnmeasuredMtu(mesh, iface, budget)
+  const line = code(getWireGuardTerms(iface.file).assign('MTU', budget.maxMtu))
+  return { mtu: budget.maxMtu, help: `Set ${line}, the largest value that fits the network MTU in foretell.yaml` }
 }

@@ -144,7 +144,16 @@ function checkExplicit(cluster: Cluster, keyspace: Keyspace, logins: LoginWorklo
     checkDatacenters(request) ??
     checkReads(request, logins, isSetByOperator) ??
     (isSetByOperator ? undefined : checkSuperuserReads(request))
-  return problem && { ...problem, span, fixes: () => fixReplication(cluster, logins, newText => ({ span, newText })) }
+  const fixes = () =>
+    wouldLoseReplicas(cluster, replication) ? [] : fixReplication(cluster, logins, newText => ({ span, newText }))
+  return problem && { ...problem, span, fixes }
+}
+
+/** Checks whether the usual map would take replicas from a datacenter. The nodes may then be what is wrong. */
+function wouldLoseReplicas({ datacenters }: Cluster, replication: RingReplication): boolean {
+  const countNodes = (name: string) => datacenters.find(datacenter => datacenter.name === name)?.nodes.length ?? 0
+  const factors = replication.kind === 'simple' ? [] : [...replication.rfByDatacenter]
+  return factors.some(([name, { total }]) => total > Math.min(recommendedRf, countNodes(name)))
 }
 
 function checkDatacenters({ cluster, replication }: ReplicaAdviceQuery): Problem | undefined {
@@ -333,6 +342,8 @@ function fixReplication(
   createEdit: (map: string) => TextEdit,
 ): readonly Fix[] {
   if (getKnowledge(cluster).extent === 'open' || cluster.datacenters.length === 0) return []
+  // The map would name the datacenter of a snitch that is about to be replaced.
+  if (cluster.namesIgnoredDatacenter) return []
   const rfEntries = cluster.datacenters.map(({ name, nodes }) => [name, Math.min(recommendedRf, nodes.length)] as const)
   const rfByDatacenter = new Map(rfEntries.map(([name, total]) => [name as string, { total, transient: 0 }]))
   const replication: RingReplication = { kind: 'networkTopology', rfByDatacenter }

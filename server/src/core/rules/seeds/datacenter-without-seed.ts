@@ -7,12 +7,7 @@ import { pluralize } from '../../format/text-format.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
 import { listSampleSeeds } from '../../model/cluster/sample-seeds.ts'
-import {
-  collectSeedNodes,
-  formatSeedAddress,
-  listSeedCandidates,
-  rewriteSeedLists,
-} from '../../model/cluster/seed-map.ts'
+import { collectSeedNodes, listSeedCandidates } from '../../model/cluster/seed-map.ts'
 import { findTopologyEntry, parseTopologyLocation } from '../../model/node/location.ts'
 import { getNodeDatacenter } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -20,6 +15,7 @@ import { knownValue } from '../../source/fact.ts'
 import type { Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName, supersededByLoopback } from '../shared/supersessions.ts'
+import { offerMissingSeeds } from './missing-seeds.ts'
 
 export default defineRule({
   id: 'seeds/datacenter-without-seed',
@@ -141,10 +137,9 @@ function* checkDatacenter(datacenter: Datacenter): Generator<Violation> {
       isSeriesBefore(cluster.version.series, '6.0') &&
         'If all its nodes restart together during that time, they will not start.',
     ),
-    help:
-      newSeeds.length > 0
-        ? text`Add [node|nodes] ${newSeeds} to every seed list`
-        : text`Add two running nodes of ${name} to every seed list`,
+    ...(newSeeds.length > 0
+      ? offerMissingSeeds(datacenter, newSeeds)
+      : { help: text`Add two running nodes of ${name} to every seed list` }),
     related: nodes
       .slice(1, 20)
       .flatMap(node =>
@@ -154,16 +149,6 @@ function* checkDatacenter(datacenter: Datacenter): Generator<Violation> {
       ),
     entities: [datacenter],
     relatedEntities: [cluster, ...nodes],
-    fixes: () => {
-      const added = newSeeds.map(node => formatSeedAddress(node)!)
-      const edits = rewriteSeedLists(cluster.nodes, current => [
-        ...current,
-        ...added.filter(seed => !current.includes(seed)),
-      ])
-      return added.length > 0 && edits.length > 0
-        ? [{ title: msg`Add ${added} to every seed list`, safe: false, edits }]
-        : []
-    },
   }
 }
 

@@ -1,21 +1,17 @@
 /** Reports a datacenter that has only one seed, which is a single point of failure for joining nodes. */
 
 import { sumBy } from '../../collections/lists.ts'
-import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { getDatacenterSize, listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
 import { listSampleSeeds } from '../../model/cluster/sample-seeds.ts'
-import {
-  collectSeedNodes,
-  formatSeedAddress,
-  listSeedCandidates,
-  rewriteSeedLists,
-} from '../../model/cluster/seed-map.ts'
+import { collectSeedNodes, listSeedCandidates } from '../../model/cluster/seed-map.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import type { Violation } from '../rule.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName, supersededByLoopback } from '../shared/supersessions.ts'
+import { offerMissingSeeds } from './missing-seeds.ts'
 
 export default defineRule({
   id: 'seeds/too-few',
@@ -116,7 +112,6 @@ function* checkDatacenter(datacenter: Datacenter): Generator<Violation> {
 
   const first = nodes.find(({ seeds }) => seeds.kind === 'known')!
   const [newSeed] = listSeedCandidates(datacenter, seeds)
-  const addition = newSeed ? text`node ${newSeed}` : text`a second running node of ${name}`
   yield {
     span: findFactSpan(first.seeds) ?? first.span,
     // Kubernetes brings a lost pod back under the same name, and restarts the pods that could not join meanwhile.
@@ -127,17 +122,11 @@ function* checkDatacenter(datacenter: Datacenter): Generator<Violation> {
     detail: isOnlyClusterSeed
       ? undefined
       : text`If ${seed} is down, new nodes in ${name} will depend on seeds in other datacenters.`,
-    help:
-      isOnlyClusterSeed && first.deployed?.helm
-        ? 'Set `cluster.seedCount` to 2'
-        : text`Add ${addition} to every seed list`,
+    ...(newSeed
+      ? offerMissingSeeds(datacenter, [newSeed])
+      : { help: text`Add a second running node of ${name} to every seed list` }),
+    ...(isOnlyClusterSeed && first.deployed?.helm && { help: 'Set `cluster.seedCount` to 2' }),
     entities: [datacenter],
     relatedEntities: [first],
-    fixes: () => {
-      const added = newSeed && formatSeedAddress(newSeed)
-      if (added === undefined) return []
-      const edits = rewriteSeedLists(cluster.nodes, list => (list.includes(added) ? list : [...list, added]))
-      return [{ title: msg`Add ${added} to every seed list`, safe: false, edits }]
-    },
   }
 }

@@ -11,6 +11,7 @@ import { knownValue } from '../../source/fact.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import type { Fix, FixContext } from '../rule.ts'
 import { addSetting, deleteYamlEntry, replaceSpan } from '../shared/line-edits.ts'
+import { findOwnAddress } from '../shared/own-address.ts'
 import { findYamlEntryByPath } from './entry-lookup.ts'
 
 interface Conflict {
@@ -50,7 +51,7 @@ const changesByCheck: { readonly [check: string]: (conflict: Conflict) => readon
       ? []
       : setValue(b, error.actual),
   'wildcard-rpc-address': ({ node, b }) => setValue(b, knownValue(node.addresses.effectiveBroadcast)),
-  'wildcard-address': ({ node, a }) => setValue(a, node.config.address?.value),
+  'wildcard-address': ({ node, a, neighbors }) => setValue(a, findOwnAddress(node, neighbors)),
   'authorizer-without-login': ({ b }) => setValue(b, 'PasswordAuthenticator'),
   'rf-below-minimum': copyFirstToSecond,
   'rf-above-maximum': copyFirstToSecond,
@@ -91,15 +92,16 @@ function removeEither(settings: readonly string[]): readonly SettingChange[] {
 
 function buildRemoveFix(node: Node, name: string): readonly Fix[] {
   const entry = findYamlEntryByPath(node.yaml?.root, name)?.entry
-  return entry ? [{ title: `Remove ${name}`, safe: false, edits: [deleteYamlEntry(entry)] }] : []
+  return entry ? [{ title: `Remove ${name}`, safe: false, caution: 'guess', edits: [deleteYamlEntry(entry)] }] : []
 }
 
 function buildSetFix(node: Node, name: string, value: string): readonly Fix[] {
   const root = node.yaml?.root
   const entry = findYamlEntryByPath(root, name)?.entry
-  const title = `Set ${name} to ${value}`
-  if (!entry) return root ? [{ title, safe: false, edits: [addSetting(root.span, `${name}: ${value}`)] }] : []
-  return entry.value?.kind === 'scalar' ? [{ title, safe: false, edits: [replaceSpan(entry.value.span, value)] }] : []
+  const caution = name === 'authenticator' ? 'locks-out' : undefined
+  const fix = { title: `Set ${name} to ${value}`, safe: false, caution } as const
+  if (!entry) return root ? [{ ...fix, edits: [addSetting(root.span, `${name}: ${value}`)] }] : []
+  return entry.value?.kind === 'scalar' ? [{ ...fix, edits: [replaceSpan(entry.value.span, value)] }] : []
 }
 
 const requiredSettings = new Set([

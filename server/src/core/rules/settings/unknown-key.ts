@@ -176,7 +176,8 @@ function buildFixes(
     return edits ? [{ title: `Rename to ${name}`, safe: suggestions.isCertain && edits.length === 1, edits }] : []
   })
   const shouldKeep = unusedNames.length > 0 || (mistakenKey !== undefined && !mistakenKey.remove)
-  if (!shouldKeep) fixes.push({ title: `Remove ${error.path}`, safe: false, edits: [deleteYamlEntry(match.entry)] })
+  if (!shouldKeep)
+    fixes.push({ title: `Remove ${error.path}`, safe: false, caution: 'guess', edits: [deleteYamlEntry(match.entry)] })
   return fixes
 }
 

@@ -147,7 +147,12 @@ export function createLevelFixes(
   const spans = use.kinds.flatMap(kind => (config[kind] === use.level ? (config.spans.get(kind) ?? []) : []))
   if (spans.length === 0) return []
   return [
-    { title: `Change ${use.level} to ${level}`, safe: false, edits: spans.map(span => ({ span, newText: level })) },
+    {
+      title: `Change ${use.level} to ${level}`,
+      safe: false,
+      caution: 'weakens-guarantee',
+      edits: spans.map(span => ({ span, newText: level })),
+    },
   ]
 }
 

@@ -8,7 +8,6 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { findIgnoredLocation } from '../../model/cluster/ignored-locations.ts'
 import { isLabCluster } from '../../model/cluster/single-node.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
-import { listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
 import { indexTopologyFile, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -21,6 +20,7 @@ import {
 } from '../../syntax/properties/properties.ts'
 import { defineRule, type Violation, type ViolationText } from '../rule.ts'
 import { adviseGossipingSnitch, isFromContainerVariable } from './container-variables.ts'
+import { listUsedDatacenters, offerGossipingSnitch } from './gossiping-fix.ts'
 
 export default defineRule({
   id: 'snitch/file-ignored',
@@ -92,7 +92,7 @@ dc=dc1
 rack=rack1
 #- dc1/db3/cassandra-rackdc.properties
 dc=dc1
-#  ^^^ warning[snitch/file-ignored]: SimpleSnitch
+#  ^^^ 💡 warning[snitch/file-ignored]: SimpleSnitch
 rack=rack7
 `,
   moreInvalid: [
@@ -102,7 +102,7 @@ rack=rack7
 endpoint_snitch: SimpleSnitch
 #- dc1/db1/cassandra-rackdc.properties
 dc=lisbon
-#  ^^^^^^ info[snitch/file-ignored]: SimpleSnitch
+#  ^^^^^^ 💡 info[snitch/file-ignored]: SimpleSnitch
 rack=r1
 `,
   ],
@@ -142,6 +142,13 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
           .slice(0, 20)
           .map(({ node, entry }) => ({ span: entry.valueSpan, message: msg`also ignored on node ${node}` })),
       ],
+      helpVersusFix: 'harmless',
+      // A node that kept SimpleSnitch would be in a datacenter of its own.
+      fixes: () =>
+        offerGossipingSnitch(
+          cluster,
+          cluster.nodes.filter(({ location }) => location.source === 'simple-snitch'),
+        ),
       appliesTo: nodes.every(hasDefaultLocation) ? 'production' : 'all',
       entities: [cluster],
       relatedEntities: [
@@ -159,14 +166,8 @@ function losesRacks(cluster: Cluster): boolean {
 }
 
 /** In a cloud, the ignored name is often that of a region, which many files mention for other reasons. */
-function isUsedByMapOrClient({ keyspaces, clients, config }: Cluster, nodes: readonly Node[]): boolean {
-  const used = new Set<string | undefined>([
-    ...keyspaces.flatMap(listMapDatacenters),
-    ...clients.flatMap(({ profiles }) =>
-      profiles.map(({ loadBalancing }) => knownValue(loadBalancing.localDatacenter)),
-    ),
-    ...config.workloads.flatMap(workload => workload.clients),
-  ])
+function isUsedByMapOrClient(cluster: Cluster, nodes: readonly Node[]): boolean {
+  const used = new Set(listUsedDatacenters(cluster))
   return nodes.some(node => used.has(findIgnoredLocation(node)!.dc.value.trim()))
 }
 

@@ -144,7 +144,14 @@ function reportMissingKeys(
         return name === undefined ? [] : [`${key}=${name}`]
       })
       if (lines.length < missing.length) return []
-      return [{ title: msg`Add ${lines}`, safe: false, edits: [appendLines({ file, start: 0, end: 0 }, ...lines)] }]
+      return [
+        {
+          title: msg`Add ${lines}`,
+          safe: false,
+          caution: 'guess',
+          edits: [appendLines({ file, start: 0, end: 0 }, ...lines)],
+        },
+      ]
     },
   }
 }

@@ -18,6 +18,7 @@ import { findNearMiss } from '../../strings/closest-name.ts'
 import { findPropertyEntry } from '../../syntax/properties/properties.ts'
 import { defineRule } from '../rule.ts'
 import { adviseGossipingSnitch, isFromContainerVariable } from './container-variables.ts'
+import { offerGossipingSnitch } from './gossiping-fix.ts'
 
 export default defineRule({
   id: 'snitch/simple-in-multi-datacenter',
@@ -67,7 +68,7 @@ export default defineRule({
 #- cluster: 2x2
 #- */*/cassandra.yaml (patch)
 endpoint_snitch: SimpleSnitch
-#                ^^^^^^^^^^^^ error[snitch/simple-in-multi-datacenter]: dc1 and dc2
+#                ^^^^^^^^^^^^ 💡 error[snitch/simple-in-multi-datacenter]: dc1 and dc2
 `,
   valid: '#- cluster: 2x2',
   *check(cluster) {
@@ -98,6 +99,9 @@ endpoint_snitch: SimpleSnitch
       help: isOnlyMapWrong(cluster, names)
         ? `Write 'datacenter1' in place of '${names[0]}' in the replication map`
         : snitchHelp,
+      // The help for a container names its variable, and has the condition.
+      helpVersusFix: isFromVariable ? 'harmless' : 'vaguer',
+      fixes: () => offerGossipingSnitch(cluster, nodes),
       related: [
         ...[...datacenters.values()]
           .slice(0, 10)

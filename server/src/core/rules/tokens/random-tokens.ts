@@ -1,18 +1,26 @@
 /** Reports nodes that pick a small number of random tokens, which distributes data unevenly. */
 
 import { memoize } from '../../cache/memoize.ts'
+import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { acceptsSetting } from '../../catalog/settings-catalog.ts'
-import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { hasSeveralNodes } from '../../model/cluster/cluster-extent.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
+import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
+import { findTokenAllocationRf, tokenAllocationRfSetting } from '../../model/node/token-allocation-rf.ts'
 import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
-import { defineRule } from '../rule.ts'
+import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
+import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { addSetting } from '../shared/line-edits.ts'
+import { findMostFrequent } from '../shared/neighbor-values.ts'
+import { recommendedRf } from '../shared/replica-advice.ts'
 import { supersededByOutOfRange } from '../shared/supersessions.ts'
 
 export default defineRule({
@@ -48,14 +56,14 @@ export default defineRule({
 #- cluster: 1x3
 #- dc1/*/cassandra.yaml (patch)
 num_tokens: 1
-#           ^ warning[tokens/random-tokens]: 1 token
+#           ^ 💡 warning[tokens/random-tokens]: 1 token
 `,
   moreInvalid: [
     `
 #- cluster: 1x3
 #- dc1/db1/cassandra.yaml (patch)
 num_tokens: 16
-#           ^^ info[tokens/random-tokens]: more data than others
+#           ^^ 💡 info[tokens/random-tokens]: more data than others
 `,
   ],
   valid: `
@@ -87,7 +95,7 @@ allocate_tokens_for_local_replication_factor: 3
         ...(effect === 'costs' ? { certainty: 'advice' as const } : {}),
         headline: `With only ${pluralize(tokens, 'token')} per node, picked at random, some nodes will get ${effect === 'costs' ? 'more' : 'much more'} data than others`,
         detail: text`[Node|Nodes] ${nodes} [picks|pick] tokens at random.`,
-        help: `Set ${getAllocationSetting(cluster.version.series)} or initial_token before a node joins the cluster`,
+        ...adviseOnAllocation(cluster, nodes),
         related: rest
           .slice(0, 20)
           .map(group => ({ span: group.span, message: msg`also on [node|nodes] ${group.nodes}` })),
@@ -98,13 +106,40 @@ allocate_tokens_for_local_replication_factor: 3
   },
 })
 
-/**
- * Returns the token allocation setting of a version series. Before 4.0, tokens can be allocated only for an existing
- * keyspace.
- */
-function getAllocationSetting(series: VersionSeries): string {
-  const name = 'allocate_tokens_for_local_replication_factor'
-  return acceptsSetting(series, name) ? name : 'allocate_tokens_for_keyspace'
+function adviseOnAllocation(cluster: Cluster, nodes: readonly Node[]): Pick<Violation, 'help' | 'fixes'> {
+  // Before 4.0, tokens can be allocated only for an existing keyspace.
+  const isSupported = acceptsSetting(cluster.version.series, tokenAllocationRfSetting)
+  const rf = isSupported ? chooseAllocationRf(cluster) : undefined
+  if (rf === undefined) {
+    const setting = isSupported ? tokenAllocationRfSetting : 'allocate_tokens_for_keyspace'
+    return { help: `Set ${setting} or initial_token before a node joins the cluster` }
+  }
+
+  const title = `Set ${tokenAllocationRfSetting} to ${rf}`
+  const createFix = (): Fix => ({
+    title,
+    safe: false,
+    premise: 'the nodes have not joined yet',
+    // An older version would refuse to start with the setting.
+    caution: isVersionCertainlySince(cluster.version, '4.0') ? undefined : 'guess',
+    edits: unique(nodes.map(({ yaml }) => yaml!.root!))
+      .filter(root => !findYamlEntry(root, tokenAllocationRfSetting))
+      .map(root => addSetting(root.span, `${tokenAllocationRfSetting}: ${rf}`)),
+  })
+  return { help: `${title} before a node joins the cluster`, fixes: () => [createFix()] }
+}
+
+/** Returns the value of the other nodes, or else the most common RF. Undefined if a node could not join with it. */
+function chooseAllocationRf({ nodes, keyspaces, datacenters }: Cluster): number | undefined {
+  const ofNodes = nodes.flatMap(node => findTokenAllocationRf(node) ?? [])
+  const ofKeyspaces = keyspaces
+    .flatMap(keyspace => (keyspace.isSystem ? [] : [...(getReplicationFactors(keyspace)?.values() ?? [])]))
+    .flatMap(({ total }) => (total > 1 ? total : []))
+  const rf = Number(findMostFrequent((ofNodes.length > 0 ? ofNodes : ofKeyspaces).map(String)) ?? recommendedRf)
+
+  const hasRacks = datacenters.every(({ racks }) => racks.length <= 1 || racks.length >= rf)
+  const canSplit = nodes.every(({ partitioner }) => !/Order/.test(knownValue(partitioner) ?? ''))
+  return hasRacks && canSplit ? rf : undefined
 }
 
 const usesRandomTokens: (node: Node) => boolean = memoize(

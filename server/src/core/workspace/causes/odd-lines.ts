@@ -22,7 +22,7 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan, getSpanKey, getSpanText, type Span, toAnchorSpan } from '../../source/span.ts'
 import { computeEditDistance, findClosestName } from '../../strings/closest-name.ts'
-import { getSettingLineText, getValueSpan, readSettingSections, type SettingLine } from './setting-lines.ts'
+import { getSettingLineText, getValueSpan, readSettingSections, type SettingLine, weakens } from './setting-lines.ts'
 
 /** The lines of a host or of one of its peers. Siblings have the same setting under the same name. */
 interface Sibling {
@@ -362,10 +362,6 @@ function compareFactors(keyspace: Keyspace): readonly OddLine[] {
 }
 
 const isQuotable = (line: SettingLine) => line.key === 'PublicKey' || !containsSecret(getSettingLineText(line))
-
-/** The first node to get a login or encryption is ahead of the others, not mistaken. */
-const weakens = ({ path }: SettingLine, value: string) =>
-  /auth|encryption/.test(path) && /AllowAll|^none$|^false$/.test(value)
 
 function replaceValue(odd: HostLine, expected: string, evidence: string, witness: Span): readonly OddLine[] {
   const { sibling, line } = odd

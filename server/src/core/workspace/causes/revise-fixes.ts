@@ -7,23 +7,36 @@ import { isErrorOrWarning } from '../../findings/finding.ts'
 import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
 import type { Fix } from '../../rules/rule.ts'
 import { getSpanText } from '../../source/span.ts'
-import { getDigits, getResultKey, mayReveal, type TryFix } from './try-fix.ts'
+import { countBlamed, getDigits, mayReveal } from './blame-fix.ts'
+import { getResultKey, type TryFix } from './try-fix.ts'
 
-/** The advice for the consequence of a slip would adapt the correct files to it, so it is withdrawn. */
-export function markConsequence(finding: Finding, cause: Finding, isSlip: boolean): Finding {
+/**
+ * A consequence offers the fixes of its cause, because its own would adapt correct files to that. `--fix` applies them
+ * only for the cause. The advice for the consequence of a mistake is withdrawn too.
+ */
+export function markConsequence(finding: Finding, cause: Finding, isMistake: boolean): Finding {
   const help = `Fix the cause first: ${cause.headline}`
-  return reviseFinding(finding, occurrence => ({
+  const borrow = (fixes: readonly Fix[]) => fixes.map(fix => ({ ...fix, safe: false }))
+  const marked = reviseFinding(finding, occurrence => ({
     causedBy: cause.id,
     relation: undefined,
-    ...(isSlip && {
-      ...withHelp(occurrence, help),
-      goal: undefined,
-      listAdviceHarms: () => [],
-      fixes: () => [],
-      requireFixes: () => [],
-    }),
+    ...mapFixes(cause, borrow),
+    ...(isMistake && { ...withHelp(occurrence, help), goal: undefined, listAdviceHarms: () => [] }),
   }))
+  return { ...marked, listUntriedFixes: () => [] }
 }
+
+/** A finding that several slips cause together has no one cause to fold under, but its advice is just as wrong. */
+export const withdrawFixes = (finding: Finding): Finding =>
+  reviseFinding(finding, occurrence => ({
+    ...withHelp(
+      occurrence,
+      'First correct the lines on which one host differs from the others. That also removes this finding',
+    ),
+    ...mapFixes(occurrence, () => []),
+    goal: undefined,
+    listAdviceHarms: () => [],
+  }))
 
 /** Offers the fix that restores the intended value first. The others are then guesses, which `--fix` must not apply. */
 export function putFixFirst(finding: Finding, restoring: Fix): Finding {
@@ -31,9 +44,19 @@ export function putFixFirst(finding: Finding, restoring: Fix): Finding {
   const key = getResultKey(restoring)
   const own = finding.fixes()
   const same = own.find(fix => getResultKey(fix).toLowerCase() === key.toLowerCase())
-  const first =
+  const chosen =
     same && getResultKey(same) === key ? same : { ...restoring, safe: !restoring.harms && (same?.safe ?? false) }
-  if (first === own[0]) return finding
+
+  // The other files settle what the rule alone had to guess.
+  const confirm = (fix: Fix): Fix =>
+    restoring.isRestoring
+      ? { ...fix, isRestoring: true, caution: fix.caution === 'guess' ? undefined : fix.caution }
+      : fix
+  const first = confirm(chosen)
+  if (chosen === own[0])
+    return reviseFinding(finding, occurrence =>
+      mapFixes(occurrence, fixes => fixes.map((fix, index) => (index === 0 ? confirm(fix) : fix))),
+    )
 
   // The rule's own fix stays first if it keeps the number. `12GB` beside nodes with `8G` is more likely a wrong unit on
   // a larger machine than a wrong size.
@@ -51,16 +74,18 @@ export function putFixFirst(finding: Finding, restoring: Fix): Finding {
 }
 
 /**
- * Withdraws the fixes that bring a new error or warning. They are tried when they are first asked for: by the editor,
- * and if `inReports` is set, by anyone.
+ * Withdraws the fixes that are to blame for a new error or warning. They are tried when they are first asked for:
+ * by the editor, and if `inReports` is set, by anyone.
  *
- * Repairing rejected input can reveal findings that were there all along. Such a fix is left to someone who asks for
+ * Repairing rejected input can reveal a further error on its line. Such a fix is left to someone who asks for
  * it, as in the light bulb, unless it is safe. Programs apply the fixes of a report unseen.
  */
 export function vetFixes(finding: Finding, tryFix: TryFix, inReports: boolean): Finding {
   const listEffects = lazy(() => {
     const fixes = finding.fixes()
-    const added = fixes.map(fix => (fix.safe && !isErrorOrWarning(finding) ? 0 : runToCompletion(tryFix(fix)).added))
+    const added = fixes.map(fix =>
+      fix.safe && !isErrorOrWarning(finding) ? 0 : countBlamed(runToCompletion(tryFix(fix)).added, finding, fix),
+    )
     return fixes.map((fix, index) => {
       if (added[index]! > (mayReveal(finding, fix) ? Math.min(...added) : 0)) return 'harms'
       return added[index]! > 0 && !fix.safe ? 'reveals' : undefined
@@ -73,7 +98,5 @@ export function vetFixes(finding: Finding, tryFix: TryFix, inReports: boolean): 
     requireFixes: required =>
       inReports || required === 'all' ? keepHarmless(requireFixes(required)) : requireFixes(required),
   }))
-  if (!inReports) return vetted
-  const hasSafeFix = (other: Finding) => other.fixes().some(({ safe }) => safe)
-  return { ...vetted, hasSafeFix: () => hasSafeFix(finding) && hasSafeFix(vetted) }
+  return inReports ? { ...vetted, listUntriedFixes: finding.fixes } : vetted
 }

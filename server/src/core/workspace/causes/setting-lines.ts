@@ -72,3 +72,7 @@ export const getValueSpan = ({ file, valueStart, value }: SettingLine): Span =>
   createSpan(file, valueStart, valueStart + value.length)
 
 export const getSettingLineText = ({ file, start, end }: SettingLine): string => file.text.slice(start, end)
+
+/** The first node to get a login or encryption is ahead of the others, not mistaken. */
+export const weakens = ({ path }: SettingLine, value: string): boolean =>
+  /auth|encryption/.test(path) && /AllowAll|^none$|^false$/.test(value)

@@ -25,9 +25,10 @@ import { assessFixes, type HarmContext } from '../fix-harms/assess-fixes.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { mapFixesToSources } from '../source-fixes/source-fixes.ts'
 import type { WorkspaceOptions } from '../workspace-options.ts'
+import { countBlamed, isRespelling, mayReveal, undoesMistake } from './blame-fix.ts'
 import { type ComparedFiles, listOddMeshLines, listOddNodeLines } from './odd-lines.ts'
-import { markConsequence, putFixFirst, vetFixes } from './revise-fixes.ts'
-import { createFixTrials, getResultKey, isRespelling, mayReveal, type Trial, type TryFix } from './try-fix.ts'
+import { markConsequence, putFixFirst, vetFixes, withdrawFixes } from './revise-fixes.ts'
+import { createFixTrials, getResultKey, type Trial, type TryFix } from './try-fix.ts'
 
 export interface CauseContext {
   readonly snapshot: Snapshot
@@ -35,6 +36,7 @@ export interface CauseContext {
   readonly names: EntityResolver
   readonly rawFindings: readonly RawFinding[]
   readonly harms: HarmContext
+  readonly wasReported: Snapshot['wasReported']
   /** Finalizes the findings, together with those of odd lines. */
   finalize(oddFindings?: readonly RawFinding[]): CheckResult
 }
@@ -48,6 +50,8 @@ interface Suspect {
 
 interface Cause extends Suspect, Trial {
   readonly fix: Fix
+  /** The number of new findings that the fix answers for. */
+  readonly blamed: number
   /** The finding of a rule that stands for the cause. Without one, the odd line gets a finding of its own. */
   readonly owner: Finding | undefined
 }
@@ -75,31 +79,72 @@ const maxInteractiveSize = 600
 export function* traceCauses(context: CauseContext): Task<CheckResult> {
   const result = context.finalize()
   if (context.options.skipsCauses || result.findings.length === 0) return result
+  const { mendsPath } = context.options
   const size = estimateSize(context)
-  if (size > maxSize) return result
+  if (size > maxSize && !mendsPath) return result
+
   const affordable = Math.floor(1000 / size)
   const tries = Math.max(2, Math.min(maxTries, affordable))
-  const tryFix = createFixTrials(result.findings, context.rawFindings, context.snapshot, context.names)
-  const causes = chooseCauses(
-    yield* findCauses(listSuspects(result.findings, context, tries < maxTries), result.findings, tryFix, tries),
-  )
+  const tryFix = createFixTrials(result.findings, context.snapshot, context.wasReported)
+  const suspects = listSuspects(result.findings, context, tries < maxTries)
+  const search = mendsPath ? planMendingSearch(suspects, mendsPath, size) : { suspects, tries }
+  const causes = chooseCauses(yield* findCauses(search, result.findings, tryFix))
+
   const oddFindings = causes.flatMap(({ owner, finding }) => (owner ? [] : finding))
   const final = oddFindings.length > 0 ? context.finalize(oddFindings) : result
-  const findings = markCauses(final.findings, causes)
-  const major = findings.filter(finding => isErrorOrWarning(finding) && !finding.causedBy)
+  const { findings, links } = markCauses(final.findings, causes)
+
+  // A consequence gets the fixes of its cause, so those are vetted first.
+  const roots = findings.filter(({ id }) => !links.has(id))
+  const major = roots.filter(isErrorOrWarning)
   const vetted = new Set(
-    tries === maxTries ? [...major, ...findings].slice(0, Math.min(4 * tries, affordable)) : major.slice(0, tries - 1),
+    tries === maxTries ? [...major, ...roots].slice(0, Math.min(4 * tries, affordable)) : major.slice(0, tries - 1),
   )
-  const vet = (finding: Finding) =>
-    vetted.has(finding) || size <= maxInteractiveSize ? vetFixes(finding, tryFix, vetted.has(finding)) : finding
-  return { ...final, findings: findings.map(vet) }
+  const joint = size <= maxInteractiveSize ? yield* findJointEffects(causes, result.findings, tryFix) : undefined
+  const vet = memoize((finding: Finding) => {
+    if (joint?.has(finding.id)) return withdrawFixes(finding)
+    const isVetted = !mendsPath && (vetted.has(finding) || size <= maxInteractiveSize)
+    return isVetted ? vetFixes(finding, tryFix, vetted.has(finding)) : finding
+  })
+  const finish = (finding: Finding) => {
+    const link = links.get(finding.id)
+    return link ? markConsequence(finding, vet(link.cause), link.isMistake) : vet(finding)
+  }
+  return { ...final, findings: findings.map(finish) }
+}
+
+interface Search {
+  readonly suspects: readonly Suspect[]
+  readonly tries: number
+  /** Checks for a cause after which the search can end. */
+  readonly isEnough?: (cause: Cause) => boolean
+}
+
+/**
+ * Mending checks again after each fix, so in a large workspace it needs only the next cause. The fix of a rule needs no
+ * try there unless it will be skipped, because applying it removes its consequences.
+ */
+function planMendingSearch(all: readonly Suspect[], mendsPath: (path: string) => boolean, size: number): Search {
+  const isOwn = ({ finding }: Suspect) => mendsPath(finding.span.file.path)
+  const suspects = [...all.filter(isOwn), ...all.filter(suspect => !isOwn(suspect))]
+  if (size <= maxInteractiveSize) return { suspects, tries: maxTries }
+
+  const isApplied = ({ caution, edits }: Fix) => !caution && edits.every(({ span }) => mendsPath(span.file.path))
+  const needsTry = ({ odd, finding, getFix }: Suspect) => {
+    const fix = odd ? undefined : getFix()
+    return odd || finding.trialEdits || (fix && !isApplied(fix))
+  }
+  return {
+    suspects: suspects.filter(needsTry),
+    tries: maxTries,
+    isEnough: cause => rankEvidence(cause) === 0 && cause.fix.isRestoring === true && isApplied(cause.fix),
+  }
 }
 
 function* findCauses(
-  suspects: readonly Suspect[],
+  { suspects, tries, isEnough }: Search,
   findings: readonly Finding[],
   tryFix: TryFix,
-  tries: number,
 ): Task<readonly Cause[]> {
   const causes: Cause[] = []
   const unexplained = new Set(findings.filter(isErrorOrWarning))
@@ -112,15 +157,32 @@ function* findCauses(
     const cause = fix && judge(suspect, fix, yield* tryFix(fix))
     if (!cause) continue
     causes.push(cause)
+    if (isEnough?.(cause)) break
     // Any other fix may remove the same findings at the wrong end, so the search goes on.
     if (rankEvidence(cause) === 0) for (const finding of cause.removed) unexplained.delete(finding)
   }
   return causes
 }
 
+/** Lists the ids of the findings that go only when several odd lines are corrected, as with two misplaced nodes. */
+function* findJointEffects(
+  causes: readonly Cause[],
+  findings: readonly Finding[],
+  tryFix: TryFix,
+): Task<ReadonlySet<string>> {
+  const slips = causes.filter(({ fix }) => fix.isRestoring)
+  const others = findings.filter(
+    finding => isErrorOrWarning(finding) && !slips.some(({ removed }) => removed.has(finding)),
+  )
+  if (slips.length < 2 || others.length === 0) return new Set()
+
+  const { removed } = yield* tryFix({ title: '', safe: false, edits: slips.flatMap(({ fix }) => fix.edits) })
+  return new Set(others.flatMap(finding => (removed.has(finding) ? finding.id : [])))
+}
+
 /** Best is a slip that a rule reports too, then an odd line alone, then any other fix. */
-function rankEvidence({ odd, owner, fix, added }: Cause): number {
-  if (owner && added === 0 && (odd || isRespelling(fix))) return 0
+function rankEvidence({ odd, owner, fix, blamed }: Cause): number {
+  if (owner && blamed === 0 && (odd || isRespelling(fix))) return 0
   return odd ? 1 : 2
 }
 
@@ -164,7 +226,9 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
   // The warnings of a large workspace are mostly unrelated.
   const others = own.filter(finding => !isLarge || broken.has(findCluster(finding)))
 
-  const toSuspect = memoize((finding: Finding): Suspect => ({ finding, getFix: () => finding.fixes()[0] }))
+  const toSuspect = memoize(
+    (finding: Finding): Suspect => ({ finding, getFix: () => finding.fixes()[0] ?? createTrialFix(finding, context) }),
+  )
   return unique([
     ...marked,
     ...misspelled.map(toSuspect),
@@ -173,6 +237,14 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
     ...uncited.slice(0, 3),
     ...others.map(toSuspect),
   ])
+}
+
+/** Makes a fix of the edits that a rule gives only to have them tried. */
+function createTrialFix(finding: Finding, { snapshot, names }: CauseContext): Fix | undefined {
+  const edits = finding.occurrences.flatMap(({ trialEdits = [] }) => trialEdits)
+  if (edits.length === 0) return undefined
+  const [mapped] = mapFixesToSources([{ ...finding, fixes: () => [{ title: '', safe: false, edits }] }], snapshot)
+  return mapped!.fixes(names)[0]
 }
 
 function hasSettingsIn({ files, rackdc }: Node, paths: ReadonlySet<string>): boolean {
@@ -234,9 +306,12 @@ function judge(suspect: Suspect, fix: Fix, trial: Trial): Cause | undefined {
   )
   // The rules that compare settings know which values are safe to copy.
   if (suspect.odd && removed.every(({ rule }) => rule.startsWith('drift/'))) return undefined
-  const isClean = trial.added === 0 || (owner && (suspect.odd ? isRespelling(fix) : mayReveal(owner, fix)))
+  // An odd line that no rule reports is only a suspicion, and any new finding speaks against it.
+  const isSuspicion = !owner || suspect.odd?.isWeak
+  const blamed = isSuspicion ? trial.added.length : countBlamed(trial.added, owner, fix)
+  const isClean = blamed === 0 || (owner && (suspect.odd ? isRespelling(fix) : mayReveal(owner, fix)))
   return isClean && (owner || (suspect.odd && !suspect.odd.isWeak && removed.length > 0))
-    ? { ...suspect, ...trial, fix, owner }
+    ? { ...suspect, ...trial, fix, blamed, owner }
     : undefined
 }
 
@@ -244,7 +319,7 @@ function judge(suspect: Suspect, fix: Fix, trial: Trial): Cause | undefined {
 function chooseCauses(causes: readonly Cause[]): readonly Cause[] {
   const count = ({ removed }: Cause) => [...removed].filter(isErrorOrWarning).length
   const taken = new Set<Finding>()
-  return causes
+  const chosen = causes
     .toSorted((a, b) => count(b) - count(a) || rankEvidence(a) - rankEvidence(b))
     .flatMap(cause => {
       const removed = [...cause.removed].filter(finding => !taken.has(finding))
@@ -252,21 +327,35 @@ function chooseCauses(causes: readonly Cause[]): readonly Cause[] {
       for (const finding of removed) taken.add(finding)
       return { ...cause, removed: new Set(removed) }
     })
+
+  // Of two lines that disagree, the one that a rule reports is no witness against the other.
+  const isReported = (line: Span) => causes.some(({ owner }) => owner && isOnLine(owner, line))
+  return chosen.filter(({ owner, odd }) => owner || !odd || !isReported(resolveOrigin(odd.witness)))
 }
 
-function markCauses(findings: readonly Finding[], causes: readonly Cause[]): readonly Finding[] {
+interface CauseLink {
+  readonly cause: Finding
+  readonly isMistake: boolean
+}
+
+/** Revises the findings that are causes, and maps the id of each consequence to its cause. */
+function markCauses(
+  findings: readonly Finding[],
+  causes: readonly Cause[],
+): { readonly findings: readonly Finding[]; readonly links: ReadonlyMap<string, CauseLink> } {
   const revised = new Map<string, Finding>()
+  const links = new Map<string, CauseLink>()
   for (const { finding, owner, odd, fix, removed } of causes) {
     const isOwn = ({ rule, span }: Finding) => rule === oddOneOut.id && getSpanKey(span) === getSpanKey(finding.span)
-    const cause = findings.find(owner ? ({ id }) => id === owner.id : isOwn)
+    const found = findings.find(owner ? ({ id }) => id === owner.id : isOwn)
     // The finding of an odd line may be suppressed.
-    if (!cause) continue
-    if (odd && owner) revised.set(cause.id, putFixFirst(cause, fix))
-    if (!owner) revised.set(cause.id, { ...cause, isInferred: true })
-    const isSlip = odd !== undefined || isRespelling(fix)
-    const ids = new Set([...removed].map(({ id }) => id))
-    for (const other of findings)
-      if (other !== cause && ids.has(other.id)) revised.set(other.id, markConsequence(other, cause, isSlip))
+    if (!found) continue
+
+    const reported = odd && owner ? putFixFirst(found, fix) : found
+    const cause: Finding = owner ? reported : { ...found, isInferred: true }
+    revised.set(cause.id, cause)
+    const isMistake = odd !== undefined || undoesMistake(cause, fix)
+    for (const { id } of removed) if (id !== cause.id) links.set(id, { cause, isMistake })
   }
-  return findings.map(finding => revised.get(finding.id) ?? finding)
+  return { findings: findings.map(finding => revised.get(finding.id) ?? finding), links }
 }

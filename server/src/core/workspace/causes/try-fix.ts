@@ -9,17 +9,15 @@ import { isErrorOrWarning } from '../../findings/finding.ts'
 import type { Fix } from '../../rules/rule.ts'
 import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
-import { getSpanText } from '../../source/span.ts'
 import { applyEdits } from '../../source/text-edit.ts'
-import { computeEditDistance } from '../../strings/closest-name.ts'
 import type { Snapshot } from '../snapshot.ts'
 
 export type TryFix = (fix: Fix) => Task<Trial>
 
 export interface Trial {
   readonly removed: ReadonlySet<Finding>
-  /** The number of new errors and warnings. One that was only superseded is not new. */
-  readonly added: number
+  /** The new errors and warnings. One that was only superseded is not new. */
+  readonly added: readonly Finding[]
 }
 
 /**
@@ -34,29 +32,30 @@ const listPlaceKeys = memoize(({ rule, span }: RawFinding): readonly string[] =>
 
 const listKeys = ({ occurrences }: Finding) => occurrences.flatMap(listPlaceKeys)
 
-/** Returns a function that tries a fix. `raw` has the findings before any of them superseded another. */
+/** Returns a function that tries a fix. */
 export function createFixTrials(
   findings: readonly Finding[],
-  raw: readonly RawFinding[],
-  { withEdits, nodes, clusters }: Pick<Snapshot, 'withEdits' | 'nodes' | 'clusters'>,
-  names: EntityResolver,
+  snapshot: Pick<Snapshot, 'withEdits' | 'nodes' | 'clusters'>,
+  wasReported: Snapshot['wasReported'],
 ): TryFix {
   const trials = new Map<string, Trial>()
   return function* (fix) {
     const key = getResultKey(fix)
     if (!trials.has(key)) {
-      const after = yield* withEdits(fix.edits)
-      const trial = compareFindings(findings, after.findings, finding => isAmongRaw(finding, raw, names))
-      // Findings also go when nodes are no longer compared, as when all get one address. That explains nothing.
-      const isSplit = after.nodes.length < nodes.length || after.clusters.length > clusters.length
-      trials.set(key, isSplit ? { ...trial, removed: new Set() } : trial)
+      const after = yield* snapshot.withEdits(fix.edits)
+      const trial = compareFindings(findings, after.findings, wasReported)
+      trials.set(key, splitsCluster(snapshot, after) ? { ...trial, removed: new Set() } : trial)
     }
     return trials.get(key)!
   }
 }
 
+/** Findings also go when nodes are no longer compared, as when all get one address. That explains nothing. */
+export const splitsCluster = (before: Pick<Snapshot, 'nodes' | 'clusters'>, after: Snapshot): boolean =>
+  after.nodes.length < before.nodes.length || after.clusters.length > before.clusters.length
+
 /** Checks whether the rule reported the same effect on the same line before the fix, and for all of its subjects. */
-function isAmongRaw(finding: Finding, raw: readonly RawFinding[], resolver: EntityResolver): boolean {
+export function isAmongRaw(finding: Finding, raw: readonly RawFinding[], resolver: EntityResolver): boolean {
   const keys = new Set(listKeys(finding))
   const alike = raw.filter(
     ({ rule, effect, goal }) =>
@@ -87,7 +86,7 @@ export function compareFindings(
   const wasShown = isAmong(before.filter(isErrorOrWarning), after)
   return {
     removed: new Set(before.filter(finding => !(isErrorOrWarning(finding) ? staysMajor : stays)(finding))),
-    added: after.filter(finding => isErrorOrWarning(finding) && !wasShown(finding) && !wasHidden(finding)).length,
+    added: after.filter(finding => isErrorOrWarning(finding) && !wasShown(finding) && !wasHidden(finding)),
   }
 }
 
@@ -95,25 +94,4 @@ export function compareFindings(
 export function getResultKey({ edits }: Pick<Fix, 'edits'>): string {
   const files = new Map(edits.map(({ span }) => [span.file.path, span.file]))
   return [...files].map(([path, file]) => `${path}\n${applyEdits(file, edits)}`).join('\0')
-}
-
-export const getDigits = (text: string): string => text.replace(/\D/g, '')
-
-/** Checks for a fix that only corrects the spelling of a name. */
-export function isRespelling({ edits }: Fix): boolean {
-  return edits.every(({ span, newText }) => {
-    const written = getSpanText(span)
-    const isNear = computeEditDistance(written.toLowerCase(), newText.toLowerCase(), 3) < 3
-    return isNear && written.length > 2 && getDigits(written) === getDigits(newText)
-  })
-}
-
-/**
- * Input that was rejected or not understood may have further problems, which its fix reveals but does not cause. So may
- * the state of a running cluster, once the files catch up with it.
- */
-export function mayReveal({ effect, rule }: RawFinding, fix: Fix): boolean {
-  return (
-    effect === 'refuses' || /^(?:syntax|live)\//.test(rule) || rule === 'assertions/undecidable' || isRespelling(fix)
-  )
 }

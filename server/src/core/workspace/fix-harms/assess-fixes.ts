@@ -10,6 +10,7 @@ import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import type { RawFinding } from '../../findings/finding.ts'
+import { withHelp } from '../../findings/revise-finding.ts'
 import { listSeedGroups } from '../../model/cluster/seed-groups.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
 import type { Fix } from '../../rules/rule.ts'
@@ -17,6 +18,7 @@ import type { TextEdit } from '../../source/text-edit.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { type ErrorLines, indexErrorLines } from './copied-errors.ts'
 import { listEditedNodes, mayChangeIdentity, type NodeSources } from './edited-nodes.ts'
+import { findCaution } from './fix-cautions.ts'
 import { assessLateBootstrap, assessStoredValue, listNodeHarms, type NodeHarmContext } from './node-harms.ts'
 import { listRunHarms, listScriptHarms } from './script-harms.ts'
 
@@ -79,7 +81,7 @@ function listFixHarms(edits: readonly TextEdit[], finding: RawFinding, context: 
   ]
 }
 
-/** Gives the fixes of a finding their harms, on demand. A fix that has any is not safe. */
+/** Gives the fixes of a finding their harms and cautions, on demand. A fix that has a harm is not safe. */
 export const assessFixes = (finding: RawFinding, context: HarmContext): RawFinding =>
   finding.listAdviceHarms ? finding : getAssessor(context)(finding)
 
@@ -87,9 +89,11 @@ export const assessFixes = (finding: RawFinding, context: HarmContext): RawFindi
 const getAssessor = memoize((context: HarmContext) => memoize((finding: RawFinding) => addHarms(finding, context)))
 
 function addHarms(finding: RawFinding, context: HarmContext): RawFinding {
-  const assess = (fix: Fix): Fix => {
+  const assess = (fix: Fix, _index: number, all: readonly Fix[]): Fix => {
     const harms = listFixHarms(fix.edits, finding, context)
-    return harms.length > 0 ? { ...fix, safe: false, harms } : fix
+    const assessed = harms.length > 0 ? { ...fix, safe: false, harms } : fix
+    const caution = findCaution(assessed, finding, all.length > 1 && !fix.safe)
+    return caution ? { ...assessed, caution } : assessed
   }
   const getFixes = lazy(() => finding.fixes(context.names).map(assess))
   const listAdviceHarms = (): readonly FixHarm[] => {
@@ -101,7 +105,13 @@ function addHarms(finding: RawFinding, context: HarmContext): RawFinding {
     if (first) return first.harms ?? []
     return finding.changesStored?.flatMap(change => assessStoredValue(change, toNodeContext(context))) ?? []
   }
-  return { ...finding, fixes: getFixes, listAdviceHarms }
+  const title = finding.helpVersusFix === 'replaced' ? getFixes()[0]?.title : undefined
+  return { ...finding, ...(title && replaceAction(finding, title)), fixes: getFixes, listAdviceHarms }
+}
+
+function replaceAction(finding: RawFinding, action: string): Partial<RawFinding> {
+  const helpParts = [action, ...(finding.helpParts?.slice(1) ?? [])] as const
+  return { ...withHelp(finding, helpParts.join('. ')), helpParts }
 }
 
 /** Checks whether a harm that one revision leaves undecided is still possible, given the revision that is deployed. */

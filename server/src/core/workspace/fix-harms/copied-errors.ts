@@ -44,7 +44,7 @@ function isSettingLine(span: Span): boolean {
 }
 
 /** Every pass asks again, and one fix can edit the file of each node. */
-const listWrittenLines = memoizeWithKey(readWrittenLines, ({ span, newText }) => [
+export const listWrittenLines = memoizeWithKey(readWrittenLines, ({ span, newText }) => [
   span.file,
   `${span.start} ${span.end} ${newText}`,
 ])

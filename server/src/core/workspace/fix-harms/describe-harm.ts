@@ -134,16 +134,18 @@ function describeStoredValues(harms: readonly HarmOf<'changes-stored-value'>[], 
     const has = msg`${subject} [has|have] stored ${formatList(stored)}`
     return isCertain ? `Saved output shows that ${has}, so ${steps}` : `If ${has}, ${steps}`
   }
-  if (values.length === 0)
+  // A new snitch gives each node a place of its own, and a list of them all would say nothing about any one.
+  const isMixed = harms.some(harm => harm.value !== harms.find(({ property }) => property === harm.property)!.value)
+  if (values.length === 0 || isMixed)
     return {
       condition: msg`the data [directory|directories] of ${subject} [is|are] empty`,
-      otherwise: finding => (isCertain ? otherwise(finding) : undefined),
+      otherwise: finding => (isCertain || isMixed ? otherwise(finding) : undefined),
     }
   const isEmpty = subject.length > 1 ? 'their data directories are empty' : 'its data directory is empty'
   return { condition: `${formatList(subject)} last ran with ${formatList(values)}, or ${isEmpty}`, otherwise }
 }
 
-const hasPlace = (property: StoredProperty): property is SavedStateProperty => property in placesByProperty
+export const hasPlace = (property: StoredProperty): property is SavedStateProperty => property in placesByProperty
 
 function adviseOnStoredValue(
   { cluster, property, stored, value }: HarmOf<'changes-stored-value'>,

@@ -6,7 +6,7 @@ import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding
 import { sanitizeMessage } from '../../findings/sanitize-message.ts'
 import { findPlanLink, renderText } from '../../format/text.ts'
 import { type FixHarm, isCertainHarm } from '../../rules/fix-harm.ts'
-import type { Fix } from '../../rules/rule.ts'
+import type { Fix, FixCaveat } from '../../rules/rule.ts'
 import type { WorkspaceOptions } from '../workspace-options.ts'
 import { describeHarms, type HarmWording } from './describe-harm.ts'
 
@@ -19,7 +19,7 @@ export function stateHarms(finding: Finding, isPossible: (harm: FixHarm) => bool
     const unstated = occurrence.unstated ?? occurrence
     const { help, message, plan } = unstated
     const reviseFix = (fix: Fix) =>
-      isCertainHarm(fix.harms) ? [] : addToTitle(fix, fix.harms?.filter(isPossible) ?? [])
+      isCertainHarm(fix.harms) ? [] : stateConditions(fix, fix.harms?.filter(isPossible) ?? [])
     return {
       unstated,
       ...mapFixes(unstated, fixes => fixes.flatMap(reviseFix)),
@@ -37,15 +37,31 @@ function listWordings(harms: readonly FixHarm[]): readonly HarmWording[] {
   return [...groupBy(harms, ({ kind }) => kind).values()].map(([first, ...rest]) => describeHarms([first!, ...rest]))
 }
 
-/** A title and a help get the same words in parentheses. */
-function addCaveat(action: string, wordings: readonly HarmWording[]): string {
+function toCaveat(action: string, wordings: readonly HarmWording[]): FixCaveat {
   const effects = wordings.flatMap(({ effect }) => effect ?? [])
-  const conditions = wordings.flatMap(({ condition }) => (condition ? `only if ${condition}` : []))
-  return wordings.length === 0 ? action : `${action} (${[...effects, ...conditions].join('; ')})`
+  return { action, effects, conditions: wordings.flatMap(({ condition }) => condition ?? []) }
+}
+
+/** A title and a help get the same words in parentheses. */
+function formatCaveat({ action, effects, conditions }: FixCaveat): string {
+  const parts = [...effects, ...conditions.map(condition => `only if ${condition}`)]
+  return parts.length === 0 ? action : `${action} (${parts.join('; ')})`
 }
 
 export const addToTitle = <F extends Pick<Fix, 'title'>>(fix: F, harms: readonly FixHarm[]): F =>
-  harms.length > 0 ? { ...fix, title: sanitizeMessage(addCaveat(fix.title, listWordings(harms))) } : fix
+  harms.length > 0 ? { ...fix, title: sanitizeMessage(formatCaveat(toCaveat(fix.title, listWordings(harms)))) } : fix
+
+function stateConditions(fix: Fix, harms: readonly FixHarm[]): Fix {
+  const wordings = [...(fix.premise ? [{ condition: fix.premise }] : []), ...listWordings(harms)]
+  if (wordings.length === 0) return fix
+  const { effects, conditions } = toCaveat(fix.title, wordings)
+  const caveat = {
+    action: fix.title,
+    effects: effects.map(sanitizeMessage),
+    conditions: conditions.map(sanitizeMessage),
+  }
+  return { ...fix, title: formatCaveat(caveat), caveat }
+}
 
 /** Returns the help with what it can harm, or undefined if the help can stay as it is. */
 function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Partial<Finding> | undefined {
@@ -68,9 +84,11 @@ function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Part
     ...(certain.length > 0 && otherwise
       ? []
       : [
-          addCaveat(
-            action,
-            wordings.filter((wording, index) => index !== first || !wording.standsAlone),
+          formatCaveat(
+            toCaveat(
+              action,
+              wordings.filter((wording, index) => index !== first || !wording.standsAlone),
+            ),
           ),
           ...notes,
         ]),

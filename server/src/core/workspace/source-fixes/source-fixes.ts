@@ -3,7 +3,8 @@
  *
  * One line of a template, an anchor or a group variable reaches many nodes, and may feed other settings too. So each
  * proposal is tried: the deployments are rendered again, and every file must either stay as it is or change exactly as
- * a fix of the same rule asks. A fix without such a proposal is not offered.
+ * a fix of the same rule asks. A fix without such a proposal is not offered. Neither is one that edits a
+ * variable with a use that is not rendered.
  *
  * `workspace/translate-fixes.ts` does the same for the other formats of WireGuard.
  */
@@ -23,8 +24,9 @@ import type { Snapshot } from '../snapshot.ts'
 import { isSameConfiguration, omitRestoredDefaults } from './rendered-settings.ts'
 import { proposeSettingEdits } from './setting-proposals.ts'
 import { proposeTextEdits } from './text-proposals.ts'
+import { hasOtherUse } from './variable-uses.ts'
 
-export type FixSources = Pick<Snapshot, 'nodes' | 'renderedFiles' | 'withTexts'>
+export type FixSources = Pick<Snapshot, 'nodes' | 'parsed' | 'renderedFiles' | 'withTexts'>
 
 /** Limits the text that is rendered again for the findings of one rule, unless their fixes are required. */
 const maxRenderedCharacters = 5_000_000
@@ -160,6 +162,8 @@ function combineAlternatives(parts: readonly Alternatives[]): Alternatives {
 type Effect = 'intended' | 'restores-default' | 'other'
 
 function checkEffect(edits: readonly TextEdit[], fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): Effect {
+  if (edits.some(({ span }) => hasOtherUse(span, mapper.sources))) return 'other'
+
   const key = edits.map(getEditKey).join('\n')
   if (!mapper.previews.has(key)) mapper.previews.set(key, listChangedFiles(edits, mapper))
   const changed = mapper.previews.get(key)

@@ -1,0 +1,52 @@
+/** The last lines of `foretell check`: what `--fix` did, or what it could do. */
+
+import { foldConsequences } from '../core/findings/consequences.ts'
+import type { Finding } from '../core/findings/finding.ts'
+import { hasSafeFix } from '../core/findings/safe-fixes.ts'
+import { escapeControlCharacters, quoteShellWord } from '../core/format/escape.ts'
+import { pluralize } from '../core/format/text-format.ts'
+import { countMendable } from '../core/workspace/mending/choose-fixes.ts'
+import { describeMending } from '../core/workspace/mending/describe-mending.ts'
+import type { CheckRun } from './check-run.ts'
+
+/** `findings` are those that remain. */
+export function printFixSummary(findings: readonly Finding[], run: CheckRun): readonly string[] {
+  const { request, mending, fixCount, formatPath } = run
+  if (mending) return describeMending(mending, !request.diff, formatPath).map(escapeControlCharacters)
+
+  const causes = foldConsequences(findings)
+  const safeCount = causes.filter(hasSafeFix).length
+  const offer = offerMending(causes, run)
+  if (request.fix) return [...summarizeFixes(fixCount, safeCount, causes), ...offer]
+  const fixable = pluralize(safeCount, 'finding')
+  return [...(safeCount > 0 ? [`Run \`foretell check --fix\` to fix ${fixable} automatically.`] : []), ...offer]
+}
+
+/** Says what `--fix` applied, and how many of the remaining findings have a fix that it did not apply. */
+function summarizeFixes(fixCount: number, unwritten: number, remaining: readonly Finding[]): readonly string[] {
+  const unsafe = remaining.filter(finding => finding.fixes().length > 0).length - unwritten
+  return [
+    `${pluralize(fixCount, 'fix', 'fixes')} applied.`,
+    ...(unwritten > 0 ? [`The automatic fix for ${pluralize(unwritten, 'finding')} could not be applied.`] : []),
+    ...(unsafe > 0
+      ? [`The fix for ${pluralize(unsafe, 'finding')} needs your review. To see it, run \`foretell check --verbose\`.`]
+      : []),
+  ]
+}
+
+function offerMending(findings: readonly Finding[], { request, snapshot }: CheckRun): readonly string[] {
+  if (request.isolated || request.stdinFilename !== undefined || request.paths.includes('-')) return []
+  const { count, cluster } = countMendable(snapshot, findings, request.cluster)
+  if (count === 0) return []
+
+  // The command must read the same files.
+  const options = [
+    ...request.paths.map(quoteShellWord),
+    ...(cluster === undefined ? [] : ['--cluster', quoteShellWord(cluster)]),
+  ]
+  const command = ['foretell check --fix --not-deployed', ...options].join(' ')
+  const ofAll = findings.length === 1 ? 'it' : `${count} of them`
+  const share = request.fix ? pluralize(count, 'finding') : ofAll
+  const subject = cluster === undefined ? 'this cluster' : `cluster ${cluster}`
+  return [escapeControlCharacters(`If ${subject} is not deployed yet, \`${command}\` can fix ${share}.`)]
+}
