@@ -9,6 +9,7 @@ import type { ComparisonController } from './comparison.ts'
 import { openFactLines } from './edit-facts.ts'
 import { openExample } from './example-picker.ts'
 import { pickFailure } from './failure-picker.ts'
+import { fixUndeployedCluster } from './fix-undeployed-cluster.ts'
 import { runNewClusterCommand, type ShownSketch } from './new-cluster.ts'
 import type { PastedOutput } from './nodetool-output.ts'
 import type { PlanPanels } from './plan-panel.ts'
@@ -72,6 +73,7 @@ export function registerCommands(
     command('foretell.explainRule', async (...rules: string[]) => explainRule(client, reports, rules)),
     command('foretell.setCassandraRelease', setCassandraVersion),
     command('foretell.migrateToRelease', async () => migrateToVersion(client, reports)),
+    command('foretell.fixUndeployed', async () => fixUndeployedCluster(client)),
     command('foretell.planChange', async () => plan()),
     command('foretell.planChangeFor', async (item?: ClusterTreeNode) => plan(item)),
     command('foretell.openPlan', async ({ link, answers, cluster, document }: PlanToOpen & WorkspaceParams) =>

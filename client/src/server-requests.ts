@@ -5,6 +5,7 @@ import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { WhatIfResponse } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type * as requests from '../../server/src/lsp/custom-requests.ts'
+import type { MendParams, MendResponse, mendRequest } from '../../server/src/lsp/mend-requests.ts'
 import type {
   NewClusterParams,
   NewClusterResponse,
@@ -36,6 +37,7 @@ const pasteMethod: typeof requests.pasteRequest = 'foretell/paste'
 const clusterMapsMethod: typeof requests.clusterMapsRequest = 'foretell/clusterMaps'
 const smallestFailureMethod: typeof requests.smallestFailureRequest = 'foretell/smallestLoss'
 const migrateMethod: typeof requests.migrateToVersionRequest = 'foretell/migrateToRelease'
+const mendMethod: typeof mendRequest = 'foretell/fixUndeployed'
 const planMethod: typeof requests.planRequest = 'foretell/plan'
 const compareMethod: typeof requests.compareRequest = 'foretell/compare'
 const initialConfigMethod: typeof requests.initialConfigRequest = 'foretell/initialConfig'
@@ -110,6 +112,10 @@ export function requestVersionMigration(
   version: string,
 ): Promise<requests.MigrateResponse> {
   return client.sendRequest(migrateMethod, { release: version } satisfies requests.MigrateParams)
+}
+
+export function requestMending(client: BaseLanguageClient, cluster: string | undefined): Promise<MendResponse> {
+  return client.sendRequest(mendMethod, { cluster } satisfies MendParams)
 }
 
 export function requestPlan(client: BaseLanguageClient, params: requests.PlanParams): Promise<requests.PlanResponse> {

@@ -191,6 +191,7 @@ const scenarios = {
   'schema-production': { write: writeDevelopmentSchema, run: askAboutProduction },
   'schema-missing': { write: writeTable, run: nothingToSimulate },
   typo: { write: writeTypoWorkspace, run: typo },
+  'first-draft': { ...(await loadSources('test/e2e/scenarios/first-draft.ts')) },
   'typo-six-mistakes': { ...(await loadSources('test/e2e/scenarios/mistakes.ts')) },
   'six-mistakes-light': { ...(await loadSources('test/e2e/scenarios/mistakes.ts')), settings: inLight },
   remedies: { write: writeRfTwo, run: remedies },

@@ -1,9 +1,15 @@
 /**
- * Code actions: quick fixes and suppressions for the findings in a range, links to their rules' documentation, and an
- * action that applies all safe fixes in a file.
+ * Code actions: quick fixes and suppressions for the findings in a range, links to their rules' documentation, and the
+ * source actions that apply many fixes.
  */
 
-import { type CodeAction, type CodeActionContext, CodeActionKind, type Diagnostic } from 'vscode-languageserver'
+import {
+  type CodeAction,
+  type CodeActionContext,
+  CodeActionKind,
+  CodeActionTriggerKind,
+  type Diagnostic,
+} from 'vscode-languageserver'
 import { unique } from '../core/collections/lists.ts'
 import type { QuickFix } from '../core/editor/editor-types.ts'
 import { getSuppressionActions } from '../core/editor/hide-findings.ts'
@@ -14,6 +20,7 @@ import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
 import { getResultKey } from '../core/workspace/causes/try-fix.ts'
 import { addToTitle } from '../core/workspace/fix-harms/state-harms.ts'
+import { countMendable } from '../core/workspace/mending/choose-fixes.ts'
 import { hasFileText } from '../core/workspace/snapshot.ts'
 import { listFindingsInRange } from './diagnostics.ts'
 import type { LspRequestContext } from './session-state.ts'
@@ -26,6 +33,12 @@ export interface CodeActionSupport {
   readonly canCreateFiles: boolean
   readonly canRenameFiles?: boolean
 }
+
+const fixAllKind = `${CodeActionKind.SourceFixAll}.foretell`
+
+export const mendCommand = 'foretell.fixUndeployed'
+/** It is not below `source.fixAll`, which editors run on save. */
+export const mendActionKind = `${CodeActionKind.Source}.fixUndeployed.foretell`
 
 /** Lists the code actions for a range. */
 export function getCodeActions(
@@ -88,18 +101,30 @@ export function getCodeActions(
     actions.push(...listSuppressions(request, findingsInRange, canCreateFiles))
   }
 
-  if (isRequested(`${CodeActionKind.SourceFixAll}.foretell`) && context.only) {
-    const edits = collectSafeFixEdits(findings)
-    const edit = edits.length ? toWorkspaceEdit(edits, toUri) : undefined
-    if (edit)
-      actions.push({
-        title: 'Apply all safe fixes (Foretell)',
-        kind: `${CodeActionKind.SourceFixAll}.foretell`,
-        edit,
-      })
-  }
+  if (isRequested(fixAllKind) && context.only) addAction(createFixAllAction(findings, request))
+  if (isRequested(mendActionKind)) actions.push(...listMendActions(request, context))
 
   return actions.filter(({ edit }) => Object.keys(edit?.changes ?? {}).every(isEditable))
+}
+
+function createFixAllAction(
+  findings: readonly FindingAtOccurrence[],
+  { toUri }: LspRequestContext,
+): CodeAction | undefined {
+  const edits = collectSafeFixEdits(findings)
+  const edit = edits.length > 0 ? toWorkspaceEdit(edits, toUri) : undefined
+  return edit && { title: 'Apply all safe fixes (Foretell)', kind: fixAllKind, edit }
+}
+
+/** A request on save is automatic, and gets none. The action has no edit either, only a command that asks first. */
+function listMendActions(
+  { snapshot }: LspRequestContext,
+  { only, triggerKind }: CodeActionContext,
+): readonly CodeAction[] {
+  const isInvoked = only && triggerKind !== CodeActionTriggerKind.Automatic
+  if (!isInvoked || countMendable(snapshot, snapshot.findings).count === 0) return []
+  const title = 'Fix a cluster that has never run… (Foretell)'
+  return [{ title, kind: mendActionKind, command: { title, command: mendCommand } }]
 }
 
 /** Lists the fixes of the comparison, without those that give the same files as one that is offered already. */

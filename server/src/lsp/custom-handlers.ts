@@ -15,6 +15,7 @@ import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { getAnalysis, getFilesSnapshot, getLastGoodAnalysis } from './analysis.ts'
 import { applyEditCommand } from './client-fallbacks.ts'
 import { buildClusterTree } from './cluster-tree-handler.ts'
+import { mendCommand } from './code-actions.ts'
 import { compareWithBaseRevision, emptyCompareResponse, type LoadedBase, loadBaseRevision } from './compare-handler.ts'
 import type { StateFactsResponse } from './custom-requests.ts'
 import {
@@ -54,6 +55,8 @@ import {
 } from './from-lsp.ts'
 import { handleInitialConfig } from './initial-config-handler.ts'
 import { viewWorkspace } from './loose-files.ts'
+import { runMendCommand, runMendRequest } from './mend-handler.ts'
+import { mendRequest } from './mend-requests.ts'
 import { failedMigrateResponse, handleMigrate } from './migrate-handler.ts'
 import { getSketchSnapshot, handleNewCluster } from './new-cluster-handler.ts'
 import { type NewClusterResponse, newClusterRequest } from './new-cluster-requests.ts'
@@ -114,6 +117,10 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
     (params: unknown): MigrateResponse => runMigrateRequest(runner, findJsonStringProperty(params, 'release') ?? ''),
   )
 
+  connection.onRequest(mendRequest, (params: unknown, token: CancellationToken) =>
+    runMendRequest(runner, params, token),
+  )
+
   connection.onRequest(newClusterRequest, (params: unknown) =>
     withSession<NewClusterResponse>('new cluster', failedNewClusterResponse, ({ host }) =>
       handleNewCluster(host, params),
@@ -123,7 +130,7 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
   registerPlanHandler(connection, runner)
   registerCompareHandler(connection, runner)
   registerInitialConfigHandler(connection, runner)
-  connection.onExecuteCommand(params => runCommand(connection, runner, params))
+  connection.onExecuteCommand((params, token) => runCommand(connection, runner, params, token))
 }
 
 /** Registers the requests of the what-if panel, which may carry pasted output. */
@@ -255,10 +262,16 @@ function runMigrateRequest({ withWorkspace }: LspRequestRunner, version: string)
 }
 
 /** Handles `workspace/executeCommand` for editors without the Foretell extension. */
-async function runCommand(connection: Connection, runner: LspRequestRunner, params: ExecuteCommandParams) {
+async function runCommand(
+  connection: Connection,
+  runner: LspRequestRunner,
+  params: ExecuteCommandParams,
+  token: CancellationToken,
+) {
   const firstArgument: unknown = params.arguments?.[0]
   if (params.command === 'foretell.migrateToRelease')
     return applyMigration(connection, runner, typeof firstArgument === 'string' ? firstArgument : '')
+  if (params.command === mendCommand) return runMendCommand(connection, runner, firstArgument, token)
   if (params.command === applyEditCommand)
     return WorkspaceEdit.is(firstArgument) ? connection.workspace.applyEdit(firstArgument) : null
   return (await runLspPageCommand(connection, runner, params)) ?? null

@@ -10,6 +10,7 @@ import { cqlTriggerCharacter } from '../core/editor/completion.ts'
 import { formatTriggerCharacter } from '../core/editor/formatting.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
 import { applyEditCommand, supportsCodeActionLiterals } from './client-fallbacks.ts'
+import { mendActionKind, mendCommand } from './code-actions.ts'
 import { reportPageCommands } from './editor-commands.ts'
 import type { PositionEncoding } from './position-encoding.ts'
 
@@ -42,7 +43,12 @@ export function buildServerCapabilities({
     codeLensProvider: { resolveProvider: true },
     codeActionProvider: supportsCodeActionLiterals(capabilities)
       ? {
-          codeActionKinds: [CodeActionKind.QuickFix, CodeActionKind.RefactorRewrite, CodeActionKind.SourceFixAll],
+          codeActionKinds: [
+            CodeActionKind.QuickFix,
+            CodeActionKind.RefactorRewrite,
+            CodeActionKind.SourceFixAll,
+            mendActionKind,
+          ],
           resolveProvider: true,
         }
       : true,
@@ -74,7 +80,7 @@ export function buildServerCapabilities({
       ? {}
       : {
           executeCommandProvider: {
-            commands: [...reportPageCommands, 'foretell.migrateToRelease', applyEditCommand],
+            commands: [...reportPageCommands, 'foretell.migrateToRelease', mendCommand, applyEditCommand],
           },
         }),
     workspace: {

@@ -16,8 +16,8 @@ import type { QuickFix } from './editor-types.ts'
 const maxFindingsAtCursor = 10
 
 /**
- * Returns the quick fixes of the findings, safe ones first. A fix is preferred if it is the only safe fix of its
- * finding.
+ * Returns the quick fixes of the findings, safe ones first. The first fix of a finding is preferred, unless it is a
+ * guess or has another caution.
  */
 export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonly QuickFix[] {
   const fixes = findings.flatMap((finding, index) => {
@@ -41,7 +41,7 @@ export function getQuickFixes(findings: readonly FindingAtOccurrence[]): readonl
     const fixable = globalFixes.length === 0 ? 0 : occurrences.filter(other => listFixes(other).length > 0).length
     const extent = fixable === occurrences.length ? 'all' : `${fixable} of`
     return [
-      ...localFixes.map(fix => toQuickFix(fix, fix.title, fix.safe && safe.length === 1)),
+      ...localFixes.map((fix, rank) => toQuickFix(fix, fix.title, rank === 0 && !fix.caution)),
       ...globalFixes.map(fix => toQuickFix(fix, `${fix.title} (${extent} ${occurrences.length} occurrences)`, false)),
     ]
   })

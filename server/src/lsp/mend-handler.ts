@@ -1,0 +1,124 @@
+/** Handlers that fix a cluster which has never run: a request that only computes the edit, and a command that asks. */
+
+import { type CancellationToken, type Connection, MessageType, ShowMessageNotification } from 'vscode-languageserver'
+import type { Task } from '../core/control-flow/task.ts'
+import { getLinkTarget, type SourceFile } from '../core/source/source-file.ts'
+import { createSpan } from '../core/source/span.ts'
+import type { TextEdit } from '../core/source/text-edit.ts'
+import { describeMending, describeRefusal } from '../core/workspace/mending/describe-mending.ts'
+import { type FixedFileChange, mendCluster } from '../core/workspace/mending/mend-cluster.ts'
+import { selectMendingScope } from '../core/workspace/mending/mending-scope.ts'
+import { getAnalysis, getFilesSnapshot } from './analysis.ts'
+import { findJsonStringProperty } from './from-lsp.ts'
+import type { MendResponse } from './mend-requests.ts'
+import type { LspRequestRunner } from './request-runner.ts'
+import type { LanguageServerSession } from './session-state.ts'
+import { toWorkspaceEdit } from './to-lsp.ts'
+
+const failedResponse: MendResponse = { problem: 'Nothing was fixed. See the Foretell log for details.', lines: [] }
+const changedResponse: MendResponse = { problem: 'The files have changed meanwhile. Run the command again.', lines: [] }
+
+export function runMendRequest(
+  runner: LspRequestRunner,
+  params: unknown,
+  token: CancellationToken,
+): Promise<MendResponse> {
+  const handler = (session: LanguageServerSession) => handleMend(session, findJsonStringProperty(params, 'cluster'))
+  return runner.withProgress('fixing the cluster', failedResponse, { params, token, handler })
+}
+
+function* handleMend(session: LanguageServerSession, cluster: string | undefined): Task<MendResponse> {
+  const snapshot = getFilesSnapshot(session)
+  const scope = selectMendingScope(snapshot, cluster)
+  // Pasted output also shows that the cluster has run.
+  const withPaste = session.paste && scope.ok ? selectMendingScope(getAnalysis(session).snapshot, cluster) : scope
+  const refusal = withPaste.ok ? undefined : withPaste.error
+  if (refusal || !scope.ok)
+    return refusal
+      ? {
+          problem: describeRefusal(refusal, path => path),
+          lines: [],
+          ...(refusal.kind === 'needs-cluster' && { clusters: refusal.names }),
+        }
+      : failedResponse
+
+  // A file that is not valid UTF-8 would lose bytes when it is saved.
+  const { toUri } = session.main
+  const mending = yield* mendCluster(snapshot, {
+    scope: scope.value,
+    canEdit: ({ path, text }) => toUri(path) !== undefined && !text.includes('\ufffd'),
+  })
+
+  // The user may have typed between the steps.
+  const current = getFilesSnapshot(session)
+  const changes = mending.changes.filter(({ before }) => isFirstLink(before, mending.changes))
+  if (
+    changes.some(
+      ({ before }) => snapshot.parsed.get(before.path)?.file.text !== current.parsed.get(before.path)?.file.text,
+    )
+  )
+    return changedResponse
+
+  const edit = changes.length > 0 ? toWorkspaceEdit(changes.map(toEdit), toUri) : undefined
+  return { lines: describeMending(mending, false, path => path), ...(edit && { edit }) }
+}
+
+/** Several links to one file must not get the edit several times. */
+const isFirstLink = (file: SourceFile, changes: readonly FixedFileChange[]): boolean =>
+  !file.link ||
+  (
+    changes.find(({ before }) => before.path === getLinkTarget(file)) ??
+    changes.find(({ before }) => getLinkTarget(before) === getLinkTarget(file))
+  )?.before === file
+
+/** Replaces the lines from the first that differs to the last, so that cursors and marks elsewhere stay. */
+function toEdit({ before, after }: FixedFileChange): TextEdit {
+  const [oldLines, newLines] = [before, after].map(({ text }) => text.split(/(?<=\n)/)) as [string[], string[]]
+  const shared = Math.min(oldLines.length, newLines.length)
+  let [head, tail] = [0, 0]
+  while (head < shared && oldLines[head] === newLines[head]) head++
+  while (head + tail < shared && oldLines.at(-1 - tail) === newLines.at(-1 - tail)) tail++
+
+  const getOffset = (lineCount: number) => oldLines.slice(0, lineCount).join('').length
+  return {
+    span: createSpan(before, getOffset(head), getOffset(oldLines.length - tail)),
+    newText: newLines.slice(head, newLines.length - tail).join(''),
+  }
+}
+
+/** For editors without the Foretell extension: asks as its command does, and then applies the edit. */
+export async function runMendCommand(
+  connection: Connection,
+  runner: LspRequestRunner,
+  argument: unknown,
+  token: CancellationToken,
+): Promise<MendResponse> {
+  const preview = await runMendRequest(runner, argument, token)
+  const { clusters, problem, lines } = preview
+  const ask = async (message: string, titles: readonly string[]) =>
+    (await connection.window.showWarningMessage(message, ...titles.map(title => ({ title }))))?.title
+  const inform = (message: string) =>
+    void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Info, message })
+
+  if (clusters) {
+    const cluster = await ask('Which cluster has never run?', clusters)
+    return cluster === undefined ? preview : runMendCommand(connection, runner, { cluster }, token)
+  }
+  if (!preview.edit) {
+    inform(problem ?? lines.join('\n'))
+    return preview
+  }
+
+  const confirmation = 'It Has Never Run'
+  const question = 'Has this cluster never run? These fixes can harm nodes that have data.'
+  if ((await ask([question, ...lines].join('\n'), [confirmation, 'Cancel'])) !== confirmation) return preview
+
+  // Only what the user has seen is applied.
+  const { edit } = await runMendRequest(runner, argument, token)
+  if (!edit || JSON.stringify(edit) !== JSON.stringify(preview.edit)) {
+    inform(changedResponse.problem!)
+    return changedResponse
+  }
+  const { applied } = await connection.workspace.applyEdit({ label: 'Fix the cluster', edit })
+  return applied ? preview : { ...preview, problem: 'The editor did not apply the changes.' }
+}
