@@ -16,6 +16,7 @@ import { padHoverTables } from './hover-tables.ts'
 import { showClusterIfJustWritten } from './new-cluster.ts'
 import { createPastedOutput, pasteScheme } from './nodetool-output.ts'
 import { createPlanPanels } from './plan-panel.ts'
+import { renameWithConfirmation } from './rename.ts'
 import { createReportDocuments } from './report-documents.ts'
 import { registerRuleDocuments, rulePageScheme } from './rule-documents.ts'
 import { createLanguageServerController } from './server-lifecycle.ts'
@@ -59,6 +60,8 @@ export const languageClientOptions: LanguageClientOptions = {
       }
       return lenses
     },
+    provideRenameEdits: (document, position, newName, token) =>
+      activeClient && renameWithConfirmation(activeClient, { document, position, newName }, token),
     provideHover: async (document, position, token, next) => padHoverTables(await next(document, position, token)),
   },
   diagnosticCollectionName: 'foretell',

@@ -1,6 +1,6 @@
 /**
- * Handlers for renaming entities and files. A rename responds with an edit of every occurrence, previewed if it needs
- * confirmation, or with an error that gives the reason.
+ * Handlers for renaming entities and files. A rename responds with an edit of every occurrence, or with an error that
+ * gives the reason.
  */
 
 import {
@@ -26,6 +26,11 @@ import type { LanguageServerSession } from './session-state.ts'
 import { findStaleProblem } from './stale-files.ts'
 import { toLspRange, toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
 import { uriToPath, type WorkspaceRoot } from './uri-paths.ts'
+
+export interface ConfirmedRenameParams extends RenameParams {
+  /** The client shows the description of the change annotation itself, and asks before it applies the edit. */
+  readonly clientConfirms?: boolean
+}
 
 export function registerRenameHandlers(
   connection: Connection,
@@ -59,7 +64,7 @@ export function registerRenameHandlers(
 
 function* handleRename(
   session: LanguageServerSession,
-  { textDocument, newName }: RenameParams,
+  { textDocument, newName, clientConfirms }: ConfirmedRenameParams,
   offset: number,
   {
     capabilities,
@@ -78,10 +83,18 @@ function* handleRename(
   // If the user has typed in the meantime, the spans are outdated.
   if (findLspRequestContext(session, textDocument.uri)?.snapshot !== snapshot)
     throw new ResponseError(LSPErrorCodes.ContentModified, 'The files changed during the rename. Try again.')
+
+  if (clientConfirms === true) return toAnnotatedEdit(renaming, toUri, false) ?? null
   if (renaming.warning !== undefined) warn(renaming.warning)
+
+  // Confirming file by file would let the user rename a keyspace in only some statements.
+  const needsConfirmation = renaming.warning !== undefined && renaming.kind !== 'keyspace'
   const { documentChanges, changeAnnotationSupport } = capabilities?.workspace?.workspaceEdit ?? {}
   const supportsPreview = documentChanges && changeAnnotationSupport
-  return (supportsPreview ? toAnnotatedEdit(renaming, toUri) : toWorkspaceEdit(renaming.edits, toUri)) ?? null
+  return (
+    (supportsPreview ? toAnnotatedEdit(renaming, toUri, needsConfirmation) : toWorkspaceEdit(renaming.edits, toUri)) ??
+    null
+  )
 }
 
 function toFileMoves(roots: readonly WorkspaceRoot[], files: readonly FileRename[]): readonly FileMove[] {
@@ -95,16 +108,17 @@ function createRequestFailedError(reason: string): ResponseError<void> {
   return new ResponseError(LSPErrorCodes.RequestFailed, reason)
 }
 
-/**
- * Builds an edit with a change annotation for the editor's preview. Confirmation is required whenever the rename
- * affects running nodes.
- */
-function toAnnotatedEdit({ edits, title, warning }: RenameResult, toUri: UriResolver): WorkspaceEdit | undefined {
+/** Builds an edit with a change annotation, which has the warning. */
+function toAnnotatedEdit(
+  { edits, title, warning }: RenameResult,
+  toUri: UriResolver,
+  needsConfirmation: boolean,
+): WorkspaceEdit | undefined {
   const changesByUri = toWorkspaceEdit(edits, toUri)?.changes
   if (!changesByUri) return undefined
   const annotation: ChangeAnnotation = {
     label: title,
-    needsConfirmation: warning !== undefined,
+    needsConfirmation,
     ...(warning === undefined ? {} : { description: warning }),
   }
   const documentChanges = Object.entries(changesByUri).map(([uri, changes]) => ({

@@ -84,12 +84,10 @@ export async function changes({ editor, folder, step, picture, whatIf, verdict, 
     await page.keyboard.press('F2')
     await page.locator('.rename-box input').fill('berlin')
     await page.keyboard.press('Enter')
-    // Every change is shown first, and is made when it is ticked.
-    const changed = page.locator('.bulk-edit-panel .monaco-list-row', { hasText: /^(?:cassandra-rackdc|schema)/ })
-    await changed.first().waitFor()
-    for (const row of await changed.all()) await row.locator('.edit-checkbox').click()
+    // One question covers every file.
+    await page.locator('.monaco-dialog-box', { hasText: 'will not start with a different datacenter name' }).waitFor()
     await picture('rename')
-    await page.locator('.bulk-edit-panel .monaco-button', { hasText: 'Apply' }).click()
+    await page.locator('.monaco-dialog-box .monaco-button', { hasText: /^Rename$/ }).click()
     await word('berlin').waitFor()
     await runCommand('File: Save All Files')
     await page.waitForFunction(() => !document.querySelector('.tab.dirty'))

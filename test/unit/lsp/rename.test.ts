@@ -7,9 +7,9 @@ import { createTwoDcFiles } from './two-datacenters.ts'
 
 const schema = createTwoDcFiles()['schema.cql']!
 
-function rename({ request, uri }: LspSession, word: string, newName: string): Promise<WorkspaceEdit> {
+function rename({ request, uri }: LspSession, word: string, newName: string, more = {}): Promise<WorkspaceEdit> {
   const params = { textDocument: { uri: uri('schema.cql') }, position: getPosition(schema, word, 1) }
-  return request('textDocument/rename', { ...params, newName })
+  return request('textDocument/rename', { ...params, newName, ...more })
 }
 
 test('renames a datacenter in every file', async () => {
@@ -42,6 +42,26 @@ test('warns about running nodes and asks for confirmation if the client supports
       description: 'Nodes that already have data will not start with a different datacenter name.',
     },
   })
+  await lsp.end()
+})
+
+test.each([
+  ['is sent as a message', {}, 1],
+  ['is left to a client that confirms it', { clientConfirms: true }, 0],
+])('the warning for a keyspace %s, and no edit needs a tick', async (_, params, messageCount) => {
+  const workspaceEdit = { documentChanges: true, changeAnnotationSupport: {} }
+  const lsp = await startLspSession(createTwoDcFiles(), { capabilities: { workspace: { workspaceEdit } } })
+  const messages: string[] = []
+  lsp.client.onNotification('window/showMessage', ({ message }: { message: string }) => {
+    messages.push(message)
+  })
+
+  const { changeAnnotations } = await rename(lsp, 'shop', 'store', params)
+  const description = expect.stringContaining('Cassandra cannot rename a live keyspace')
+  expect(changeAnnotations).toEqual({
+    rename: { label: 'keyspace shop → store', needsConfirmation: false, description },
+  })
+  expect(messages).toEqual(Array(messageCount).fill(description))
   await lsp.end()
 })
 

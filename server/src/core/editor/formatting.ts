@@ -53,7 +53,7 @@ export function getOnTypeFormattingEdits(
  * Tools record the checksum of a migration, and refuse to go on once it changes. Editors may format whenever a file is
  * saved, so any sign of a migration is enough to leave it alone.
  */
-function mayBeMigration({ selectedKeyspaces }: Snapshot, { file }: ParsedCql): boolean {
+export function mayBeMigration({ selectedKeyspaces }: Snapshot, { file }: ParsedCql): boolean {
   return (
     mayBeRecorded(file) ||
     isNumberedScript(dirName(file.path)) ||

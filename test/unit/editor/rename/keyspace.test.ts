@@ -1,4 +1,4 @@
-/** Renaming a keyspace changes it wherever Foretell sees it, or refuses and names the place. */
+/** Renaming a keyspace edits only what a parser found, and names the places where the old word remains. */
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../../server/src/core/control-flow/task.ts'
 import { computeRename } from '../../../../server/src/core/editor/rename/rename.ts'
@@ -10,13 +10,25 @@ const schema = `CREATE KEYSPACE depot WITH replication = {'class': 'NetworkTopol
 CREATE TABLE depot.parts (id int PRIMARY KEY, stock int);
 `
 
-/** Renames the keyspace of the first file. Returns the new text of the last file, or the refusal. */
-function rename(files: Readonly<Record<string, string>>, newName = 'yard'): string {
+function renameKeyspace(files: Readonly<Record<string, string>>, newName = 'yard') {
   const entries = Object.entries(files)
   const snapshot = buildSnapshot(parseFixture(entries.map(([path, text]) => `#- ${path}\n${text.trim()}\n`).join('')))
-  const result = runToCompletion(computeRename(snapshot, entries[0]![0], schema.indexOf('depot'), newName))!
+  return {
+    snapshot,
+    result: runToCompletion(computeRename(snapshot, entries[0]![0], schema.indexOf('depot'), newName))!,
+  }
+}
+
+function getWarning(files: Readonly<Record<string, string>>): string | undefined {
+  const { result } = renameKeyspace(files)
+  return result.ok ? result.value.warning : `refused: ${result.error}`
+}
+
+/** Renames the keyspace of the first file. Returns the new text of the last file, or the refusal. */
+function rename(files: Readonly<Record<string, string>>, newName = 'yard'): string {
+  const { snapshot, result } = renameKeyspace(files, newName)
   if (!result.ok) return result.error
-  const { file } = snapshot.parsed.get(entries.at(-1)![0])!
+  const { file } = snapshot.parsed.get(Object.keys(files).at(-1)!)!
   const edits = result.value.edits.filter(({ span }) => span.file.path === file.path)
   return applyEdits(file, edits).trim()
 }
@@ -34,7 +46,7 @@ test.each([
   ['app.py', python('PARTS = "KS.parts"\nsession.execute("SELECT * FROM " + PARTS)')],
   ['app.py', python('session.execute("SELECT * FROM \\"KS\\".parts")')],
   ['app.py', python('session.execute("""\nBEGIN BATCH\n UPDATE KS.parts SET stock = 1 WHERE id = 1;\nAPPLY BATCH""")')],
-  ['app.py', python('class Part(Model):\n    __keyspace__ = "KS"\nname = os.getenv("KEYSPACE", "KS")')],
+  ['app.py', python('session.execute("INSERT INTO KS.notes (id, body) VALUES (1, \'keyspace depot\')")')],
   [
     'app.py',
     python('from depot.parts import x\n# FROM depot.parts\nprint("read from depot.parts")\ntopic = "depot.parts"'),
@@ -49,15 +61,10 @@ test.each([
     'Parts.java',
     java('static final String K = "KS"; void f() { session.execute(String.format("SELECT * FROM %s.parts", K)); }'),
   ],
-  ['Parts.java', java('@Table(keyspace = "KS", name = "parts") class Part {}')],
-  ['load.sh', 'cqlsh db -e "SELECT * FROM KS.parts"\ncqlsh -k KS -f more.cql\nnodetool repair -pr KS\ncd depot'],
+  ['load.sh', 'cqlsh db -e "SELECT * FROM KS.parts"\nnodetool repair -pr audit depot\ncd depot'],
+  ['load.sh', 'mysql <<EOF\nUSE depot;\nEOF\nmongosh --eval "use depot"\ncqlsh -e "TRUNCATE KS.parts"'],
   ['load.sh', 'SPACE=KS\ncqlsh -e "TRUNCATE $SPACE.parts"\npsql -c "SELECT * FROM depot.parts"'],
   ['load.sh', "cqlsh <<EOF\nUSE KS;\nINSERT INTO KS.parts (id) VALUES (1);\nEOF\necho 'DESCRIBE KS' | cqlsh -u depot"],
-  ['Makefile', 'count:\n\tcqlsh -e "SELECT count(*) FROM KS.parts"\n# cqlsh -k depot'],
-  [
-    'compose.yaml',
-    'services:\n  depot:\n    image: cassandra:5.0\n    command: ["cqlsh", "-e", "SELECT * FROM KS.parts"]',
-  ],
   ['more.cql', 'GRANT SELECT ON KEYSPACE KS TO depot;\nCREATE TABLE IF NOT EXISTS depot (id int PRIMARY KEY);'],
   ['more.cql', 'BEGIN BATCH UPDATE KS.other SET depot.city = KS.f(1) WHERE id = 1; APPLY BATCH;'],
 ])('%s: %s', (path, text) => {
@@ -67,16 +74,42 @@ test.each([
 test.each([
   ['a name in two strings', python('session.execute("SELECT * FROM de" + "pot.parts")'), 'yard', 'generated from'],
   ['quotes inside a string', python('session.execute("SELECT * FROM depot.parts")'), 'Yard', 'needs quotes'],
-  [
-    'a query that may be SQL',
-    'import cassandra.cluster\nimport psycopg2\nrun("SELECT * FROM depot.parts")',
-    'yard',
-    'another database',
-  ],
+  ['capitals in the keyspace of a session', python('').replace('connect()', 'connect("depot")'), 'YardV2', 'lowercase'],
 ])('refuses %s, and names the place', (_, code, newName, reason) => {
   const refusal = rename({ 'schema.cql': schema, 'app.py': code }, newName)
   expect(refusal).toContain(reason)
   expect(refusal).toContain('app.py')
+})
+
+test.each([
+  ['load.sh', 'cqlsh -f schema.cql\nnodetool repair -pr depot', 2],
+  ['load.sh', 'cqlsh -f schema.cql\ndsbulk load -k depot -t parts', 2],
+  ['load.sh', 'cqlsh -f schema.cql\nmigrate -database cassandra://db:9042/depot up', 2],
+  ['load.sh', 'cqlsh -k depot -f schema.cql', 1],
+  ['Makefile', 'count:\n\tcqlsh -e "SELECT count(*) FROM depot.parts"', 2],
+  ['compose.yaml', 'services:\n  db:\n    image: cassandra:5.0\n    environment:\n      REDIS_KEYSPACE: depot', 5],
+  ['Parts.java', java('Object q = selectFrom("depot", "parts");'), 2],
+  ['Parts.java', java('@Table(keyspace = "depot", name = "parts") class Part {}'), 2],
+  ['app.py', 'import cassandra.cluster\nimport psycopg2\nrun("SELECT * FROM depot.parts")', 3],
+])('leaves and names a place in %s: %s', (path, text, line) => {
+  expect(rename({ 'schema.cql': schema, [path]: text })).toBe(text)
+  expect(getWarning({ 'schema.cql': schema, [path]: text })).toContain(`The word depot remains in ${path}:${line}.`)
+})
+
+test('a table with the name of its keyspace is no remaining place', () => {
+  const warning = getWarning({ 'schema.cql': `${schema}CREATE TABLE "depot".depot (id int PRIMARY KEY);` })
+  expect(warning).toMatch(/^Cassandra cannot rename a live keyspace\./)
+  expect(warning).not.toMatch(/remains|migration/)
+})
+
+test('names the migrations that it edits', () => {
+  const files = { 'V1__init.cql': schema, 'V2__color.cql': 'ALTER TABLE depot.parts ADD color text;' }
+  expect(getWarning(files)).toContain('edits the migrations V1__init.cql and V2__color.cql')
+})
+
+test('a second copy of the schema does not prevent the rename', () => {
+  const other = schema.replace("'dc1': 3", "'lab': 1")
+  expect(getWarning({ 'a/schema.cql': schema, 'b/schema.cql': other })).toMatch(/^Cassandra cannot rename/)
 })
 
 test('a script gets the quotes that a new name needs', () => {

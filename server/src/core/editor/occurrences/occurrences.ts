@@ -14,14 +14,13 @@ import type { Fact } from '../../source/fact.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { createSpan, getSpanKey, getSpanText, type Span } from '../../source/span.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findPropertyEntry } from '../../syntax/properties/properties.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { listDatacenterNames } from '../cql/datacenter-names.ts'
 import { findNameAtOffset, searchNames } from '../cql/names/name-index.ts'
 import { getNamesInProjectConfig, resolveProjectConfigNames } from '../foretell-yaml/occurrences.ts'
-import { findKeyspaceMentions } from './keyspace-mentions.ts'
 import { createNameResolver, createSchemaNameResolver, type NameResolver, resolveKeyspace } from './name-resolvers.ts'
 import type { NamedEntity } from './named-entity.ts'
 import { findHostNameAtOffset } from './named-hosts.ts'
@@ -32,8 +31,6 @@ export interface NameOccurrence {
   readonly span: Span
   /** Whether this occurrence defines the entity, instead of only referring to it. */
   readonly isDefinition: boolean
-  /** Set if it may name something in another database. */
-  readonly isDoubtful?: boolean
   /** Set for a keyspace in a string or a command, where new quotes would need escapes. `quoted` already has them. */
   readonly embedding?: 'plain' | 'quoted'
 }
@@ -209,7 +206,7 @@ function findNameSpan(name: string, span: Span | undefined, fromEnd = false): Sp
 
 /**
  * Lists the occurrences of every keyspace with a name. One that may mean the keyspaces of several clusters is listed
- * for each. `files` limits the search in CQL and other text.
+ * for each. `files` limits the search in CQL.
  */
 export function listKeyspaceOccurrences(
   snapshot: Snapshot,
@@ -224,24 +221,7 @@ export function listKeyspaceOccurrences(
     },
   )
 
-  const parsed = [...inCql, ...getNameOccurrences(snapshot).filter(other => other.name === name)]
-  const known = new Set(parsed.map(({ span }) => getSpanKey(span)))
-  const inText = files
-    .flatMap(file => findKeyspaceMentions(snapshot, file, name))
-    .filter(({ span }) => !known.has(getSpanKey(span)))
-    .flatMap(({ span, isCertain }) =>
-      resolve(span.file).map(
-        (entity): NameOccurrence => ({
-          entity,
-          name,
-          span,
-          isDefinition: false,
-          isDoubtful: !isCertain,
-          embedding: 'plain',
-        }),
-      ),
-    )
-  return [...parsed, ...inText]
+  return [...inCql, ...getNameOccurrences(snapshot).filter(other => other.name === name)]
 }
 
 /** Finds the occurrence at an offset. The offset just after a name counts as part of the name. */

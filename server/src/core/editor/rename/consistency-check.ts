@@ -52,7 +52,7 @@ function fingerprintWorkspace({ clusters, keyspaces }: Snapshot, mapName: NameMa
             knownValue(rf)?.total,
           ])
         : []
-    const facts = [mapName('keyspace', name, cluster), replication.kind, factors]
+    const facts = [name, replication.kind, factors]
     return { label: `keyspace ${name}`, fingerprint: JSON.stringify(facts) }
   })
   return [...nodeFingerprints, ...keyspaceFingerprints, ...clientFingerprints]
@@ -62,7 +62,7 @@ function fingerprintClient(cluster: Cluster, { name, keyspace, profiles }: Clien
   const datacenters = profiles
     .flatMap(({ loadBalancing }) => [loadBalancing.localDatacenter, ...loadBalancing.preferredRemoteDcs])
     .map(setting => mapName('datacenter', knownValue(setting) ?? '', cluster))
-  const facts = [name, mapName('keyspace', knownValue(keyspace) ?? '', cluster), datacenters]
+  const facts = [name, knownValue(keyspace) ?? '', datacenters]
   return { label: `client ${name}`, fingerprint: JSON.stringify(facts) }
 }
 

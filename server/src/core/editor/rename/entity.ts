@@ -142,7 +142,13 @@ function renameEntity(
   const edits: TextEdit[] = []
   for (const occurrence of selectOccurrences(snapshot, all, entity, name)) {
     if (isSavedRecord(snapshot, occurrence.span.file.path)) continue
-    const reason = explainFixedOccurrence(occurrence, bySpan.get(getSpanKey(occurrence.span)) ?? [], newName)
+    const isInConfig = snapshot.parsed.get(occurrence.span.file.path)?.kind === 'foretell-yaml'
+    const reason = explainFixedOccurrence(
+      occurrence,
+      bySpan.get(getSpanKey(occurrence.span)) ?? [],
+      newName,
+      isInConfig,
+    )
     if (reason !== undefined) return err(reason)
     edits.push(createRenameEdit(occurrence, newName))
   }
@@ -151,18 +157,18 @@ function renameEntity(
 
 /** Explains why an occurrence cannot be edited. `others` are all occurrences with its span. */
 function explainFixedOccurrence(
-  { entity, name, span, isDoubtful, embedding }: NameOccurrence,
+  { entity, name, span, embedding }: NameOccurrence,
   others: readonly NameOccurrence[],
   newName: string,
+  isInConfig: boolean,
 ): string | undefined {
   const kind = getEntityKind(entity)
   const isShared = others.some(other => other.entity !== entity && getEntityKind(other.entity) === kind)
   const place = () => formatFileAndLine(span)
 
-  if (isDoubtful || (isShared && kind === 'keyspace'))
+  if (isShared && kind === 'keyspace')
     return joinSentences(
-      `Cannot rename ${name}, because ${place()} may mean this keyspace or`,
-      isDoubtful ? 'a schema of another database.' : 'that of another cluster.',
+      `Cannot rename ${name}, because ${place()} may mean this keyspace or that of another cluster.`,
       'If it means this one, change it there first.',
     )
   if (isShared)
@@ -172,7 +178,10 @@ function explainFixedOccurrence(
     )
   if (!spellsName(span, name))
     return `Cannot rename ${name}, because the name is generated from other text in ${place()}.`
-  if (embedding === 'plain' && formatCqlIdentifier(newName) !== newName)
+
+  // foretell.yaml has names as Cassandra stores them, so it needs no quotes.
+  const takesNoQuotes = embedding ? embedding === 'plain' : kind === 'keyspace' && isPlainValue(span) && !isInConfig
+  if (takesNoQuotes && formatCqlIdentifier(newName) !== newName)
     return joinSentences(
       `The name ${newName} needs quotes in CQL, which Foretell cannot add in ${place()}.`,
       'Use a name in lowercase that starts with a letter and is no keyword.',
@@ -279,21 +288,29 @@ function checkNameConflict({ clusters }: Snapshot, entity: NamedEntity, name: st
   }
 }
 
+const isYamlFile = ({ file }: Span): boolean => /\.ya?ml$/i.test(file.path)
+
+function isInQuotes({ file, start, end }: Span): boolean {
+  const before = file.text.charAt(start - 1)
+  return before === file.text.charAt(end) && (before === '"' || before === "'")
+}
+
+/** In `connect("shop")` and `keyspace: "shop"`, the quotes are those of the program or of YAML, and not those of CQL. */
+const isPlainValue = (span: Span): boolean =>
+  isYamlFile(span) || (isInQuotes(span) && detectProgrammingLanguage(span.file.path) !== undefined)
+
 /** Creates the edit for one occurrence, with the quoting that its context needs. */
 function createRenameEdit({ span, entity, embedding }: NameOccurrence, name: string): TextEdit {
   if (embedding) return { span, newText: name }
   const { file, start, end } = span
   const [before, after] = [file.text.charAt(start - 1), file.text.charAt(end)]
-  const isQuoted = before === after && (before === '"' || before === "'")
-  const isYaml = /\.ya?ml$/i.test(file.path)
-  // In `connect("shop")` and `keyspace = "shop"`, the quotes are the program's and not those of CQL.
-  const isWholeString = isQuoted && detectProgrammingLanguage(file.path)
-  if (getEntityKind(entity) === 'keyspace' && !isYaml && !isWholeString) {
+  const isQuoted = isInQuotes(span)
+  if (getEntityKind(entity) === 'keyspace' && !isPlainValue(span)) {
     if (isQuoted) return { span: createSpan(file, start - 1, end + 1), newText: formatCqlIdentifier(name) }
     return { span, newText: formatCqlIdentifier(name) }
   }
   // YAML would read these words as numbers, booleans or null.
-  const needsQuotes = isYaml && !isQuoted && /^(?:[-+.\d].*|true|false|null|yes|no|on|off|[yn])$/i.test(name)
+  const needsQuotes = isYamlFile(span) && !isQuoted && /^(?:[-+.\d].*|true|false|null|yes|no|on|off|[yn])$/i.test(name)
   const isWholeWord = !/[\w./|:-]/.test(before) && !/[\w./|-]/.test(after)
   return { span, newText: needsQuotes && isWholeWord ? `"${name}"` : name }
 }

@@ -12,14 +12,16 @@ import type { TextEdit } from '../../source/text-edit.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { findUnexpectedRenameChange } from './consistency-check.ts'
 import { prepareEntityRename } from './entity.ts'
+import { describeKeyspaceRename } from './keyspace-notes.ts'
 import { preparePublicKeyRename } from './public-key.ts'
 import { isSavedRecord, removeSavedRecords } from './saved-records.ts'
 
 export interface RenameResult {
+  readonly kind: RenameTarget['kind']
   readonly edits: readonly TextEdit[]
   /** A label such as `datacenter dc1 → ams`. */
   readonly title: string
-  /** The effect of the new name on nodes that are already running. */
+  /** The effect of the new name on nodes that are already running, and for a keyspace what the rename leaves. */
   readonly warning: string | undefined
 }
 
@@ -53,18 +55,24 @@ export function* computeRename(
   if (!renamed.ok) return renamed
   const edits = renamed.value.filter(({ span }) => !isSavedRecord(snapshot, span.file.path))
   const after = yield* snapshot.withEdits(edits)
-  const changedEntity = findUnexpectedRenameChange(snapshot, after, renameTarget, newName)
+
+  // The places where a keyspace keeps its name are listed instead, because no search finds them all.
+  const { kind, name } = renameTarget
+  const changedEntity =
+    kind === 'keyspace' ? undefined : findUnexpectedRenameChange(snapshot, after, renameTarget, newName)
   if (changedEntity !== undefined)
-    return err(
-      `Cannot rename ${renameTarget.name} safely. Replacing the name would also change ${changedEntity} in other ways.`,
-    )
+    return err(`Cannot rename ${name} safely. Replacing the name would also change ${changedEntity} in other ways.`)
   // A rename always makes the files differ from the running cluster. The warning says what that means.
   const newProblem = findNewProblem(removeSavedRecords(snapshot).findings, removeSavedRecords(after).findings)
   if (newProblem) return err(`The rename would cause a new problem. ${newProblem.message}`)
   return ok({
+    kind,
     edits,
-    title: `${renameTarget.kind} ${renameTarget.name} → ${newName}`,
-    warning: renameTarget.warning ?? warningsByKind[renameTarget.kind],
+    title: `${kind} ${name} → ${newName}`,
+    warning:
+      kind === 'keyspace'
+        ? describeKeyspaceRename(snapshot, name, edits)
+        : (renameTarget.warning ?? warningsByKind[kind]),
   })
 }
 
@@ -72,7 +80,6 @@ const warningsByKind: { readonly [K in RenameTarget['kind']]?: string } = {
   cluster: 'Nodes that already have data will not start with a different cluster_name.',
   datacenter: 'Nodes that already have data will not start with a different datacenter name.',
   rack: 'Nodes that already have data will not start with a different rack name.',
-  keyspace: 'Cassandra cannot rename a keyspace. A running cluster will keep the data in the old keyspace.',
 }
 
 /** Finds the first error or warning of a rule that reports more problems than before. */
