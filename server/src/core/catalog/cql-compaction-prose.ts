@@ -91,9 +91,27 @@ const descriptions: Readonly<Record<string, string>> = {
 /** Unified compaction has an option of the same name as size-tiered compaction. */
 const unifiedMinimum = 'The output is not split by token range into SSTables below this size. The default is 100 MiB.'
 
+/** The options for compacting a single SSTable because of its tombstones. */
+const tombstoneOptions = ['tombstone_threshold', 'tombstone_compaction_interval', 'unchecked_tombstone_compaction']
+
+/** Checks for an option that a strategy accepts and never reads. */
+export const isIgnoredCompactionOption = (name: string, strategy: string | undefined): boolean =>
+  tombstoneOptions.includes(name) && strategy?.split('.').at(-1) === 'UnifiedCompactionStrategy'
+
+const unifiedTombstones =
+  'UnifiedCompactionStrategy accepts this option and ignores it. ' +
+  'It never compacts an SSTable on its own because of its tombstones.'
+const timeWindowTombstones =
+  'TimeWindowCompactionStrategy runs such compactions only if the table sets `tombstone_threshold` or ' +
+  '`tombstone_compaction_interval`, or turns `unchecked_tombstone_compaction` on.'
+
 /** `strategy` is the one that has the option. Only Cassandra's own strategies are known. */
 export function findCompactionDescription(name: string, strategy: string | undefined): string | undefined {
   if (!Object.hasOwn(descriptions, name)) return undefined
   if (name !== 'class' && strategy !== undefined && !Object.hasOwn(descriptions, strategy)) return undefined
+
+  if (isIgnoredCompactionOption(name, strategy)) return unifiedTombstones
+  if (tombstoneOptions.includes(name) && strategy === 'TimeWindowCompactionStrategy')
+    return `${descriptions[name]} ${timeWindowTombstones}`
   return name === 'min_sstable_size' && strategy === 'UnifiedCompactionStrategy' ? unifiedMinimum : descriptions[name]
 }

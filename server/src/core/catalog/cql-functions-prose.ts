@@ -4,9 +4,9 @@
  * The wording is original to this project. It is based on the Apache Cassandra documentation (Functions), and on the
  * classes of the package cql3.functions.
  */
-import { cqlFunctions } from './cql-functions.ts'
+import { cqlFunctions, findFunctionPlace } from './cql-functions.ts'
 import { classifyCqlWord } from './cql-keywords.ts'
-import { latestSeries } from './versions/version-series.ts'
+import { latestSeries, type VersionSeries } from './versions/version-series.ts'
 
 const newTimeuuid = 'Returns a new, unique `timeuuid` from the clock of the coordinator.'
 const rangeOnly = 'It is not unique, so use it to select a range, and do not store it.'
@@ -77,12 +77,17 @@ const removeUnderscores = (name: string): string => name.replaceAll('_', '')
 const bySpelling = new Map(Object.entries(descriptions).map(([name, text]) => [removeUnderscores(name), text]))
 
 /** `name` is in lowercase. */
-export function findCqlFunctionDescription(name: string): string | undefined {
+export function findCqlFunctionDescription(name: string, series: VersionSeries): string | undefined {
   const known = cqlFunctions.get(name)
   if (!known) return Object.hasOwn(descriptions, name) ? descriptions[name] : describeBlobConversion(name)
 
   const { since, removedIn, replacement } = known
-  const description = bySpelling.get(removeUnderscores(name))
+  const places = {
+    selector: ` Before Cassandra ${known.anywhereSince}, it works only between SELECT and FROM.`,
+    value: ' It works only where a column receives a value, and not between SELECT and FROM.',
+  }
+  const place = findFunctionPlace(known, series)
+  const description = `${bySpelling.get(removeUnderscores(name))}${place ? places[place] : ''}`
   if (removedIn) return `${description} Cassandra ${removedIn} has removed it, so use \`${replacement}\`.`
   return since ? `${description} It needs Cassandra ${since} or later.` : description
 }

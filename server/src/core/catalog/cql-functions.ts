@@ -9,6 +9,10 @@ export interface CqlFunction {
   readonly takesNothing?: true
   /** Its argument is a date, a timestamp or a timeuuid. */
   readonly convertsTime?: true
+  /** A selector stands between SELECT and FROM. A value stands anywhere else. */
+  readonly onlyAs?: 'selector' | 'value'
+  /** The version that lifts `onlyAs`. */
+  readonly anywhereSince?: VersionSeries
   readonly since?: VersionSeries
   readonly removedIn?: VersionSeries
   /** The function to use in the versions that lack this one. */
@@ -22,8 +26,8 @@ const camelCaseFunctions: Readonly<Record<string, CqlFunction>> = {
   toDate: { returns: 'date', convertsTime: true },
   toTimestamp: { returns: 'timestamp', convertsTime: true },
   toUnixTimestamp: { returns: 'bigint', convertsTime: true },
-  toJson: {},
-  fromJson: {},
+  toJson: { onlyAs: 'selector', anywhereSince: '5.0' },
+  fromJson: { onlyAs: 'value' },
   currentDate: { returns: 'date', takesNothing: true, since: '4.0' },
   currentTime: { returns: 'time', takesNothing: true, since: '4.0' },
   currentTimestamp: { returns: 'timestamp', takesNothing: true, since: '4.0' },
@@ -31,12 +35,13 @@ const camelCaseFunctions: Readonly<Record<string, CqlFunction>> = {
 }
 
 const addedIn50 =
-  'abs exp log log10 round map_keys map_values collection_count collection_min collection_max collection_sum collection_avg maxwritetime similarity_cosine similarity_euclidean similarity_dot_product'
+  'abs exp log log10 round map_keys map_values collection_count collection_min collection_max collection_sum collection_avg maxwritetime similarity_cosine similarity_euclidean similarity_dot_product mask_null mask_default mask_replace mask_inner mask_outer mask_hash'
 
 /** By lowercase name. */
 export const cqlFunctions: ReadonlyMap<string, CqlFunction> = new Map<string, CqlFunction>([
   ['now', { returns: 'timeuuid', takesNothing: true }],
   ['uuid', { returns: 'uuid', takesNothing: true }],
+  ['floor', { since: '4.1' }],
   ['dateof', { returns: 'timestamp', removedIn: '5.0', replacement: 'toTimestamp' }],
   ['unixtimestampof', { returns: 'bigint', removedIn: '5.0', replacement: 'toUnixTimestamp' }],
   ...Object.entries(camelCaseFunctions).flatMap(([name, entry]): [string, CqlFunction][] => [
@@ -52,3 +57,9 @@ export const cqlFunctions: ReadonlyMap<string, CqlFunction> = new Map<string, Cq
 export function hasCqlFunction({ since, removedIn }: CqlFunction, series: VersionSeries): boolean {
   return (!since || isSince(series, since)) && !(removedIn && isSince(series, removedIn))
 }
+
+/** Returns the only place where a version allows a function, or undefined if it allows it anywhere. */
+export const findFunctionPlace = (
+  { onlyAs, anywhereSince }: CqlFunction,
+  series: VersionSeries,
+): CqlFunction['onlyAs'] => (anywhereSince && isSince(series, anywhereSince) ? undefined : onlyAs)

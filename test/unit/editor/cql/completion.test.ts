@@ -41,7 +41,7 @@ test.each([
   ['SELECT * FROM shop.orders WHERE at > $0', 'toTimestamp, currentTimestamp'],
   ['INSERT INTO shop.orders (note, customer) VALUES (?, $0)', 'now, uuid, minTimeuuid, maxTimeuuid, currentTimeuuid'],
   ['UPDATE shop.orders SET note = $0', ''],
-  ['UPDATE shop.orders SET note = fr$0', 'toJson, fromJson'],
+  ['UPDATE shop.orders SET note = fr$0', 'floor, fromJson'],
   ['SELECT * FROM shop.orders LIMIT n$0', ''],
   ['BEGIN $0', 'BATCH, UNLOGGED BATCH, COUNTER BATCH'],
   ['BEGIN UNLOGGED $0', 'BATCH'],

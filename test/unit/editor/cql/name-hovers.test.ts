@@ -86,11 +86,27 @@ test.each(['zip ‸int', 'mine.‸now', 'example.‸Leveled', "'‸fanout_size"]
 })
 
 test('every function and compaction option of the catalog is described', () => {
-  const functions = [...cqlFunctions.keys()].filter(name => !/^[A-Z]/.test(findCqlFunctionDescription(name) ?? ''))
+  const functions = [...cqlFunctions.keys()].filter(
+    name => !/^[A-Z]/.test(findCqlFunctionDescription(name, '5.0') ?? ''),
+  )
   const options = ['SizeTiered', 'Leveled', 'TimeWindow', 'DateTiered', 'Unified'].flatMap(prefix => {
     const strategy = `${prefix}CompactionStrategy`
     const names = allVersionSeries.flatMap(series => [...getCompactionOptions(strategy, series).keys()])
     return [strategy, ...names].filter(name => !findCompactionDescription(name, strategy))
   })
   expect([...functions, ...options]).toEqual([])
+})
+
+test.each([
+  ['Unified', /ignores it/],
+  ['TimeWindow', /only if the table sets/],
+  ['SizeTiered', /The default is 0\.2\.$/],
+])('a tombstone option is explained for %s compaction', (prefix, pattern) => {
+  expect(findCompactionDescription('tombstone_threshold', `${prefix}CompactionStrategy`)).toMatch(pattern)
+})
+
+test('a JSON function says where the version allows it', () => {
+  expect(findCqlFunctionDescription('tojson', '4.1')).toContain('only between SELECT and FROM')
+  expect(findCqlFunctionDescription('tojson', '5.0')).toBe('Returns a value as JSON text.')
+  expect(findCqlFunctionDescription('fromjson', '5.0')).toContain('not between SELECT and FROM')
 })

@@ -82,9 +82,26 @@ test.each([
   expect(listLabels(text, { version: since })).toContain(label)
 })
 
+test.each(['CREATE TABLE z$0', 'CREATE TYPE IF NOT EXISTS $0', 'CREATE MATERIALIZED VIEW z$0'])(
+  'a new name starts with its keyspace: %s',
+  text => expect(complete(text).map(({ insertText }) => insertText)).toEqual(['zoo.']),
+)
+
+test('a type with a collection is inserted with frozen', () => {
+  const types = complete('CREATE TYPE zoo.diet (foods set<text>);\nCREATE TABLE zoo.meals (a int PRIMARY KEY, b $0')
+  expect(types.map(({ insertText }) => insertText)).toEqual(expect.arrayContaining(['frozen<diet>', 'cage']))
+})
+
+test('unified compaction is not offered the options that it ignores', () => {
+  const listOptions = (prefix: string) =>
+    listLabels(`${table} WITH compaction = {'class': '${prefix}CompactionStrategy', $0}`)
+  expect(listOptions('Leveled')).toContain('tombstone_threshold')
+  expect(listOptions('Unified')).not.toContain('tombstone_threshold')
+})
+
 test.each([
   'CREATE TABLE notes$0',
-  'CREATE TABLE IF NOT EXISTS $0',
+  'USE zoo;\nCREATE TABLE IF NOT EXISTS $0',
   'CREATE TYPE zoo.$0',
   'CREATE TYPE zoo.t (a int, $0',
   'CREATE TABLE zoo.meals (a int, price$0',

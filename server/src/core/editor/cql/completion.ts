@@ -1,6 +1,5 @@
 /** Completion in a CQL file: the start of a statement, and the choice between queries and the other statements. */
 
-import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import { isCqlWord } from '../../syntax/cql/cursor.ts'
 import { fillPlaceholders, joinPlaceholders } from '../../syntax/cql/placeholders.ts'
@@ -8,7 +7,7 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { traceCqlStatement } from '../../validation/cql/grammar/trace-statement.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
-import { findCqlFile, findKeyspaceAtOffset, getCqlStatementPrefix, resolveKeyspaceName } from './cursor-context.ts'
+import { findCqlFile, getCqlStatementPrefix, resolveKeyspaceName, resolveSeries } from './cursor-context.ts'
 import { buildReplicationSnippet } from './option-completion.ts'
 import { followsOpenBatch, suggestInQuery } from './query-completion.ts'
 import { suggestInStatement } from './schema-completion.ts'
@@ -80,13 +79,6 @@ function keepTypedWord(suggestions: readonly Suggestion[], word: Span): readonly
   const kept = { insertText: typed, rank: Number.MIN_SAFE_INTEGER }
   if (same.kind === 'snippet') return [{ label: typed, kind: 'keyword', ...kept }, ...suggestions]
   return suggestions.map(item => (item === same ? { ...item, ...kept } : item))
-}
-
-function resolveSeries(snapshot: Snapshot, path: string, offset: number): VersionSeries {
-  const keyspace =
-    findKeyspaceAtOffset(snapshot, path, offset) ??
-    snapshot.keyspaces.find(({ statement }) => statement.file.path === path)
-  return (keyspace?.version ?? snapshot.getFallbackVersion(path)).series
 }
 
 type Snippet = readonly [label: string, detail: string, insertText: string]

@@ -1,6 +1,6 @@
 /** Completion for the native functions of one Cassandra version. */
 
-import { cqlFunctions, hasCqlFunction } from '../../catalog/cql-functions.ts'
+import { cqlFunctions, findFunctionPlace, hasCqlFunction } from '../../catalog/cql-functions.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import type { CqlType } from '../../syntax/cql/column-type.ts'
 import { cellMetadataSelectors } from '../../validation/cql/grammar/terms.ts'
@@ -21,17 +21,21 @@ export const suggestCall = (name: string, args = '$1', detail = 'function'): Sug
   rank: firstRank,
 })
 
-/** Lists the functions of a version, except for the deprecated ones. */
-function listFunctions(series: VersionSeries): readonly (Suggestion & { readonly returns: string | undefined })[] {
+/** Lists the functions that a version allows in a place, except for the deprecated ones. */
+function listFunctions(
+  series: VersionSeries,
+  place: 'selector' | 'value',
+): readonly (Suggestion & { readonly returns: string | undefined })[] {
   return [...cqlFunctions].flatMap(([key, entry]) => {
-    if (!hasCqlFunction(entry, series) || entry.removedIn) return []
+    if (!hasCqlFunction(entry, series) || entry.removedIn || (findFunctionPlace(entry, series) ?? place) !== place)
+      return []
     const { spelling = key, returns, takesNothing } = entry
     return { ...suggestCall(spelling, takesNothing ? '' : '$1', returns && `returns ${returns}`), returns }
   })
 }
 
 export function suggestSelectorFunctions(series: VersionSeries): readonly Suggestion[] {
-  return [...selectorFunctions.map(name => suggestCall(name)), ...listFunctions(series)]
+  return [...selectorFunctions.map(name => suggestCall(name)), ...listFunctions(series, 'selector')]
 }
 
 /**
@@ -43,7 +47,7 @@ export function suggestValueFunctions(
   type: CqlType | undefined,
   hasTyped: boolean,
 ): readonly Suggestion[] {
-  return listFunctions(series).filter(({ label, returns }) => {
+  return listFunctions(series, 'value').filter(({ label, returns }) => {
     if (returns === undefined || !type) return hasTyped && !cellMetadataSelectors.has(label)
     return returns === type.name || (returns === 'timeuuid' && type.name === 'uuid')
   })

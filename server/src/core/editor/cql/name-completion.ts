@@ -4,9 +4,16 @@ import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { compareScriptPaths } from '../../model/keyspace/migration-name.ts'
-import { getOperationKeyspace, mayBeIn, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
+import {
+  findSelectedKeyspace,
+  getOperationKeyspace,
+  mayBeIn,
+  type ScriptedOperation,
+} from '../../model/keyspace/scripted-operations.ts'
 import { indexTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { resolveNamedTable } from '../../model/keyspace/table-lookup.ts'
+import { getSpanText } from '../../source/span.ts'
+import { isCqlWord } from '../../syntax/cql/cursor.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { getTableCatalog } from './query-context.ts'
 import { findNameAt, findQualifier, type StatementContext, type Suggestion } from './suggestion.ts'
@@ -19,6 +26,27 @@ export const suggestKeyspaces = ({ snapshot }: StatementContext): readonly Sugge
     snapshot.keyspaces.map(({ name }) => formatCqlIdentifier(name)),
     'keyspace',
   )
+
+/** A new table, view or type needs its keyspace, unless a USE has selected one. */
+export function suggestQualifiers({
+  snapshot,
+  tokens,
+  trace,
+  word,
+  keyspace,
+}: StatementContext): readonly Suggestion[] {
+  const isObjectName = isCqlWord(tokens[0], 'create') && [...trace.slots.keys()].every(index => index === tokens.length)
+  const isSelected = (keyspace ?? findSelectedKeyspace(snapshot.selectedKeyspaces, word.file.path)) !== undefined
+  if (!isObjectName || isSelected || !['table', 'view', 'type'].includes(trace.objectKind ?? '')) return []
+
+  // Editors match loosely, so they would offer `shop` for a table named `sp`.
+  const typed = getSpanText(word).toLowerCase()
+  const names = snapshot.keyspaces.filter(({ name, isSystem }) => !isSystem && name.toLowerCase().startsWith(typed))
+  return suggestNames(
+    names.map(({ name }) => formatCqlIdentifier(name)),
+    'keyspace',
+  ).map(item => ({ ...item, insertText: `${item.label}.` }))
+}
 
 /** Leaves out the keyspace where it is implied. Returns undefined if the name is not in the keyspace `qualifier`. */
 function formatName(

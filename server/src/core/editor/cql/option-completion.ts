@@ -2,6 +2,7 @@
 
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { isSeriesBefore, isSince } from '../../catalog/cassandra-version.ts'
+import { isIgnoredCompactionOption } from '../../catalog/cql-compaction-prose.ts'
 import { hasReplicationBehavior, listKeyspaceProperties, usableStrategies } from '../../catalog/cql-replication.ts'
 import { storageAttachedIndexSince } from '../../catalog/cql-schema-errors.ts'
 import {
@@ -148,7 +149,9 @@ export function suggestInMap(context: StatementContext, map: CqlMapLiteralContex
   if (needsClass && !entries.has('class')) return suggestStrings(context, ['class'], 'key')
 
   const legacyNames = legacyCompressionNames.map(([name]) => name as string)
-  const unusedNames = [...(options?.keys() ?? [])].filter(name => !entries.has(name) && !legacyNames.includes(name))
+  const unusedNames = [...(options?.keys() ?? [])].filter(
+    name => !entries.has(name) && !legacyNames.includes(name) && !isIgnoredCompactionOption(name, entries.get('class')),
+  )
   return suggestStrings(context, unusedNames, 'key')
 }
 

@@ -16,7 +16,14 @@ import {
   suggestRenamedColumns,
 } from './column-completion.ts'
 import { findMapLiteralContext } from './cursor-context.ts'
-import { suggestFields, suggestKeyspaces, suggestObjects, suggestRoles, suggestTables } from './name-completion.ts'
+import {
+  suggestFields,
+  suggestKeyspaces,
+  suggestObjects,
+  suggestQualifiers,
+  suggestRoles,
+  suggestTables,
+} from './name-completion.ts'
 import {
   suggestDatacenters,
   suggestIndexClasses,
@@ -49,6 +56,7 @@ const suggesters: { readonly [Slot in CqlSlot]?: Suggester } = {
   ...qualifiedSuggesters,
   ...stringSuggesters,
   keyspace: suggestKeyspaces,
+  'new-name': suggestQualifiers,
   role: suggestRoles,
   field: suggestFields,
   column: suggestAnyColumns,

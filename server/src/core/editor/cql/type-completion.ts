@@ -3,8 +3,10 @@
 import { hasCqlConstruct } from '../../catalog/cql-grammar-changes.ts'
 import { formatCqlIdentifier, getCqlKeywords } from '../../catalog/cql-keywords.ts'
 import { unique } from '../../collections/lists.ts'
-import { mayBeIn } from '../../model/keyspace/scripted-operations.ts'
+import { mayBeIn, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
+import { isMultiCell } from '../../syntax/cql/column-type.ts'
 import { isCqlSymbol } from '../../syntax/cql/cursor.ts'
+import { parseColumnDefinitions } from '../../syntax/cql/definitions.ts'
 import { listHistories } from './name-completion.ts'
 import { findNameAt, findQualifier, type StatementContext, type Suggestion } from './suggestion.ts'
 
@@ -61,18 +63,17 @@ const needsFreezing = (enclosing: readonly string[]): boolean =>
 function suggestUserTypes(context: StatementContext, enclosing: readonly string[]): readonly Suggestion[] {
   const qualifier = findQualifier(context)
   const keyspace = qualifier ?? findNameAt(context, 'new-name', 'table', 'user-type').keyspace
-  const names = listHistories(context, 'type').flatMap(([first]) =>
-    mayBeIn(first!, keyspace) ? first!.name.value : [],
-  )
+  const histories = listHistories(context, 'type').filter(([first]) => mayBeIn(first!, keyspace))
 
-  const isField = enclosing.length === 0 && context.trace.objectKind === 'type'
-  const freezes = qualifier === undefined && (isField || needsFreezing(enclosing))
-  return unique(names)
-    .map(formatCqlIdentifier)
-    .map(label => ({
-      label,
-      kind: 'value',
-      detail: 'user-defined type',
-      insertText: freezes ? `frozen<${label}>` : label,
-    }))
+  // A field is always frozen, and so is a column whose type has a collection that is not.
+  const isField = context.trace.objectKind === 'type'
+  const hasCollection = (history: readonly ScriptedOperation[]) =>
+    history.some(operation => parseColumnDefinitions(operation)?.some(({ type }) => isMultiCell(type)))
+  const types = histories.map((history): Suggestion => {
+    const label = formatCqlIdentifier(history[0]!.name.value)
+    const freezes = enclosing.length === 0 ? isField || hasCollection(history) : needsFreezing(enclosing)
+    const insertText = freezes && qualifier === undefined ? `frozen<${label}>` : label
+    return { label, kind: 'value', detail: 'user-defined type', insertText }
+  })
+  return [...new Map(types.map(type => [type.label, type])).values()]
 }
