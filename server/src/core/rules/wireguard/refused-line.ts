@@ -10,7 +10,11 @@ import { isUnfilledWireGuardValue } from '../../validation/wireguard/unfilled-va
 import { defineRule, type Fix } from '../rule.ts'
 import { deleteLines, offerReplacement, replaceSpan } from '../shared/line-edits.ts'
 import { createSlipFixes } from '../shared/slip-fixes.ts'
-import { describeRejectedWireGuardLine, suggestWireGuardSettingName } from './rejected-line-messages.ts'
+import {
+  describeRejectedWireGuardLine,
+  findContinuedHook,
+  suggestWireGuardSettingName,
+} from './rejected-line-messages.ts'
 
 export default defineRule({
   id: 'wireguard/refused-line',
@@ -111,6 +115,8 @@ const buildReplaceFix = (
 
 function buildFixes(error: WireGuardError, parsed: ParsedWireGuard): readonly Fix[] {
   const { kind, span } = error
+  if (findContinuedHook(error, parsed)) return buildJoinFix(error, parsed)
+
   switch (kind) {
     case 'unknown-key':
     case 'spaced-key':
@@ -137,6 +143,21 @@ function buildFixes(error: WireGuardError, parsed: ParsedWireGuard): readonly Fi
     default:
       return []
   }
+}
+
+/** Only a backslash above, or an option at the start, shows that a line is no command of its own. */
+function buildJoinFix(error: WireGuardError, parsed: ParsedWireGuard): readonly Fix[] {
+  const hook = findContinuedHook(error, parsed)!
+  const { file } = parsed
+  const lines = parsed.errors.filter(other => findContinuedHook(other, parsed) === hook)
+  const edits = lines.flatMap(({ span }) => {
+    const above = file.text.slice(hook.lineSpan.start, span.start).trimEnd()
+    const start = span.start + getSpanText(span).search(/\S/)
+    const kept = above.endsWith('\\') ? above.slice(0, -1).trimEnd() : above
+    const isContinued = (kept !== above || file.text[start] === '-') && !above.includes('#')
+    return isContinued ? replaceSpan(createSpan(file, hook.lineSpan.start + kept.length, start), ' ') : []
+  })
+  return edits.length === lines.length ? [{ title: `Join the lines of ${hook.key}`, safe: false, edits }] : []
 }
 
 function buildSpellingFix(error: WireGuardError, parsed: ParsedWireGuard): readonly Fix[] {

@@ -1,8 +1,14 @@
 /** Messages for lines that wg does not recognize, with spelling suggestions. */
 
 import { code, joinSentences } from '../../format/message-template.ts'
+import { offsetToPosition } from '../../source/line-index.ts'
 import { computeEditDistance } from '../../strings/closest-name.ts'
-import type { ParsedWireGuard, WireGuardError, WireGuardErrorKind } from '../../syntax/wireguard/syntax-tree.ts'
+import type {
+  ParsedWireGuard,
+  WireGuardError,
+  WireGuardErrorKind,
+  WireGuardSetting,
+} from '../../syntax/wireguard/syntax-tree.ts'
 import type { ViolationText } from '../rule.ts'
 
 const interfaceKeys = [
@@ -97,12 +103,37 @@ const formattersByKind: { readonly [K in WireGuardErrorKind]?: (word: string, pa
     }),
   }
 
+/** Finds the hook whose command a rejected line goes on with. Other rejected lines may stand between them. */
+export function findContinuedHook(
+  { kind, word, span }: WireGuardError,
+  { settings, errors, file }: ParsedWireGuard,
+): WireGuardSetting | undefined {
+  if (kind !== 'no-equals' && kind !== 'unknown-key') return undefined
+  const hook = settings.findLast(({ lineSpan }) => lineSpan.start < span.start)
+  if (!hook || !/^(?:Pre|Post)(?:Up|Down)$/.test(hook.key)) return undefined
+
+  // `MTU 1420` and `Tabel = off` are settings with a slip.
+  const isAnnounced = file.text.slice(hook.lineSpan.start, span.start).trimEnd().endsWith('\\')
+  const isSetting = kind === 'unknown-key' || suggestWireGuardSettingName(word) !== undefined
+  const { line } = offsetToPosition(file, hook.lineSpan.start)
+  const between = errors.filter(error => hook.lineSpan.start < error.span.start && error.span.start < span.start)
+  const isAdjacent = offsetToPosition(file, span.start).line === line + between.length + 1
+  return isAdjacent && (isAnnounced || !isSetting) ? hook : undefined
+}
+
 /** Describes a line that wg rejects. Returns undefined for errors in a value. */
 export function describeRejectedWireGuardLine(
-  { kind, word }: WireGuardError,
+  rejected: WireGuardError,
   parsed: ParsedWireGuard,
 ): ViolationText | undefined {
-  const error = formattersByKind[kind]?.(word, parsed)
+  const hook = findContinuedHook(rejected, parsed)
+  const error = hook
+    ? {
+        cause: `the ${hook.key} above cannot continue on a second line`,
+        detail: 'A backslash does not join lines.',
+        help: `Join this line to the ${hook.key} above, without a backslash. If it is a command of its own, start it with ${code(`${hook.key} =`)}`,
+      }
+    : formattersByKind[rejected.kind]?.(rejected.word, parsed)
   return (
     error && {
       headline: `wg will reject the file, because ${error.cause}`,
