@@ -90,7 +90,7 @@ test('reports one finding per rejected statement, wherever the error is', () => 
 CREATE KEYSPACE a WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc1': 3};
 --                                                                                  ^^^^^ error[replication/statement-refused]: twice
 CREATE KEYSPACE b WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} WITH durable_writes = true;
---                                                                                  ^^^^ error[syntax/cql-unreadable]: expected the end of the statement
+--                                                                                  ^^^^ error[syntax/cql-unreadable]: Replace with \`AND\`
 CREATE KEYSPACE c USING CONSISTENCY QUORUM WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 --                ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[syntax/cql-consistency-clause]
 CREATE KEYSPACE d WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND strategy_class = 'x';
@@ -244,7 +244,7 @@ test('keys and clustering order must name columns of the table', () => {
 CREATE TABLE a.t (id int, day date, note text, PRIMARY KEY (id, dai));
 --                                                              ^^^ error[cql/invalid-primary-key]: unknown column
 CREATE TABLE a.u (id int, day date, note text, PRIMARY KEY (id, day)) WITH CLUSTERING ORDER BY (note DESC);
---                                                                                              ^^^^ error[cql/invalid-primary-key]: \`day\` at the position of \`note\`
+--                                                                                              ^^^^ error[cql/invalid-primary-key]: PRIMARY KEY (id, day, note)
 CREATE TABLE a.v (id int PRIMARY KEY, note text STATIC);
 --                                    ^^^^ error[cql/invalid-primary-key]: static
 CREATE TABLE a.w (id int, day date, hour int, PRIMARY KEY (id, day, hour)) WITH CLUSTERING ORDER BY (day DESC);

@@ -74,6 +74,8 @@ export type SchemaErrorKind =
   | 'alter-condition'
   | 'vector-field'
   | 'index-duplicate'
+  /** No error for Cassandra, which does nothing: IF NOT EXISTS finds an index of that name on another table. */
+  | 'index-skipped'
   | 'index-option'
   | 'index-analyzer'
   /** No script creates the name, so something else may. */
@@ -121,8 +123,36 @@ export const cqlTypeBySqlName: ReadonlyMap<string, string> = new Map([
     longtext: 'text',
     jsonb: 'text',
     bytea: 'blob',
+    datetime2: 'timestamp',
+    mediumint: 'int',
+    int2: 'smallint',
+    int4: 'int',
+    int8: 'bigint',
+    float4: 'float',
+    float8: 'double',
+    nchar: 'text',
+    nvarchar: 'text',
+    varchar2: 'text',
+    tinytext: 'text',
+    mediumtext: 'text',
+    clob: 'text',
+    binary: 'blob',
+    varbinary: 'blob',
+    mediumblob: 'blob',
+    longblob: 'blob',
+    guid: 'uuid',
+    uniqueidentifier: 'uuid',
   }),
 ])
+
+/** Types of SQL for which several of CQL may be right. CQL generates no numbers, as `serial` does. */
+export const cqlTypeChoicesBySqlName: ReadonlyMap<string, readonly string[]> = new Map([
+  ['number', ['int', 'bigint', 'double', 'decimal']],
+  ['serial', ['uuid', 'timeuuid', 'int']],
+  ['bigserial', ['uuid', 'timeuuid', 'bigint']],
+])
+
+export const isSqlTypeName = (name: string): boolean => cqlTypeBySqlName.has(name) || cqlTypeChoicesBySqlName.has(name)
 
 /** The last second since 1970 at which data can expire before 5.0, and in compatibility mode CASSANDRA_4. */
 export const legacyMaxExpirationSeconds = 2 ** 31 - 2

@@ -70,7 +70,7 @@ export function buildRulePage(rule: AnyRule, options: RulePageOptions = {}): Rul
     `Basis: ${certaintyLabels[rule.certainty]}`,
     `Cassandra versions: ${rule.versions === 'all' ? 'all' : rule.versions.join(', ')}`,
   ]
-  const suppression = options.isEmbedded ? [] : [describeSuppression(rule.id)]
+  const suppression = options.isEmbedded ? [] : [describeSuppression(rule.id, findCommentSign(rule))]
   return {
     id: rule.id,
     summary: [createTextBlock(capitalize(rule.title)), { kind: 'list', items: facts }],
@@ -95,9 +95,16 @@ export function renderRulePage(rule: AnyRule, options: RulePageOptions = {}): st
   ].join('\n\n')
 }
 
-export function describeSuppression(ruleId: string): string {
+/** The example of a rule marks its finding in a comment, which is in the language of the file. */
+function findCommentSign({ id, invalid }: AnyRule): string {
+  const marker = invalid.split('\n').find(line => line.includes(`[${id}]`))
+  return /^(?:--|\/\/)/.exec(marker?.trim() ?? '')?.[0] ?? '#'
+}
+
+export function describeSuppression(ruleId: string, sign = '#'): string {
   return (
-    `To ignore one finding, add the comment \`# foretell: ignore ${ruleId} REASON\` above its line. ` +
+    `To ignore one finding, add the comment \`${sign} foretell: ignore ${ruleId} REASON\` above its line. ` +
+    (sign === '#' ? 'In CQL, start it with `--`. ' : '') +
     `To turn the rule off, set \`rules: { "${ruleId}": "off" }\` in foretell.yaml.`
   )
 }

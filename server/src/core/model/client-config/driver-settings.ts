@@ -7,6 +7,7 @@ import type { Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { parseJavaInteger } from '../../strings/java-number.ts'
 import { driverConfigRoot } from '../../syntax/client-config.ts'
+import { toStoredName } from '../../syntax/cql/name-parser.ts'
 import type {
   Client,
   ClientSetting,
@@ -202,10 +203,6 @@ function readHeartbeat(config: ConfigValue | undefined): Client['heartbeat'] {
   const timeoutMillis = read(heartbeatOptions.timeout, read(heartbeatOptions.defaultTimeout, 5000))
   return intervalMillis === undefined || timeoutMillis === undefined ? undefined : { intervalMillis, timeoutMillis }
 }
-
-/** CqlIdentifier.fromCql. */
-export const toStoredName = (name: string): string =>
-  /^".+"$/.test(name) ? name.slice(1, -1).replaceAll('""', '"') : name.toLowerCase()
 
 function parseContactPoint(item: KnownSetting<string>, span: Span): ContactPoint {
   const { value, kind: _kind, ...origin } = item

@@ -7,10 +7,11 @@ import { absent, known, knownValue, unknown } from '../../source/fact.ts'
 import { describeLimit, inputLimits } from '../../source/limits.ts'
 import { baseName } from '../../source/source-file.ts'
 import { getSpanText, type Span, toAnchorSpan } from '../../source/span.ts'
+import { toStoredName } from '../../syntax/cql/name-parser.ts'
 import { type CodeValue, isLevelSetting } from '../../syntax/source-code/code-values.ts'
+import type { DriverTraits } from '../../syntax/source-code/driver-table.ts'
 import { type Driver, type DriverSetting, java4 } from '../../syntax/source-code/driver-table.ts'
 import type { DriverUse } from '../../syntax/source-code/driver-use.ts'
-import { toStoredName } from '../client-config/driver-settings.ts'
 import type { Client, ClientSetting, ContactPoint, ExecutionProfile } from './client.ts'
 import { type CodeEnvironment, toSetting } from './code-environment.ts'
 import { addRouting, readPolicyClass } from './code-routing.ts'
@@ -177,7 +178,7 @@ export function createClient(
       base?.hasUnknownContactPoints === true,
     keyspace:
       keyspace.kind === 'known'
-        ? { ...keyspace, value: toStoredName(keyspace.value) }
+        ? { ...keyspace, value: toSessionKeyspace(keyspace.value, driver) }
         : inherit(keyspace, base?.keyspace),
     profiles: createProfiles(use, environment, base?.profiles[0]),
     options: indexOptions(values),
@@ -229,3 +230,7 @@ export function addRequests(client: Client, use: DriverUse, environments: readon
     setsEveryLevel: client.setsEveryLevel !== false && use.setsEveryLevel === true,
   }
 }
+
+/** The Java drivers read the name as CQL does. The others put it in double quotes, so its case matters. */
+const toSessionKeyspace = (name: string, { family }: Pick<DriverTraits, 'family'>): string =>
+  family === 'java' || name.startsWith('"') ? toStoredName(name) : name

@@ -6,21 +6,23 @@
 import { lazy, memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { getCqlKeywords } from '../../catalog/cql-keywords.ts'
 import { systemKeyspaces } from '../../catalog/cql-replication.ts'
-import { cqlTypeByForeignName } from '../../catalog/cql-schema-errors.ts'
+import { cqlTypeByForeignName, cqlTypeBySqlName, cqlTypeChoicesBySqlName } from '../../catalog/cql-schema-errors.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { latestSeries } from '../../catalog/versions/version-series.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
-import { createSpan } from '../../source/span.ts'
+import { createSpan, type Span } from '../../source/span.ts'
 import { isTypoOf } from '../../strings/closest-name.ts'
 import { flattenCqlType } from '../../syntax/cql/column-type.ts'
 import { parseColumnDefinitions, parseIndexDefinition, parseViewDefinition } from '../../syntax/cql/definitions.ts'
-import { tokenizeCql } from '../../syntax/cql/lexer.ts'
+import { type CqlToken, tokenizeCql } from '../../syntax/cql/lexer.ts'
+import { toStoredName } from '../../syntax/cql/name-parser.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
 import { listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type { CqlName, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { parseCqlQuery } from '../../validation/cql/grammar/parse-query.ts'
+import { isSequential } from '../../validation/cql/schema/replay-schema.ts'
 import type { ScriptedOperation } from './scripted-operations.ts'
 import { getOperationKeyspace, listScriptedOperations, mayBeIn } from './scripted-operations.ts'
 import type { TableCatalog } from './table-catalog.ts'
@@ -31,8 +33,12 @@ export interface MisspelledName {
   readonly kind: 'keyspace' | 'table' | 'type'
   readonly name: string
   readonly intended: string
+  /** Set if the files do not show which of these is meant. */
+  readonly choices?: readonly string[] | undefined
   /** The name is misspelled where it is created, and the other statements agree on `intended`. */
   readonly isDefinition?: boolean
+  /** The name is right, but the script creates the type only here, further down. */
+  readonly laterCreation?: Span
   readonly start: number
   readonly end: number
 }
@@ -80,8 +86,11 @@ const listSimilar = memoizeByKey((catalog: TableCatalog, key: string): readonly 
   const prefix = key.slice(0, key.indexOf(' ') + 1)
   const name = key.slice(prefix.length)
   if (catalog.isPartial || creations.has(key) || containsPlaceholder(name)) return []
+
+  // Without double quotes, `NewsFeed` is `newsfeed`, which is not `"NewsFeed"`.
+  const isSimilar = (other: string) => other.toLowerCase() === name.toLowerCase() || isTypoOf(name, other)
   const similar = [...creations].flatMap(([other, group]) =>
-    other.startsWith(prefix) && isTypoOf(name, other.slice(prefix.length)) ? group : [],
+    other.startsWith(prefix) && isSimilar(other.slice(prefix.length)) ? group : [],
   )
   return similar.length > 0 && indexTableCatalog(catalog).programNames.has(name.toLowerCase()) ? [] : similar
 })
@@ -119,7 +128,7 @@ function check(
   return intended ? [{ kind, name: token.text, intended, start: token.start, end: token.end }] : []
 }
 
-const tablePattern = /\b(?:from|into|update)\s{1,99}(\w{1,99})(?:\.(\w{1,99}))?/gi
+const tablePattern = /\b(?:from|into|update)\s{1,99}("?\w{1,99}"?)(?:\.("?\w{1,99}"?))?/gi
 
 /** The offsets are relative to `text`. Only a query that seems to have such a name is parsed. */
 export function findMisspelledQueryNames(
@@ -129,8 +138,8 @@ export function findMisspelledQueryNames(
   selected?: string,
 ): readonly MisspelledName[] {
   const isSuspect = ([, first = '', second]: RegExpMatchArray) =>
-    findIntended(catalog, 'table', (second ?? first).toLowerCase()) ??
-    (second && findIntended(catalog, 'keyspace', first.toLowerCase()))
+    findIntended(catalog, 'table', toStoredName(second ?? first)) ??
+    (second && findIntended(catalog, 'keyspace', toStoredName(first)))
   const parsed = [...text.matchAll(tablePattern)].some(isSuspect) ? parseCqlQuery(text, series) : undefined
   return (parsed ? listSingleQueries(parsed.query) : []).flatMap(({ table }) =>
     table
@@ -196,11 +205,12 @@ function findQualifier({
   keyspace,
   span: { file, start, end },
 }: ScriptedOperation): Pick<CqlName, 'text' | 'span'> | undefined {
-  const head = file.text.slice(start, Math.min(end, start + 200)).toLowerCase()
-  const index = keyspace === undefined ? -1 : head.indexOf(` ${keyspace}.`)
-  return index < 0
-    ? undefined
-    : { text: keyspace!, span: createSpan(file, start + index + 1, start + index + 1 + keyspace!.length) }
+  const qualifier = [...file.text.slice(start, Math.min(end, start + 200)).matchAll(/ ("?\w{1,99}"?)\./g)].find(
+    ([, name]) => toStoredName(name!) === keyspace,
+  )
+  if (!qualifier) return undefined
+  const nameStart = start + qualifier.index + 1
+  return { text: keyspace!, span: createSpan(file, nameStart, nameStart + qualifier[1]!.length) }
 }
 
 const nativeTypes = lazy(() =>
@@ -214,18 +224,48 @@ function checkTypes(operation: ScriptedOperation, catalog: TableCatalog): readon
     const end = columns[position + 1]?.span.start ?? span.end
     const getTokens = lazy(() => tokenizeCql(span.file.text, column.span.end, end))
     return flattenCqlType(column.type).flatMap(({ kind, name }): readonly MisspelledName[] => {
-      if (kind !== 'user' || cqlTypeByForeignName.has(name) || isKnown(`type ${name}`)) return []
+      if (kind !== 'user' || cqlTypeByForeignName.has(name)) return []
+      const laterCreation = findLaterCreation(name, operation, catalog)
+      if (!laterCreation && isKnown(`type ${name}`)) return []
+
       const tokens = getTokens()
       const index = tokens.findIndex(({ text }) => text === name)
-      // `frozen<blog>` cannot mean `blob`.
-      const mayBeNative = tokens[index - 2]?.text !== 'frozen' && tokens[index - 1]?.text !== '.'
-      const intended =
-        findIntended(catalog, 'type', name, getOperationKeyspace(operation)) ??
-        nativeTypes().find(other => mayBeNative && isTypoOf(name, other, 3))
-      const token = tokens[index]
-      return intended && token ? [{ kind: 'type', name, intended, start: token.start, end: token.end }] : []
+      if (index < 0) return []
+      const place = { kind: 'type', name, start: tokens[index]!.start, end: tokens[index]!.end } as const
+      if (laterCreation) return [{ ...place, intended: name, laterCreation }]
+
+      const similar = findIntended(catalog, 'type', name, getOperationKeyspace(operation))
+      const meaning = similar ? { intended: similar } : findNativeType(tokens, index, catalog)
+      return meaning ? [{ ...place, ...meaning }] : []
     })
   })
+}
+
+function findNativeType(
+  tokens: readonly CqlToken[],
+  index: number,
+  { isPartial }: TableCatalog,
+): Pick<MisspelledName, 'intended' | 'choices'> | undefined {
+  // `frozen<blog>` cannot mean `blob`.
+  if (tokens[index - 2]?.text === 'frozen' || tokens[index - 1]?.text === '.') return undefined
+  const name = tokens[index]!.text
+
+  // A script that was not read may create a type with a name from SQL.
+  const choices = isPartial ? undefined : cqlTypeChoicesBySqlName.get(name)
+  const equivalent = isPartial ? undefined : cqlTypeBySqlName.get(name)
+  const intended = choices?.[0] ?? equivalent ?? nativeTypes().find(other => isTypoOf(name, other, 3))
+  return intended ? { intended, choices } : undefined
+}
+
+/** Finds the CREATE TYPE below a statement that needs it, if nothing else creates the type. */
+function findLaterCreation(type: string, operation: ScriptedOperation, catalog: TableCatalog): Span | undefined {
+  const { script, span } = operation
+  const [first] = indexScript(script).get(`type ${type}`) ?? []
+  if (!first || first.span.start <= span.start || first.keyspace !== operation.keyspace) return undefined
+  if (catalog.isPartial || operation.role !== 'forward' || !isSequential(script)) return undefined
+
+  const creations = indexCatalog(catalog).creations.get(`type ${type}`) ?? []
+  return creations.every(other => other.operation?.script.file.path === script.file.path) ? first.name.span : undefined
 }
 
 function checkCreatedKeyspace({ name, script }: ScriptedOperation, catalog: TableCatalog): readonly MisspelledName[] {

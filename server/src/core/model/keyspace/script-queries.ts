@@ -3,6 +3,7 @@
 import { LruCache } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
+import { getEmbedding } from '../../source/rendered-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { findConsistencyClauses } from '../../syntax/cql/consistency-clauses.ts'
 import { listQueryRanges, type ScriptSession } from '../../syntax/cql/query-ranges.ts'
@@ -21,6 +22,8 @@ import { createTableLookup } from './table-lookup.ts'
 export interface RejectedQuery extends QueryRejection {
   /** The statement. The offsets of the errors are relative to its start. */
   readonly span: Span
+  /** Finds the tables as they are at the statement. */
+  readonly findTable?: TableLookup
 }
 
 /** A line of notes between the statements, such as "Select the rows that we inserted". */
@@ -48,12 +51,15 @@ export const listRejectedQueries = memoize(({ parsed, version, tables }: FileSub
     if (syntaxError.mistake === 'missing-semicolon' && !text.includes(';')) return false
     if (syntaxError.start < (prosePattern.exec(text.slice(span.start, span.end))?.[0].length ?? 0)) return false
 
+    // A shell runs the word between backticks.
+    if (text[span.start + syntaxError.start] === '`' && getEmbedding(parsed.file)) return false
+
     const operations = listOperations(rejection)
     if (findConsistencyClauses(text, span.start, span.end).length > 0) return false
     // In CQL, double quotes make a name. Around a value they are a mistake, although some dialects of SQL accept them.
     if (
       hasCqlExtension(parsed.file.path) &&
-      syntaxError.expected === 'a value' &&
+      syntaxError.wanted === 'value' &&
       text[span.start + syntaxError.start] === '"'
     )
       return true
@@ -91,7 +97,7 @@ function checkQueries(script: ParsedCql, version: CassandraVersion, tables: Tabl
     const rejection = results && previous?.has(key) ? previous.get(key) : findQueryRejection(text, version, findTable)
     results?.set(key, rejection)
     const first = rejection ?? (session.level === 'ANY' ? rejectRead(text, version) : undefined)
-    if (first) rejected.push({ ...first, span: createSpan(file, start, end) })
+    if (first) rejected.push({ ...first, span: createSpan(file, start, end), findTable })
   }
   if (results) getRecentResults(tables).set(cacheKey, results, file.text.length)
   return rejected

@@ -60,6 +60,7 @@ export function findSetupProblems(model: Model, allFiles: readonly ParsedFile[])
   return [
     ...model.deployments.flatMap(listReplacedServers),
     ...clusters.flatMap(({ nodes, clients }) => nodes.flatMap(node => listIgnoredInitScripts(node, clients, evidence))),
+    ...model.clusters.flatMap(listMiscasedKeyspaces),
     ...clusters.flatMap(cluster => listMissingKeyspaces(cluster, model.deployments, evidence)),
   ]
 }
@@ -122,6 +123,18 @@ function usesInitScripts({ kind, file }: ParsedFile, names: readonly string[]): 
 const mountsElsewhere = (mounted: ReadonlyMap<string, SourceFile>, scripts: readonly string[]): boolean =>
   [...mounted].some(([target, { path }]) => !target.startsWith(initFolderPath) && scripts.includes(baseName(path)))
 
+/** Nobody keeps two keyspaces whose names differ only in case, so this holds for any cluster. */
+function listMiscasedKeyspaces({ clients, keyspaces }: Cluster): readonly SetupProblem[] {
+  return clients.flatMap(client => {
+    const { keyspace } = client
+    if (!isStated(keyspace) || isGuessed(client) || keyspaces.some(({ name }) => name === keyspace.value)) return []
+    const created = keyspaces.find(({ name }) => name.toLowerCase() === keyspace.value.toLowerCase())?.name
+    // It is not known whether a packaged application keeps the case of the name that it is given.
+    if (client.format === 'packaged') return []
+    return created ? { kind: 'keyspace-in-other-case', span: keyspace.span, keyspace: keyspace.value, created } : []
+  })
+}
+
 /** Only a lab starts empty. Any other cluster has the keyspaces that its operators created. */
 function listMissingKeyspaces(
   cluster: Cluster,
@@ -144,11 +157,11 @@ function listMissingKeyspaces(
     // A client cannot create its keyspace through a session that already needs it, so such a CREATE does not count.
     const blocked = evidence.getBlockedFiles(client)
     const isCreatedLate = blocked.some(file =>
-      listKeyspaceCreations(file).some(name => name === undefined || name === keyspace.value),
+      listKeyspaceCreations(file).some(name => name === undefined || name === keyspace.value.toLowerCase()),
     )
     const isDefined = keyspaces.some(
       ({ name, statements }) =>
-        name === keyspace.value &&
+        name.toLowerCase() === keyspace.value.toLowerCase() &&
         !(isCreatedLate && statements.every(({ statement }) => blocked.includes(resolveOrigin(statement.span).file))),
     )
     if (keyspace.value.startsWith('system') || isDefined) return []

@@ -15,6 +15,12 @@ export type SetupProblem =
       readonly isRedundant: boolean
     }
   | {
+      readonly kind: 'keyspace-in-other-case'
+      readonly span: Span
+      readonly keyspace: string
+      readonly created: string
+    }
+  | {
       readonly kind: 'keyspace-not-created'
       readonly span: Span
       readonly keyspace: string

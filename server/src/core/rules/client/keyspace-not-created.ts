@@ -1,7 +1,9 @@
 /** Reports a client whose keyspace nothing in its Compose project creates. */
-import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { offerReplacement } from '../shared/line-edits.ts'
 
 export default defineRule({
   id: 'client/keyspace-not-created',
@@ -13,7 +15,8 @@ export default defineRule({
   description: joinParagraphs(
     'Reports a client of a local Compose cluster whose keyspace no script, program or README creates. A program cannot create the keyspace that its only session opens.',
     joinSentences(
-      'The rule is silent if anything that Foretell cannot read may create the keyspace.',
+      'For any cluster, it reports a name that differs only in case from the one that a script creates.',
+      'Otherwise the rule is silent if anything that Foretell cannot read may create the keyspace.',
       'Examples are an unknown image, a missing script, a migration library and an external volume.',
     ),
   ),
@@ -62,6 +65,11 @@ spring.cassandra.local-datacenter=datacenter1
 spring.cassandra.keyspace-name=cart
 `,
   *check({ setupProblems = [] }) {
+    for (const { span, keyspace, created } of setupProblems.filter(
+      problem => problem.kind === 'keyspace-in-other-case',
+    ))
+      yield reportOtherCase(span, keyspace, created)
+
     for (const { span, keyspace, others, isCreatedLate } of setupProblems.filter(
       problem => problem.kind === 'keyspace-not-created',
     )) {
@@ -89,3 +97,25 @@ spring.cassandra.keyspace-name=cart
     }
   },
 })
+
+function reportOtherCase(span: Span, keyspace: string, created: string): Violation {
+  const violation = {
+    span,
+    headline: `This client will fail to connect, because keyspace ${keyspace} is named ${created}`,
+  }
+  if (created !== created.toLowerCase())
+    return {
+      ...violation,
+      detail: 'The script keeps the capital letters with double quotes.',
+      help: `Use ${code(created)}. For the Java drivers, the name must include the double quotes`,
+    }
+
+  const offset = getSpanText(span).lastIndexOf(keyspace)
+  const nameSpan = { ...span, start: span.start + offset, end: span.start + offset + keyspace.length }
+  return {
+    ...violation,
+    detail: 'CQL stores a name without double quotes in lowercase, but this client keeps its capital letters.',
+    help: `Replace it with ${code(created)}`,
+    fixes: () => (offset < 0 ? [] : offerReplacement(nameSpan, created)),
+  }
+}

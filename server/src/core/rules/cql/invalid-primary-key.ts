@@ -4,6 +4,7 @@ import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { defineRule } from '../rule.ts'
+import { adviseOnClusteringOrder } from '../shared/clustering-order.ts'
 import { offerReplacement } from '../shared/line-edits.ts'
 import { isAboutPrimaryKey, listTableErrors } from '../shared/table-errors.ts'
 
@@ -42,17 +43,20 @@ CREATE TABLE shop.orders (customer uuid, placed timestamp, PRIMARY KEY (customer
     for (const { error, table, violation } of listTableErrors(subject)) {
       if (!isAboutPrimaryKey(error)) continue
       const { kind, option, span } = error
-      const isName = kind === 'unknown-key-column' || kind === 'clustering-order'
-      const column = isName
-        ? findClosestName(
-            option,
-            table.columns.map(({ name }) => name.text),
-          )
-        : undefined
+      const column =
+        kind === 'unknown-key-column'
+          ? findClosestName(
+              option,
+              table.columns.map(({ name }) => name.text),
+            )
+          : undefined
       yield {
         ...violation,
         cause: kind === 'unknown-key-column' ? `${span.file.path} ${table.span.start}` : undefined,
-        fixes: () => offerReplacement(span, column && formatCqlIdentifier(column)),
+        fixes: () =>
+          kind === 'clustering-order'
+            ? adviseOnClusteringOrder(table).fixes
+            : offerReplacement(span, column && formatCqlIdentifier(column)),
       }
     }
   },

@@ -2,6 +2,7 @@
 
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatAlternatives } from '../../format/text-format.ts'
 import { checkStatements } from '../../model/client/checked-statements.ts'
 import { locateInStatement } from '../../model/client/statement-text.ts'
 import { statementEntity } from '../../model/entity.ts'
@@ -27,6 +28,7 @@ export default defineRule({
   description: joinParagraphs(
     joinSentences(
       'Reports a keyspace, table or type that no script creates, if its name is a typo of one that exists, as in `FROM ordres` or `amount decmal`.',
+      'It also reports a name in the wrong case, a type from SQL such as `datetime`, and a type that is used above its CREATE TYPE.',
       'Names that differ in a number, such as `orders2`, are not reported.',
     ),
     joinSentences(
@@ -82,17 +84,35 @@ ALTER TABLE orders ADD note text;
   },
 })
 
-function reportTypo(parsed: ParsedFile, { kind, name, intended, isDefinition }: MisspelledName, span: Span): Violation {
+function reportTypo(parsed: ParsedFile, typo: MisspelledName, span: Span): Violation {
+  const { kind, name, intended, choices, isDefinition, laterCreation } = typo
+  const entities = [statementEntity(parsed, `misspelled ${kind} ${name}`)]
+  if (laterCreation)
+    return {
+      span,
+      headline: `The script uses type ${name} before it creates it`,
+      detail: 'Cassandra will reject this statement, unless an earlier run has created the type.',
+      help: `Move ${code(`CREATE TYPE ${formatCqlIdentifier(name)}`)} above this statement`,
+      related: [{ span: laterCreation, message: 'the type is created here' }],
+      entities,
+      fixes: () => [],
+    }
+
   const newText = formatCqlIdentifier(intended)
+  const differsInCase = name.toLowerCase() === intended.toLowerCase()
+  // In source code, a quote would need the escaping of the string that it goes into.
+  const hasFix = !choices && (parsed.kind === 'cql' || (newText === intended && !differsInCase))
   return {
     span,
     headline: isDefinition
       ? `This creates keyspace ${name}, but the other statements use ${intended}`
-      : `No script creates ${kind} ${name}`,
-    detail: `Cassandra will reject each statement that needs ${isDefinition ? intended : name}, unless it is created elsewhere.`,
-    help: `Did you mean ${code(newText)}?`,
-    entities: [statementEntity(parsed, `misspelled ${kind} ${name}`)],
-    // In source code, a quote would need the escaping of the string that it goes into.
-    fixes: () => (parsed.kind === 'cql' || newText === intended ? offerReplacement(span, newText) : []),
+      : `No script creates ${kind} ${name}${differsInCase ? `, only ${intended}` : ''}`,
+    detail: joinSentences(
+      differsInCase && 'A name keeps its capital letters only in double quotes.',
+      `Cassandra will reject each statement that needs ${isDefinition ? intended : name}, unless it is created elsewhere.`,
+    ),
+    help: choices ? `Use ${formatAlternatives(choices.map(choice => code(choice)))}` : `Did you mean ${code(newText)}?`,
+    entities,
+    fixes: () => (hasFix ? offerReplacement(span, newText) : []),
   }
 }

@@ -28,7 +28,7 @@ const orderDependentErrors: ReadonlySet<SchemaErrorKind> = new Set([
 export default defineRule({
   id: 'cql/schema-rejected',
   scope: 'keyspace',
-  effects: ['refuses'],
+  effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
   versions: 'all',
   title: 'table, type, index or view that Cassandra rejects',
@@ -37,6 +37,7 @@ export default defineRule({
       'Reports a schema statement that Cassandra rejects,',
       'such as a table that mixes counters with other columns.',
       'The rule checks counters, primary keys, nested types, ALTER TABLE, indexes and materialized views.',
+      'With IF NOT EXISTS, Cassandra skips an index whose name another table has, which is a warning.',
     ),
     joinSentences(
       'In a complete history of migrations, it also reports a duplicate, a name that was dropped or renamed,',
@@ -78,6 +79,16 @@ CREATE TABLE shop.page_views (
 --  ^^^^^ error[cql/schema-rejected]: Keep counters in a table of their own
 );
 `,
+  moreInvalid: [
+    `
+#- schema.cql
+CREATE TABLE shop.orders (id uuid PRIMARY KEY, status text);
+CREATE TABLE shop.refunds (id uuid PRIMARY KEY, status text);
+CREATE INDEX IF NOT EXISTS by_status ON shop.orders (status);
+CREATE INDEX IF NOT EXISTS by_status ON shop.refunds (status);
+--                         ^^^^^^^^^ warning[cql/schema-rejected]: table orders already has an index by_status
+`,
+  ],
   valid: `
 #- schema.cql
 CREATE TABLE shop.page_views (page text PRIMARY KEY, views counter);
@@ -126,6 +137,7 @@ function* reportErrors(errors: readonly ReplayError[], version: CassandraVersion
     if (operation.script.isSchemaDump || isAboutUnknownName(error)) continue
     if (!version.candidates.every(series => raisesSchemaError(kind, series))) continue
     const isUniversal = allVersionSeries.every(series => raisesSchemaError(kind, series))
-    yield toSchemaViolation(error, isUniversal ? 'Cassandra' : formatCassandraWithVersion(version))
+    const violation = toSchemaViolation(error, isUniversal ? 'Cassandra' : formatCassandraWithVersion(version))
+    yield { ...violation, effect: kind === 'index-skipped' ? 'breaks-later' : 'refuses' }
   }
 }

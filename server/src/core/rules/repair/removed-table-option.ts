@@ -101,6 +101,9 @@ function buildFixes(
   series: VersionSeries,
 ): readonly Fix[] {
   const { kind, option, property, span: errorSpan, keySpan } = error
+  // `'enabled': false` must be the only entry.
+  if (error.expected?.kind === 'disabled') return offerReplacement(property!.value!.span, "{'enabled': false}")
+
   const key = suggestTableMapOption(error)
   // A key that is itself a table option, such as `gc_grace_seconds` in `compaction`, is misplaced, not misspelled.
   if (key && keySpan && !acceptsTableOption(error.key!, series))

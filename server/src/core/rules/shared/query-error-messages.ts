@@ -91,7 +91,10 @@ const messages: Readonly<Record<QueryErrorKind, Describe>> = {
     `type ${type.name} has no field ${name}`,
     suggestName(replacement, others),
   ],
-  'unavailable-function': ({ name, replacement }) => {
+  'unavailable-function': ({ name, replacement, onlyAs }) => {
+    if (onlyAs === 'value') return [`SELECT cannot call ${name}`, 'Select the text, and parse it in the application']
+    if (onlyAs) return [`before 5.0, only SELECT can call ${name}`, 'Create the JSON text in the application']
+
     const { since, removedIn } = cqlFunctions.get(name)!
     return [
       `function ${name} was ${removedIn ? `removed in ${removedIn}` : `added in ${since}`}`,

@@ -10,11 +10,12 @@ import { createSpan, type Span } from '../../source/span.ts'
 import { findIntendedKeyword } from '../../validation/cql/grammar/parse-query.ts'
 import type { CqlSyntaxError } from '../../validation/cql/grammar/parser-primitives.ts'
 import type { QueryError } from '../../validation/cql/query/query-error.ts'
-import { findCqlSlip, maxSlipSearches } from '../../validation/slips/cql-slips.ts'
+import { findCqlHabit } from '../../validation/slips/cql-habits.ts'
+import { maxSlipSearches } from '../../validation/slips/cql-slips.ts'
 import type { Violation } from '../rule.ts'
 import { offerReplacement } from './line-edits.ts'
 import { describeQueryError } from './query-error-messages.ts'
-import { addSlip } from './slip-fixes.ts'
+import { addCqlCorrection, createHabitFixes } from './slip-fixes.ts'
 
 type QueryErrorGroup = 'name' | 'filtering' | 'other'
 
@@ -42,17 +43,18 @@ export function toQueryViolation(error: QueryError, span: Span): Violation {
 
 export function* reportQueryErrors(subject: FileSubject, group: QueryErrorGroup): Iterable<Violation> {
   if (subject.parsed.kind !== 'cql') return
-  for (const { span, query, errors } of listRejectedQueries(subject))
-    for (const error of errors.filter(({ kind }) => (groupsByKind[kind] ?? 'other') === group))
+  for (const { span, query, errors, findTable } of listRejectedQueries(subject))
+    for (const error of errors.filter(({ kind }) => (groupsByKind[kind] ?? 'other') === group)) {
+      const violation = toQueryViolation(error, createSpan(span.file, span.start + error.start, span.start + error.end))
+      const habit = findCqlHabit(span, { series: subject.version.series, findTable }, error)
+      const name = `${query.kind} ${error.table?.name ?? query.table?.name.text} ${error.kind} ${error.name ?? ''}`
       yield {
-        ...toQueryViolation(error, createSpan(span.file, span.start + error.start, span.start + error.end)),
-        entities: [
-          statementEntity(
-            subject.parsed,
-            `${query.kind} ${error.table?.name ?? query.table?.name.text} ${error.kind} ${error.name ?? ''}`.trim(),
-          ),
-        ],
+        ...violation,
+        ...(habit && { fixes: () => createHabitFixes(habit) }),
+        ...(habit?.reason && { help: habit.help }),
+        entities: [statementEntity(subject.parsed, name.trim())],
       }
+    }
 }
 
 /** What to write in place of a word of SQL. */
@@ -65,10 +67,10 @@ const sqlAlternatives: ReadonlyMap<string, string> = new Map([
   ['is', 'Check for null in the application: CQL has no IS NULL'],
 ])
 
-function suggestForToken(word: string, { expected, note }: CqlSyntaxError, noun: string): string {
+function suggestForToken(word: string, { expected, note, wanted }: CqlSyntaxError, noun: string): string {
   const isReserved = !canBeCqlIdentifier(word, latestSeries)
-  if (expected === 'a value' && word === 'select') return 'Run the inner query first: CQL has no subqueries'
-  if (expected === 'a value' && /^["a-z]/.test(word) && !isReserved) return 'Write a value, with text in single quotes'
+  if (wanted === 'value' && word === 'select') return 'Run the inner query first: CQL has no subqueries'
+  if (wanted === 'value' && /^["a-z]/.test(word) && !isReserved) return 'Write a value, with text in single quotes'
   if (expected === 'a column' && isReserved) return `Write a column here, in double quotes if its name is \`${word}\``
   return `Correct the ${noun}: ${note ?? `expected ${expected}`}`
 }
@@ -92,7 +94,7 @@ export function toQuerySyntaxViolation(text: string, error: CqlSyntaxError, span
 
 export function* reportQuerySyntaxErrors(subject: FileSubject): Iterable<Violation> {
   let attempts = 0
-  for (const { span: statement, query, syntaxError } of listRejectedQueries(subject)) {
+  for (const { span: statement, query, syntaxError, findTable } of listRejectedQueries(subject)) {
     if (!syntaxError) continue
     const { file, start, end } = statement
     const span = createSpan(file, start + Math.min(syntaxError.start, syntaxError.end - 1), start + syntaxError.end)
@@ -100,8 +102,14 @@ export function* reportQuerySyntaxErrors(subject: FileSubject): Iterable<Violati
       ...toQuerySyntaxViolation(file.text.slice(start, end), syntaxError, span),
       entities: [statementEntity(subject.parsed, `${query.kind} ${query.table?.name.text ?? ''}`.trim())],
     }
-    const maySearch = !findIntendedKeyword(file.text.slice(start, end), syntaxError) && attempts++ < maxSlipSearches
-    const slip = maySearch ? findCqlSlip(statement, span, subject.version.series) : undefined
-    yield addSlip(violation, slip, 'Cassandra will reject this query')
+    if (findIntendedKeyword(file.text.slice(start, end), syntaxError)) yield violation
+    else
+      yield addCqlCorrection(violation, {
+        statement,
+        findTable,
+        series: subject.version.series,
+        subject: 'Cassandra will reject this query',
+        maySearch: attempts++ < maxSlipSearches,
+      })
   }
 }

@@ -10,6 +10,7 @@ import { createSpan } from '../../source/span.ts'
 import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
 import type { SchemaError } from '../../validation/cql/schema/schema-state.ts'
 import type { Fix, Violation } from '../rule.ts'
+import { freezeType } from './frozen-types.ts'
 import { offerReplacement } from './line-edits.ts'
 
 /** The reason is plain text that follows "because". */
@@ -196,8 +197,15 @@ const descriptions: { readonly [K in SchemaErrorKind]: Describe } = {
   ],
   'existing-object': (name, other, error) => [
     `${other} ${name} already exists`,
-    'Choose another name, or change what exists',
+    other === 'index'
+      ? 'Choose another name: all tables of a keyspace share the names of their indexes'
+      : 'Choose another name, or change what exists',
     `It is created by ${nameScript(error)}.`,
+  ],
+  'index-skipped': (name, other) => [
+    `table ${other} already has an index ${name}`,
+    'Choose another name: all tables of a keyspace share the names of their indexes',
+    'IF NOT EXISTS hides the conflict. The index is never created, so the queries that need it will be rejected.',
   ],
   'dropped-object': (name, other, error) => [
     `${nameScript(error)} drops ${other} ${name}`,
@@ -284,17 +292,20 @@ export function toSchemaViolation(error: ReplayError, serverName: string): Viola
   const newText = replacement === undefined ? undefined : formatCqlIdentifier(replacement)
   // A missing type is reported at the column that has it. After a RENAME, the statement may be needless.
   const isAtName = other !== 'type' && kind !== 'renamed-column'
+  const frozen = freezeType(error)
+  const outcome = kind === 'index-skipped' ? 'will skip' : `${isAboutUnknownName(error) ? 'may' : 'will'} reject`
   return {
     span,
-    headline: `${serverName} ${isAboutUnknownName(error) ? 'may' : 'will'} reject this statement because ${reason}`,
+    headline: `${serverName} ${outcome} this statement because ${reason}`,
     detail,
-    help,
+    help: frozen ? `Declare ${code(name)} as ${code(frozen.text)}` : help,
     related: earlier ? [{ span: earlier, message: 'the earlier statement' }] : [],
     entities: [statementEntity(operation.script, `${operation.objectKind} ${operation.name.value} ${name} ${kind}`)],
-    fixes: () =>
-      kind === 'unknown-type' || (kind === 'missing-object' && other === 'type')
-        ? replaceSqlTypes(error)
-        : offerReplacement(span, isAtName ? newText : undefined),
+    fixes: () => {
+      if (frozen) return [{ title: `Declare ${name} as ${frozen.text}`, safe: false, edits: frozen.edits }]
+      if (kind === 'unknown-type' || (kind === 'missing-object' && other === 'type')) return replaceSqlTypes(error)
+      return offerReplacement(span, isAtName ? newText : undefined)
+    },
   }
 }
 

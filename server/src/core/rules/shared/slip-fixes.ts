@@ -1,10 +1,13 @@
-/** Turns a slip into a fix, and moves the finding to it if the parser noticed it only on a later line. */
+/** Turns a slip or a habit into a fix, and moves the finding to it if the parser noticed it only on a later line. */
 
-import { createSpan, getSpanText } from '../../source/span.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
+import type { StatementSetting } from '../../validation/slips/cql-fault.ts'
+import { findCqlHabit, type RecognizedHabit } from '../../validation/slips/cql-habits.ts'
+import { findCqlSlip } from '../../validation/slips/cql-slips.ts'
 import type { Slip } from '../../validation/slips/slip.ts'
 import { getLineSpan } from '../../validation/slips/slip.ts'
 import type { Fix, Violation } from '../rule.ts'
-import { getLineNumber } from './line-edits.ts'
+import { getLineNumber, isFirstOnLine } from './line-edits.ts'
 
 const symbolNames: Readonly<Record<string, string>> = {
   '': 'space',
@@ -52,4 +55,43 @@ export function addSlip(violation: Violation, slip: Slip | undefined, subject: s
     detail: `The parser notices it on line ${getLineNumber(violation.span)}.`,
     help: describeSlip(slip),
   }
+}
+
+export function createHabitFixes({ help, getRewrite }: RecognizedHabit): readonly Fix[] {
+  const rewrite = getRewrite()
+  if (!rewrite) return []
+
+  const { habits, edits } = rewrite
+  const isOneStep = habits.every(habit => habit.help === help && !habit.mayBeColumn)
+  const title = isOneStep ? help.replaceAll('`', '') : 'Rewrite the statement as CQL'
+  return [{ title, safe: habits.every(({ confidence }) => confidence === 'safe'), edits }]
+}
+
+interface CqlSyntaxProblem extends StatementSetting {
+  readonly statement: Span
+  /** Starts the headline, as in `Cassandra will reject this query`. */
+  readonly subject: string
+  /** The search for a slip is slow, so only the first errors of a file get one. */
+  readonly maySearch: boolean
+}
+
+/** A habit shows what was meant, so it comes before the search for an edit that parses. */
+export function addCqlCorrection(violation: Violation, problem: CqlSyntaxProblem): Violation {
+  const { statement, subject, maySearch } = problem
+  const habit = findCqlHabit(statement, problem)
+
+  // After a missing comma, a word such as `first` is the name of the next column.
+  const isCorrected = maySearch && habit?.getRewrite() !== undefined
+  const isSettled = isCorrected && !(habit.mayBeColumn && isFirstOnLine(violation.span))
+  const slip = maySearch && !isSettled ? findCqlSlip(statement, problem) : undefined
+  if (slip || !habit) return addSlip(violation, slip, subject)
+
+  const { reason, help, place } = habit
+  const fixed = { ...violation, fixes: () => createHabitFixes(habit) }
+  if (reason) return { ...fixed, headline: `${subject} because ${reason}`, detail: undefined, help }
+  if (!isCorrected) return fixed
+
+  const span = place && createSpan(statement.file, statement.start + place.start, statement.start + place.end)
+  if (!span || getLineNumber(span) === getLineNumber(violation.span)) return { ...fixed, help }
+  return { ...fixed, span, formerSpan: violation.span, headline: `${subject} because of a syntax error`, help }
 }

@@ -7,11 +7,12 @@ import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import { describeExpectedTableOption } from '../../validation/cql/table-messages.ts'
 import type { CqlTableError } from '../../validation/cql/validate-table.ts'
 import type { ViolationText } from '../rule.ts'
+import { adviseOnClusteringOrder } from './clustering-order.ts'
 
 export function describeTableError(
   error: CqlTableError,
   serverName: string,
-  { name }: CqlTableStatement,
+  table: CqlTableStatement,
   series: VersionSeries,
 ): ViolationText {
   const { kind, option, key, value, expected, replacement } = error
@@ -50,7 +51,7 @@ export function describeTableError(
     }
     case 'no-primary-key':
       return {
-        headline: `Cassandra will reject table ${name?.text ?? option} because it has no PRIMARY KEY`,
+        headline: `Cassandra will reject table ${table.name?.text ?? option} because it has no PRIMARY KEY`,
         help: 'Add a PRIMARY KEY',
       }
     case 'unknown-key-column':
@@ -62,13 +63,7 @@ export function describeTableError(
       return {
         headline:
           'Cassandra will reject this table because CLUSTERING ORDER BY must list the clustering columns in order',
-        // `replacement` is the clustering column that belongs at this position, if the key has that many.
-        ...(replacement === undefined
-          ? {
-              detail: `The PRIMARY KEY has no clustering column at the position of ${code(option)}.`,
-              help: `Remove ${code(option)} from CLUSTERING ORDER BY`,
-            }
-          : { help: `Put ${code(replacement)} at the position of ${code(option)}` }),
+        help: adviseOnClusteringOrder(table).help,
       }
     case 'static-without-clustering':
       return {

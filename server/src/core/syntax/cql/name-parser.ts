@@ -71,3 +71,7 @@ export function consumeIfExists(parser: CqlParserState): boolean {
   parser.index += negated ? 3 : 2
   return true
 }
+
+/** Returns a name as Cassandra stores it: in lowercase, unless it is in double quotes. */
+export const toStoredName = (name: string): string =>
+  /^".+"$/.test(name) ? name.slice(1, -1).replaceAll('""', '"') : name.toLowerCase()

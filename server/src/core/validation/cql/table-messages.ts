@@ -51,6 +51,8 @@ function describeExpectedMapValue(expected: ExpectedCqlMapValue): string {
       return `${relationPhrases[expected.relation]} ${expected.option} (${expected.value})`
     case 'renamed':
       return `'${expected.to}' instead`
+    case 'disabled':
+      return "`{'enabled': false}` to turn compression off"
     case 'not-beside':
       return `either this option or ${expected.other}, but not both`
     case 'map-option':

@@ -44,6 +44,8 @@ export type ExpectedCqlMapValue =
     }
   /** The option has a different name in this version. */
   | { readonly kind: 'renamed'; readonly to: string }
+  /** An empty class, with which older versions turned compression off. */
+  | { readonly kind: 'disabled' }
   /** The option cannot be combined with another option. */
   | { readonly kind: 'not-beside'; readonly other: string }
 
@@ -231,15 +233,24 @@ function validateCompression(map: CqlMap, series: VersionSeries): readonly CqlTa
       return [createEntryError(entry, { kind: 'not-beside', other: `'${newName}'` })]
   }
 
-  // `sstable_compression` is the old name of `class`. With an empty value, it turns compression off.
-  const legacyEntry = findEntry(map, 'sstable_compression')
-  const classEntry = findEntry(map, 'class') ?? legacyEntry
-  if (!classEntry) return reportMissingKey(map, 'class')
-  if (classEntry === legacyEntry && !knownOptions.has('sstable_compression'))
-    return [createEntryError(legacyEntry, { kind: 'renamed', to: 'class' })]
-  return classEntry === legacyEntry && legacyEntry.value?.text === ''
-    ? validateUncompressed(map, knownOptions)
-    : validateCompressor(map, classEntry, series)
+  return validateCompressionClass(map, series)
+}
+
+/** `sstable_compression` is the old name of `class`. With an empty value, it turns compression off. */
+function validateCompressionClass(map: CqlMap, series: VersionSeries): readonly CqlTableMapError[] {
+  const entry = findEntry(map, 'class') ?? findEntry(map, 'sstable_compression')
+  if (!entry) return reportMissingKey(map, 'class')
+
+  const knownOptions = getCommonCompressionOptions(series)
+  const isLegacy = entry.key.text !== 'class'
+  const isRemoved = isLegacy && !knownOptions.has('sstable_compression')
+  if (entry.value?.text === '')
+    return isLegacy && !isRemoved
+      ? validateUncompressed(map, knownOptions)
+      : [createEntryError(entry, { kind: 'disabled' })]
+  return isRemoved
+    ? [createEntryError(entry, { kind: 'renamed', to: 'class' })]
+    : validateCompressor(map, entry, series)
 }
 
 function validateCompressor(map: CqlMap, { value }: CqlMapEntry, series: VersionSeries): readonly CqlTableMapError[] {

@@ -56,7 +56,7 @@ export interface CqlTableError {
   readonly value?: string
   /** For an invalid value, what would be accepted. */
   readonly expected?: ExpectedTableOptionValue
-  /** The name to use instead: the successor of a removed option, or the expected clustering column. */
+  /** The successor of a removed option. */
   readonly replacement?: string
   readonly property?: CqlProperty
   /** For an unknown key of a map, the valid keys. */
@@ -162,8 +162,7 @@ function validateKeyColumns(statement: CqlTableStatement): readonly CqlTableErro
   const misplaced = statement.clusteringOrder.findIndex(({ text }, i) => text !== clusteringKey[i]?.text)
   if (misplaced >= 0) {
     const { text, span } = statement.clusteringOrder[misplaced]!
-    const replacement = clusteringKey[misplaced]?.text
-    errors.push({ kind: 'clustering-order', span, option: text, ...omitUndefined({ replacement }) })
+    errors.push({ kind: 'clustering-order', span, option: text })
   }
   const staticColumn = columns.find(({ isStatic }) => isStatic)
   if (staticColumn && clusteringKey.length === 0)

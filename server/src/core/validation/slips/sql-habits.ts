@@ -1,23 +1,10 @@
 /** Recognizes the habit from SQL behind a syntax error in a schema statement, and rewrites it as CQL. */
 
-import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { createSpan, getSpanText, type Span } from '../../source/span.ts'
-import type { TextEdit } from '../../source/text-edit.ts'
 import { tokenizeCql } from '../../syntax/cql/lexer.ts'
-import { parseCql } from '../../syntax/cql/parser.ts'
-import type { CqlSyntaxError } from '../cql/grammar/parser-primitives.ts'
-import { validateCqlSyntax } from '../cql/grammar/validate-syntax.ts'
-
-export interface SqlHabit {
-  /** Follows "because". */
-  readonly reason: string
-  readonly help: string
-  /** They rewrite every habit in the statement. Empty if that leaves it invalid. */
-  readonly edits: readonly TextEdit[]
-}
+import type { Correction, HabitMatcher } from './habit.ts'
 
 /** The match must cover the rejected token. `rewrite` replaces its first group, if CQL has an equivalent. */
-type Habit = readonly [pattern: RegExp, reason: string, help: string, rewrite?: (part: string) => string]
+type SqlHabit = readonly [pattern: RegExp, reason: string, help: string, rewrite?: (part: string) => string]
 
 const remove = (): string => ''
 function parenthesize(text: string): string {
@@ -26,7 +13,7 @@ function parenthesize(text: string): string {
 }
 
 /** The first that applies decides. */
-const habits: readonly Habit[] = [
+const habits: readonly SqlHabit[] = [
   [/\brename {1,99}(?:to|as) {1,99}\w/dg, 'a table cannot be renamed', 'Create a new table, and copy the data'],
   [
     /^create {1,99}(?:or {1,99}replace {1,99})?view/dg,
@@ -148,11 +135,7 @@ const habits: readonly Habit[] = [
     remove,
   ],
   [/\)( {0,99}engine {0,99}= {0,99}\w{1,99})/dg, 'CQL has no storage engines', 'Remove it', remove],
-  [/(`\w{1,99}`)/dg, 'CQL puts no name in backticks', 'Remove the backticks', name => name.slice(1, -1)],
 ]
-
-const maxStatementLength = 10_000
-const maxRewrites = 30
 
 /**
  * Returns the text before the options in lower case, with the same offsets. Line breaks, comments, the contents of
@@ -171,51 +154,26 @@ function toPattern(text: string): string {
   return result
 }
 
-type Rejection = Pick<CqlSyntaxError, 'start' | 'mistake'>
-
-function matchHabit(text: string, { start: offset, mistake }: Rejection) {
+export const matchSqlHabit: HabitMatcher = ({ text, query, syntaxError }, { start: offset }) => {
+  if (query) return false
   const searched = toPattern(text)
   for (const [pattern, reason, help, rewrite] of habits)
     for (const { 0: whole, index, indices } of searched.matchAll(pattern)) {
       if (offset < index || offset >= index + whole.length) continue
       const [start, end] = indices![1] ?? [0, 0]
       // A column may be called `default` or `null` by mistake.
-      if (mistake === 'reserved-word' && start === offset) continue
-      return { reason, help, start, end, newText: start < end ? rewrite?.(text.slice(start, end)) : undefined }
+      if (syntaxError?.mistake === 'reserved-word' && start === offset) continue
+      const newText = start < end ? rewrite?.(text.slice(start, end)) : undefined
+      const corrections = newText === undefined ? [] : [includeSpace(text, { start, end, newText })]
+      return { reason, help, corrections, mayBeColumn: true }
     }
-  return undefined
+  return false
 }
 
-export function findSqlHabit(statement: Span, error: Rejection, series: VersionSeries): SqlHabit | undefined {
-  const original = getSpanText(statement)
-  const first =
-    original.length > maxStatementLength
-      ? undefined
-      : matchHabit(original, { ...error, start: error.start - statement.start })
-  if (!first) return undefined
-  let text = original
-  let match: typeof first | undefined = first
-  for (let count = 0; match?.newText !== undefined && count < maxRewrites; count++) {
-    const head = text.slice(0, match.start)
-    // What is removed takes the space before it along, unless it ends with one or starts a line.
-    const isTrimmed =
-      match.newText === '' && /\S/.test(text[match.end - 1]!) && !/[\r\n]/.test(head.slice(head.trimEnd().length))
-    text = (isTrimmed ? head.trimEnd() : head) + match.newText + text.slice(match.end)
-    const result = validateCqlSyntax(parseCql({ path: 'statement.cql', text }).statements[0]!, series)
-    if (result.accepted !== false) return { ...first, edits: [toSmallestEdit(statement, text)] }
-    match = matchHabit(text, result)
-  }
-  return { ...first, edits: [] }
-}
-
-function toSmallestEdit(statement: Span, text: string): TextEdit {
-  const old = getSpanText(statement)
-  const limit = Math.min(old.length, text.length)
-  let [start, tail] = [0, 0]
-  while (start < limit && old[start] === text[start]) start++
-  while (tail < limit - start && old.at(-1 - tail) === text.at(-1 - tail)) tail++
-  return {
-    span: createSpan(statement.file, statement.start + start, statement.end - tail),
-    newText: text.slice(start, text.length - tail),
-  }
+/** What is removed takes the space before it along, unless it ends with one or starts a line. */
+function includeSpace(text: string, correction: Correction): Correction {
+  const { start, end, newText } = correction
+  const spaceStart = text.slice(0, start).trimEnd().length
+  const isTrimmed = newText === '' && /\S/.test(text[end - 1]!) && !/[\r\n]/.test(text.slice(spaceStart, start))
+  return isTrimmed ? { ...correction, start: spaceStart } : correction
 }

@@ -88,7 +88,6 @@ export const schemaErrors: readonly KnownError[] = [
       'Keyspace * already exists',
       'Table *.* already exists',
       'Object *.* already exists',
-      'Index * already exists',
       'A user type with name * already exists',
       'A user type of name * already exists',
     ],
@@ -98,6 +97,22 @@ export const schemaErrors: readonly KnownError[] = [
         'The script ran before, or runs in several clients.',
         'Add `IF NOT EXISTS`, and run it from one client.',
         'cql/schema-rejected',
+      ),
+    ],
+  },
+  {
+    kind: 'query',
+    messages: ['Index * already exists'],
+    meaning: 'The keyspace already has an index with this name, on this table or on another.',
+    causes: [
+      cause(
+        'Another table of the keyspace has an index with this name.',
+        'Choose another name. With `IF NOT EXISTS`, Cassandra would skip the new index without an error.',
+        'cql/schema-rejected',
+      ),
+      cause(
+        'The script ran before, or runs in several clients.',
+        'If `DESCRIBE INDEX` shows the same table, add `IF NOT EXISTS`, and run the script from one client.',
       ),
     ],
   },

@@ -80,7 +80,7 @@ export const wrongLocalDatacenter: KnownCause = {
 export const missingKeyspace: KnownCause = {
   ...cause(
     'The keyspace was not created before its first use, or has another name.',
-    'Look for it in `DESCRIBE KEYSPACES`, and create it before the client starts. Names without double quotes become lower case.',
+    'Look for it in `DESCRIBE KEYSPACES`, and compare the case: names without double quotes become lower case. If it is missing, create it before the client starts.',
   ),
   tag: 'missing-keyspace',
 }

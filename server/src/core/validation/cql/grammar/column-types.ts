@@ -49,7 +49,7 @@ function parseTypeBody(cursor: CqlGrammarCursor): TypeCategory | undefined {
   }
 
   if (token?.kind === 'quoted-name') return parseUserType(cursor)
-  if (token?.kind !== 'word') return failCqlSyntaxWithoutResult(cursor, 'a type')
+  if (token?.kind !== 'word') return failCqlSyntaxWithoutResult(cursor, { expected: 'a type', wanted: 'type' })
 
   // `list`, `tuple` and the like are keywords only before `<`. Otherwise they are read as names.
   const hasParameters = isCqlSymbol(peekCqlToken(cursor, 1), '<')

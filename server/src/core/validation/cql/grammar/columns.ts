@@ -74,7 +74,11 @@ function parseColumnDefinition(cursor: CqlGrammarCursor, declarations: TableDecl
   }
   if (hasCqlConstruct('refuses-repeated-columns', cursor.series)) {
     if (declarations.columns.has(first!.text))
-      return failCqlSyntax(cursor, `only one column named \`${first!.text}\``, first)
+      return failCqlSyntax(
+        cursor,
+        { expected: `only one column named \`${first!.text}\``, mistake: 'repeated-column' },
+        first,
+      )
     declarations.columns.add(first!.text)
   }
   return true
@@ -102,7 +106,7 @@ function declarePrimaryKey(
   token: CqlToken | undefined,
 ): boolean {
   if (declarations.hasPrimaryKey && hasCqlConstruct('refuses-repeated-columns', cursor.series))
-    return failCqlSyntax(cursor, 'only one PRIMARY KEY', token)
+    return failCqlSyntax(cursor, { expected: 'only one PRIMARY KEY', mistake: 'second-primary-key' }, token)
   declarations.hasPrimaryKey = true
   return true
 }

@@ -130,9 +130,13 @@ export function parseCqlQuery(text: string, series: VersionSeries): ParsedQuery 
   if (!error) return { query, error, isErrorUncertain: false }
 
   const invalid = tokens.find(token => token.kind === 'refused' && token.start === error.start)
-  // `""` is the name of a column in some tables from Thrift, and a backtick or `$` may be for a shell.
-  const hasUnknownToken = tokens.some(
-    token => token.kind === 'empty-quoted-name' || (token.kind === 'refused' && '`$'.includes(token.text)),
+  // `""` is the name of a column in some tables from Thrift, and a backtick or `$` may be for a shell. But a single
+  // word in backticks, where a name belongs, is a habit from MySQL.
+  const isMySqlName = error.wanted === 'name' && /^`\w{1,99}`/.test(text.slice(error.start))
+  const hasUnknownToken = tokens.some(({ kind, text, start }) =>
+    kind === 'empty-quoted-name'
+      ? start === error.start && error.wanted !== 'value'
+      : kind === 'refused' && (text === '$' || (text === '`' && !isMySqlName)),
   )
   return {
     query,
@@ -237,7 +241,8 @@ function failAfterClause(cursor: QueryCursor, allowed: readonly Clause[], found:
   const { query, clause } = cursor
 
   // Only the first error is kept, so the common mistakes come before the general list of what may follow.
-  if (clause === 'SET' && isCqlWord(peekCqlToken(cursor), 'and')) failCqlSyntax(cursor, '`,` between assignments')
+  if (clause === 'SET' && isCqlWord(peekCqlToken(cursor), 'and'))
+    failCqlSyntax(cursor, { expected: '`,` between assignments', mistake: 'and-between-assignments' })
   const join =
     clause === 'FROM' && cursor.tokens.slice(cursor.index, cursor.index + 5).find(token => isCqlWord(token, 'join'))
   if (join) failCqlSyntax(cursor, 'one table', join)
@@ -252,7 +257,12 @@ function failAfterClause(cursor: QueryCursor, allowed: readonly Clause[], found:
   if (!found || query.clauses[found.name]) return
   const clauses = clausesByKind[query.kind]
   const later = clauses.slice(clauses.indexOf(found)).find(({ name }) => query.clauses[name])
-  if (later) cursor.error = { ...cursor.error!, note: `\`${found.name}\` must come before \`${later.name}\`` }
+  if (later)
+    cursor.error = {
+      ...cursor.error!,
+      note: `\`${found.name}\` must come before \`${later.name}\``,
+      belongsBefore: later.name,
+    }
 }
 
 function skipOptions(cursor: QueryCursor): boolean {

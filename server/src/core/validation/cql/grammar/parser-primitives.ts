@@ -15,6 +15,7 @@ import {
   peekCqlToken,
 } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
+import type { CqlClauseName } from '../../../syntax/cql/query-tree.ts'
 
 /** What the grammar allows in place of a rejected token. */
 export interface CqlExpectation {
@@ -22,7 +23,18 @@ export interface CqlExpectation {
   /** A clause that explains the error, if its cause is known. */
   readonly note?: string | undefined
   /** Identifies a common mistake that has a fix. */
-  readonly mistake?: 'unquoted' | 'trailing-comma' | 'reserved-word' | 'missing-colon' | 'missing-semicolon'
+  readonly mistake?:
+    | 'unquoted'
+    | 'trailing-comma'
+    | 'reserved-word'
+    | 'missing-semicolon'
+    | 'and-between-assignments'
+    | 'repeated-column'
+    | 'second-primary-key'
+  /** What must stand there, if it is no keyword or symbol. */
+  readonly wanted?: 'name' | 'type' | 'value' | 'integer'
+  /** The token starts a clause of a query, which must come before this one. */
+  readonly belongsBefore?: CqlClauseName
   /** The token follows a whole column, or a whole statement. */
   readonly followsColumn?: true
   /** In a query, the keywords that could follow, in uppercase. */
@@ -195,14 +207,16 @@ export function expectCqlName(cursor: CqlGrammarCursor, expected: string): boole
   const token = peekCqlToken(cursor)
   if (isCqlName(cursor, token)) return consumeCqlToken(cursor)
   if (isCqlSymbol(token, '?')) return failCqlSyntax(cursor, `${expected}, not a bind variable`)
-  if (token?.kind === 'string') return failCqlSyntax(cursor, `${expected} without quotes, or in double quotes`)
+  if (token?.kind === 'string')
+    return failCqlSyntax(cursor, { expected: `${expected} without quotes, or in double quotes`, wanted: 'name' })
   if (token?.kind === 'word')
     return failCqlSyntax(cursor, {
       expected,
       note: `\`${token.text}\` is a reserved word and needs double quotes`,
       mistake: 'reserved-word',
+      wanted: 'name',
     })
-  return failCqlSyntax(cursor, expected)
+  return failCqlSyntax(cursor, { expected, wanted: 'name' })
 }
 
 export function expectCqlColumnName(cursor: CqlGrammarCursor): boolean {

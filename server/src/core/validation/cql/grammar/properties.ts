@@ -24,7 +24,10 @@ export function parseCqlProperty(cursor: CqlGrammarCursor, seen: Set<string>): b
   markCqlSlot(cursor, 'option')
   const name = peekCqlToken(cursor)
   if (!name || !isCqlName(cursor, name))
-    return failCqlSyntax(cursor, name?.kind === 'string' ? 'a property name without quotes' : 'a property name')
+    return failCqlSyntax(
+      cursor,
+      name?.kind === 'string' ? { expected: 'a property name without quotes', wanted: 'name' } : 'a property name',
+    )
   cursor.index++
   if (!expectCqlSymbol(cursor, '=') || !parsePropertyValue(cursor)) return false
   if (seen.has(name.text)) return failCqlSyntax(cursor, `\`${name.text}\` once`, name, 'duplicate-property')
@@ -38,7 +41,7 @@ function parsePropertyValue(cursor: CqlGrammarCursor): boolean {
   if (isCqlSymbol(token, '{')) return parsePropertyMap(cursor)
   if (isCqlConstantToken(token) || (token?.kind === 'word' && isUnreservedKeyword(cursor, token.text)))
     return consumeCqlToken(cursor)
-  return failCqlSyntax(cursor, 'a quoted string, a number, a boolean or a map')
+  return failCqlSyntax(cursor, { expected: 'a quoted string, a number, a boolean or a map', wanted: 'value' })
 }
 
 /** Parses the `= {…}` after the OPTIONS of an index or a role. */
@@ -80,8 +83,7 @@ function parsePropertyMapEntry(cursor: CqlGrammarCursor, map: PropertyMapState):
   const keyIndex = cursor.index
   if (!parseCqlTerm(cursor) || !key) return rejectKey(cursor, keyIndex, key)
   const isConstantKey = isCqlConstantToken(key) && cursor.index === keyIndex + 1
-  if (!consumeCqlSymbol(cursor, ':'))
-    return failCqlSyntax(cursor, { expected: '`:` between key and value', mistake: 'missing-colon' })
+  if (!consumeCqlSymbol(cursor, ':')) return failCqlSyntax(cursor, '`:` between key and value')
   const value = peekCqlToken(cursor)
   const valueIndex = cursor.index
   if (!parseCqlTerm(cursor) || !value) return rejectValue(cursor, valueIndex, value)

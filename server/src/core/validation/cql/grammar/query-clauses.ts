@@ -151,7 +151,10 @@ export function parseOrdering(cursor: QueryCursor): boolean {
 function parseLiteralOrMarker(cursor: QueryCursor, kind: 'integer' | 'string'): CqlTerm | undefined {
   const token = peekCqlToken(cursor)
   if (token?.kind === kind || startsCqlMarker(token)) return parseTermValue(cursor)
-  return failCqlSyntaxWithoutResult(cursor, kind === 'integer' ? 'an integer' : 'a string')
+  return failCqlSyntaxWithoutResult(
+    cursor,
+    kind === 'integer' ? { expected: 'an integer', wanted: 'integer' } : { expected: 'a string', wanted: 'value' },
+  )
 }
 
 export function parseLimit(cursor: QueryCursor): boolean {

@@ -6,6 +6,7 @@ import type { CqlToken, CqlTokenKind } from '../../../syntax/cql/lexer.ts'
 import type { CqlTerm, CqlTermBody } from '../../../syntax/cql/query-tree.ts'
 import { parseColumnType, parseCqlNativeType } from './column-types.ts'
 import {
+  type CqlExpectation,
   type CqlGrammarCursor,
   expectCqlName,
   expectCqlSymbol,
@@ -27,6 +28,8 @@ const constantKinds: ReadonlySet<CqlTokenKind> = new Set([
   'uuid',
   'hex',
 ])
+
+const valueExpectation: CqlExpectation = { expected: 'a value', wanted: 'value' }
 
 const constantKeywords: ReadonlySet<string> = new Set(['true', 'false', 'nan', 'infinity'])
 
@@ -119,8 +122,8 @@ function parseSimpleTermBody(cursor: CqlGrammarCursor): CqlTerm | undefined {
   if (startsValue(token)) return parseTermValue(cursor)
   const isCast = isCqlWord(token, 'cast') && isCqlSymbol(peekCqlToken(cursor, 1), '(')
   if (isCast && (cursor.onColumn || hasCqlConstruct('term-arithmetic', cursor.series))) return parseCast(cursor)
-  if (!cursor.onColumn) return parseCqlFunctionCall(cursor, 'a value')
-  if (!startsCqlColumn(cursor)) return parseCqlFunctionCall(cursor, 'a column')
+  if (!cursor.onColumn) return parseCqlFunctionCall(cursor, valueExpectation)
+  if (!startsCqlColumn(cursor)) return parseCqlFunctionCall(cursor, { expected: 'a column', wanted: 'name' })
   cursor.onColumn(token!)
   return finishTerm(cursor, cursor.index++, { kind: 'column', name: token!, path: [] })
 }
@@ -160,7 +163,7 @@ export function parseTermValue(cursor: CqlGrammarCursor): CqlTerm | undefined {
   const isList = isCqlSymbol(token, '[')
   if (!isList && !isCqlSymbol(token, '(')) {
     cursor.index = start
-    return failCqlSyntaxWithoutResult(cursor, 'a value')
+    return failCqlSyntaxWithoutResult(cursor, valueExpectation)
   }
   const items = isList && consumeCqlSymbol(cursor, ']') ? [] : parseCqlTerms(cursor, isList ? ']' : ')')
   return items && finishTerm(cursor, start, { kind: isList ? 'list' : 'tuple', items })
@@ -177,7 +180,7 @@ function isFunctionName(cursor: CqlGrammarCursor, token: CqlToken): boolean {
 }
 
 /** Parses `function(…)` or `keyspace.function(…)`. */
-export function parseCqlFunctionCall(cursor: CqlGrammarCursor, expected: string): CqlTerm | undefined {
+export function parseCqlFunctionCall(cursor: CqlGrammarCursor, expected: string | CqlExpectation): CqlTerm | undefined {
   const start = cursor.index
   const isQualified = isCqlName(cursor, peekCqlToken(cursor)) && isCqlSymbol(peekCqlToken(cursor, 1), '.')
   if (isQualified) cursor.index += 2
@@ -220,7 +223,7 @@ function parseBraceLiteral(cursor: CqlGrammarCursor): CqlTerm | undefined {
     }
     // In a selector, the names may be columns that are the keys of a map.
     if ((names.length > 0 && !cursor.onColumn) || !collectCqlTerm(cursor, items))
-      return failCqlSyntax(cursor, 'a value')
+      return failCqlSyntax(cursor, valueExpectation)
     const elementKind = isCqlSymbol(peekCqlToken(cursor), ':') ? 'map' : 'set'
     kind ??= elementKind
     if (elementKind !== kind) return failCqlSyntax(cursor, '`,` or `}`')

@@ -35,6 +35,8 @@ export type CqlSyntaxResult =
       readonly end: number
     })
 
+const missingSemicolon = { note: 'a `;` is missing', mistake: 'missing-semicolon' } as const
+
 const notValidated: CqlSyntaxResult = { accepted: undefined }
 
 /** Validates the syntax of a statement from a parsed file. */
@@ -70,7 +72,7 @@ function validateEnd(statement: CqlStatement): CqlSyntaxResult {
     start: next.start,
     end,
     expected: 'the end of the statement',
-    note: 'a `;` is missing',
+    ...missingSemicolon,
   }
 }
 
@@ -141,8 +143,9 @@ function parseTokens(text: string, tokens: readonly CqlToken[], end: number, ser
   if (isValid === undefined) return notValidated
   if (isValid && !cursor.error) {
     while (consumeCqlSymbol(cursor, ';'));
-    const note = startsStatement(cursor) ? 'a `;` is missing' : undefined
-    if (peekCqlToken(cursor)) failCqlSyntax(cursor, { expected: 'the end of the statement', note, followsColumn: true })
+    const cause = startsStatement(cursor) && missingSemicolon
+    if (peekCqlToken(cursor))
+      failCqlSyntax(cursor, { expected: 'the end of the statement', ...cause, followsColumn: true })
   }
   const error = cursor.error
   if (invalidToken && (!error || invalidToken.start <= error.start))

@@ -1,4 +1,5 @@
 /** A reason for which Cassandra rejects a query, and the context in which the checks of a query collect them. */
+import type { CqlFunction } from '../../../catalog/cql-functions.ts'
 import type { QueryErrorKind } from '../../../catalog/cql-query-errors.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import type { CqlType } from '../../../syntax/cql/column-type.ts'
@@ -14,6 +15,8 @@ export interface QueryErrorDetails {
   readonly type?: CqlType
   /** The CQL keyword or operator at fault. */
   readonly keyword?: string
+  /** Set if the version has the function, but only in another place. */
+  readonly onlyAs?: CqlFunction['onlyAs']
   readonly counts?: readonly [found: number, expected: number]
   /** The name that was probably meant, as it must be written in the range of the error. */
   readonly replacement?: string | undefined

@@ -37,7 +37,10 @@ export const isKeyColumn = ({ partitionKey, clusteringKey }: QueryTable, name: s
 export const formatColumnTuple = (names: readonly string[]): string => `(${names.map(formatCqlIdentifier).join(', ')})`
 
 /** Formats the key as CREATE TABLE declares it, such as `((sku, region), day)`. */
-export function formatPrimaryKey({ partitionKey, clusteringKey }: QueryTable): string {
+export function formatPrimaryKey({
+  partitionKey,
+  clusteringKey,
+}: Pick<QueryTable, 'partitionKey' | 'clusteringKey'>): string {
   if (partitionKey.length === 1) return formatColumnTuple([...partitionKey, ...clusteringKey])
   return `(${[formatColumnTuple(partitionKey), ...clusteringKey.map(formatCqlIdentifier)].join(', ')})`
 }

@@ -55,7 +55,7 @@ function validateSelector(check: QueryCheck, term: CqlTerm): void {
 
   // The rest is for a native function that is called on a plain column, such as `writetime(name)` or `sum(price)`.
   if (term.kind !== 'call' || term.isQualified || check.table.userFunctions.has(term.name.text)) return
-  const native = resolveFunction(check, term)
+  const native = resolveFunction(check, term, 'selector')
   const [argument] = term.items
   if (argument?.kind !== 'column' || argument.path.length > 0) return
   const [keyword, name] = [term.name.text, argument.name.text]

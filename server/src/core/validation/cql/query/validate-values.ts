@@ -1,6 +1,7 @@
 /** Validates the values in a query against the types that receive them. A value of unknown type fits everywhere. */
-import { type CqlFunction, cqlFunctions, hasCqlFunction } from '../../../catalog/cql-functions.ts'
+import { type CqlFunction, cqlFunctions, findFunctionPlace, hasCqlFunction } from '../../../catalog/cql-functions.ts'
 import { formatCqlIdentifier } from '../../../catalog/cql-keywords.ts'
+import { isSqlTypeName } from '../../../catalog/cql-schema-errors.ts'
 import { containsPlaceholder } from '../../../source/placeholder.ts'
 import { findClosestName } from '../../../strings/closest-name.ts'
 import type { CqlType } from '../../../syntax/cql/column-type.ts'
@@ -32,6 +33,8 @@ export const isTemplatedString = (text: string): boolean =>
 export function validateValue(check: QueryCheck, term: CqlTerm, receiver: Receiver): void {
   const { type } = receiver
   if (type.kind === 'other' && type.dimensions === undefined) return
+  // With a type such as `datetime`, the mistake is in the table.
+  if (type.kind === 'user' && isSqlTypeName(type.name) && !check.table.types.has(type.name)) return
 
   switch (term.kind) {
     case 'constant': {
@@ -43,7 +46,7 @@ export function validateValue(check: QueryCheck, term: CqlTerm, receiver: Receiv
       break
     }
     case 'call': {
-      const result = resolveFunction(check, term)?.returns
+      const result = resolveFunction(check, term, 'value')?.returns
       if (result && !canAssignResult(result, type.name)) check.report('wrong-type', term, receiver)
       break
     }
@@ -60,14 +63,22 @@ export function validateValue(check: QueryCheck, term: CqlTerm, receiver: Receiv
   }
 }
 
-/** Returns a native function, and reports it if this version lacks it. Any other function may be user-defined. */
+/** Returns a native function, and reports it if this version lacks it there. Any other function may be user-defined. */
 export function resolveFunction(
   check: QueryCheck,
-  { name, isQualified }: CqlTerm & { kind: 'call' },
+  term: CqlTerm & { kind: 'call' },
+  place: CqlFunction['onlyAs'],
 ): CqlFunction | undefined {
+  const { name, isQualified } = term
   const native = isQualified || check.table.userFunctions.has(name.text) ? undefined : cqlFunctions.get(name.text)
   if (native && !hasCqlFunction(native, check.series))
     check.report('unavailable-function', name, { name: name.text, replacement: native.replacement })
+
+  // In a selector, the argument of another function receives a value.
+  const isArgument = place === 'selector' && !check.query.selectors.includes(term)
+  const onlyAs = native && findFunctionPlace(native, check.series)
+  if (onlyAs && !isArgument && onlyAs !== place)
+    check.report('unavailable-function', name, { name: native.spelling ?? name.text, onlyAs })
   return native
 }
 

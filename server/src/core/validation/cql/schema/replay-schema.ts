@@ -8,6 +8,7 @@
 import { memoize } from '../../../cache/memoize.ts'
 import type { SchemaErrorKind } from '../../../catalog/cql-schema-errors.ts'
 import { allVersionSeries } from '../../../catalog/versions/version-series.ts'
+import { containsPlaceholder } from '../../../source/placeholder.ts'
 import { getSpanText, type Located, located } from '../../../source/span.ts'
 import { flattenCqlType } from '../../../syntax/cql/column-type.ts'
 import {
@@ -114,7 +115,7 @@ function createObject(operation: ScriptOperation, state: SchemaState): readonly 
   const { objectKind } = operation
   const statement = findTableStatement(operation)
   const errors = [...validateNewName(operation, state)]
-  if (objectKind === 'index') return errors.length > 0 ? errors : createIndex(operation, state)
+  if (objectKind === 'index') return createNamedIndex(operation, errors, state)
   if (!statement) return [...errors, ...createType(operation, state)]
   return [...errors, ...(objectKind === 'view' ? createView : createTable)(operation, statement, state)]
 }
@@ -142,8 +143,15 @@ function findCertainTable(name: string, { script }: ScriptOperation, state: Sche
 }
 
 /** Starts with the newest version, which accepts nearly every statement that an older one accepts. */
-const hasValidSyntax = (statement: CqlTableStatement) =>
-  allVersionSeries.findLast(series => validateCqlSyntax(statement, series).accepted !== false) !== undefined
+function hasValidSyntax(statement: CqlTableStatement): boolean {
+  for (const series of allVersionSeries.toReversed()) {
+    const result = validateCqlSyntax(statement, series)
+    if (result.accepted !== false) return true
+    // The parser of 3.11 accepts this, but no node does.
+    if (result.mistake === 'second-primary-key') return false
+  }
+  return false
+}
 
 function* validateObjectKind(operation: ScriptOperation, state: SchemaState): Iterable<SchemaError> {
   const { verb, objectKind, name } = operation
@@ -244,11 +252,39 @@ function alterType(operation: ScriptOperation, state: SchemaState): readonly Sch
   return errors
 }
 
-function createIndex(operation: ScriptOperation, state: SchemaState): readonly SchemaError[] {
+/** The same name on the same table may be a script that runs again. On another table, it is always a mistake. */
+function createNamedIndex(
+  operation: ScriptOperation,
+  nameErrors: readonly SchemaError[],
+  state: SchemaState,
+): readonly SchemaError[] {
+  const { name, conditional, script } = operation
+  const table = parseIndexDefinition(operation)?.table
+  const earlier = state.indexes.get(name.value)
+  const isTaken =
+    table &&
+    earlier &&
+    earlier.table.text !== table.text &&
+    name.span.start !== table.span.start &&
+    !containsPlaceholder(name.value + table.text + earlier.table.text) &&
+    isSequential(script) &&
+    knowsAllChanges(earlier, operation, state)
+  if (!isTaken) return nameErrors.length > 0 ? nameErrors : createIndex(operation, name, state)
+
+  // It is recorded under another name, so that the queries that need it get no errors of their own.
+  const error = { span: name.span, name: name.value, earlier: earlier.creation.name.span }
+  return [
+    conditional
+      ? { ...error, kind: 'index-skipped', other: earlier.table.text }
+      : { ...error, kind: 'existing-object', other: 'index' },
+    ...createIndex(operation, located(`${table.text}_${name.value}`, name.span), state),
+  ]
+}
+
+function createIndex(operation: ScriptOperation, name: Located<string>, state: SchemaState): readonly SchemaError[] {
   const index = parseIndexDefinition(operation)
   if (!index) return []
 
-  const { name } = operation
   // An index without a name gets one from its table and column, located at the name of the table.
   const isNamed = name.span.start !== index.table.span.start
   if (isNamed && isSkipped(state.indexes.get(name.value), operation, state))

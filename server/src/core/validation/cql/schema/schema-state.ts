@@ -102,7 +102,7 @@ export function readNumberOption(property: CqlProperty | undefined): number | un
 
 /** Another script may have changed an object, unless the same script created it or no script is missing. */
 export function knowsAllChanges(
-  { creation }: SchemaTable | SchemaType,
+  { creation }: SchemaTable | SchemaType | SchemaIndex,
   operation: ScriptOperation,
   { isTrusted }: SchemaState,
 ): boolean {

@@ -1,5 +1,5 @@
 /** Validates the columns of CREATE TABLE and the fields of CREATE TYPE. */
-import { cqlTypeByForeignName } from '../../../catalog/cql-schema-errors.ts'
+import { cqlTypeByForeignName, isSqlTypeName } from '../../../catalog/cql-schema-errors.ts'
 import { type CqlType, flattenCqlType, isMultiCell, isNativeType } from '../../../syntax/cql/column-type.ts'
 import type { ColumnDefinition } from '../../../syntax/cql/definitions.ts'
 import type { CqlName, CqlProperty, CqlTableStatement } from '../../../syntax/cql/syntax-tree.ts'
@@ -13,11 +13,10 @@ export function* validateNewTable(
   columns: readonly ColumnDefinition[],
   state: SchemaState,
 ): Iterable<SchemaError> {
-  // From 4.0 on, this is a syntax error.
   yield* findDuplicates(columns).map(column => createSchemaError('duplicate-column', column))
   const key = [...partitionKey, ...clusteringKey]
   const columnsByName = new Map(columns.map(column => [column.name, column]))
-  yield* validatePrimaryKey(key, columnsByName)
+  yield* validatePrimaryKey(key, columnsByName, state)
   for (const { text } of key) columnsByName.delete(text)
   for (const column of columns) yield* validateColumnType(column, state)
   const otherColumns = [...columnsByName.values()]
@@ -36,12 +35,13 @@ export function* validateCounterOptions(properties: readonly CqlProperty[], name
 export function* validatePrimaryKey(
   key: readonly CqlName[],
   columns: ReadonlyMap<string, ColumnDefinition>,
+  state: SchemaState,
 ): Iterable<SchemaError> {
   const names = key.map(({ text, span }) => ({ name: text, span }))
   yield* findDuplicates(names).map(name => createSchemaError('duplicate-key-column', name))
   for (const name of names) {
     const column = columns.get(name.name)
-    if (!column || isForeignType(column.type)) continue
+    if (!column || isSqlType(column.type, state)) continue
     if (isMultiCell(column.type)) yield createSchemaError('key-not-frozen', name)
     else if (isCounterColumn(column)) yield createSchemaError('key-counter', name)
     else if (containsDuration(column.type)) yield createSchemaError('key-duration', name)
@@ -55,16 +55,26 @@ export function containsDuration(type: CqlType): boolean {
 
 const isForeignType = ({ kind, name }: CqlType) => kind === 'user' && cqlTypeByForeignName.has(name)
 
-export function* validateColumnType(column: ColumnDefinition, { types }: SchemaState): Iterable<SchemaError> {
+/** Such a name has a finding of its own, and `frozen<datetime>` would not help. */
+const isSqlType = ({ kind, name }: CqlType, { types }: SchemaState) =>
+  kind === 'user' && isSqlTypeName(name) && !types.has(name)
+
+export function* validateColumnType(column: ColumnDefinition, state: SchemaState): Iterable<SchemaError> {
+  const { types } = state
   const parts = flattenCqlType(column.type)
   const foreignType = parts.find(part => isForeignType(part) && !types.has(part.name))
   if (foreignType) {
     yield createSchemaError('unknown-type', column, foreignType.name)
     return
   }
-  for (const { kind, name, parameters } of parts) {
-    if (parameters.some(part => isNativeType(part, 'counter'))) yield createSchemaError('nested-counter', column, name)
-    else if (parameters.some(isMultiCell)) yield createSchemaError('nested-not-frozen', column, name)
+
+  // Freezing the outermost part that needs it freezes all parts inside it.
+  const unfrozen = parts.find(({ parameters }) => parameters.some(part => isMultiCell(part) && !isSqlType(part, state)))
+  for (const part of parts) {
+    const { kind, name, parameters } = part
+    if (parameters.some(inner => isNativeType(inner, 'counter')))
+      yield createSchemaError('nested-counter', column, name)
+    else if (part === unfrozen) yield createSchemaError('nested-not-frozen', column, name)
     else if (kind === 'collection' && name !== 'list' && isNativeType(parameters[0], 'duration'))
       yield createSchemaError('sorted-duration', column, name)
   }
@@ -79,7 +89,7 @@ export function* validateFields(fields: readonly ColumnDefinition[], state: Sche
     const [typeError] = validateColumnType(field, state)
     if (typeError && typeError.kind !== 'type-with-collection') yield typeError
     else if (isCounterColumn(field)) yield createSchemaError('nested-counter', field, 'user-defined type')
-    else if (field.type.kind === 'user' && !field.type.isFrozen)
+    else if (field.type.kind === 'user' && !field.type.isFrozen && !isSqlType(field.type, state))
       yield createSchemaError('field-not-frozen', field, field.type.name)
     else if (flattenCqlType(field.type).some(({ name }) => name === 'vector'))
       yield createSchemaError('vector-field', field)

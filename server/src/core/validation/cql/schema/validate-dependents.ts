@@ -136,7 +136,7 @@ export function* validateView(
   const included = selectedColumns === '*' ? [...base.columns.keys()] : named.map(({ text }) => text)
   const staticColumn = included.find(name => base.columns.get(name)!.isStatic)
   if (staticColumn !== undefined) return yield createSchemaError('view-static', baseTable, staticColumn)
-  yield* validatePrimaryKey(primaryKey, base.columns)
+  yield* validatePrimaryKey(primaryKey, base.columns, state)
   yield* validateViewKey(view, base)
   const filtered = view.filteredColumns.find(
     ({ text }) => base.columns.has(text) && !listKeyColumns(base).includes(text),
