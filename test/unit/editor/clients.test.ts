@@ -135,7 +135,6 @@ describe('rename', () => {
     expect(rename(driverFile('basic.session-keyspace = s$0hop'), 'store')).toEqual([
       'schema.cql: store',
       'application.conf: store',
-      'application.conf: store',
     ])
   })
 

@@ -4,12 +4,7 @@ import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { compareScriptPaths } from '../../model/keyspace/migration-name.ts'
-import {
-  findSelectedKeyspace,
-  getOperationKeyspace,
-  mayBeIn,
-  type ScriptedOperation,
-} from '../../model/keyspace/scripted-operations.ts'
+import { getOperationKeyspace, mayBeIn, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
 import { indexTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { resolveNamedTable } from '../../model/keyspace/table-lookup.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -36,8 +31,7 @@ export function suggestQualifiers({
   keyspace,
 }: StatementContext): readonly Suggestion[] {
   const isObjectName = isCqlWord(tokens[0], 'create') && [...trace.slots.keys()].every(index => index === tokens.length)
-  const isSelected = (keyspace ?? findSelectedKeyspace(snapshot.selectedKeyspaces, word.file.path)) !== undefined
-  if (!isObjectName || isSelected || !['table', 'view', 'type'].includes(trace.objectKind ?? '')) return []
+  if (!isObjectName || keyspace !== undefined || !['table', 'view', 'type'].includes(trace.objectKind ?? '')) return []
 
   // Editors match loosely, so they would offer `shop` for a table named `sp`.
   const typed = getSpanText(word).toLowerCase()

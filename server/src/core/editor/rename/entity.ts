@@ -142,13 +142,8 @@ function renameEntity(
   const edits: TextEdit[] = []
   for (const occurrence of selectOccurrences(snapshot, all, entity, name)) {
     if (isSavedRecord(snapshot, occurrence.span.file.path)) continue
-    const isInConfig = snapshot.parsed.get(occurrence.span.file.path)?.kind === 'foretell-yaml'
-    const reason = explainFixedOccurrence(
-      occurrence,
-      bySpan.get(getSpanKey(occurrence.span)) ?? [],
-      newName,
-      isInConfig,
-    )
+    const fileKind = snapshot.parsed.get(occurrence.span.file.path)?.kind
+    const reason = explainFixedOccurrence(occurrence, bySpan.get(getSpanKey(occurrence.span)) ?? [], newName, fileKind)
     if (reason !== undefined) return err(reason)
     edits.push(createRenameEdit(occurrence, newName))
   }
@@ -160,7 +155,7 @@ function explainFixedOccurrence(
   { entity, name, span, embedding }: NameOccurrence,
   others: readonly NameOccurrence[],
   newName: string,
-  isInConfig: boolean,
+  fileKind: ParsedFile['kind'] | undefined,
 ): string | undefined {
   const kind = getEntityKind(entity)
   const isShared = others.some(other => other.entity !== entity && getEntityKind(other.entity) === kind)
@@ -179,8 +174,9 @@ function explainFixedOccurrence(
   if (!spellsName(span, name))
     return `Cannot rename ${name}, because the name is generated from other text in ${place()}.`
 
-  // foretell.yaml has names as Cassandra stores them, so it needs no quotes.
-  const takesNoQuotes = embedding ? embedding === 'plain' : kind === 'keyspace' && isPlainValue(span) && !isInConfig
+  // Drivers differ in how they read quotes in a setting. foretell.yaml needs none.
+  const isSetting = kind === 'keyspace' && fileKind !== 'cql' && fileKind !== 'foretell-yaml'
+  const takesNoQuotes = embedding ? embedding === 'plain' : isSetting
   if (takesNoQuotes && formatCqlIdentifier(newName) !== newName)
     return joinSentences(
       `The name ${newName} needs quotes in CQL, which Foretell cannot add in ${place()}.`,
@@ -288,29 +284,21 @@ function checkNameConflict({ clusters }: Snapshot, entity: NamedEntity, name: st
   }
 }
 
-const isYamlFile = ({ file }: Span): boolean => /\.ya?ml$/i.test(file.path)
-
-function isInQuotes({ file, start, end }: Span): boolean {
-  const before = file.text.charAt(start - 1)
-  return before === file.text.charAt(end) && (before === '"' || before === "'")
-}
-
-/** In `connect("shop")` and `keyspace: "shop"`, the quotes are those of the program or of YAML, and not those of CQL. */
-const isPlainValue = (span: Span): boolean =>
-  isYamlFile(span) || (isInQuotes(span) && detectProgrammingLanguage(span.file.path) !== undefined)
-
 /** Creates the edit for one occurrence, with the quoting that its context needs. */
 function createRenameEdit({ span, entity, embedding }: NameOccurrence, name: string): TextEdit {
   if (embedding) return { span, newText: name }
   const { file, start, end } = span
   const [before, after] = [file.text.charAt(start - 1), file.text.charAt(end)]
-  const isQuoted = isInQuotes(span)
-  if (getEntityKind(entity) === 'keyspace' && !isPlainValue(span)) {
+  const isQuoted = before === after && (before === '"' || before === "'")
+  const isYaml = /\.ya?ml$/i.test(file.path)
+  // In `connect("shop")` and `keyspace = "shop"`, the quotes are the program's and not those of CQL.
+  const isWholeString = isQuoted && detectProgrammingLanguage(file.path)
+  if (getEntityKind(entity) === 'keyspace' && !isYaml && !isWholeString) {
     if (isQuoted) return { span: createSpan(file, start - 1, end + 1), newText: formatCqlIdentifier(name) }
     return { span, newText: formatCqlIdentifier(name) }
   }
   // YAML would read these words as numbers, booleans or null.
-  const needsQuotes = isYamlFile(span) && !isQuoted && /^(?:[-+.\d].*|true|false|null|yes|no|on|off|[yn])$/i.test(name)
+  const needsQuotes = isYaml && !isQuoted && /^(?:[-+.\d].*|true|false|null|yes|no|on|off|[yn])$/i.test(name)
   const isWholeWord = !/[\w./|:-]/.test(before) && !/[\w./|-]/.test(after)
   return { span, newText: needsQuotes && isWholeWord ? `"${name}"` : name }
 }

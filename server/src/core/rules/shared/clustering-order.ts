@@ -4,7 +4,6 @@ import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { code } from '../../format/message-template.ts'
 import { createSpan } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
-import { listDescendingColumns } from '../../syntax/cql/schema-operations.ts'
 import type { CqlName, CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import { formatPrimaryKey } from '../../validation/cql/query/query-table.ts'
 import type { Fix } from '../rule.ts'
@@ -20,7 +19,8 @@ const toTexts = (names: readonly CqlName[]): readonly string[] => names.map(({ t
 export function adviseOnClusteringOrder(table: CqlTableStatement): OrderAdvice {
   const [partitionKey, clusteringKey] = [toTexts(table.partitionKey), toTexts(table.clusteringKey)]
   const ordered = toTexts(table.clusteringOrder)
-  const descending = toTexts(listDescendingColumns(table))
+  const findDirection = ({ span }: CqlName) => table.tree.tokens.find(({ start }) => start >= span.end)
+  const descending = toTexts(table.clusteringOrder.filter(name => findDirection(name)?.text === 'desc'))
   const list = clusteringKey.map(name => `${formatCqlIdentifier(name)} ${descending.includes(name) ? 'DESC' : 'ASC'}`)
   const clause = `CLUSTERING ORDER BY (${list.join(', ')})`
   const correction = list.length > 0 ? `write ${code(clause)}` : 'remove the whole CLUSTERING ORDER BY clause'
@@ -46,7 +46,7 @@ export function adviseOnClusteringOrder(table: CqlTableStatement): OrderAdvice {
   if (!followsKey) return { help: `Change the PRIMARY KEY, or ${correction}`, fixes: [] }
 
   const { span } = table.clusteringOrder[0]!
-  const direction = table.tree.tokens.find(({ start }) => start >= table.clusteringOrder.at(-1)!.span.end)!
+  const direction = findDirection(table.clusteringOrder.at(-1)!)!
   const edits = [{ span: createSpan(span.file, span.start, direction.end), newText: list.join(', ') }]
   return { help: `Write ${code(clause)}`, fixes: [{ title: `Write ${clause}`, safe: false, edits }] }
 }

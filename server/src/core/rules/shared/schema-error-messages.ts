@@ -7,10 +7,10 @@ import { statementEntity } from '../../model/entity.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
+import { freezeType } from '../../validation/cql/schema/frozen-types.ts'
 import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
 import type { SchemaError } from '../../validation/cql/schema/schema-state.ts'
 import type { Fix, Violation } from '../rule.ts'
-import { freezeType } from './frozen-types.ts'
 import { offerReplacement } from './line-edits.ts'
 
 /** The reason is plain text that follows "because". */

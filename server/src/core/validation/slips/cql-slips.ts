@@ -68,10 +68,7 @@ function selectReadings(fault: CqlFault, candidates: readonly Correction[]): rea
 }
 
 /** Outside a pair of quotes, `'dc1: 3` lacks the closing one, and `dc1': 3` the opening one. */
-const openQuotePatterns = [
-  /[\s{(,]'[\w.-][\w .-]{0,99}?()(?=[:,)};]|\s{1,99}(?:and|where|limit|if|using)\b|\s{0,9}$)/dgi,
-  /[\s{(,]()[\w.-]{1,99}'(?=[:,)};\s]|$)/dg,
-]
+const openQuotePatterns = [/[\s{(,]'[\w.-][\w.-]{0,99}()(?=[:,)};\s]|$)/dg, /[\s{(,]()[\w.-]{1,99}'(?=[:,)};\s]|$)/dg]
 
 function listQuotes({ text }: CqlFault): readonly Correction[] {
   // With an open quote, the statement seems to go on after its semicolon.

@@ -10,7 +10,7 @@ export interface Correction extends CqlRange {
 }
 
 export interface Habit {
-  /** Follows "because". A habit without a reason is only a possibility, until its correction gives a valid statement. */
+  /** Follows "because". Without a reason, it is only a possibility until its correction gives a valid statement. */
   readonly reason?: string
   /** It is also the title of the fix. */
   readonly help: string

@@ -8,7 +8,7 @@
 
 import { memoizeByKey } from '../../../cache/memoize.ts'
 import { ddlObjectKeywords, hasCqlConstruct } from '../../../catalog/cql-grammar-changes.ts'
-import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
+import { allVersionSeries, type VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { containsControlStructure, containsPlaceholder } from '../../../source/placeholder.ts'
 import { getSpanText } from '../../../source/span.ts'
 import { findClosestName, isTypoOf } from '../../../strings/closest-name.ts'
@@ -47,6 +47,17 @@ export const validateCqlSyntax = memoizeByKey((statement: CqlStatement, series: 
       : (validateFields(statement, series) ?? validateUnparsed(statement))
   return result.accepted === undefined ? validateEnd(statement) : result
 })
+
+/** Checks whether any version accepts a statement. The newest accepts nearly all that an older one does. */
+export function hasValidSyntax(statement: CqlStatement): boolean {
+  for (const series of allVersionSeries.toReversed()) {
+    const result = validateCqlSyntax(statement, series)
+    if (result.accepted !== false) return true
+    // The parser of 3.11 accepts this, but no node does.
+    if (result.mistake === 'second-primary-key') return false
+  }
+  return false
+}
 
 /** The fields of a type are declared like columns. Only what follows a whole field is reported, such as NOT NULL. */
 function validateFields({ span, placeholder }: CqlStatement, series: VersionSeries): CqlSyntaxResult | undefined {

@@ -7,8 +7,6 @@
 
 import { memoize } from '../../../cache/memoize.ts'
 import type { SchemaErrorKind } from '../../../catalog/cql-schema-errors.ts'
-import { allVersionSeries } from '../../../catalog/versions/version-series.ts'
-import { containsPlaceholder } from '../../../source/placeholder.ts'
 import { getSpanText, type Located, located } from '../../../source/span.ts'
 import { flattenCqlType } from '../../../syntax/cql/column-type.ts'
 import {
@@ -28,7 +26,7 @@ import {
   isTableStatement,
   type ParsedCql,
 } from '../../../syntax/cql/syntax-tree.ts'
-import { validateCqlSyntax } from '../grammar/validate-syntax.ts'
+import { hasValidSyntax } from '../grammar/validate-syntax.ts'
 import { dropColumn, renameColumn } from './change-columns.ts'
 import {
   createSchemaError,
@@ -53,7 +51,7 @@ import {
   validateView,
   validateViewOptions,
 } from './validate-dependents.ts'
-import { validateNewName, validateReference } from './validate-names.ts'
+import { findIndexConflict, validateNewName, validateReference } from './validate-names.ts'
 import { validateAlteredType, validateDroppedType, validateTypeClause } from './validate-types.ts'
 
 export interface ReplayError extends SchemaError {
@@ -114,8 +112,8 @@ function applyOperation(operation: ScriptOperation, state: SchemaState): readonl
 function createObject(operation: ScriptOperation, state: SchemaState): readonly SchemaError[] {
   const { objectKind } = operation
   const statement = findTableStatement(operation)
+  if (objectKind === 'index') return createNamedIndex(operation, state)
   const errors = [...validateNewName(operation, state)]
-  if (objectKind === 'index') return createNamedIndex(operation, errors, state)
   if (!statement) return [...errors, ...createType(operation, state)]
   return [...errors, ...(objectKind === 'view' ? createView : createTable)(operation, statement, state)]
 }
@@ -140,17 +138,6 @@ export const isSequential = memoize((script: ParsedCql): boolean => {
 function findCertainTable(name: string, { script }: ScriptOperation, state: SchemaState): SchemaTable | undefined {
   const table = state.tables.get(name)
   return table?.isCertain && isSequential(script) ? table : undefined
-}
-
-/** Starts with the newest version, which accepts nearly every statement that an older one accepts. */
-function hasValidSyntax(statement: CqlTableStatement): boolean {
-  for (const series of allVersionSeries.toReversed()) {
-    const result = validateCqlSyntax(statement, series)
-    if (result.accepted !== false) return true
-    // The parser of 3.11 accepts this, but no node does.
-    if (result.mistake === 'second-primary-key') return false
-  }
-  return false
 }
 
 function* validateObjectKind(operation: ScriptOperation, state: SchemaState): Iterable<SchemaError> {
@@ -252,33 +239,15 @@ function alterType(operation: ScriptOperation, state: SchemaState): readonly Sch
   return errors
 }
 
-/** The same name on the same table may be a script that runs again. On another table, it is always a mistake. */
-function createNamedIndex(
-  operation: ScriptOperation,
-  nameErrors: readonly SchemaError[],
-  state: SchemaState,
-): readonly SchemaError[] {
-  const { name, conditional, script } = operation
-  const table = parseIndexDefinition(operation)?.table
-  const earlier = state.indexes.get(name.value)
-  const isTaken =
-    table &&
-    earlier &&
-    earlier.table.text !== table.text &&
-    name.span.start !== table.span.start &&
-    !containsPlaceholder(name.value + table.text + earlier.table.text) &&
-    isSequential(script) &&
-    knowsAllChanges(earlier, operation, state)
-  if (!isTaken) return nameErrors.length > 0 ? nameErrors : createIndex(operation, name, state)
+function createNamedIndex(operation: ScriptOperation, state: SchemaState): readonly SchemaError[] {
+  const { name } = operation
+  const conflict = isSequential(operation.script) ? findIndexConflict(operation, state) : undefined
+  const errors = conflict ? [conflict] : [...validateNewName(operation, state)]
+  if (!conflict) return errors.length > 0 ? errors : createIndex(operation, name, state)
 
   // It is recorded under another name, so that the queries that need it get no errors of their own.
-  const error = { span: name.span, name: name.value, earlier: earlier.creation.name.span }
-  return [
-    conditional
-      ? { ...error, kind: 'index-skipped', other: earlier.table.text }
-      : { ...error, kind: 'existing-object', other: 'index' },
-    ...createIndex(operation, located(`${table.text}_${name.value}`, name.span), state),
-  ]
+  const otherName = located(`${getTargetName(operation).value}_${name.value}`, name.span)
+  return [...errors, ...createIndex(operation, otherName, state)]
 }
 
 function createIndex(operation: ScriptOperation, name: Located<string>, state: SchemaState): readonly SchemaError[] {

@@ -1,7 +1,9 @@
 /** Validates that the names in a statement exist, and that the name of a new object is free. */
 
+import { containsPlaceholder } from '../../../source/placeholder.ts'
 import type { Located } from '../../../source/span.ts'
 import { findClosestName } from '../../../strings/closest-name.ts'
+import { parseIndexDefinition } from '../../../syntax/cql/definitions.ts'
 import {
   getNamespace,
   knowsAllChanges,
@@ -19,6 +21,22 @@ export function* validateNewName(operation: ScriptOperation, state: SchemaState)
   const creation = selectObjects(state, getNamespace(operation)).get(name)?.creation
   if (creation && !operation.conditional && state.isTrusted(operation))
     yield { kind: 'existing-object', span, name, other: creation.objectKind, earlier: creation.name.span }
+}
+
+/** The same name on the same table may be a script that runs again. On another table, it is always a mistake. */
+export function findIndexConflict(operation: ScriptOperation, state: SchemaState): SchemaError | undefined {
+  const { value: name, span } = operation.name
+  const table = parseIndexDefinition(operation)?.table
+  const earlier = state.indexes.get(name)
+  if (!table || !earlier || earlier.table.text === table.text || !knowsAllChanges(earlier, operation, state))
+    return undefined
+
+  // An index without a name is located at its table, and gets a free name.
+  if (span.start === table.span.start || containsPlaceholder(name + table.text + earlier.table.text)) return undefined
+  const error = { span, name, earlier: earlier.creation.name.span }
+  return operation.conditional
+    ? { ...error, kind: 'index-skipped', other: earlier.table.text }
+    : { ...error, kind: 'existing-object', other: 'index' }
 }
 
 export function* validateReference(

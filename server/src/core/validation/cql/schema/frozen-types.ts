@@ -1,12 +1,12 @@
 /** Finds the parts of a column's type that need `frozen<…>`. */
 
-import { createSpan, type Span } from '../../source/span.ts'
-import type { TextEdit } from '../../source/text-edit.ts'
-import { type CqlType, formatCqlType, isMultiCell, parseCqlType } from '../../syntax/cql/column-type.ts'
-import { consumeCqlSymbol } from '../../syntax/cql/cursor.ts'
-import { parseColumnDefinitions } from '../../syntax/cql/definitions.ts'
-import { tokenizeCql } from '../../syntax/cql/lexer.ts'
-import type { ReplayError } from '../../validation/cql/schema/replay-schema.ts'
+import { createSpan, type Span } from '../../../source/span.ts'
+import type { TextEdit } from '../../../source/text-edit.ts'
+import { type CqlType, formatCqlType, isMultiCell, parseCqlType } from '../../../syntax/cql/column-type.ts'
+import { consumeCqlSymbol } from '../../../syntax/cql/cursor.ts'
+import { parseColumnDefinitions } from '../../../syntax/cql/definitions.ts'
+import { tokenizeCql } from '../../../syntax/cql/lexer.ts'
+import type { ReplayError } from './replay-schema.ts'
 
 interface FrozenType {
   /** The whole corrected type. */
