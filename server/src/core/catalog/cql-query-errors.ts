@@ -43,6 +43,7 @@ export type QueryErrorKind =
   | 'filtered-column'
   | 'filtered-indexes'
   | 'static-with-clustering'
+  | 'write-at-serial'
   // SELECT
   | 'read-at-any'
   | 'key-metadata'

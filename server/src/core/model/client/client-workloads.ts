@@ -18,7 +18,12 @@ import {
   listLocalDatacenters,
   usesEveryDatacenter,
 } from './client-routing.ts'
-import { leavesDefaultUnused, leavesSerialUnused, listStatementKeyspaces } from './client-statements.ts'
+import {
+  leavesDefaultUnused,
+  leavesSerialUnused,
+  listClientStatements,
+  listStatementKeyspaces,
+} from './client-statements.ts'
 import { canReplaceDefault, hasLevels, isDescribedOn } from './described-clients.ts'
 import { usesTables } from './table-clients.ts'
 
@@ -171,10 +176,11 @@ export function toWorkloadConfig(
   const level = consistency.value
 
   // Unless the code shows it, a statement is taken to be of any kind that accepts its level. So one at ANY only writes,
-  // and one at SERIAL only reads.
+  // and one at SERIAL only reads, unless that level is set on a write.
   const onlyFor = origin?.setting === 'consistency' ? origin.onlyFor : requests
   const reads = onlyFor !== 'writes' && (requests !== 'statements' || level !== 'ANY')
-  const writes = onlyFor !== 'reads' && (requests !== 'statements' || !isSerialLevel(level))
+  const mayWrite = requests !== 'statements' || !isSerialLevel(level) || isSetOnWrite(cluster, source, keyspace)
+  const writes = onlyFor !== 'reads' && mayWrite
   if (!reads && !writes) return undefined
 
   // Each key of the workload points to the client's setting, so that findings are shown there.
@@ -199,6 +205,15 @@ export function toWorkloadConfig(
     failoverFrom: source,
   }
 }
+
+const isSetOnWrite = (cluster: Cluster, { client, profile }: ClientProfile, keyspace: string): boolean =>
+  profile.origin?.onlyFor === 'writes' ||
+  listClientStatements(cluster, client).some(
+    statement =>
+      statement.queryClass.operation === 'write' &&
+      statement.keyspace === keyspace &&
+      statement.profiles.includes(profile),
+  )
 
 /** Many applications run no lightweight transactions, so the default serial level is no evidence of any. */
 function findUsedSerialLevel(cluster: Cluster, { client, profile }: ClientProfile) {

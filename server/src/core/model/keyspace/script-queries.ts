@@ -96,21 +96,23 @@ function checkQueries(script: ParsedCql, version: CassandraVersion, tables: Tabl
     const key = `${start < forwardEnd} ${session.keyspace ?? ''}\n${text}`
     const rejection = results && previous?.has(key) ? previous.get(key) : findQueryRejection(text, version, findTable)
     results?.set(key, rejection)
-    const first = rejection ?? (session.level === 'ANY' ? rejectRead(text, version) : undefined)
+    const first = rejection ?? rejectLevel(text, session, version)
     if (first) rejected.push({ ...first, span: createSpan(file, start, end), findTable })
   }
   if (results) getRecentResults(tables).set(cacheKey, results, file.text.length)
   return rejected
 }
 
-function rejectRead(text: string, { series }: CassandraVersion): QueryRejection | undefined {
+/** Checks a statement against the level that cqlsh's CONSISTENCY has set: ANY only writes, and SERIAL only reads. */
+function rejectLevel(text: string, { level }: ScriptSession, { series }: CassandraVersion): QueryRejection | undefined {
+  if (level !== 'ANY' && level !== 'SERIAL' && level !== 'LOCAL_SERIAL') return undefined
   const { query, error } = parseCqlQuery(text, series) ?? {}
-  if (query?.kind !== 'select' || error) return undefined
-  return {
-    query,
-    syntaxError: undefined,
-    errors: [{ kind: 'read-at-any', start: query.verb.start, end: query.verb.end }],
-  }
+  if (!query || error) return undefined
+
+  const isRejected = level === 'ANY' ? query.kind === 'select' : query.kind !== 'select'
+  if (!isRejected) return undefined
+  const kind = level === 'ANY' ? 'read-at-any' : 'write-at-serial'
+  return { query, syntaxError: undefined, errors: [{ kind, start: query.verb.start, end: query.verb.end }] }
 }
 
 const copyPattern = /^(copy\s{1,99}([\w."]{1,200})\s{0,99}\()([\w\s,"]{1,9999})\)/i

@@ -37,7 +37,7 @@ const operationTexts: {
     beforeLevel: 'at',
     rejection: {
       detail: 'Serial levels are only valid for lightweight transactions and reads.',
-      help: 'Use a non-serial level for writes',
+      help: 'Write at a level such as LOCAL_QUORUM, and set the serial level as the serial consistency',
     },
   },
   serial: {

@@ -126,6 +126,10 @@ const messages: Readonly<Record<QueryErrorKind, Describe>> = {
   'null-key': ({ name }) => [`key column ${name} cannot be null`, `Give ${code(name)} a value`],
   'empty-key': ({ name }) => [`partition key ${name} cannot be empty`, `Give ${code(name)} a value that is not empty`],
   'read-at-any': () => ['the consistency level ANY is only for writes', 'Read at LOCAL_ONE or a higher level'],
+  'write-at-serial': () => [
+    'a write cannot have a serial level as its consistency level',
+    'Write at a level such as LOCAL_QUORUM, and set the serial level with `SERIAL CONSISTENCY`',
+  ],
   'null-comparison': ({ name }) => [
     `it compares ${name} with null`,
     'Check for null in the application, or store a value that stands for none',
