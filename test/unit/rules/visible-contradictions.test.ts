@@ -101,7 +101,8 @@ describe('a withheld preshared key', () => {
       { 1: { peers: { 2: { PresharedKey: 'REDACTED' } } }, 2: { interface: { PostUp } } },
       true,
     )
-    expect(summarize(text)).toEqual(['error mesh/preshared-key-mismatch db1'])
+    // The key that the hook gives the other peer is on one side too.
+    expect(summarize(text)).toEqual(['error mesh/preshared-key-mismatch db1', 'error mesh/preshared-key-mismatch db2'])
     expect(await runGate(text, 3)).toBe('FAIL stops')
   })
 })

@@ -100,7 +100,8 @@ function isNamed({ name }: NodeGroup, text: string): boolean {
   if (variable < 0) return name === text
 
   const start = text.slice(0, variable)
-  const end = /(?:[})][-_.]?|[-.])([\w.-]{1,200})$/.exec(text.slice(variable))?.[1] ?? ''
+  const last = Math.max(variable, ...['$', '}', ')'].map(sign => text.lastIndexOf(sign)))
+  const end = text.slice(last).replace(/^(?:\$\w*|[})])[-_.]?/, '')
   return start + end !== '' && name.startsWith(start) && name.endsWith(end)
 }
 

@@ -27,9 +27,6 @@ const extractSchemas: (file: SourceFile) => readonly RenderedFile[] = memoize(fi
   file.text.includes('cqlsh') ? toSchemaFiles(findCqlInShell(mapWholeFile(file)), file.path) : [],
 )
 
-const printedKeyspacePattern =
-  /\b(?:echo|printf)\s(?<between>[^\n]{0,500}?)(?<head>\b(?:create|alter) keyspace [^\n]{1,100}?)\swith\s/gi
-
 /** Lists the keyspace statements that a script prints, and that may reach cqlsh by a detour, such as a file. */
 const listPrintedStatements = memoize((file: SourceFile): readonly NotAnalyzed[] => {
   if (!file.text.includes('cqlsh')) return []
@@ -37,19 +34,20 @@ const listPrintedStatements = memoize((file: SourceFile): readonly NotAnalyzed[]
   const origins = schemas.flatMap(({ segments }) => segments.map(({ origins }) => origins.at(-1)!))
   const text = file.text.replace(/\\\r?\n/g, continuation => ' '.repeat(continuation.length))
 
-  return [...text.matchAll(printedKeyspacePattern)].flatMap(({ 0: match, index, groups }) => {
-    const offset = index + match.indexOf(groups!.head!)
-    const isRead = origins.some(({ start, end }) => start <= offset && offset < end)
+  return [...text.matchAll(/\b(?:create|alter) keyspace [^\n]{1,99}? with\b/gi)].flatMap(({ 0: head, index }) => {
+    const before = text
+      .slice(Math.max(0, index - 500), index)
+      .split('\n')
+      .at(-1)!
+    const printer = Math.max(before.lastIndexOf('echo '), before.lastIndexOf('printf '))
+    if (printer < 0 || before.trimStart().startsWith('#')) return []
+
     // A script may log a statement that it also runs, or tell its user what to run.
-    const isMessage = groups!.between!.includes('cqlsh') || schemas.some(schema => schema.text.includes(groups!.head!))
-    const isComment = text
-      .slice(text.lastIndexOf('\n', index) + 1, index)
-      .trimStart()
-      .startsWith('#')
-    if (isRead || isMessage || isComment) return []
+    const isMessage = before.includes('cqlsh', printer) || schemas.some(schema => schema.text.includes(head))
+    if (isMessage || origins.some(({ start, end }) => start <= index && index < end)) return []
 
     const reason = 'This keyspace statement may reach cqlsh in a way that is not followed.'
-    return notAnalyzedAt(createSpan(file, offset, offset), reason, ['replication'])
+    return notAnalyzedAt(createSpan(file, index, index), reason, ['replication'])
   })
 })
 
