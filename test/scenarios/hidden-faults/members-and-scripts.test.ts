@@ -111,6 +111,7 @@ describe('CQL behind printf', () => {
 
   test.each([
     script(`echo "Now run: cqlsh -e \\"${create}\\""`),
+    script('echo "About to create keyspace drafts with RF ${RF}"\ncqlsh -f mail.cql'),
     script(`# printf '%s' "${create}" | cqlsh`),
     script(`echo "${replicate('CREATE', 'drafts', 3)}"\ncqlsh 10.7.0.1 -e "${replicate('CREATE', 'drafts', 3)}"`),
   ])('is no doubt in a message or a comment (%#)', files => {

@@ -34,7 +34,14 @@ const listPrintedStatements = memoize((file: SourceFile): readonly NotAnalyzed[]
   const origins = schemas.flatMap(({ segments }) => segments.map(({ origins }) => origins.at(-1)!))
   const text = file.text.replace(/\\\r?\n/g, continuation => ' '.repeat(continuation.length))
 
-  return [...text.matchAll(/\b(?:create|alter) keyspace [^\n]{1,99}? with\b/gi)].flatMap(({ 0: head, index }) => {
+  return [...text.matchAll(/\b(?:create|alter) keyspace /gi)].flatMap(({ index }) => {
+    // "Going to create keyspace shop with RF 3" has no map.
+    const [statement = ''] = text
+      .slice(index, index + 300)
+      .split('"\n')[0]!
+      .split('}')
+    if (!statement.includes('{') || !statement.includes('class')) return []
+
     const before = text
       .slice(Math.max(0, index - 500), index)
       .split('\n')
@@ -43,7 +50,7 @@ const listPrintedStatements = memoize((file: SourceFile): readonly NotAnalyzed[]
     if (printer < 0 || before.trimStart().startsWith('#')) return []
 
     // A script may log a statement that it also runs, or tell its user what to run.
-    const isMessage = before.includes('cqlsh', printer) || schemas.some(schema => schema.text.includes(head))
+    const isMessage = before.includes('cqlsh', printer) || schemas.some(schema => schema.text.includes(statement))
     if (isMessage || origins.some(({ start, end }) => start <= index && index < end)) return []
 
     const reason = 'This keyspace statement may reach cqlsh in a way that is not followed.'
