@@ -39,7 +39,9 @@ export async function readDuring(
   help: string,
   change: () => Promise<void>,
 ): Promise<void> {
-  const level = /Read at a quorum until|reads below a quorum can miss/.test(help) ? 'LOCAL_QUORUM' : 'LOCAL_ONE'
+  const level = /Until then, read at LOCAL_QUORUM|reads below a quorum can miss/.test(help)
+    ? 'LOCAL_QUORUM'
+    : 'LOCAL_ONE'
   // A quorum read repairs its row. The other half of the rows is left to the steps of the help.
   const half = { ...rows, ids: rows.ids.filter(id => id % 2 === 0) }
   let [isDone, total] = [false, 0]
@@ -73,7 +75,7 @@ export async function raiseAsPrinted(cluster: PlanCluster, rows: Rows, schema: s
     (await runCommand(command.split(' '), [['schema.cql', schema]])).output
   const help = /help: (.+?)\n\n/s.exec(await print('check'))![1]!.replace(/\s+/g, ' ')
   console.log(`RF 2 to 3\n  help: ${help}`)
-  if (!help.includes(`needs ${listLiveNodes(cluster).length} nodes`)) throw new Error('the help wants other nodes')
+  if (!help.includes(`at least ${listLiveNodes(cluster).length} nodes`)) throw new Error('the help wants other nodes')
   const plan = await print(/`foretell (plan [^`]+)`/.exec(help)![1]!)
   await readDuring(cluster, rows, help, async () => {
     for (const [, label, text = '', next = ''] of plan.matchAll(/^ {2}(CQL|Run|Do|Restart) +(.+)(?=\n +(.+))/gm))

@@ -24,7 +24,11 @@ const samples = readdirSync(new URL('../../samples', import.meta.url), { withFil
 const readSample = (name: string): Files => new Map(readSampleFiles(name).map(({ path, text }) => [path, text]))
 
 const listCommands = (text: string): readonly string[] => [
-  ...new Set([...text.matchAll(/`foretell ([^`]+)`/g)].map(([, command]) => command!.replace(/\s+/g, ' '))),
+  ...new Set(
+    [...text.matchAll(/(?<=`foretell )[^`]+(?=`)|(?<=^ {2}foretell ).+/gm)].map(([command]) =>
+      command.replace(/\s+/g, ' '),
+    ),
+  ),
 ]
 
 function findCluster(files: Files): Cluster | undefined {

@@ -304,7 +304,7 @@ async function checkFirstRemedies(spec: ClusterSpec, findings: readonly Advised[
       listProblems(group).filter(problem => remaining.includes(problem)),
       remedy.title,
     ).toEqual([])
-    expect(remedy.cost, remedy.title).not.toBe('')
+    expect([...remedy.conditions, ...remedy.expenses], remedy.title).not.toEqual([])
     checkHarm(spec, changed, remedy)
     checkDesign(spec, changed, remedy)
     if (remedy.plan) await checkPlan(spec, remedy)

@@ -1,6 +1,8 @@
 /** Renders a report for a terminal: aligned tables, wrapped text and colored statuses. */
 
 import { escapeControlCharacters } from '../core/format/escape.ts'
+import { joinSentences } from '../core/format/message-template.ts'
+import type { ReportStep } from '../core/reports/document.ts'
 import {
   getCellText,
   type ReportBlock,
@@ -55,11 +57,7 @@ function printBlock(block: ReportBlock, layout: TerminalLayout): readonly string
     case 'title':
       return [...printHeading(block.text), ...(block.note ? wrapText(block.note, width) : [])]
     case 'step':
-      return [
-        ...wrapText(block.action, width),
-        ...(block.command ? printCommand(block.command, width) : []),
-        ...printItems(block.notes, width),
-      ]
+      return printStep(block, width)
     case 'statuses':
       return [...printStatusLines(block.lines, layout), ...printItems(block.items ?? [], width)]
     case 'paragraph':
@@ -95,10 +93,19 @@ export function printWithHangingIndent(
   return lines.map((line, index) => `${index === 0 ? label : ' '.repeat(labelWidth)}${line}`)
 }
 
-/** A command that fits on a line stays whole. */
-function printCommand(text: string, width: number): readonly string[] {
-  const room = Math.max(minWrappedWidth, width - indent.length)
-  return wrapText(text, room, room).map(line => indent + line)
+/** A command stays on one line however long it is, so that it can be pasted. */
+function printStep(
+  { action, items = [], lead, commands = [], notes = [] }: ReportStep,
+  width: number,
+): readonly string[] {
+  const numbered = items.flatMap((item, index) =>
+    printWithHangingIndent(`${indent}${index + 1}. `, indent.length + 3, item, width),
+  )
+  const text =
+    items.length > 0
+      ? [...wrapText(action, width), ...numbered, ...(lead ? wrapText(lead, width) : [])]
+      : wrapText(joinSentences(action, lead), width)
+  return [...text, ...commands.map(command => indent + sanitizeLine(command)), ...printItems(notes, width)]
 }
 
 function printItems(items: readonly string[], width: number): readonly string[] {

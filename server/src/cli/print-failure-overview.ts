@@ -5,10 +5,10 @@
 
 import { groupBy } from '../core/collections/group-by.ts'
 import { escapeHtml, renderHtmlText } from '../core/format/escape.ts'
-import { joinSentences } from '../core/format/message-template.ts'
+import { code, joinSentences } from '../core/format/message-template.ts'
 import { capitalize, formatList, pluralize } from '../core/format/text-format.ts'
 import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
-import type { ReportStep } from '../core/reports/document.ts'
+import { listStepParagraphs, type ReportStep } from '../core/reports/document.ts'
 import type { FailureOverview, FailureOverviewLine, FailureOverviewRow } from '../core/reports/failure-overview.ts'
 import type { FailureTarget } from '../core/reports/failure-target-list.ts'
 import type { ResilienceTextReportData } from '../core/reports/resilience-report.ts'
@@ -32,8 +32,9 @@ export function printScorecard(page: ResilienceTextReportData, steps: readonly R
   ].join('')
 }
 
-function printStep({ action, command, notes }: ReportStep): string {
-  const lines = [action, ...(command ? [command] : []), ...notes]
+function printStep(step: ReportStep): string {
+  const { commands = [], notes = [] } = step
+  const lines = [...listStepParagraphs(step), ...commands.map(code), ...notes]
   return `<p>${lines.map(renderHtmlText).join('<br>')}</p>`
 }
 

@@ -7,7 +7,7 @@ import { listPlanArguments } from '../core/format/plan-link.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { getRuleDocsLocation } from '../core/help/documentation-url.ts'
 import type { QueryCount } from '../core/model/client/checked-statements.ts'
-import { addRemedies, describeNeedsAndCost } from '../core/remedies/finding-remedies.ts'
+import { addRemedies, describeConditionsAndCost } from '../core/remedies/finding-remedies.ts'
 import type { Fix } from '../core/rules/rule.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
@@ -108,7 +108,7 @@ function findingToJson(reported: Finding, causedBy: string | undefined, formatPa
     ...(finding.remedies && {
       remedies: finding.remedies.map(({ title, change, plan, ...remedy }) => ({
         title,
-        cost: describeNeedsAndCost(remedy),
+        cost: describeConditionsAndCost(remedy),
         change,
         ...(plan && { plan: [...listPlanArguments(plan), ...(plan.cluster ? ['--cluster', plan.cluster] : [])] }),
       })),

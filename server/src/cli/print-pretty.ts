@@ -8,11 +8,11 @@ import { unique } from '../core/collections/lists.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding, RawFinding } from '../core/findings/finding.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
+import { joinSentences } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { parseProse } from '../core/help/page-blocks.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
-import type { Remedy } from '../core/remedies/describe-remedy.ts'
-import { addRemedies } from '../core/remedies/finding-remedies.ts'
+import { addRemedies, type FindingRemedy } from '../core/remedies/finding-remedies.ts'
 import { formatAllClear, formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
 import { describeQueryCount, groupUncheckedQueries } from '../core/reports/query-count.ts'
 import type { Severity } from '../core/rules/rule.ts'
@@ -102,8 +102,8 @@ function listParagraphs(report: PrettyReport, layout: TerminalLayout): readonly 
 /** Prints one finding in full. If `explain` is true, a verbose report adds the rationale and remedy of its rule. */
 function printFinding(finding: Finding, explain: boolean, report: PrettyReport, layout: TerminalLayout): string[] {
   const { span, severity, rule, detail, help, obstacle = '', recommended, alternatives = [] } = addRemedies(finding)
-  const printCost = (remedy: Remedy | undefined) =>
-    remedy && (report.verbose || remedy.leavesProblem) ? printNote('cost', remedy.cost, layout) : []
+  const printCost = (remedy: FindingRemedy | undefined) =>
+    remedy && (report.verbose || remedy.isPartial) ? printNote('cost', joinSentences(...remedy.expenses), layout) : []
   const { paint, width } = layout
   const subject = { span, isSyntaxError: /^syntax\/(?!cql-).*-unreadable$/.test(rule), showsContext: report.verbose }
   const hasExcerpt = !span.isAnchor && span.file.text.trim() !== ''

@@ -21,7 +21,7 @@ test.each([
   [`${containers(1).replace(/ {2}db[23]:.*\n/g, '')}#- prod/shop.cql\nCREATE ${map("'oslo': 2")}`, "'oslo': 3"],
 ])('the help has its conditions, and a plan that has the operator count the nodes: %#', async (text, factors) => {
   const output = await print('check --verbose', text)
-  expect(output).toMatch(/This needs 3 nodes[\w ]*\. Read at a quorum/)
+  expect(output).toMatch(/Make sure that [\w ]+ at least 3 nodes\. New replicas .* Until then, read at LOCAL_QUORUM/)
   const plan = await print(
     /`foretell (plan change-factor [^`]+)`/.exec(output)![1]!.replace('DATACENTER', 'oslo'),
     text,
@@ -43,7 +43,7 @@ test('one host does not limit the RF of a new strategy', async () => {
 test('a stronger read level comes before the RF', async () => {
   const text = `${schema("'oslo': 2")}#- foretell.yaml\nworkloads: [{ keyspace: shop, read: LOCAL_ONE, write: LOCAL_QUORUM }]\n`
   expect(await print('check', text)).toContain(
-    'Use LOCAL_QUORUM for reads from shop, then raise the RF of shop to 3 with `foretell plan',
+    'Use LOCAL_QUORUM for reads from shop, then raise the replication factor of shop to 3.',
   )
 })
 

@@ -317,7 +317,7 @@ describe('findings', () => {
     expect(finding!.span.file.text.slice(finding!.span.start, finding!.span.end)).toBe('2')
     expect(finding!.fixes().flatMap(({ edits }) => edits.map(({ newText }) => newText))).toEqual(['3', '3'])
     const { text } = await run('check', weak)
-    expect(text).toContain('This needs 3 nodes in each of oslo and bergen. Read at a quorum')
+    expect(text).toContain('Make sure that oslo and bergen each have at least 3 nodes. New replicas are empty')
     expect(text).toContain('foretell plan change-factor')
   })
 

@@ -251,7 +251,7 @@ workloads:
       .tryIt(/^Add/)
       .setRf('east', 1)
     expect([changed.getSize('east').nodes, changed.getFactors()]).toEqual([3, { east: 1 }])
-    expect(changed.answer.triedRemedy!.title).toBe('Add a rack of 1 node to east')
+    expect(changed.answer.triedRemedy!.title).toBe('Add a node to east in a new rack')
     expect(changed.answer.tried!.saves).toEqual([])
   })
 })

@@ -33,8 +33,8 @@ test('a second remedy leaves the condition of the first in view', async () => {
   await click('Try it')
   expect(read('.badge')).toEqual(['OK'])
   expect(read('.step.remedy')).toEqual([
-    expect.stringMatching(/^Raise carts to RF 3 Needs a full repair/),
-    expect.stringMatching(/^Raise logs to RF 3 Needs a full repair.*Undo$/),
+    expect.stringMatching(/^Raise carts to RF 3 New replicas are empty/),
+    expect.stringMatching(/^Raise logs to RF 3 New replicas are empty.*Undo$/),
   ])
 
   await click('Undo')

@@ -44,6 +44,6 @@ test('one repair is enough to lower the RF in several datacenters', async () => 
 
 test('an edit of one datacenter keeps its short recipe', async () => {
   expect(await review([2, 2], [2, 3])).toContain(
-    'Then run `nodetool repair --full shop` on each node of datacenter dc2',
+    'Do not deploy this edit by itself. New replicas are empty, so run a full repair after the change',
   )
 })

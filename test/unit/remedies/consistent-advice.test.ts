@@ -27,8 +27,12 @@ test('three sites of one node need no machines', async () => {
 })
 
 test.each([
-  [800, /^Enlarge the volumes in dc1 to 1800 GiB, then raise the RF/, /Without larger volumes, .* 1200 GiB/],
-  [500, /^Raise the RF of shop to 3 with `foretell plan/, /750 GiB.*compaction may run out of space/],
+  [
+    800,
+    /^Enlarge the volumes in dc1 to 1800 GiB, then raise the replication factor/,
+    /Without larger volumes, .* 1200 GiB/,
+  ],
+  [500, /^Raise the replication factor of shop to 3\..*: `foretell plan/, /750 GiB.*compaction may run out of space/],
 ])('a higher RF with a load of %i GiB', async (load, help, cost) => {
   const spec = { nodes: { dc1: threeRacks }, replication: { dc1: 2 }, workload: local, assertions }
   const finding = await findReported(

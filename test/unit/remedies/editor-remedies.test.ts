@@ -11,7 +11,7 @@ import { listActions, load, oneNode, rfTwo, twoRacks, twoSites } from './remedy-
 describe('the editor', () => {
   test('a new rack opens its plan with the number of nodes and their racks', () => {
     expect(listActions(writeCluster(twoRacks), 'failure/lost-with-one-rack')[0]).toMatchObject({
-      title: 'Plan: Add a rack of 2 nodes to east…',
+      title: 'Plan: Add a rack with 2 nodes to east…',
       plan: { cluster: 'prod', link: { procedure: 'add-node' }, answers: { dc: 'east', count: '2', 'rack 2': 'r3' } },
     })
   })

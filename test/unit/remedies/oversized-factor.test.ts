@@ -8,18 +8,20 @@ const simple = (rf: number) => `'SimpleStrategy', 'replication_factor': ${rf}`
 const perDatacenter = (rf: number) => `'NetworkTopologyStrategy', 'dc1': ${rf}`
 
 test.each([
-  [3, simple(4), /^Move keyspace shop to NetworkTopologyStrategy and RF 3(?:\.| with) `foretell plan/],
-  [3, simple(7), /^Move keyspace shop to NetworkTopologyStrategy and RF 3(?:\.| with) `foretell plan/],
-  [4, simple(6), /^Move keyspace shop to NetworkTopologyStrategy and RF 3 \(fewer copies\)/],
-  [3, perDatacenter(5), /^Lower the RF of shop to 3(?:\.| with) `foretell plan/],
-  [2, simple(4), /^Add a rack of 1 node to dc1, then move keyspace shop to NetworkTopologyStrategy and RF 3/],
-  [2, perDatacenter(5), /^Lower the RF of shop to 3(?:\.| with) `foretell plan/],
+  [3, simple(4), /^move shop to NetworkTopologyStrategy with RF 3\..* foretell plan change-strategy/i],
+  [3, simple(7), /^move shop to NetworkTopologyStrategy with RF 3\..* foretell plan change-strategy/i],
+  [4, simple(6), /^move shop to NetworkTopologyStrategy with RF 3\..* The data then has fewer copies/i],
+  [3, perDatacenter(5), /^lower the replication factor of shop to 3\. Run a full repair before .*foretell plan/i],
+  [2, simple(4), /^1\. Add a node to dc1 in a new rack\..* 2\. Move shop to NetworkTopologyStrategy with RF 3/],
+  [2, perDatacenter(5), /^lower the replication factor of shop to 3\. Run a full repair before .*foretell plan/i],
 ])('%i nodes with %s', async (count, replication, remedy) => {
   const files = toFiles(
     `#- cluster: 1x${count}\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': ${replication}};`,
   )
   const output = (await runCommand(['resilience'], files)).output.replace(/\s+/g, ' ')
-  expect(/(?:To let shop [^:]+:|First fix [^.]+\.) (.*)/.exec(output)?.[1] ?? output).toMatch(remedy)
+  expect(
+    /(?:To survive the loss of a node(?: or a rack)?[,:]|First fix [^.]+\.) (.*)/.exec(output)?.[1] ?? output,
+  ).toMatch(remedy)
   expect(output).not.toContain('Weakest point: SimpleStrategy')
 })
 

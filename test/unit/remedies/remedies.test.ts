@@ -17,12 +17,12 @@ describe('the search', () => {
   test('a higher RF comes first with its plan, and no level falls to one replica', async () => {
     const { help, remedies } = await find(rfTwo, oneNode)
     expect(help).toBe(
-      'Raise the RF of shop to 3 with `foretell plan change-factor --keyspace shop --dc east --to 3`. This needs 3 nodes in east. Read at a quorum until the plan ends',
+      'Raise the replication factor of shop to 3. New replicas are empty, so run a full repair after the change. This command prints the steps: `foretell plan change-factor --keyspace shop --dc east --to 3`',
     )
     expect(remedies).toEqual([
       {
         title: 'Raise the RF of shop to 3',
-        cost: 'This needs 3 nodes in east. Read at a quorum until the plan ends. The keyspace has 50 % more data per node in east, and needs a full repair.',
+        cost: 'New replicas are empty, so run a full repair after the change. The keyspace has 50 % more data per node in east.',
         change: { replication: { east: 3 } },
         plan: ['change-factor', '--keyspace', 'shop', '--dc', 'east', '--to', '3'],
       },
@@ -48,7 +48,9 @@ describe('the search', () => {
     const workload = { ...use('LOCAL_QUORUM', 'east'), strong: true }
     const spec = { ...twoSites, workload, assertions: ['shop survives any 1 datacenter'] }
     const { help } = await find(spec, 'assertions/failed')
-    expect(help).toBe('Make the application fail over to west (reads may then be stale)')
+    expect(help).toBe(
+      'Make the application fail over to west (reads may then be stale). The application must also run in west. After a failover, reads may miss the latest local writes',
+    )
   })
 
   test('a passing assertion rules out the RF that breaks it', async () => {
@@ -168,14 +170,16 @@ describe('the choice of an operator', () => {
 
     test('an info on stale reads does not turn that into a copy', async () => {
       const spec = { nodes, replication: { lab: 2, east: 3, west: 2 }, workload: use('LOCAL_ONE', 'east') }
-      expect(await run('simulate --lose dc:east', spec)).toContain(': Make the application fail over to west.')
+      expect(await run('simulate --lose dc:east', spec)).toContain(
+        'To prevent this, make the application fail over to west.',
+      )
     })
 
     test('it comes before a copy in the small one, even if the clients already fail over to that', async () => {
       const workload = { ...use('LOCAL_QUORUM', 'east'), failover: ['lab'] }
       const spec = { nodes, replication: { lab: 2, east: 3, west: 3 }, workload }
       expect(await run('simulate --lose dc:east --lose lab-1 --verbose', spec)).toMatch(
-        /: Make the application fail over to lab or west\..* Or: Raise the RF of shop to 3 in lab/,
+        /, make the application fail over to lab or west\..* Or: Raise the replication factor of shop to 3 in lab/,
       )
     })
 
@@ -230,12 +234,10 @@ describe('the choice of an operator', () => {
     const [workload, other] = ['east', 'west'].map(name => use('LOCAL_QUORUM', name))
     const spec = { ...twoSites, replication: { east: 2, west: 2 }, workload, moreWorkloads: [other!] }
     const help =
-      'to 3 in east and west with `foretell plan change-factor --keyspace shop --dc east,west --to 3`. This needs 3 nodes in each of east and west. Read at a quorum until the plan ends'
+      'to 3 in east and west. New replicas are empty, so run a full repair after the change. This command prints the steps: `foretell plan change-factor --keyspace shop --dc east,west --to 3`'
     const { findings } = JSON.parse(await run(`check --format json --select ${oneNode}`, spec))
     expect(findings.map((finding: { help: string }) => finding.help.endsWith(help))).toEqual([true, true])
-    expect(await run('resilience', spec)).toContain(
-      'to 3 in east and west. `foretell plan change-factor --keyspace shop --dc east,west --to 3` - This needs 3 nodes in each of east and west. - Read at a quorum until the plan ends.',
-    )
+    expect(await run('resilience', spec)).toContain(help.replaceAll('`', ''))
   })
 
   test('no datacenter gets the majority while another has clients', async () => {
@@ -265,7 +267,7 @@ describe('the choice of an operator', () => {
   test('one plan raises the RF of the keyspace and of system_auth', async () => {
     const { help } = await find({ ...rfTwo, authReplication: { east: 2 } }, oneNode)
     expect(help).toBe(
-      'Raise the RF of shop and system_auth to 3 with `foretell plan change-factor --keyspace shop,system_auth --dc east --to 3`. This needs 3 nodes in east. Read at a quorum until the plan ends',
+      'Raise the replication factor of shop and system_auth to 3. New replicas are empty, so run a full repair after the change. This command prints the steps: `foretell plan change-factor --keyspace shop,system_auth --dc east --to 3`',
     )
   })
 
@@ -295,7 +297,7 @@ describe('the choice of an operator', () => {
     files.set('dc1/db2/wg0.conf', files.get('dc1/db2/wg0.conf')!.replace('10.20.1.11/32', '10.20.1.111/32'))
     const output = (await runCommand(['resilience'], files)).output.replace(/\s+/g, ' ')
     expect(output).toMatch(/First fix (mesh|reach)\/.*db2/)
-    expect(output).not.toContain('To let shop survive any one node')
+    expect(output).not.toContain('survive the loss of a node')
   })
 
   test('a single node gets no advice to buy machines, unless a goal is declared', async () => {
@@ -309,22 +311,22 @@ describe('the command line', () => {
   test('a plan that leaves a finding says what comes next', async () => {
     const spec = { ...twoSites, replication: { east: 2, west: 2 }, workload: use('LOCAL_QUORUM', 'east', 'west') }
     expect(await run('plan change-factor --keyspace shop --dc east --to 3', spec)).toContain(
-      'Next: Raise the RF of shop to 3 in west with `foretell plan change-factor --keyspace shop --dc west --to 3`.',
+      'Next: Raise the replication factor of shop to 3 in west. New replicas are empty, so run a full repair after the change. This command prints the steps: `foretell plan change-factor --keyspace shop --dc west --to 3`.',
     )
     expect(await run('plan change-factor --keyspace shop --dc east,west --to 3', spec)).not.toContain('Next:')
   })
 
   test('the scorecard is followed by its remedies', async () => {
     expect(await run('resilience', twoRacks)).toContain(
-      'To let shop survive any one rack: Add a rack of 2 nodes to east. `foretell plan add-node --dc east --new NAME1=ADDRESS1,r3 --new NAME2=ADDRESS2,r3` - The first node',
+      'To survive the loss of a rack, add a rack with 2 nodes to east. Give the first node of the new rack enough disk space for a full copy of the data. This command prints the steps: foretell plan add-node --dc east --new NAME1=ADDRESS1,r3 --new NAME2=ADDRESS2,r3',
     )
-    expect(await run('resilience --verbose', twoRacks)).toContain('Needs 2 new machines.')
+    expect(await run('resilience --verbose', twoRacks)).toContain('You need 2 new machines.')
   })
 
   test('the command for many new nodes shows one for each rack', async () => {
     const east = Array.from({ length: 20 }, (_, index) => `r${(index % 2) + 1}`)
     expect(await run('resilience', { ...twoRacks, nodes: { east } })).toContain(
-      '`foretell plan add-node --dc east --new NAME=ADDRESS,r3`, with one `--new` for each node: 10 in r3 ',
+      'if you repeat `--new` for each node: foretell plan add-node --dc east --new NAME=ADDRESS,r3 ',
     )
   })
 

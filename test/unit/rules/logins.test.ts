@@ -36,7 +36,9 @@ const listAuthMessages = (workspace: string) =>
 describe('explicit replication', () => {
   test.each(['4.1', '5.0', '6.0'])('RF 2 blocks logins on %s', version => {
     expect(listAuthMessages(cluster(alter(2), { version }))).toEqual([
-      expect.stringMatching(/^warning: Logins at LOCAL_QUORUM .*RF 2 in dc1.*level to LOCAL_ONE.*Raise RF to 3/),
+      expect.stringMatching(
+        /^warning: Logins at LOCAL_QUORUM .*RF 2 in dc1.*level to LOCAL_ONE.*Raise the replication factor of system_auth to 3/,
+      ),
     ])
     expect(applyEachFix(rule, cluster(alter(2), { version }))[0]!.text).toContain("'dc1': 3")
   })
@@ -85,7 +87,9 @@ describe('explicit replication', () => {
 
   test('two nodes get no fix that would make logins depend on both', () => {
     const workspace = cluster(alter(1), { version: '5.0', size: 2 })
-    expect(listAuthMessages(workspace)).toEqual([expect.stringContaining('Add nodes until dc1 has at least 3')])
+    expect(listAuthMessages(workspace)).toEqual([
+      expect.stringContaining('Add a node to dc1 in a new rack, then raise'),
+    ])
     expect(applyEachFix(rule, workspace)).toEqual([])
   })
 

@@ -53,7 +53,7 @@ describe('failure of one node or rack', () => {
     const fixture = `#- cluster: 1x3\n${tokens.join('')}${rack('dc1/db3', 'r2')}${keyspace}${workload('QUORUM')}`
     const [message] = listMessages('failure/lost-with-one-rack', fixture)
     expect(message).toContain('The whole keyspace will be unavailable')
-    expect(message).toMatch(/SimpleStrategy ignores racks.* Use NetworkTopologyStrategy with/)
+    expect(message).toMatch(/SimpleStrategy ignores racks.* Move shop to NetworkTopologyStrategy with/)
   })
 })
 

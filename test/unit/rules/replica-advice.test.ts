@@ -12,31 +12,22 @@ workloads:
 
 const listMessages = (rule: string, text: string) => getFindings(rule, text).map(({ message }) => message)
 
-const warning = 'Until the repair has finished, reads can miss existing data.'
-
-const repair = `New replicas need a full repair. ${warning}`
 const ifStale = 'would still work, if stale reads are acceptable.'
 
-const raiseTo = (rf: number, datacenter = 'dc1') =>
-  `RF to ${rf} with \`foretell plan change-factor --keyspace shop --dc ${datacenter} --to ${rf}\``
+const raiseTo = (rf: number) => `the replication factor of shop to ${rf}`
 
 test.each([
   ['ALL', '1x3', "'dc1': 3", 'ALL needs every replica, so no replication factor helps. Use QUORUM instead of ALL.'],
-  ['ALL', '1x3', "'dc1': 2", `${warning} Use QUORUM instead of ALL. Raise ${raiseTo(3)}.`],
-  ['THREE', '1x4', "'dc1': 3", `QUORUM would still work. ${repair} Add nodes until the cluster has at least 5`],
-  ['THREE', '1x3', "'dc1': 3", `Add nodes until the cluster has at least 5, then raise ${raiseTo(5)}`],
-  ['TWO', '1x3', "'dc1': 2", ` ONE ${ifStale} ${repair} Raise ${raiseTo(3)}.`],
-  [
-    'QUORUM',
-    '2x3',
-    "'dc1': 1, 'dc2': 1",
-    'Raise RF to 3 with `foretell plan change-factor --keyspace shop --dc dc1,dc2 --to 3`',
-  ],
-  ['LOCAL_QUORUM', '1x3', "'dc1': 2", `LOCAL_ONE ${ifStale} ${repair} Raise ${raiseTo(3)}.`],
-  ['LOCAL_QUORUM', '1x2', "'dc1': 2", `Add nodes until dc1 has at least 3, then raise ${raiseTo(3)}`],
-  ['LOCAL_ONE', '2x3', "'dc1': 1, 'dc2': 3", `Raise ${raiseTo(3)}`],
-  ['EACH_QUORUM', '2x3', "'dc1': 3, 'dc2': 2", `Raise ${raiseTo(3, 'dc2')}`],
-  ['EACH_QUORUM', '2x2', "'dc1': 2, 'dc2': 2", 'Add nodes until dc1 and dc2 each have at least 3'],
+  ['ALL', '1x3', "'dc1': 2", `QUORUM needs RF 3. Use QUORUM instead of ALL. Raise ${raiseTo(3)}.`],
+  ['THREE', '1x4', "'dc1': 3", `QUORUM would still work. Add a node to dc1 in a new rack, then raise ${raiseTo(5)}.`],
+  ['THREE', '1x3', "'dc1': 3", `Add 2 nodes to dc1 in 2 new racks, then raise ${raiseTo(5)}.`],
+  ['TWO', '1x3', "'dc1': 2", ` ONE ${ifStale} Raise ${raiseTo(3)}. New replicas are empty, so run a full repair`],
+  ['QUORUM', '2x3', "'dc1': 1, 'dc2': 1", '`foretell plan change-factor --keyspace shop --dc dc1,dc2 --to 3`'],
+  ['LOCAL_QUORUM', '1x3', "'dc1': 2", `LOCAL_ONE ${ifStale} Raise ${raiseTo(3)}.`],
+  ['LOCAL_QUORUM', '1x2', "'dc1': 2", `Add a node to dc1 in a new rack, then raise ${raiseTo(3)}.`],
+  ['LOCAL_ONE', '2x3', "'dc1': 1, 'dc2': 3", `Raise ${raiseTo(3)} in dc1.`],
+  ['EACH_QUORUM', '2x3', "'dc1': 3, 'dc2': 2", `Raise ${raiseTo(3)} in dc2.`],
+  ['EACH_QUORUM', '2x2', "'dc1': 2, 'dc2': 2", 'Add a node to each of dc1 and dc2 in a new rack, then raise'],
 ])('gives advice for one node down at %s on %s nodes with %s', (level, shape, factors, advice) => {
   expect(listMessages('failure/lost-with-one-node', workspace(shape, factors, level))).toEqual([
     expect.stringContaining(advice),
@@ -48,15 +39,13 @@ test.each([
   ['LOCAL_QUORUM', "'dc1': 1, 'dc2': 1"],
 ])('no weaker level is suggested for %s with %s', (level, factors) => {
   expect(listMessages('failure/lost-with-one-node', workspace('2x3', factors, level))).toEqual([
-    expect.stringMatching(
-      /existing data\. Raise RF to 3 with `foretell plan [^`]* --dc dc1 --to 3`\. This needs 3 nodes in dc1\. Read at a quorum[^.]+\.$/,
-    ),
+    expect.stringMatching(/^(?!.*would still work).* Raise the replication factor of shop to 3 in dc1\./),
   ])
 })
 
 test('RF 1 on two nodes needs another node first', () => {
   expect(listMessages('replication/single-copy', workspace('1x2', "'dc1': 1", 'ONE'))).toEqual([
-    expect.stringContaining('Add nodes until dc1 has at least 3'),
+    expect.stringContaining('Add a node to dc1 in a new rack, then raise'),
   ])
 })
 

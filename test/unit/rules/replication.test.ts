@@ -143,8 +143,8 @@ test('the fix for an unknown datacenter uses the known name', () => {
 test('the fix for SimpleStrategy lists every datacenter, with no more replicas than nodes', () => {
   checkFix(
     'replication/simple-strategy',
-    `#- cluster: 2x2\n#- schema.cql\n${create("{'class': 'SimpleStrategy', 'replication_factor': 3}")}`,
-    `#- cluster: 2x2\n#- schema.cql\n${create(nts(", 'dc1': 2, 'dc2': 2"))}`,
+    `#- cluster: 2x3\n#- schema.cql\n${create("{'class': 'SimpleStrategy', 'replication_factor': 5}")}`,
+    `#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc2': 3"))}`,
   )
 })
 

@@ -124,6 +124,6 @@ session.execute(SimpleStatement("SELECT id FROM items WHERE id = 2", consistency
       },
       'resilience',
     )
-  expect(await run(code)).toContain('Raise the RF of shop to 3')
+  expect(await run(code)).toContain('raise the replication factor of shop to 3')
   expect(await run(`${code}session.execute("SELECT id FROM items WHERE id = 1")\n`)).toMatch(/could\s+then\s+miss/)
 })

@@ -152,17 +152,13 @@ describe('a remedy', () => {
   const weak = { ...twoSites, 'schema.cql': createKeyspace('shop', { east: 2, west: 3 }) }
 
   test.each(['simulate --lose east1', 'resilience'])(
-    'in %s has its command and conditions on their own lines',
+    'in %s has its conditions, and its command on a line of its own',
     async command => {
       const text = await runText(weak, command)
-      expect(text).toContain(
-        [
-          ': Raise the RF of shop to 3 in east.',
-          '  `foretell plan change-factor --keyspace shop --dc east --to 3`',
-          '  - This needs 3 nodes in east.',
-          '  - Read at a quorum until the plan ends.\n\n',
-        ].join('\n'),
+      expect(text.replace(/\s+/g, ' ')).toContain(
+        ', raise the replication factor of shop to 3 in east. New replicas are empty, so run a full repair after the change. Until then, read at LOCAL_QUORUM. This command prints the steps:',
       )
+      expect(text).toContain(':\n  foretell plan change-factor --keyspace shop --dc east --to 3\n\n')
       expect(await runText(weak, `${command} --verbose`)).toContain('50 % more data')
     },
   )
@@ -172,8 +168,8 @@ describe('a remedy', () => {
       withWorkloads(twoSites, 'keyspace: shop, read: QUORUM, write: QUORUM, clients: [east]'),
       'resilience',
     )
-    expect(text).toMatch(
-      /Use LOCAL_QUORUM for shop \(weaker consistency\)\.\n {2}- Reads in another datacenter may be stale\./,
+    expect(text.replace(/\s+/g, ' ')).toContain(
+      'use LOCAL_QUORUM for shop. Reads in another datacenter may then miss the latest write. Consistency is then weaker',
     )
   })
 })

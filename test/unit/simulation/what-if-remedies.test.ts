@@ -16,8 +16,8 @@ test('with nothing down, the weakest point has a remedy with its condition, its 
   expect(ask(weak, {}).remedies).toMatchObject([
     {
       title: 'Raise shop to RF 3 in west',
-      condition: 'Needs a full repair. Read at quorum until it ends.',
-      effort: 'This needs 3 nodes in west. The keyspace has 50 % more data per node in west.',
+      condition: 'New replicas are empty, so run a full repair after the change. Until then, read at LOCAL_QUORUM.',
+      effort: 'The keyspace has 50 % more data per node in west.',
       plan: { command: 'foretell plan change-factor --keyspace shop --dc west --to 3' },
     },
   ])
@@ -30,7 +30,9 @@ test('a failure that is tolerated has no remedy, and neither has a cluster witho
 
 test('nodes that are only assumed are a condition', () => {
   const text = "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'oslo': 2};"
-  expect(ask(load([{ path: 'schema.cql', text }]), {}).remedies![0]!.condition).toMatch(/^This needs 3 nodes in oslo/)
+  expect(ask(load([{ path: 'schema.cql', text }]), {}).remedies![0]!.condition).toMatch(
+    /^Make sure that oslo has at least 3 nodes/,
+  )
 })
 
 test('a weakened guarantee is in the condition and in the cost, because the title does not have it', () => {
@@ -39,7 +41,7 @@ test('a weakened guarantee is in the condition and in the cost, because the titl
     .remedies!
   expect(remedy).toMatchObject({
     title: 'Write to shop at LOCAL_QUORUM',
-    condition: 'Weaker consistency: reads in another datacenter may be stale.',
+    condition: 'Consistency is then weaker: reads in another datacenter may be stale.',
     cost: expect.stringContaining('may be stale'),
   })
 })

@@ -10,7 +10,6 @@ import { createTopology, getReplicationKey, type RingReplication } from '../anal
 import { resolveTokenRing } from '../analysis/ring/token-ring.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { keepBest, sum, sumBy } from '../collections/lists.ts'
-import { joinSentences } from '../format/message-template.ts'
 import { formatBytes } from '../format/text-format.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
@@ -248,10 +247,10 @@ function listReplications({ before, after }: RingChange): readonly BeforeAfter<R
 }
 
 const consequences: Partial<Record<DiskVerdict, string>> = {
-  overfull: 'The disk will be full before the node has all its data.',
-  tight: `Above ${tightShare * 100} %, compaction may run out of space.`,
-  refused: 'The operator will not scale down unless each pod has free space for all data of the pod that leaves.',
-  undecided: 'Size-tiered compaction may need as much free space as the largest table.',
+  overfull: 'The disk will be full before the node has all its data',
+  tight: `Above ${tightShare * 100} %, compaction may run out of space`,
+  refused: 'The operator will not scale down unless each pod has free space for all data of the pod that leaves',
+  undecided: 'Size-tiered compaction may need as much free space as the largest table',
 }
 
 /** Returns a size of volume that leaves room for compaction, rounded up to two significant digits of GiB. */
@@ -262,18 +261,22 @@ export function computeNeededBytes({ high }: DiskUse): number {
 }
 
 /** Describes the numbers of a forecast and what follows from them, in full sentences. */
-export function describeDiskUse({ node, verdict }: DiskForecast, use: DiskUse, subject = `Node ${node.name}`): string {
+export const describeDiskUse = (forecast: DiskForecast, use: DiskUse): string =>
+  `${listDiskUseSentences(forecast, use, `Node ${forecast.node.name}`).join('. ')}.`
+
+/** Returns sentences without their periods. */
+export function listDiskUseSentences({ verdict }: DiskForecast, use: DiskUse, subject: string): readonly string[] {
   const { load, low, high, disk } = use
   const formatRange = (format: (bytes: number) => string) => {
     if (format(low) === format(high)) return `about ${format(low)}`
     return low === 0 ? `up to ${format(high)}` : `between ${format(low)} and ${format(high)}`
   }
   const growth = `${subject} will ${load === 0 ? 'get' : `grow from ${formatBytes(Math.round(load))} to`} ${formatRange(formatBytes)}`
-  if (disk === undefined) return `${growth}. Its volume should have at least ${formatBytes(computeNeededBytes(use))}.`
+  if (disk === undefined) return [growth, `Its volume should have at least ${formatBytes(computeNeededBytes(use))}`]
   const formatShare = (bytes: number) => `${Math.round((100 * bytes) / disk)} %`
-  return joinSentences(
-    `${growth}, which is ${formatRange(formatShare)} of its ${formatBytes(disk)} volume.`,
-    formatShare(low) !== formatShare(high) && 'That depends on the size of each keyspace.',
+  return [
+    `${growth}, which is ${formatRange(formatShare)} of its ${formatBytes(disk)} volume`,
+    formatShare(low) !== formatShare(high) && 'That depends on the size of each keyspace',
     consequences[verdict],
-  )
+  ].flatMap(sentence => sentence || [])
 }

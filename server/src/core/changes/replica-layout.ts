@@ -43,30 +43,45 @@ export interface ReplicaLayout {
   readonly keyspaces: ReadonlyMap<string, KeyspaceLayout>
 }
 
-export const getReplicaLayout: (cluster: Cluster) => ReplicaLayout = memoize(cluster => {
+export const getReplicaLayout: (cluster: Cluster) => ReplicaLayout = memoize(cluster => ({
+  datacenterByNode: new Map(
+    cluster.datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node.name, name] as const)),
+  ),
+  ...describeRing(cluster),
+  keyspaces: indexLayouts(cluster, cluster.keyspaces, true),
+}))
+
+/** Returns the layout with one keyspace and without the nodes, which costs far less in a large cluster. */
+export function getKeyspaceLayout(cluster: Cluster, name: string): Omit<ReplicaLayout, 'datacenterByNode'> {
+  const selected = cluster.keyspaces.filter(keyspace => keyspace.name === name)
+  return { ...describeRing(cluster), keyspaces: indexLayouts(cluster, selected, name === authKeyspaceName) }
+}
+
+function describeRing(cluster: Cluster): Omit<ReplicaLayout, 'datacenterByNode' | 'keyspaces'> {
   const { datacenters } = cluster
-  const joiningDatacenters = findJoiningNodes(cluster).datacenters
-  const keyspaces = new Map<string, KeyspaceLayout>()
-  for (const keyspace of cluster.keyspaces) {
-    const replication = keyspace.isSystem ? undefined : getRingReplication(keyspace)
-    if (!replication) continue
-    const list = (kind: 'read' | 'write') => listAccesses(keyspace, kind)
-    keyspaces.set(keyspace.name, { replication, isAssumed: false, reads: list('read'), writes: list('write') })
-  }
-  const auth = getAuthLayout(cluster)
-  if (auth) keyspaces.set(authKeyspaceName, auth)
   return {
-    datacenterByNode: new Map(datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node.name, name] as const))),
     isComplete: isClusterComplete(cluster),
     isPlacementSameInBothStrategies:
       datacenters.length === 1 &&
       datacenters.every(
         ({ cluster, name, racks, nodes }) => hasAllRacks(cluster, name) && [1, nodes.length].includes(racks.length),
       ),
-    joiningDatacenters,
-    keyspaces,
+    joiningDatacenters: findJoiningNodes(cluster).datacenters,
   }
-})
+}
+
+function indexLayouts(cluster: Cluster, selected: readonly Keyspace[], withRoles: boolean): ReplicaLayout['keyspaces'] {
+  const keyspaces = new Map<string, KeyspaceLayout>()
+  for (const keyspace of selected) {
+    const replication = keyspace.isSystem ? undefined : getRingReplication(keyspace)
+    if (!replication) continue
+    const list = (kind: 'read' | 'write') => listAccesses(keyspace, kind)
+    keyspaces.set(keyspace.name, { replication, isAssumed: false, reads: list('read'), writes: list('write') })
+  }
+
+  const auth = withRoles && getAuthLayout(cluster)
+  return auth ? keyspaces.set(authKeyspaceName, auth) : keyspaces
+}
 
 /**
  * Returns the keyspace with its clients as `resilience` shows them, each tried wherever it may be. A client that leaves

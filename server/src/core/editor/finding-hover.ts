@@ -102,8 +102,11 @@ function renderAdvice(
     const action = link && actions.find(({ plan }) => plan.link === link)
     return action && renderLink?.(title, { name: 'foretell.openPlan', arguments: [action.plan] })
   }
-  const renderRemedy = (remedy: Remedy): string =>
-    msg`${linkTo(remedy.title, remedy.plan)?.concat(remedy.needs ? `. ${renderMarkdownText(remedy.needs)}` : '') ?? renderMarkdownText(remedy.help)}.${!isBrief && ` ${renderMarkdownText(remedy.cost)}`}`
+  const renderRemedy = ({ title, plan, help, conditions, expenses }: Remedy): string => {
+    const link = linkTo(title, plan)
+    const sentences = [...(link ? conditions : [`${help}.`]), ...(isBrief ? [] : expenses)]
+    return joinSentences(link && `${link}.`, renderMarkdownText(joinSentences(...sentences)))
+  }
   const link = linkTo('Open the plan', plan)
   return [
     `${label} ${recommended ? renderRemedy(recommended) : msg`${renderMarkdownText(help)}${link && `. ${link}`}`}`,

@@ -1,7 +1,9 @@
 /** Fits findings to what they are about: drops advice that does not apply, and lowers what matters less there. */
 
+import type { Keyspace } from '../model/cluster/cluster.ts'
 import { isDevelopmentCluster, isLabCluster, isSingleNodeCluster } from '../model/cluster/single-node.ts'
 import type { PurposeLookup } from '../model/joins/file-purpose.ts'
+import { listMapDatacenters } from '../model/keyspace/map-replicas.ts'
 import type { EntityResolver } from './entity-names.ts'
 import type { RawFinding } from './finding.ts'
 import { ruleById } from './rule-by-id.ts'
@@ -33,8 +35,14 @@ export function isAdviceForLab(finding: RawFinding, resolver: EntityResolver, ge
   if (finding.severity !== 'warning' || !isAdvice(finding) || !subject) return false
   if (['test-setup', 'fixture'].includes(getPurpose(finding.span.file.path))) return true
   const cluster = resolver.findCluster(subject)
-  return cluster ? isLabCluster(cluster) : subject.kind === 'keyspace' || subject.kind === 'table'
+  if (cluster) return isLabCluster(cluster)
+  return subject.kind === 'table' || (subject.kind === 'keyspace' && !isSingleCopyInProduction(finding, subject))
 }
+
+/** One replica is how people develop, but not beside a keyspace in several datacenters, whose cluster it shares. */
+const isSingleCopyInProduction = ({ rule }: RawFinding, { detachedFrom }: Keyspace): boolean =>
+  rule === 'replication/single-copy' &&
+  detachedFrom?.keyspaces.some(other => listMapDatacenters(other).length > 1) === true
 
 /** A node comes first because its cassandra.yaml may be shared with nodes of another cluster. */
 function findSubject({ entities, relatedEntities }: RawFinding) {

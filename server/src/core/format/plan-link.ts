@@ -1,5 +1,7 @@
 /** A reference to a plan, as data. A text shows it as a command, and the editor opens it. */
 import { quoteShellWord } from './escape.ts'
+import { code, msg } from './message-template.ts'
+import { formatList } from './text-format.ts'
 
 export interface PlanLink {
   /** The name of the procedure, such as `change-factor`. */
@@ -57,6 +59,53 @@ export function formatPlanArguments({ procedure, options, racks, cluster, isForW
     ([key, value]) => ` --${key} ${quoteShellWord(value)}`,
   )
   return `${procedure}${flags.join('')}${hosts.join('')}`
+}
+
+/** What must happen before the plans can be made. */
+export type PlanDelay = 'saved-output' | 'disks' | 'levels'
+
+const delayPhrases: { readonly [D in PlanDelay]: string } = {
+  'saved-output': 'save the output of `nodetool status` beside your files',
+  disks: 'put the new size under `disk` in foretell.yaml',
+  levels: 'put the new consistency levels into your files',
+}
+
+/** The plans that carry out some advice, in order. */
+export interface PlanOffer {
+  readonly links: readonly PlanLink[]
+  readonly delays: readonly PlanDelay[]
+}
+
+const maxListedNodes = 9
+
+/**
+ * Words an offer as a sentence without its period, and the commands that follow it. A command is given only if it can
+ * run, which it cannot on the files of a sketch.
+ */
+export function describePlanOffer(
+  { links, delays }: PlanOffer,
+  isSketch = false,
+): { readonly sentence: string; readonly commands: readonly string[] } {
+  const names = [...new Set(links.map(({ procedure }) => procedure))]
+  if (isSketch) return { sentence: msg`The ${names} [plan has|plans have] the steps`, commands: [] }
+  if (delays.length > 0) {
+    const awaited = delays.map(delay => delayPhrases[delay])
+    return { sentence: msg`To get the steps of the ${names} [plan|plans], first ${awaited}`, commands: [] }
+  }
+
+  // The placeholders of a large datacenter would fill the screen, so only the first of each rack is shown.
+  const isLong = ({ racks = [] }: PlanLink): boolean => racks.length > maxListedNodes
+  const commands = links.map(link =>
+    formatPlanCommand(isLong(link) ? { ...link, racks: [...new Set(link.racks)] } : link),
+  )
+  const sentence = links.length > 1 ? 'These commands print the steps, in this order' : 'This command prints the steps'
+  return { sentence: links.some(isLong) ? `${sentence}, if you repeat \`--new\` for each node` : sentence, commands }
+}
+
+/** Words an offer for running text, without a final period. */
+export function formatPlanOffer(offer: PlanOffer, isSketch = false): string {
+  const { sentence, commands } = describePlanOffer(offer, isSketch)
+  return commands.length > 0 ? `${sentence}: ${formatList(commands.map(code), commands.length)}` : sentence
 }
 
 /** Answers the questions of the editor that a link decides. */

@@ -6,7 +6,7 @@
  */
 
 import { interleaveTemplate } from './message-template.ts'
-import { formatPlanCommand, type PlanLink } from './plan-link.ts'
+import { formatPlanCommand, formatPlanOffer, type PlanLink, type PlanOffer } from './plan-link.ts'
 import { capitalize, formatList } from './text-format.ts'
 
 const parts: unique symbol = Symbol('parts')
@@ -24,6 +24,7 @@ type TextPart =
   | { readonly kind: 'values'; readonly values: readonly string[] }
   | { readonly kind: 'path'; readonly path: string }
   | { readonly kind: 'plan'; readonly link: PlanLink }
+  | { readonly kind: 'offer'; readonly offer: PlanOffer }
   | { readonly kind: 'capitalized'; readonly text: Wording }
 
 type Named = { readonly name: string }
@@ -55,14 +56,19 @@ export function capitalizeText(wording: Wording): Text {
 
 /** The command that prints a plan. The editor offers to open the plan that a help names in this way. */
 export function namePlan(procedure: string, options: PlanLink['options'] = {}): Text {
-  return namePlanLink({ procedure, options })
+  return { [parts]: [{ kind: 'plan', link: { procedure, options } }] }
 }
 
-export const namePlanLink = (link: PlanLink): Text => ({ [parts]: [{ kind: 'plan', link }] })
+/** A sentence of its own about the plans that carry out a help, without its period. */
+export const offerPlans = (offer: PlanOffer): Text => ({ [parts]: [{ kind: 'offer', offer }] })
 
 export function findPlanLink(wording: Wording): PlanLink | undefined {
   if (typeof wording === 'string') return undefined
-  return wording[parts].flatMap(part => (typeof part !== 'string' && part.kind === 'plan' ? part.link : []))[0]
+  return wording[parts].flatMap(part => {
+    if (typeof part === 'string') return []
+    if (part.kind === 'offer') return part.offer.delays.length > 0 ? [] : part.offer.links
+    return part.kind === 'plan' ? part.link : []
+  })[0]
 }
 
 const placeholder = '·'
@@ -79,6 +85,7 @@ export function renderText(wording: Wording, hiddenNames?: readonly string[], is
     if (part.kind === 'values') return formatList(part.values.map(hide))
     if (part.kind === 'plan')
       return isSketch ? `the ${part.link.procedure} plan` : `\`${formatPlanCommand(part.link)}\``
+    if (part.kind === 'offer') return formatPlanOffer(part.offer, isSketch)
     if (part.kind === 'capitalized') return capitalize(renderText(part.text, hiddenNames, isSketch))
     return hiddenNames && part.path.includes('/') ? placeholder : hide(part.path)
   }

@@ -9,11 +9,12 @@ import { canSimulate, completeCluster, growCluster } from '../model/cluster/comp
 import { countAllNodes } from '../model/cluster/exact-counts.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import type { MapReplicas } from '../model/keyspace/map-replicas.ts'
+import type { RfByDatacenter } from '../model/keyspace/plain-factors.ts'
 import { splitList } from '../strings/split-list.ts'
 import { listKeyspacesQuery } from './data-preconditions.ts'
 import { nodetoolCommands } from './operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanRequest, Procedure } from './procedure.ts'
-import { findKeyspace, type RfByDatacenter } from './replication-edits.ts'
+import { findKeyspace } from './replication-edits.ts'
 
 /** Lists the clusters that a plan may be for. A schema without nodes counts if no known nodes fit the request. */
 export function selectPlanClusters(

@@ -15,13 +15,11 @@ export function listNextSteps({ name, steps }: Plan): readonly string[] {
     actions.flatMap(action => (action.kind === 'cql' && action.alters ? action.alters.keyspace : [])),
   )
   const { snapshot, cluster } = steps.at(-1)!.after
-  const remaining = snapshot.findings.filter(({ severity, goal, entities }) => {
-    const isOfCluster = goal?.keyspace.cluster?.name === cluster.name
-    const isOfRoles = entities.some(
-      entity => entity.kind === 'keyspace' && entity.name === authKeyspaceName && entity.cluster?.name === cluster.name,
-    )
-    const isAffected = isOfCluster ? addsNodes || altered.includes(goal.keyspace.name) : isOfRoles
-    return isAffected && (severity === 'error' || severity === 'warning')
+  const remaining = snapshot.findings.filter(({ severity, goal, plan, entities }) => {
+    const own = [...(goal ? [goal.keyspace] : []), ...entities].find(entity => entity.kind === 'keyspace')
+    if (own?.cluster?.name !== cluster.name || (severity !== 'error' && severity !== 'warning')) return false
+    const hasAdvice = goal !== undefined || plan !== undefined
+    return own.name === authKeyspaceName || (hasAdvice && (addsNodes || altered.includes(own.name)))
   })
   const advised = remaining.slice(0, maxNextSteps).map(addRemedies)
   return unique(advised.map(({ help }) => help)).map(

@@ -1,6 +1,6 @@
 /** The steps that give a keyspace one more replica at a time. */
 
-import { getReplicaLayout } from '../changes/replica-layout.ts'
+import { assessReplicationChange, type Raise } from '../changes/safe-replication.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
@@ -9,8 +9,7 @@ import { stableRingPrecondition } from './cluster-checks.ts'
 import { buildRepairAction } from './data-commands.ts'
 import { noRepairPrecondition } from './data-preconditions.ts'
 import type { PlanOutline, PlanRequest, PlanStep } from './procedure.ts'
-import { findReadSafeguard, withRestrictedReads } from './read-restrictions.ts'
-import type { RfByDatacenter } from './replication-edits.ts'
+import { withRestrictedReads } from './read-restrictions.ts'
 import {
   buildAlterAction,
   draftReplication,
@@ -29,16 +28,7 @@ export const missedWritesWarning = joinSentences(
   'Without this repair, a read that uses a new replica may miss those writes.',
 )
 
-/** With SimpleStrategy, there is no datacenter, and a replication is a number. */
-interface Raise {
-  readonly keyspace: string
-  readonly datacenter?: string
-  readonly rf: number
-  readonly before: RfByDatacenter | number
-  readonly after: RfByDatacenter | number
-}
-
-export const createRaiseStep = ({ keyspace, datacenter, rf, before, after }: Raise): PlanStep => ({
+export const createRaiseStep = (keyspace: string, { datacenter, rf, before, after }: Raise): PlanStep => ({
   title: msg`Raise the RF of keyspace ${keyspace}${datacenter && ` in datacenter ${datacenter}`} to ${rf}`,
   guarantee: 'any one node',
   preconditions: ({ cluster }) => [
@@ -64,21 +54,17 @@ export function planSimpleRaise(
   const from = findFactors(cluster, keyspace)
   if (typeof from !== 'number' || datacenter !== undefined || isClusterComplete(cluster)) return undefined
   if (!/^\d{1,3}$/.test(to) || Number(to) <= from) return undefined
-  const rfs = Array.from({ length: Number(to) - from }, (_, index) => from + index + 1)
-  const safeguard = findReadSafeguard(getReplicaLayout(cluster), keyspace, rfs)
+
+  const { repairsFirst, reads, raises } = assessReplicationChange({ keyspace, cluster, from, to: Number(to) })
   return {
     title: `Change the RF of keyspace ${keyspace} from ${from} to ${to}`,
     rationale: raisingRationale,
     steps: [
-      ...listRepairSteps(
-        safeguard.needsRepairFirst ? [keyspace] : [],
-        `Repair keyspace ${keyspace}`,
-        missedWritesWarning,
-      ),
+      ...listRepairSteps(repairsFirst ? [keyspace] : [], `Repair keyspace ${keyspace}`, missedWritesWarning),
       ...withRestrictedReads(
-        [safeguard],
+        [reads],
         'the RF change',
-        rfs.map(rf => createRaiseStep({ keyspace, rf, before: rf - 1, after: rf })),
+        raises.map(raise => createRaiseStep(keyspace, raise)),
       ),
     ],
   }

@@ -1,73 +1,9 @@
-/**
- * Protects the reads of clients while new replicas are empty. The data-safety check is run on the change with ever
- * stronger safeguards, and the plan gets the weakest that passes.
- */
+/** The steps of a plan that protect the reads of clients while new replicas are empty. */
 
-import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
-import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
-import type { DataOperation, ReadRestriction } from '../changes/data-operation.ts'
-import type { DataRisk } from '../changes/data-risks.ts'
-import type { KeyspaceLayout, ReplicaLayout } from '../changes/replica-layout.ts'
-import { advanceReplicaStates, createReplicaStates } from '../changes/replica-states.ts'
-import { unique } from '../collections/lists.ts'
+import type { ReadSafeguard } from '../changes/read-safeguard.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { PlanStep, PlanStepAction } from './procedure.ts'
-import { type RfByDatacenter, toRingReplication } from './replication-edits.ts'
-
-export interface ReadSafeguard {
-  readonly keyspace: string
-  readonly needsRepairFirst: boolean
-  readonly restriction: ReadRestriction
-  /** The consistency levels that are unsafe without the restriction. */
-  readonly unsafeLevels: readonly ConsistencyLevel[]
-}
-
-/** Finds the safeguard for a keyspace that goes through `stages`, each of which ends with its new replicas filled. */
-export function findReadSafeguard(
-  layout: ReplicaLayout,
-  name: string,
-  stages: readonly (RfByDatacenter | number)[],
-): ReadSafeguard {
-  const keyspace = layout.keyspaces.get(name)
-  if (!keyspace) return { keyspace: name, needsRepairFirst: false, restriction: 'normal', unsafeLevels: [] }
-  const withReplication = (replication: RingReplication): ReplicaLayout => ({
-    ...layout,
-    keyspaces: new Map([[name, { ...keyspace, replication }]]),
-  })
-  const repair: DataOperation = { kind: 'repair', keyspaces: [], nodes: [...layout.datacenterByNode.keys()] }
-  const listRisks = (to: ReadRestriction, repairsFirst: boolean): readonly DataRisk[] => {
-    const start = withReplication(keyspace.replication)
-    const preparation = [...(repairsFirst ? [repair] : []), { kind: 'restrict-reads', keyspaces: [], to } as const]
-    let { states } = advanceReplicaStates(createReplicaStates(start), start, preparation)
-    return stages.flatMap(factors => {
-      const transition = advanceReplicaStates(states, withReplication(toRingReplication(factors)), [repair])
-      states = transition.states
-      return transition.risks
-    })
-  }
-  const unsafeLevels = unique(listRisks('normal', true).flatMap(({ access }) => access?.level ?? []))
-  const candidates = ['normal' as const, ...listReplacementLevels(layout, keyspace, unsafeLevels)]
-  const restriction = candidates.find(to => listRisks(to, true).length === 0) ?? 'paused'
-  return { keyspace: name, needsRepairFirst: listRisks(restriction, false).length > 0, restriction, unsafeLevels }
-}
-
-/** Lists the levels that the clients could use instead, the weakest first. Clients cannot choose that of logins. */
-function listReplacementLevels(
-  { datacenterByNode }: ReplicaLayout,
-  { reads, replication }: KeyspaceLayout,
-  unsafeLevels: readonly ConsistencyLevel[],
-): readonly ConsistencyLevel[] {
-  if (reads.some(({ origin }) => origin === 'login')) return []
-  const hasLocalReplicas =
-    replication.kind === 'simple'
-      ? new Set(datacenterByNode.values()).size === 1
-      : reads.every(({ datacenter }) => (replication.rfByDatacenter.get(datacenter)?.total ?? 0) > 0)
-  const levels = ['LOCAL_ONE', 'LOCAL_QUORUM', 'QUORUM', 'ALL'] as const
-  return levels
-    .filter(level => hasLocalReplicas || !isLocalLevel(level))
-    .filter(level => level !== 'LOCAL_ONE' || unsafeLevels.every(unsafe => unsafe === 'ONE'))
-}
 
 /** Puts `steps` between a step that restricts reads and one that restores them, if any safeguard needs that. */
 export function withRestrictedReads(

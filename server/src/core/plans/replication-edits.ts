@@ -1,8 +1,8 @@
 /** Changes to the replication of keyspaces in a plan: the migration to add, and the ALTER KEYSPACE statement to run. */
 
-import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { type RfByDatacenter, toRingReplication } from '../model/keyspace/plain-factors.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { adviseOnSimpleResidency, describeResidency, findResidencyBreach } from '../model/keyspace/residency.ts'
 import { formatNetworkTopologyMap } from '../rules/shared/replication-maps.ts'
@@ -12,8 +12,6 @@ import type { PlanFileDrafts } from './file-drafts.ts'
 import { findMigrationHeader, findNextMigrationPath } from './migration-files.ts'
 import { quoteCqlName } from './operator-commands.ts'
 import type { PlanClusterState, PlanStepAction } from './procedure.ts'
-
-export type RfByDatacenter = ReadonlyMap<string, number>
 
 export const findKeyspace = ({ keyspaces }: Cluster, name: string): Keyspace | undefined =>
   keyspaces.find(keyspace => keyspace.name === name)
@@ -75,12 +73,6 @@ export const formatReplicationMap = (factors: RfByDatacenter | number): string =
 
 export const formatAlterKeyspace = (name: string, map: string): string =>
   `ALTER KEYSPACE ${quoteCqlName(name)} WITH replication = ${map};`
-
-export function toRingReplication(factors: RfByDatacenter | number): RingReplication {
-  if (typeof factors === 'number') return { kind: 'simple', rf: { total: factors, transient: 0 } }
-  const entries = [...factors].map(([name, total]) => [name, { total, transient: 0 }] as const)
-  return { kind: 'networkTopology', rfByDatacenter: new Map(entries) }
-}
 
 /** Builds the statement that sets a keyspace's replication. A number is the RF of SimpleStrategy. */
 export function buildAlterStatement(keyspace: string, factors: RfByDatacenter | number): PlanStepAction {

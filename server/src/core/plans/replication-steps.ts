@@ -1,11 +1,12 @@
 /** The steps that procedures build replication changes from: a repair, and a migration with its ALTER statements. */
 
 import { findSystemKeyspace, hasReplicationBehavior, replicatedSystemKeyspaces } from '../catalog/cql-replication.ts'
-import { withTriedClients } from '../changes/replica-layout.ts'
+import { findUnknownReaders } from '../changes/safe-replication.ts'
 import { code, joinSentences } from '../format/message-template.ts'
-import { getRingReplication, getWorkloads } from '../model/client/workload.ts'
+import { getRingReplication } from '../model/client/workload.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import type { RfByDatacenter } from '../model/keyspace/plain-factors.ts'
 import { stableRingPrecondition } from './cluster-checks.ts'
 import { buildRepairAction, buildReplicaRepairAction } from './data-commands.ts'
 import { noRepairPrecondition } from './data-preconditions.ts'
@@ -16,7 +17,6 @@ import {
   buildAlterStatement,
   findKeyspace,
   findRfByDatacenter,
-  type RfByDatacenter,
   writeReplicationMigration,
 } from './replication-edits.ts'
 
@@ -133,21 +133,13 @@ export function chooseUndefinedSystemFactors(
 
 /** States the assumption about keyspaces that may have readers whose consistency level no file shows. */
 export function listAssumedReadPreconditions(cluster: Cluster, names: Iterable<string>): readonly PlanPrecondition[] {
-  const keyspaces = [...names].flatMap(name => findKeyspace(cluster, name) ?? []).map(withTriedClients)
-  const undeclared = keyspaces.filter(keyspace =>
-    getWorkloads(keyspace).some(
-      ({ config }) => config?.read === undefined || (config.levelsFrom && cluster.mayHaveOtherClients),
-    ),
-  )
+  const undeclared = [...names].filter(name => findUnknownReaders(cluster, name) !== 'none')
   if (undeclared.length === 0) return []
 
-  const hasKnownReaders = undeclared.flatMap(getWorkloads).some(({ config }) => config?.read && config.levelsFrom)
+  const hasKnownReaders = undeclared.some(name => findUnknownReaders(cluster, name) === 'some')
   const readers = hasKnownReaders ? 'Any clients that are not analyzed' : 'Clients'
   const description = joinSentences(
-    `${readers} read ${formatNodes(
-      undeclared.map(({ name }) => code(name)),
-      'keyspace',
-    )} at LOCAL_QUORUM.`,
+    `${readers} read ${formatNodes(undeclared.map(code), 'keyspace')} at LOCAL_QUORUM.`,
     'Other levels, such as ONE, may read only empty replicas:',
     'declare them under `workloads` in foretell.yaml, and plan again.',
   )

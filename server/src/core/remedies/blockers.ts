@@ -50,7 +50,9 @@ export function findBlocker(goal: Goal): Blocker | undefined {
 
   // Any other blocker makes requests fail with all nodes up. They lack either replicas of their own keyspace, or those
   // of their role in system_auth.
-  if (!failsWithAllUp(connected, 'stated')) return undefined
+  // Clients in a datacenter that is down have to leave it anyway.
+  const failing = listFailingWithAllUp(connected, 'stated')
+  if (failing.every(({ client }) => goal.lostDatacenters?.includes(client))) return undefined
   const isOfReplicas = failsWithAllUp(connected, 'none')
   const roaming = isOfReplicas && findRoamingFinding(connected)
   if (roaming) return { finding: roaming }

@@ -1,18 +1,10 @@
 /** What the change of a remedy does to the factors, levels and racks that a keyspace has today. */
 
-import { unique } from '../collections/lists.ts'
+import { compareLevels } from '../analysis/requests/level-order.ts'
 import { formatList } from '../format/text-format.ts'
-import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import type { Keyspace } from '../model/cluster/cluster.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
-import { compareLevels } from './client-candidates.ts'
-import {
-  type AddedNode,
-  dropsReplicas,
-  type Factors,
-  findFactors,
-  type LevelChange,
-  type RemedyChange,
-} from './remedy-change.ts'
+import { dropsReplicas, type Factors, findFactors, type LevelChange, type RemedyChange } from './remedy-change.ts'
 
 export const isWeaker = (change: LevelChange): boolean => compareLevels(change) < 0
 
@@ -41,15 +33,6 @@ export function listFactorChanges(keyspace: Keyspace, replication: Factors = {})
   return Object.entries(factors ? replication : {})
     .map(([datacenter, to]) => ({ datacenter, from: factors!.get(datacenter) ?? 0, to }))
     .filter(({ from, to }) => from !== to)
-}
-
-export const hasDatacenter = ({ datacenters }: Cluster, name: string): boolean =>
-  datacenters.some(item => item.name === name)
-
-export function listNewRacks({ datacenters }: Cluster, nodes: readonly AddedNode[]): readonly string[] {
-  const isNew = ({ datacenter, rack }: AddedNode): boolean =>
-    datacenters.some(({ name, racks }) => name === datacenter && !racks.some(other => other.name === rack))
-  return unique(nodes.filter(isNew).map(({ datacenter, rack }) => `${datacenter}/${rack}`))
 }
 
 export const formatDatacenters = (changes: readonly FactorChange[]): string =>

@@ -2,10 +2,11 @@
 
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { type ConsistencyLevel, computeBlockFor, isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { compareLevels, levelStrengths } from '../analysis/requests/level-order.ts'
 import { sumBy, unique } from '../collections/lists.ts'
 import type { WorkloadOperation } from '../model/client/workload.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { recommendedRf } from '../rules/shared/replica-advice.ts'
+import { recommendedRf } from '../rules/shared/factor-plan.ts'
 import { useKindByOperation } from '../simulation/requests/workload-requests.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
 import type { Goal } from './goals.ts'
@@ -18,25 +19,6 @@ import {
   listStatedLevels,
   type RemedyChange,
 } from './remedy-change.ts'
-
-/** Roughly how many replicas a level waits for. */
-const levelStrengths: { readonly [L in ConsistencyLevel]: number } = {
-  ANY: 0,
-  LOCAL_ONE: 1,
-  ONE: 1,
-  TWO: 3,
-  THREE: 4,
-  LOCAL_QUORUM: 5,
-  LOCAL_SERIAL: 5,
-  QUORUM: 6,
-  SERIAL: 6,
-  EACH_QUORUM: 7,
-  ALL: 8,
-}
-
-/** Negative if the new level is weaker. */
-export const compareLevels = ({ level, to }: Pick<LevelChange, 'level' | 'to'>): number =>
-  levelStrengths[to] - levelStrengths[level]
 
 /** All new levels of a change are local, or none is. No level falls to a single replica. */
 export function listLevelCandidates(goal: Goal): readonly RemedyChange[] {

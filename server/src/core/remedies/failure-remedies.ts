@@ -8,6 +8,7 @@ import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projecti
 import { parseUnit } from '../simulation/scenario/failure-targets.ts'
 import type { AssessedCluster, Assessment } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { Remedy } from './describe-remedy.ts'
 import { findRemedies, type RemedySearch } from './find-remedies.ts'
 import type { Goal } from './goals.ts'
@@ -69,11 +70,16 @@ export function findClientRemedies(
     : []
 }
 
+export const listHeadlineKeyspaces = (assessment: Assessment): readonly string[] =>
+  unique(selectWorstResults(assessment).map(({ keyspace }) => keyspace))
+
+/** The keyspaces that the verdict names come first. */
 function listFailingKeyspaces(
   { scenario, selection }: AssessedCluster,
-  { results }: Assessment,
+  assessment: Assessment,
   kindOrTargets: FailureKind | readonly string[],
 ): readonly { readonly keyspace: Keyspace; readonly createGoal: (keyspace: Keyspace) => Goal }[] {
+  const { results } = assessment
   if (scenario.substitute || scenario.savedState?.down.length || scenario.cluster.nodesWithoutDatacenter.length > 0)
     return []
   if (results.some(({ client }) => refusesClients(scenario, client))) return []
@@ -93,13 +99,16 @@ function listFailingKeyspaces(
       unmet?.dependency.kind !== 'views',
   )
 
+  const inHeadline = listHeadlineKeyspaces(assessment)
+  const isInHeadline = ({ name }: Keyspace): number => Number(inHeadline.includes(name))
+
   // A plan would not find a keyspace under a name that only this answer gives it.
   return scenario.cluster.keyspaces
     .filter(({ writtenName }) => writtenName === undefined)
     .map(keyspace => ({ keyspace, own: failing.filter(result => result.keyspace === keyspace.name) }))
     .filter(({ own }) => own.length > 0)
     .map(entry => ({ ...entry, rank: entry.own.reduce((min, result) => Math.min(min, rankBySite(result)), 2) }))
-    .sort((a, b) => a.rank - b.rank)
+    .sort((a, b) => isInHeadline(b.keyspace) - isInHeadline(a.keyspace) || a.rank - b.rank)
     .map(({ keyspace, own, rank }) => {
       // Clients that only lose their own datacenter must not stand in the way of a remedy for the others.
       const stranded = rank === 0 && typeof failure !== 'string' ? own.filter(losesOnlyOwnSite) : []

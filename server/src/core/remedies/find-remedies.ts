@@ -6,6 +6,7 @@
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
 import { memoize } from '../cache/memoize.ts'
+import { unique } from '../collections/lists.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { resolveSeverity } from '../findings/suppressions.ts'
 import { getRingReplication } from '../model/client/workload.ts'
@@ -15,11 +16,18 @@ import { asGiven } from '../simulation/scenario/prepare-cluster.ts'
 import { adviseOnDependency } from '../simulation/wording/dependency-messages.ts'
 import { runKeyspaceRules } from '../workspace/check-subjects.ts'
 import { findBlocker } from './blockers.ts'
+import { listFactorChanges } from './change-facts.ts'
 import type { Remedy } from './describe-remedy.ts'
 import { combineGoals, createAssertionGoal, createFindingGoal, type Goal } from './goals.ts'
 import { explainWhyNoRfWorks } from './obstacles.ts'
 import { applyChange, listLevelChanges, type RemedyChange } from './remedy-change.ts'
-import { canReachWithout, countMachines, searchRemedies } from './search-remedies.ts'
+import {
+  canReachWithout,
+  changesLostDatacenter,
+  countMachines,
+  type SearchResult,
+  searchRemedies,
+} from './search-remedies.ts'
 import { listAssertions } from './side-effects.ts'
 
 export interface RemedySearch {
@@ -41,7 +49,7 @@ export function findRemedies(goal: Goal, isHypothetical = false): RemedySearch {
   if (goal.workloads.length === 0 || !getRingReplication(goal.keyspace)) return { remedies: [] }
   const blocker = findBlocker(goal)
   if (blocker) return deferTo(blocker.finding, goal)
-  const { remedies, rejection } = isHypothetical ? searchRemedies(goal) : searchWithKeyspace(goal)
+  const { remedies, rejection } = isHypothetical ? searchRemedies(goal) : searchInContext(goal)
   const superuser = (!remedies[0] || countMachines(remedies[0]) > 0) && findSuperuserRead(goal)
   if (superuser) return { remedies: [], firstStep: adviseOnDependency(superuser) }
   const isRfEnough = remedies[0] && Object.keys(remedies[0].change).every(key => keysWithoutObstacle.includes(key))
@@ -66,7 +74,8 @@ function reaches(goal: Goal, { target, change }: Remedy): boolean {
 function deferTo(finding: RawFinding | undefined, goal: Goal): RemedySearch {
   if (!finding) return { remedies: [], firstStep: 'First let all nodes reach each other; see `foretell check`' }
   const own = createFindingGoal(finding)
-  const { remedies } = own ? searchRemedies(own) : noGoals
+  const found = own ? searchRemedies(own) : noGoals
+  const remedies = found.remedies.filter(({ change }) => !changesLostDatacenter(goal, change))
   if (own?.key === goal.key || (remedies[0] && reaches(goal, remedies[0])))
     return { remedies: remedies.filter(remedy => reaches(goal, remedy)) }
   const firstStep = `First fix ${finding.rule}: ${finding.headline}`
@@ -75,8 +84,32 @@ function deferTo(finding: RawFinding | undefined, goal: Goal): RemedySearch {
   return { remedies: [], firstStep: `${firstStep}. ${remedies[0]?.help ?? finding.help}`, blocker: finding }
 }
 
+/** One particular failure gets only the steps that it needs. Any other goal gets the remedy of its keyspace. */
+function searchInContext(goal: Goal): SearchResult {
+  if (!goal.lostDatacenters) return searchWithKeyspace(goal)
+  const own = searchRemedies(goal)
+  const [whole] = own.remedies.length > 0 ? solveKeyspace(goal.keyspace).remedies : []
+  if (!whole) return own
+
+  // A part of the keyspace's remedy comes first, so that `check` does not advise another way afterward.
+  const isPart = ({ change }: Remedy): boolean => Object.keys(change).every(key => key in whole.change)
+  const [first, ...others] = own.remedies.toSorted((a, b) => Number(isPart(b)) - Number(isPart(a)))
+  const isWholeEnough =
+    repeatsElsewhere(whole, first!) && !changesLostDatacenter(goal, whole.change) && reaches(goal, whole)
+  return { ...own, remedies: [isWholeEnough ? whole : first!, ...others] }
+}
+
+/** Checks whether a remedy differs from another only in that it sets the same factors in more datacenters. */
+function repeatsElsewhere(remedy: Remedy, other: Remedy): boolean {
+  const identify = ({ target, change: { replication, ...rest } }: Remedy): string => {
+    const factors = listFactorChanges(target.keyspace, replication).map(({ to }) => to)
+    return JSON.stringify([replication && unique(factors), Object.entries(rest).sort()])
+  }
+  return identify(remedy) === identify(other)
+}
+
 /** A goal that the remedy of the keyspace does not reach gets one that includes it, or at least leaves it alone. */
-function searchWithKeyspace(goal: Goal): ReturnType<typeof searchRemedies> {
+function searchWithKeyspace(goal: Goal): SearchResult {
   const { goals, remedies } = solveKeyspace(goal.keyspace)
   const [first] = remedies
   if (!first) return searchRemedies(goal)

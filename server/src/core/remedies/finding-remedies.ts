@@ -11,13 +11,18 @@ import type { Remedy } from './describe-remedy.ts'
 import { findRemedies } from './find-remedies.ts'
 import { createFindingGoal } from './goals.ts'
 
+export interface FindingRemedy extends Remedy {
+  /** The finding also has other keyspaces, which `expenses` name. */
+  readonly isPartial: boolean
+}
+
 export interface FindingRemedies {
   /** Undefined if the finding is not about a goal. */
-  readonly remedies?: readonly Remedy[]
+  readonly remedies?: readonly FindingRemedy[]
   /** The remedy that the help names. */
-  readonly recommended?: Remedy | undefined
+  readonly recommended?: FindingRemedy | undefined
   /** The other remedies that are worth a line beside the help. */
-  readonly alternatives?: readonly Remedy[]
+  readonly alternatives?: readonly FindingRemedy[]
   readonly obstacle?: string | undefined
   /** What must be corrected before any remedy. */
   readonly firstStep?: string
@@ -45,14 +50,14 @@ function search(finding: Advised): FindingRemedies {
   if (!goal) return {}
   const found = findRemedies(goal)
   const { alsoFailing = [] } = goal
-  const others = alsoFailing.length > 0 && msg`The assertion also fails for [keyspace|keyspaces] ${alsoFailing}.`
+  const others = alsoFailing.length > 0 ? [msg`The assertion also fails for [keyspace|keyspaces] ${alsoFailing}.`] : []
   const remedies = found.remedies.map(remedy => ({
     ...remedy,
     title: sanitizeMessage(remedy.title),
     help: sanitizeMessage(remedy.help),
-    needs: remedy.needs && sanitizeMessage(remedy.needs),
-    cost: sanitizeMessage(joinSentences(remedy.cost, others)),
-    leavesProblem: remedy.leavesProblem || others !== false,
+    conditions: remedy.conditions.map(condition => sanitizeMessage(condition)),
+    expenses: [...remedy.expenses, ...others].map(expense => sanitizeMessage(expense)),
+    isPartial: others.length > 0,
   }))
   // The help of a rule about levels states its condition, and one about the mesh offers what no remedy can.
   if (goal.kinds.length === 0 && !goal.moves.includes('raise')) return { remedies }
@@ -69,5 +74,5 @@ function search(finding: Advised): FindingRemedies {
 }
 
 /** For a surface that shows the title of a remedy instead of its help. */
-export const describeNeedsAndCost = ({ needs, cost }: Pick<Remedy, 'needs' | 'cost'>): string =>
-  joinSentences(needs && `${needs}.`, cost)
+export const describeConditionsAndCost = ({ conditions, expenses }: Pick<Remedy, 'conditions' | 'expenses'>): string =>
+  joinSentences(...conditions, ...expenses)

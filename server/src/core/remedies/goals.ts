@@ -42,6 +42,8 @@ export interface Goal extends ChangeTarget {
   /** A remedy may lower a consistency level. */
   readonly mayWeaken: boolean
   readonly isAssertion?: true
+  /** Set if the goal is to survive one particular failure. It lists the datacenters that are then down. */
+  readonly lostDatacenters?: readonly string[]
   /** Only an info reports it. */
   readonly isOptional?: boolean
   /** Checks whether the roles miss the goal too, which no RF of the keyspace changes. */
@@ -156,6 +158,9 @@ export function createFailureGoal(
     kinds,
     moves: listMoves(kinds, !selection.levels),
     mayWeaken: true,
+    ...(typeof failure !== 'string' && {
+      lostDatacenters: failure.flatMap(unit => (unit.kind === 'datacenter' ? unit.name : [])),
+    }),
     lacksRoles: () => lacksRoles(requests, (request, options) => mayFail(request, failure, options)),
     isReached: changed => passes(selectKeyspaceRequests(changed, selection)),
     survivesAlone: changed => passesAlone(selectKeyspaceRequests(changed, selection)),

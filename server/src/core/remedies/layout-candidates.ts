@@ -5,10 +5,11 @@
 
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { getRingReplication } from '../model/client/workload.ts'
+import { canGrow } from '../model/cluster/added-nodes.ts'
 import type { Datacenter } from '../model/cluster/cluster.ts'
-import { countAllRacks } from '../model/cluster/exact-counts.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import { getPreparation } from '../model/cluster/prepared-cluster.ts'
+import { canAddRacks, canNameLocations, chooseRacks, inventNames, listRange } from '../rules/shared/new-nodes.ts'
 import { listKeyspacesKeptOut } from '../rules/shared/replication-maps.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
 import { type ChangeTarget, dropsReplicas, findFactors, type RemedyChange } from './remedy-change.ts'
@@ -42,9 +43,6 @@ export const layoutListers: { readonly [M in LayoutMove]: (target: LayoutTarget)
   racks: target => combineLayouts(target, listWithMoreRacks).filter(({ addNodes }) => addNodes),
   datacenter: listNewDatacenters,
 }
-
-const listRange = (from: number, to: number): readonly number[] =>
-  Array.from({ length: Math.max(0, to - from + 1) }, (_, index) => from + index)
 
 /** The RF of one datacenter, and the rack of each node that it gains. */
 interface Layout {
@@ -182,14 +180,6 @@ function listStrategyChanges(target: ChangeTarget): readonly RemedyChange[] {
     )
 }
 
-const canGrow = (datacenter: Datacenter): boolean => countAllRacks(datacenter) !== undefined
-
-const canNameLocations = ({ nodes }: Datacenter): boolean => nodes[0]!.location.source !== 'simple-snitch'
-
-/** The plan for a Kubernetes operator can only fill the racks that the resource has. */
-const canAddRacks = (datacenter: Datacenter): boolean =>
-  canNameLocations(datacenter) && !datacenter.nodes[0]!.deployed?.operator
-
 function listWithMoreNodes(datacenter: Datacenter, current: number, highest: number): readonly Layout[] {
   const { length } = datacenter.nodes
   if (!canGrow(datacenter) || (current === 0 && isSetAside(datacenter)))
@@ -200,19 +190,6 @@ function listWithMoreNodes(datacenter: Datacenter, current: number, highest: num
   return [...(current > length ? listRfsBelow(current) : []), ...listRfsFrom(current)].flatMap(rf =>
     listRange(Math.max(rf, length), Math.max(rf, length, commonRfs[0]!)).map(size => grow(rf, size)),
   )
-}
-
-/** Where each rack has one node, so does each new rack. Otherwise the smallest racks get the nodes. */
-function chooseRacks(datacenter: Datacenter, count: number): readonly string[] {
-  const { racks, nodes } = datacenter
-  if (canAddRacks(datacenter) && racks.length > 1 && racks.length === nodes.length)
-    return inventNames(racks, count, 'rack')
-  const sizes = racks.map(rack => ({ name: rack.name as string, size: rack.nodes.length }))
-  return listRange(1, count).map(() => {
-    const smallest = sizes.reduce((a, b) => (b.size < a.size ? b : a))
-    smallest.size++
-    return smallest.name
-  })
 }
 
 /** A rack stores a whole replica, so a new one is as large as the largest. */
@@ -232,15 +209,6 @@ function listWithMoreRacks(datacenter: Datacenter, current: number, highest: num
       ({ rf, racks: added }) =>
         rf === current || (rf <= nodes.length + added.length && racks.length + added.length / size >= Math.min(rf, 3)),
     )
-}
-
-/** Continues the numbering of existing names, as in `r1`, `r2`, `r3`. */
-function inventNames(existing: readonly { readonly name: string }[], count: number, noun: string): readonly string[] {
-  const prefix = /^(\D+)\d$/.exec(existing[0]!.name)?.[1] ?? noun
-  return listRange(existing.length + 1, 2 * existing.length + count)
-    .map(number => `${prefix}${number}`)
-    .filter(name => !existing.some(other => other.name === name))
-    .slice(0, Math.max(0, count))
 }
 
 /** A new datacenter gets the highest RF, as in its plan, and even racks with as many nodes as carry that RF today. */

@@ -53,6 +53,6 @@ function explainDatacenterLimit(
   const cannotLeave = isOutage && requests.every(({ failover }) => failover.length === 0)
   return (
     cannotLeave &&
-    'No RF helps clients whose own datacenter is down. Their traffic must move to an instance of the application in a surviving one.'
+    'More replicas do not help clients whose own datacenter is down. Run the application in another datacenter too, and send your users there with DNS or a load balancer.'
   )
 }

@@ -6,6 +6,7 @@ import { sumBy } from '../collections/lists.ts'
 import { type Client, type ClientSetting, isStated } from '../model/client/client.ts'
 import type { StatementUse } from '../model/client/statement-uses.ts'
 import { getRingReplication, getWorkloads, type Workload, type WorkloadOperation } from '../model/client/workload.ts'
+import type { AddedNode } from '../model/cluster/added-nodes.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { growCluster } from '../model/cluster/complete-cluster.ts'
 import { copyCluster } from '../model/cluster/copy-cluster.ts'
@@ -14,16 +15,11 @@ import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { toDatacenterName, toNodeName, toRackName } from '../model/names.ts'
 import type { Node } from '../model/node/node.ts'
 import type { WorkloadConfig } from '../project-config/project-config.ts'
-import { recommendedRf } from '../rules/shared/replica-advice.ts'
+import { recommendedRf } from '../rules/shared/factor-plan.ts'
 import { listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
 import { absent, known } from '../source/fact.ts'
 import { isDeploymentDefault } from '../source/rendered-file.ts'
 import { located, type Span } from '../source/span.ts'
-
-export interface AddedNode {
-  readonly datacenter: string
-  readonly rack: string
-}
 
 export type Factors = Readonly<Record<string, number>>
 

@@ -1,54 +1,80 @@
-/** What a remedy costs. Hardware, time and latency are details, but a risk or a weaker guarantee is always shown. */
+/**
+ * What a remedy risks and costs, apart from what makes its change of replication safe. A risk or a weaker guarantee is
+ * always shown, while hardware, time and latency are details.
+ */
 
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
-import { type DiskForecast, describeDiskUse } from '../changes/disk-forecast.ts'
+import { compareLevels } from '../analysis/requests/level-order.ts'
+import { type DiskForecast, listDiskUseSentences } from '../changes/disk-forecast.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
-import { capitalize, formatList } from '../format/text-format.ts'
+import { capitalize, formatAlternatives, formatList } from '../format/text-format.ts'
+import { type AddedNode, hasDatacenter, listNewRacks } from '../model/cluster/added-nodes.ts'
 import { unnamedDatacenter } from '../model/cluster/cluster.ts'
-import { getPreparation } from '../model/cluster/prepared-cluster.ts'
-import {
-  formatDatacenters,
-  hasDatacenter,
-  isLowering,
-  isWeaker,
-  listFactorChanges,
-  listNewRacks,
-  losesCopies,
-} from './change-facts.ts'
-import { compareLevels, usesLocalLevel } from './client-candidates.ts'
+import { listNewNodeConditions } from '../rules/shared/new-nodes.ts'
+import { formatDatacenters, isWeaker, listFactorChanges } from './change-facts.ts'
+import { usesLocalLevel } from './client-candidates.ts'
 import type { Goal } from './goals.ts'
 import {
-  type AddedNode,
   type ChangeTarget,
   findFactors,
   type LevelChange,
   listLevelChanges,
   type RemedyChange,
 } from './remedy-change.ts'
+import type { StepKind } from './remedy-steps.ts'
 import type { SideEffects } from './side-effects.ts'
 
-interface Cost {
+export interface Caution {
+  /** The step that it belongs to. Without such a step, it follows the last. */
+  readonly step: StepKind | undefined
+  /** A sentence without its period. */
   readonly text: string
-  /** It is a risk or a weaker guarantee, which the title does not name. */
-  readonly isCaution: boolean
-  /** What must run before the data is where the change says, such as `a full repair`. */
-  readonly tasks?: readonly string[]
-  /** What is left of the text beside the tasks. */
-  readonly rest?: string
 }
 
-const caution = (text: string): Cost => ({ text, isCaution: true })
-
-const work = (text: string, tasks: readonly string[], rest = ''): Cost => ({ text, isCaution: false, tasks, rest })
-
-export function listCosts(
+export function listCautions(
   goal: Goal,
   change: RemedyChange,
-  { findings, losesRemoteWrites }: SideEffects,
+  { findings, losesRemoteWrites, stranded }: SideEffects,
   forecasts: readonly DiskForecast[],
-): readonly Cost[] {
+): readonly Caution[] {
+  const { keyspace, kinds } = goal
+  const { addNodes = [], failover } = change
+  const levels = listLevelChanges(keyspace, change).filter(({ kind }) => kind !== 'serial')
+  const warning = findings.find(({ severity }) => severity === 'warning')
+
+  const cautions: readonly (readonly [StepKind | undefined, string | false | undefined])[] = [
+    ...listNewNodeConditions(keyspace.cluster!, addNodes).map(text => ['nodes', text] as const),
+    ...forecasts.map(
+      forecast => [addNodes.length > 0 ? 'nodes' : 'replicas', describeForecast(goal, forecast)] as const,
+    ),
+    [
+      levels.length > 0 ? 'levels' : 'replicas',
+      stranded.length > 0 &&
+        `Requests then wait for another datacenter, and fail in ${formatAlternatives(stranded)} while that is cut off from the others`,
+    ],
+    [
+      'levels',
+      !losesRemoteWrites && levels.some(becomesLocal) && 'Reads in another datacenter may then miss the latest write',
+    ],
+    ['levels', change.serial && 'Transactions from two datacenters can both succeed, even if they conflict'],
+    // A lost datacenter takes its instances of the application along.
+    ['failover', failover && kinds.includes('datacenter') && msg`The application must also run in ${failover}`],
+    [
+      'failover',
+      failover && usesLocalLevel(goal, change) && 'After a failover, reads may miss the latest local writes',
+    ],
+    [undefined, warning && `One warning remains afterward. ${warning.headline}`],
+  ]
+  return cautions.flatMap(([step, text]) => (text ? { step, text } : []))
+}
+
+const becomesLocal = (change: LevelChange): boolean =>
+  isWeaker(change) && isLocalLevel(change.to) && !isLocalLevel(change.level)
+
+/** Returns sentences. */
+export function listExpenses(goal: Goal, change: RemedyChange, { stranded }: SideEffects): readonly string[] {
   const { keyspace } = goal
   const { addNodes = [], failover } = change
   const factors = listFactorChanges(keyspace, change.replication)
@@ -61,101 +87,30 @@ export function listCosts(
   const isSpread = Object.keys(change.replication ?? {}).length > 1 || findFactors(keyspace)?.size !== 1
   const usesRemoteLevel = goal.requests.some(({ level }) => !isLocalLevel(level))
   const leavesDatacenter = levels.some(({ level, to }) => !isLocalLevel(to) && (isLocalLevel(level) || level === 'ONE'))
-  const warning = findings.find(({ severity }) => severity === 'warning')
+  const crosses = leavesDatacenter || (filled.length > 0 && usesRemoteLevel && levels.length === 0)
 
   // For example, raising the RF from 2 to 3 means 50 % more data. Datacenters with the same growth share a phrase.
   const growth = [...groupBy(raised, ({ from, to }) => Math.round((100 * (to - from)) / from))].map(
     ([percent, group]) =>
       msg`${percent} % more data${addNodes.length === 0 && ' per node'}${group[0]!.datacenter !== unnamedDatacenter && ` in ${formatDatacenters(group)}`}`,
   )
-  const moved = 'Replicas can move to other nodes'
-  const grown = `The keyspace has ${formatList(growth, 5)}`
-  const copied = filled.length > 0 && msg`[Datacenter|Datacenters] ${filled} [gets|get] a copy of the keyspace`
 
-  const costs = [
+  const expenses = [
     addNodes.length > 0 &&
-      msg`Needs ${addNodes.length} new [machine|machines]${needsZones(goal, addNodes) && ', and a new zone for each new rack'}.`,
-    listNewRacks(keyspace.cluster!, addNodes).length > 0 &&
-      caution('The first node of a new rack can receive a full copy of the data.'),
-    growth.length > 0 && work(`${grown}, and needs a full repair.`, ['a full repair'], `${grown}.`),
-    copied && work(`${copied}, which needs a rebuild.`, ['a rebuild'], `${copied}.`),
-    change.replication &&
-      !findFactors(keyspace) &&
-      work(`${moved}, which needs a full repair and a cleanup.`, ['a full repair', 'a cleanup'], `${moved}.`),
-    losesCopies(keyspace, change) && 'The data has fewer copies.',
-    factors.some(isLowering) && work('The change needs a repair and a cleanup.', ['a repair', 'a cleanup']),
-    change.authReplication && caution('Requests can fail until the repair of system_auth ends.'),
+      msg`You need ${addNodes.length} new [machine|machines]${needsZones(goal, addNodes) && ', and a new zone for each new rack'}.`,
+    growth.length > 0 && `The keyspace has ${formatList(growth, 5)}.`,
+    filled.length > 0 && msg`[Datacenter|Datacenters] ${filled} [gets|get] a copy of the keyspace.`,
+    change.replication && !findFactors(keyspace) && 'Replicas can move to other nodes.',
     change.authRead && 'The setting needs a rolling restart. A node may miss a changed password until a repair.',
     keyspace.cluster!.datacenters.length > 1 &&
       isSpread &&
-      (leavesDatacenter || (filled.length > 0 && usesRemoteLevel && levels.length === 0)) &&
+      crosses &&
+      stranded.length === 0 &&
       'Requests can wait for a round trip to another datacenter.',
-    ...listLevelCosts(
-      levels.filter(({ kind }) => kind !== 'serial'),
-      losesRemoteWrites,
-    ),
-    change.serial && caution('Transactions from two datacenters can both succeed, even if they conflict.'),
-    failover && describeFailoverCost(goal, change),
-    warning && caution(`A warning remains: ${warning.headline}.`),
-    ...forecasts.map(forecast => caution(describeForecast(goal, forecast))),
+    ...describeLevelExpenses(levels.filter(({ kind }) => kind !== 'serial')),
+    failover && !usesLocalLevel(goal, change) && 'After a failover, requests travel further.',
   ]
-  return costs.flatMap(cost => (typeof cost === 'string' ? { text: cost, isCaution: false } : cost || []))
-}
-
-export interface BriefRemedy {
-  /** It does not name a weakened guarantee, so it is never shown without `conditions`. */
-  readonly title: string
-  /** A sentence on the guarantees that it weakens. `conditions` start with it. */
-  readonly loss: string | undefined
-  /** Sentences on what must hold for the change to be safe, and on what it gives up. */
-  readonly conditions: readonly string[]
-  /** Sentences on hardware, time and latency. */
-  readonly efforts: readonly string[]
-}
-
-interface RemedyParts extends Pick<SideEffects, 'losesRemoteWrites'> {
-  /** The weakened guarantees, in a few words each. */
-  readonly losses: readonly string[]
-  /** The result of `listRaiseNeeds`: the nodes, and then how to read. */
-  readonly needs: readonly string[]
-  /** Why there is no plan yet. */
-  readonly delays: readonly string[]
-  readonly costs: readonly Cost[]
-}
-
-/** Sorts the parts of a remedy into those that are always shown, and details. */
-export function shortenCosts(
-  { keyspace: { cluster }, kinds }: Goal,
-  { failover }: RemedyChange,
-  { losses, losesRemoteWrites, needs: [nodes, reads], delays, costs }: RemedyParts,
-): Omit<BriefRemedy, 'title'> {
-  const lead = losesRemoteWrites ? 'weaker consistency: ' : ''
-  const loss = losses.length > 0 ? `${capitalize(lead + losses.join(', and '))}.` : undefined
-  const tasks = unique(costs.flatMap(cost => cost.tasks ?? []))
-  const select = (isCaution: boolean) =>
-    costs.flatMap(cost => (cost.isCaution === isCaution ? (cost.rest ?? cost.text) : []))
-
-  // Known nodes were counted in the search. Assumed ones may not exist, and then the larger quorum spares none.
-  const isUnproven = getPreparation(cluster).hasAssumedNodes === true
-  const conditions = [
-    loss,
-    nodes && isUnproven && `${nodes}.`,
-    tasks.length > 0 && `Needs ${formatList(tasks)}.`,
-    reads && (tasks.length === 1 ? 'Read at quorum until it ends.' : `${reads}.`),
-    // A lost datacenter takes its instances of the application along.
-    failover && kinds.includes('datacenter') && msg`The application must also run in ${failover}.`,
-    ...select(true),
-  ]
-  const efforts = [nodes && !isUnproven && `${nodes}.`, ...select(false), ...delays.map(text => `${text}.`)]
-
-  const keepTexts = (texts: readonly (string | false | undefined)[]) => texts.flatMap(text => text || [])
-  return { loss, conditions: keepTexts(conditions), efforts: keepTexts(efforts) }
-}
-
-function describeFailoverCost(goal: Goal, change: RemedyChange): Cost | string {
-  return usesLocalLevel(goal, change)
-    ? caution('After a failover, reads may miss the latest local writes.')
-    : 'After a failover, requests travel further.'
+  return expenses.flatMap(expense => expense || [])
 }
 
 function needsZones({ keyspace: { cluster } }: ChangeTarget, addNodes: readonly AddedNode[]): boolean {
@@ -164,17 +119,16 @@ function needsZones({ keyspace: { cluster } }: ChangeTarget, addNodes: readonly 
 }
 
 /** Reads that see the latest write from their own datacenter still do, or the change would be no remedy. */
-function listLevelCosts(levels: readonly LevelChange[], isInTitle: boolean): readonly (Cost | string | false)[] {
+function describeLevelExpenses(levels: readonly LevelChange[]): readonly (string | false)[] {
   if (levels.length === 0) return []
   const weaker = levels.filter(isWeaker)
   const isStronger = levels.some(level => compareLevels(level) > 0)
   if (weaker.length === 0 && !isStronger)
     return [isLocalLevel(levels[0]!.to) ? 'Only local replicas can answer.' : 'Any datacenter can answer.']
+
   const weakerKinds = unique(weaker.map(({ kind }) => `${kind}s`))
-  const isLocal = weaker.some(({ level, to }) => isLocalLevel(to) && !isLocalLevel(level))
   return [
-    weaker.length > 0 && msg`${isLocal ? 'Only local' : 'Fewer'} replicas confirm ${weakerKinds}.`,
-    isLocal && !isInTitle && caution('Reads in another datacenter may be stale.'),
+    weaker.length > 0 && msg`${weaker.some(becomesLocal) ? 'Only local' : 'Fewer'} replicas confirm ${weakerKinds}.`,
     isStronger && `${weaker.length > 0 ? 'Other requests' : 'Requests'} need more replicas.`,
   ]
 }
@@ -184,5 +138,5 @@ function describeForecast({ keyspace }: ChangeTarget, forecast: DiskForecast): s
   const { node, datacenter, verdict } = forecast
   const subject = keyspace.cluster!.nodes.includes(node) ? `node ${node.name}` : `a new node in ${datacenter.name}`
   const condition = verdict === 'overfull' ? 'without larger volumes, ' : ''
-  return describeDiskUse(forecast, forecast.use!, capitalize(condition + subject))
+  return listDiskUseSentences(forecast, forecast.use!, capitalize(condition + subject)).join('. ')
 }

@@ -12,9 +12,7 @@ export function linkReplicationPlan(keyspace: string, before: Keyspace, after: K
   const [from, to] = [getRingReplication(before), getRingReplication(after)]
   if (!from || !to) return undefined
   if (to.kind === 'simple')
-    return from.kind === 'simple' && from.rf.total !== to.rf.total
-      ? linkSimplePlan(keyspace, to.rf.total, undefined)
-      : undefined
+    return from.kind === 'simple' && from.rf.total !== to.rf.total ? linkSimplePlan(keyspace, to.rf.total) : undefined
   const sites = before.cluster!.datacenters.map(({ name }): string => name)
   const getGain = (name: string): number => getDatacenterRf(to, name) - getDatacenterRf(from, name)
   const changed = unique([...sites, ...to.rfByDatacenter.keys()]).filter(name => getGain(name) !== 0)

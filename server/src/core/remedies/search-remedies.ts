@@ -9,11 +9,12 @@ import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { isLowering, listFactorChanges } from './change-facts.ts'
 import { canSpareNode, countNodes, listFailovers, listLevelCandidates } from './client-candidates.ts'
-import { describeAction, describeRemedy, isWeakening, type Remedy } from './describe-remedy.ts'
+import { describeRemedy, isWeakening, type Remedy } from './describe-remedy.ts'
 import { forecastDiskSpace } from './disk-space.ts'
 import type { Goal, Move } from './goals.ts'
 import { type LayoutMove, layoutListers } from './layout-candidates.ts'
 import { applyChange, type RemedyChange } from './remedy-change.ts'
+import { describeAction } from './remedy-steps.ts'
 import { listRoleCandidates } from './role-candidates.ts'
 import { checkConsistency, checkSideEffects } from './side-effects.ts'
 
@@ -127,6 +128,12 @@ export const canReachWith = (goal: Goal, layout: LayoutMove): boolean =>
 export const canReachWithout = (goal: Goal, isExcluded: (change: RemedyChange) => boolean): boolean =>
   listKinds(goal).some(kind => !listReachingChanges(goal, kind, isExcluded).next().done)
 
+/** Replicas and nodes in a datacenter that is down do nothing for that outage. */
+export function changesLostDatacenter({ keyspace, lostDatacenters = [] }: Goal, change: RemedyChange): boolean {
+  const places = [...listFactorChanges(keyspace, change.replication), ...(change.addNodes ?? [])]
+  return places.some(({ datacenter }) => lostDatacenters.includes(datacenter))
+}
+
 type CandidateTest = (change: RemedyChange, changed: Keyspace) => boolean
 
 function* listReachingChanges(
@@ -136,7 +143,7 @@ function* listReachingChanges(
 ): Generator<readonly [RemedyChange, Keyspace]> {
   let budget = getBudget(goal, kind)
   for (const change of budget > 0 ? listCandidates(goal, kind) : []) {
-    if (!goal.mayWeaken && isWeakening(goal, change)) continue
+    if ((!goal.mayWeaken && isWeakening(goal, change)) || changesLostDatacenter(goal, change)) continue
     if (budget-- === 0) return
     const changed = applyChange(goal, change)
     if (isFutile?.(change, changed)) continue

@@ -1,7 +1,7 @@
 /** Checks that a change breaks nothing that works, with the assessment, the assertions and the rules themselves. */
 
 import { failureKinds, isMeshKind } from '../analysis/network/failure-kinds.ts'
-import { computeQuorum, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
+import { computeQuorum, isLocalLevel, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
 import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
 import { memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
@@ -20,6 +20,7 @@ import { findStrongReadGap, listStaleReads } from '../simulation/verdict/stale-r
 import { runClusterRulesOfGroups, runKeyspaceRules } from '../workspace/check-subjects.ts'
 import type { Goal } from './goals.ts'
 import { applyChange, findFactors, listLevelChanges, type RemedyChange } from './remedy-change.ts'
+import { mayFail } from './request-checks.ts'
 
 export interface SideEffects {
   /** The findings that the change brings. */
@@ -28,6 +29,8 @@ export interface SideEffects {
   readonly losesRemoteWrites: boolean
   /** Requests that count all replicas come to depend on one datacenter. */
   readonly givesMajority: boolean
+  /** The datacenters whose clients newly fail while it is cut off from all others. */
+  readonly stranded: readonly string[]
   /** With the old levels, the new replicas would break `strong`. */
   readonly needsLevelsFirst: boolean
 }
@@ -37,7 +40,7 @@ export function checkConsistency(
   goal: Goal,
   change: RemedyChange,
   changed: Keyspace,
-): Result<Omit<SideEffects, 'findings' | 'needsLevelsFirst'>> {
+): Result<Omit<SideEffects, 'findings' | 'stranded' | 'needsLevelsFirst'>> {
   const breach = findResidencyBreach(
     goal.keyspace,
     Object.entries(change.replication ?? {}),
@@ -75,10 +78,15 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
   if (lost) return err(`requests would then fail when one ${lost} is down`)
 
   const findings = subtractFindings(listFindings(after, names), listFindings(before, names))
-  const unacceptable = findings.find(
-    // The remedy of the new finding would lead back, as from QUORUM for fresh reads to LOCAL_QUORUM for fast ones.
-    finding => isUnacceptable(finding, before, changesLevels) || (goal.isOptional && changesLevels && finding.goal),
+  // The remedy of the new finding would lead back, as from QUORUM for fresh reads to LOCAL_QUORUM for fast ones.
+  const leavesDatacenter = listLevelChanges(goal.keyspace, change).some(
+    ({ level, to }) => isLocalLevel(level) && !isLocalLevel(to),
   )
+  const leadsBack = (finding: RawFinding): boolean =>
+    goal.isOptional
+      ? changesLevels && finding.goal !== undefined
+      : leavesDatacenter && finding.rule === 'failure/lost-with-one-datacenter' && goal.kinds.length > 0
+  const unacceptable = findings.find(finding => isUnacceptable(finding, before, changesLevels) || leadsBack(finding))
   if (unacceptable) return err(`it would bring a finding of ${unacceptable.rule}`)
   if (!listAssertions(before, change.addNodes ? undefined : names).every(other => keeps(other, before, after)))
     return err('it would break another assertion')
@@ -87,8 +95,22 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
   const { replication, addNodes } = change
   const halfway = changesLevels && replication && applyChange(goal, { replication, ...(addNodes && { addNodes }) })
   const needsLevelsFirst = !!halfway && mayBreakStrong(halfway) && !mayBreakStrong(goal.keyspace)
-  return ok({ findings, needsLevelsFirst, ...consistency.value })
+  const stranded = unique(
+    pairs.flatMap(([old, now]) => listStranded(now).filter(name => !listStranded(old).includes(name))),
+  )
+  return ok({ findings, stranded, needsLevelsFirst, ...consistency.value })
 }
+
+/** No row of the scorecard cuts several links at once, which among three datacenters is what isolates one. */
+const listStranded = memoize((keyspace: Keyspace): readonly string[] => {
+  if (keyspace.cluster!.datacenters.length < 3) return []
+  const failing = listKeyspaceRequests(keyspace).filter(
+    request =>
+      !isLocalLevel(request.level) &&
+      mayFail(request, [{ kind: 'link', between: [request.client] }], { dependencies: 'none' }),
+  )
+  return unique(failing.map(({ client }) => client))
+})
 
 const findKeyspace = ({ keyspaces }: Cluster, name: string): Keyspace => keyspaces.find(other => other.name === name)!
 

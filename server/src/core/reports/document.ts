@@ -4,6 +4,8 @@
  */
 
 import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
+import { code, joinSentences } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
 import { type ReportStatus, summaryLineStatuses } from '../simulation/wording/summary-lines.ts'
 
 export type { ReportStatus }
@@ -19,11 +21,22 @@ export interface ReportStatusLine {
 
 /** One thing to do. */
 export interface ReportStep {
+  /** A paragraph with the action and its conditions, or the sentence that introduces `items`. */
   readonly action: string
-  /** It gets a line of its own, so that it can be copied. Backticks mark the command itself. */
-  readonly command?: string | undefined
-  /** What must hold for the step to be safe, and what it gives up. */
-  readonly notes: readonly string[]
+  /** Numbered parts, each with its conditions. */
+  readonly items?: readonly string[]
+  /** The sentence that introduces the commands. */
+  readonly lead?: string
+  /** Each gets a line of its own, so that it can be copied. */
+  readonly commands?: readonly string[]
+  /** Details, such as costs and alternatives. */
+  readonly notes?: readonly string[]
+}
+
+/** Lists the paragraphs of a step above its commands. Without numbered parts, there is only one. */
+export function listStepParagraphs({ action, items = [], lead }: ReportStep): readonly string[] {
+  if (items.length === 0) return [joinSentences(action, lead)]
+  return [action, ...items.map((item, index) => `${index + 1}. ${item}`), ...(lead ? [lead] : [])]
 }
 
 /**
@@ -147,14 +160,21 @@ function renderStatusLine({ status, label, text, details = [] }: ReportStatusLin
   return `- **${status}** ${label ? `${escapeMarkdownText(label.trimEnd())}: ` : ''}${lines}`
 }
 
-function renderStepMarkdown({ action, command, notes }: ReportStep): string {
-  const lines = [action, ...(command ? [command] : [])].map(renderMarkdownText).join('  \n')
-  return [lines, renderBullets(notes)].filter(Boolean).join('\n\n')
+function renderStepMarkdown({ action, items = [], lead, commands = [], notes = [] }: ReportStep): string {
+  const numbered = items.map((item, index) => `${index + 1}. ${renderMarkdownText(item)}`).join('\n')
+  const last = [items.length > 0 ? lead : joinSentences(action, lead), ...commands.map(code)].flatMap(
+    line => line ?? [],
+  )
+  const head = items.length > 0 ? [renderMarkdownText(action), numbered] : []
+  return [...head, last.map(renderMarkdownText).join('  \n'), renderBullets(notes)].filter(Boolean).join('\n\n')
 }
 
 /** For a place that has no room for several lines. */
-export const formatStep = ({ action, command, notes }: ReportStep): string =>
-  [action, command && `${command}.`, ...notes].filter(Boolean).join(' ')
+export function formatStep(step: ReportStep): string {
+  const { commands = [], notes = [] } = step
+  const listed = commands.length > 0 && `${formatList(commands.map(code), commands.length)}.`
+  return joinSentences(...listStepParagraphs(step), listed, ...notes)
+}
 
 function renderPlace({ location, link, text }: ReportPlace): string {
   const label = escapeMarkdownText(location)

@@ -1,10 +1,18 @@
 /** What to do about a verdict or a scorecard: for each remedy its action, its command and its safety conditions. */
 
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { groupBy } from '../collections/group-by.ts'
-import { joinSentences } from '../format/message-template.ts'
-import { formatAlternatives } from '../format/text-format.ts'
-import { findFailureRemedies, type KeyspaceRemedies } from '../remedies/failure-remedies.ts'
-import type { AssessedCluster, Assessment } from '../simulation/verdict/assess-failure.ts'
+import { unique } from '../collections/lists.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
+import { describePlanOffer } from '../format/plan-link.ts'
+import { capitalize, formatAlternatives } from '../format/text-format.ts'
+import { isSketch } from '../model/cluster/cluster.ts'
+import { adviseTogether, identifySteps } from '../remedies/describe-remedy.ts'
+import { findFailureRemedies, type KeyspaceRemedies, listHeadlineKeyspaces } from '../remedies/failure-remedies.ts'
+import { adviseOnSavedState } from '../simulation/recovery/down-node-advice.ts'
+import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { parseFailure } from '../simulation/scenario/failure-targets.ts'
+import { type AssessedCluster, type Assessment, assessFailure } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite } from '../simulation/verdict/lost-sites.ts'
 import type { Scorecard } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
@@ -16,82 +24,137 @@ export const toStepBlock = (step: ReportStep): ReportBlock => ({ kind: 'step', .
 const hasAdvice = ({ remedies, obstacle, firstStep }: KeyspaceRemedies): boolean =>
   remedies.length > 0 || obstacle !== undefined || firstStep !== undefined
 
-/** Lists one step for each failing row. Rows with the same remedy share it. */
+/** As many as a headline names. */
+const maxKeyspaces = 3
+
+/** Searches for the keyspaces of the headline, or with `verbose` for more. */
+function searchHeadline(
+  subject: AssessedCluster,
+  assessment: Assessment,
+  failure: FailureKind | readonly string[],
+  limit: number | undefined,
+): readonly KeyspaceRemedies[] {
+  const named = Math.min(listHeadlineKeyspaces(assessment).length, maxKeyspaces)
+  return findFailureRemedies(subject, assessment, failure, limit ?? Math.max(named, 1)).filter(hasAdvice)
+}
+
+/** Rows and keyspaces with the same steps share them. */
+const groupBySteps = <S extends KeyspaceRemedies>(searches: readonly S[]): readonly (readonly S[])[] => [
+  ...groupBy(
+    searches,
+    ({ remedies: [first], obstacle, firstStep }) => firstStep ?? (first ? identifySteps(first) : obstacle),
+  ).values(),
+]
+
+/** Lists the steps for the failing rows. */
 export function listScorecardSteps(
   subject: AssessedCluster,
   { rows }: Scorecard,
   verbose: boolean,
 ): readonly ReportStep[] {
-  const entries = rows
+  const searches = rows
     .filter(({ result, trafficMovesTo }) => result === 'fails' && !trafficMovesTo)
     .flatMap(({ kind, assessment }) =>
-      findFailureRemedies(subject, assessment, kind, verbose ? 10 : 1).map(search => ({ ...search, kind })),
+      searchHeadline(subject, assessment, kind, verbose ? 10 : undefined).map(search => ({ ...search, kind })),
     )
-    .filter(hasAdvice)
-  const groups = groupBy(
-    entries,
-    ({ keyspace, remedies, obstacle, firstStep }) =>
-      firstStep ?? JSON.stringify([keyspace, remedies[0]?.change ?? obstacle]),
-  )
 
-  const steps = [...groups.values()].map(group => {
-    const search = group.at(-1)!
-    // An alternative is verified only for its own row.
-    const remedies = group.length > 1 ? search.remedies.slice(0, 1) : search.remedies
-    return toStep({ ...search, remedies }, `any one ${formatAlternatives(group.map(({ kind }) => kind))}`, verbose)
+  const groups = groupBySteps(searches)
+  const steps = groups.map(group => {
+    const failure = `the loss of ${formatAlternatives(unique(group.map(({ kind }) => `a ${kind}`)))}`
+    const keyspaces = listKeyspaces(group)
+    const isForAll = keyspaces.length === listKeyspaces(searches).length
+    return toStep(group, isForAll ? `To survive ${failure}` : msg`To let ${keyspaces} survive ${failure}`, verbose)
   })
 
   const unit = rows.findLast(({ trafficMovesTo }) => trafficMovesTo)?.unit
   return unit ? [...steps, describeTrafficStep(formatFailureTarget(unit))] : steps
 }
 
-/** Lists the step for the first keyspace that a failure breaks, or with `verbose` for the first few. */
+/** Lists the steps for the keyspaces of the headline, or with `verbose` for the first few that fail. */
 export function listFailureSteps(
   subject: AssessedCluster,
   assessment: Assessment,
   targets: readonly string[],
   verbose: boolean,
 ): readonly ReportStep[] {
+  if (assessment.result !== 'fails' || assessment.trafficMovesTo) return []
+  const restore = findReturnStep(subject, targets)
+  if (restore) return [restore]
+
   // A remedy for the level of an option could break the requests that the clients really make.
   const { levels, operations } = subject.selection
-  if (assessment.result !== 'fails' || assessment.trafficMovesTo || levels || operations) return []
+  if (levels || operations) return []
 
   // What fails with all nodes up gets the remedy of the scorecard's first row.
-  const searches = findFailureRemedies(subject, assessment, targets.length > 0 ? targets : 'node', verbose ? 3 : 1)
+  const failure = targets.length > 0 ? targets : 'node'
+  const searches = searchHeadline(subject, assessment, failure, verbose ? maxKeyspaces : undefined)
   // That no RF helps is worth a step only if it leaves the clients to move.
   const isStranded = selectWorstResults(assessment).every(losesOnlyOwnSite)
-  const useful = searches.filter(search => hasAdvice(search) && (isStranded || search.remedies[0] || search.firstStep))
-  const distinct = groupBy(useful, ({ keyspace, firstStep }) => firstStep ?? keyspace)
-  return [...distinct.values()].map(([search]) =>
-    toStep(search!, targets.length > 0 ? 'this' : 'any one node', verbose),
-  )
+  const useful = searches.filter(search => isStranded || search.remedies[0] || search.firstStep)
+
+  const named = listHeadlineKeyspaces(assessment)
+  return groupBySteps(useful).map(group => {
+    const keyspaces = listKeyspaces(group)
+    const isForHeadline = keyspaces.length === named.length && named.every(name => keyspaces.includes(name))
+    return toStep(group, msg`To prevent this${!isForHeadline && msg` for ${keyspaces}`}`, verbose)
+  })
 }
 
-/** `failure` follows "survive". Expenses and alternatives need `verbose`. */
-function toStep(
-  { keyspace, remedies, obstacle, firstStep }: KeyspaceRemedies,
-  failure: string,
-  verbose: boolean,
-): ReportStep {
-  if (firstStep) return { action: `${firstStep}.`, notes: [] }
-  const [recommended, ...others] = remedies
-  if (!recommended)
-    return { action: `Foretell has no remedy that lets ${keyspace} survive ${failure}.`, notes: [obstacle!] }
+/** If the failure is harmless without the nodes that saved output shows as down, their return is all that it takes. */
+function findReturnStep(subject: AssessedCluster, targets: readonly string[]): ReportStep | undefined {
+  const { scenario } = subject
+  const advice = targets.length > 0 ? adviseOnSavedState(scenario) : undefined
+  if (!advice) return undefined
 
-  const { title, command, cautions, expenses, change } = recommended
-  // The obstacle of a failover says that the application must run elsewhere.
-  const limits = obstacle && (verbose || change.failover) ? [obstacle] : []
-  const details = verbose ? [...expenses, ...others.map(({ help, cost }) => joinSentences(`Or: ${help}.`, cost))] : []
-  return {
-    action: `To let ${keyspace} survive ${failure}: ${title}.`,
-    command,
-    notes: [...cautions, ...limits, ...details],
+  const { failure } = parseFailure(targets, getClusterAnalysisInput(scenario.cluster)).named
+  if (assessFailure(subject, failure).result === 'fails') return undefined
+
+  const { action, conditions } = advice.restore
+  return { action: toParagraph(`To prevent this, first ${action}`, conditions) }
+}
+
+const listKeyspaces = (searches: readonly KeyspaceRemedies[]): readonly string[] =>
+  unique(searches.map(({ keyspace }) => keyspace))
+
+const toParagraph = (action: string, conditions: readonly string[]): string => `${[action, ...conditions].join('. ')}.`
+
+/** `purpose` starts the first sentence. Expenses and alternatives need `verbose`. */
+function toStep(group: readonly KeyspaceRemedies[], purpose: string, verbose: boolean): ReportStep {
+  const { remedies, obstacle, firstStep } = group.at(-1)!
+  if (firstStep) return { action: `${firstStep}.` }
+  const [recommended, ...others] = remedies
+  if (!recommended) return { action: obstacle! }
+
+  // An alternative is verified only for its own row and keyspace.
+  const alternatives = group.length > 1 ? [] : others
+  const notes = [
+    ...(obstacle ? [obstacle] : []),
+    ...unique(group.flatMap(search => search.remedies[0]!.expenses)),
+    ...alternatives.map(({ help, expenses }) => joinSentences(`Or: ${help}.`, ...expenses)),
+  ]
+
+  const { steps, plans } = adviseTogether(group.map(search => search.remedies[0]!))
+  const offer = plans && describePlanOffer(plans, isSketch(recommended.target.keyspace.cluster!))
+  const ending = {
+    ...(offer && { lead: offer.sentence + (offer.commands.length > 0 ? ':' : '.'), commands: offer.commands }),
+    notes: verbose ? notes : [],
   }
+
+  // The title of a remedy names what it weakens, which its steps alone do not.
+  const loss = recommended.loss
+  if (steps.length === 1)
+    return {
+      action: joinSentences(toParagraph(`${purpose}, ${steps[0]!.action}`, steps[0]!.conditions), loss),
+      ...ending,
+    }
+  const items = steps.map(({ action, conditions }, index) =>
+    joinSentences(toParagraph(capitalize(action), conditions), index === steps.length - 1 && loss),
+  )
+  return { action: `${purpose}:`, items, ...ending }
 }
 
 const describeTrafficStep = (target: string): ReportStep => ({
-  action:
-    'To survive a lost datacenter, move its traffic with a load balancer or DNS. For the lines that declare this in foretell.yaml, run:',
-  command: `\`foretell simulate --lose ${target} --fail-on-outage\``,
-  notes: [],
+  action: 'To survive the loss of a datacenter, move its traffic with a load balancer or DNS.',
+  lead: 'This command prints the lines that declare that in foretell.yaml:',
+  commands: [`foretell simulate --lose ${target} --fail-on-outage`],
 })

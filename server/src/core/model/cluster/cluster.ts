@@ -174,6 +174,8 @@ export interface Keyspace extends KeyspaceContents {
   /** Undefined if the file is checked in isolation, or if the keyspace belongs to no cluster. */
   readonly cluster: Cluster | undefined
   readonly version: CassandraVersion
+  /** The cluster without nodes that `detachFromEmptyCluster` took it from. It has its clients and its neighbors. */
+  readonly detachedFrom?: Cluster
 }
 
 /** Checks for the files of `--sketch`, which no further command can read. */
@@ -188,7 +190,9 @@ export const listClustersWithNodes = ({ clusters }: { readonly clusters: readonl
 /** Returns a keyspace for code that compares it with nodes. To such code, a cluster without nodes is no cluster. */
 export const detachFromEmptyCluster = memoize(
   (keyspace: Keyspace): Keyspace =>
-    keyspace.cluster?.nodes.length === 0 ? { ...keyspace, cluster: undefined } : keyspace,
+    keyspace.cluster?.nodes.length === 0
+      ? { ...keyspace, cluster: undefined, detachedFrom: keyspace.cluster }
+      : keyspace,
 )
 
 /** The datacenter of assumed nodes if no replication map names one. */

@@ -5,11 +5,13 @@
 
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
+import { findReadSafeguard, type ReadSafeguard } from '../../changes/read-safeguard.ts'
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { type RfByDatacenter, toRingReplication } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -30,15 +32,13 @@ import { draftNewNodeFiles } from '../new-node-files.ts'
 import { chooseEvenToken, listTokenPreconditions, writeInitialToken } from '../new-node-tokens.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
-import { findReadSafeguard, type ReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
+import { withRestrictedReads } from '../read-restrictions.ts'
 import {
   buildAlterStatement,
   findKeyspace,
   findRfByDatacenter,
   getRfIn,
   isAutoExpanded,
-  type RfByDatacenter,
-  toRingReplication,
   writeReplicationMigration,
 } from '../replication-edits.ts'
 import {

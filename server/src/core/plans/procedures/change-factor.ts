@@ -3,8 +3,8 @@
  * at a time, with a repair after each. It is lowered in one statement, after a repair and before a cleanup.
  */
 
-import { describeEmptyRoleReplicas, holdsRoles } from '../../changes/data-risks.ts'
-import { getReplicaLayout } from '../../changes/replica-layout.ts'
+import { describeEmptyRoleReplicas } from '../../changes/data-risks.ts'
+import { assessReplicationChange, type Raise, type ReplicationSafety } from '../../changes/safe-replication.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
@@ -13,6 +13,7 @@ import { formatList, pluralize } from '../../format/text-format.ts'
 import { createUnknownNameError, formatUnknownName } from '../../help/unknown-name.ts'
 import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { completeCluster } from '../../model/cluster/complete-cluster.ts'
+import type { RfByDatacenter } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { splitList } from '../../strings/split-list.ts'
@@ -22,8 +23,8 @@ import { buildCleanupAction, buildRebuildAction, listDatacenterNodes } from '../
 import { createValueError, type PlanError } from '../plan-error.ts'
 import type { OptionChoice, PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
 import { createRaiseStep, missedWritesWarning, planSimpleRaise, raisingRationale } from '../raise-steps.ts'
-import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
-import { findKeyspace, findRfByDatacenter, getRfIn, type RfByDatacenter } from '../replication-edits.ts'
+import { withRestrictedReads } from '../read-restrictions.ts'
+import { findKeyspace, findRfByDatacenter, getRfIn } from '../replication-edits.ts'
 import { buildAlterAction, draftReplication, listRepairSteps } from '../replication-steps.ts'
 import { listForgetRangesActions } from '../streamed-ranges.ts'
 
@@ -70,27 +71,32 @@ export const changeRfProcedure: Procedure = {
     if (!result.ok) return result
     const changes = result.value
 
-    const filled = changes.filter(({ from }) => from === 0)
-    const sourceless = filled.find(change => findRebuildSource(change, cluster) === undefined)
+    const raised = changes.filter(({ from, rf }) => rf > from)
+    const safeties = [...groupBy(raised, ({ keyspace }) => keyspace).values()].map(group =>
+      assessRaises(group, cluster),
+    )
+    const findSource = ({ keyspace }: FactorChange) =>
+      safeties.find(other => other.keyspace === keyspace)!.rebuildSource
+
+    const filled = raised.filter(({ from }) => from === 0)
+    const sourceless = filled.find(change => findSource(change) === undefined)
     if (sourceless)
       return err(`No datacenter has data of keyspace ${code(sourceless.keyspace)} to copy to ${sourceless.datacenter}.`)
 
-    const raised = changes.filter(({ from, rf }) => rf > from)
     const lowered = changes.filter(({ from, rf }) => rf < from)
-    const raisedByKeyspace = [...groupBy(raised, ({ keyspace }) => keyspace).values()]
     return ok({
       title: describeChanges(changes),
       rationale: joinSentences(
         raised.length > filled.length && raisingRationale,
         filled[0] &&
           joinSentences(
-            `The new replicas are empty until \`nodetool rebuild\` has copied the data from datacenter ${findRebuildSource(filled[0], cluster)}.`,
+            `The new replicas are empty until \`nodetool rebuild\` has copied the data from datacenter ${findSource(filled[0])}.`,
             msg`Until then, clients must not read the keyspace in [datacenter|datacenters] ${listDatacenters(filled)}.`,
           ),
         lowered.length > 0 && 'Some writes may exist only on the replicas that you remove, so repair first.',
       ),
       steps: [
-        ...raisedByKeyspace.flatMap(group => listRaisingSteps(group, cluster, raisedByKeyspace.length > 1)),
+        ...safeties.flatMap(safety => listRaisingSteps(safety, safeties.length > 1)),
         ...[...groupBy(lowered, ({ keyspace }) => keyspace).values()].flatMap(group =>
           group
             .flatMap(change => listLoweringSteps(change, changes.length > 1))
@@ -220,82 +226,61 @@ function parseTargets(datacenters: string, to: string, choices: RfByDatacenter):
   return ok(new Map(names.map((name, index) => [name, Number(rfs[index] ?? rfs[0])])))
 }
 
-const getNewFactors = ({ before, datacenter, rf }: FactorChange): RfByDatacenter =>
-  new Map([...before, [datacenter, rf]])
+type Statement = Omit<FactorChange, 'from'>
 
-function editReplication(change: FactorChange, state: PlanClusterState) {
+const getNewFactors = ({ before, datacenter, rf }: Statement): RfByDatacenter => new Map([...before, [datacenter, rf]])
+
+function editReplication(change: Statement, state: PlanClusterState) {
   const current = findKeyspace(state.cluster, change.keyspace)
   const before = findRfByDatacenter(current)
   if (!before || getRfIn(current, change.datacenter) === change.rf) return new Map()
   return draftReplication(state, new Map([[change.keyspace, getNewFactors({ ...change, before })]]))
 }
 
-/** The first replicas of a datacenter are all empty whatever their number is, so one statement adds them. */
-function splitIntoStages(change: FactorChange): readonly FactorChange[] {
-  if (change.from === 0) return [change]
-  return Array.from({ length: change.rf - change.from }, (_, index) => {
-    const from = change.from + index
-    return { ...change, from, rf: from + 1, before: getNewFactors({ ...change, rf: from }) }
-  })
+/** The datacenters come in the order of the request. */
+function assessRaises(changes: readonly FactorChange[], cluster: Cluster): ReplicationSafety {
+  const { keyspace, before } = changes[0]!
+  const targets = new Map(changes.map(({ datacenter, rf }) => [datacenter, rf]))
+  const to = new Map([...targets, ...[...before].filter(([name]) => !targets.has(name))])
+  return assessReplicationChange({ keyspace, cluster, from: before, to })
 }
 
-function listRaisingSteps(
-  changes: readonly FactorChange[],
-  cluster: Cluster,
-  isOneOfSeveral: boolean,
-): readonly PlanStep[] {
-  const { keyspace } = changes[0]!
-  const stages = changes.flatMap(splitIntoStages)
-  const findSafeguard = (some: readonly FactorChange[]) =>
-    findReadSafeguard(getReplicaLayout(cluster), keyspace, some.map(getNewFactors))
-  const safeguard = findSafeguard(stages)
-  const rebuilds = changes.filter(({ from }) => from === 0).length
-
-  // One edit may add a replica to each datacenter, if the same safeguard protects the reads.
-  const isCombinable =
-    changes.length > 1 &&
-    stages.length === changes.length &&
-    JSON.stringify(findSafeguard(stages.slice(-1))) === JSON.stringify(safeguard)
+function listRaisingSteps(safety: ReplicationSafety, isOneOfSeveral: boolean): readonly PlanStep[] {
+  const { keyspace, raises, reads, repairsFirst, needsSteps, needsOneDatacenterAtATime } = safety
+  const rebuilds = raises.filter(({ isFirst }) => isFirst).length
+  const isCombinable = raises.length > 1 && !needsSteps && !needsOneDatacenterAtATime
 
   return [
     ...listRepairSteps(
-      safeguard.needsRepairFirst || rebuilds > 0 ? [keyspace] : [],
+      repairsFirst ? [keyspace] : [],
       `Repair keyspace ${keyspace}`,
       rebuilds > 0
         ? 'A rebuild copies each token range from only one replica, which may have missed writes.'
         : missedWritesWarning,
     ),
     ...withRestrictedReads(
-      [safeguard],
-      msg`${rebuilds === changes.length ? 'the rebuild' : 'the RF change'}${isOneOfSeveral && ` of ${keyspace}`}`,
-      stages.map(stage => ({ ...createStageStep(stage, cluster), isCombinable })),
+      [reads],
+      msg`${rebuilds === raises.length ? 'the rebuild' : 'the RF change'}${isOneOfSeveral && ` of ${keyspace}`}`,
+      raises.map(raise => ({ ...createStageStep(safety, raise), isCombinable })),
     ),
   ]
 }
 
-function createStageStep(stage: FactorChange, cluster: Cluster): PlanStep {
-  const isFirst = stage.from === 0
-  const step = isFirst ? createRebuildStep(stage, findRebuildSource(stage, cluster)!) : createAlterStep(stage)
-  if (!holdsRoles(stage.keyspace, cluster)) return step
-  return { ...step, outOfOrder: describeEmptyRoleReplicas(isFirst ? 'rebuild' : 'repair'), hasCaution: true }
+function createStageStep({ keyspace, rebuildSource, holdsRoles }: ReplicationSafety, raise: Raise): PlanStep {
+  const change = { keyspace, datacenter: raise.datacenter!, rf: raise.rf, before: raise.before as RfByDatacenter }
+  const step: PlanStep = {
+    ...createRaiseStep(keyspace, raise),
+    edit: state => editReplication(change, state),
+    ...(raise.isFirst && describeRebuild(change, rebuildSource!)),
+  }
+
+  if (!holdsRoles) return step
+  return { ...step, outOfOrder: describeEmptyRoleReplicas(raise.isFirst ? 'rebuild' : 'repair'), hasCaution: true }
 }
 
-const createAlterStep = (change: FactorChange): PlanStep => ({
-  ...createRaiseStep({ ...change, after: getNewFactors(change) }),
-  edit: state => editReplication(change, state),
-})
-
-function findRebuildSource({ keyspace }: FactorChange, cluster: Cluster): string | undefined {
-  const joining = findJoiningNodes(cluster).datacenters
-  return cluster.datacenters.find(
-    ({ name }) => getRfIn(findKeyspace(cluster, keyspace), name) > 0 && !joining.has(name),
-  )?.name
-}
-
-function createRebuildStep(change: FactorChange, source: string): PlanStep {
+function describeRebuild(change: Statement, source: string): Pick<PlanStep, 'title' | 'actions' | 'outOfOrder'> {
   const { keyspace, datacenter, before } = change
   return {
-    ...createAlterStep(change),
     title: `Replicate keyspace ${keyspace} to datacenter ${datacenter}, and rebuild it there`,
     actions: ({ cluster }) => [
       buildAlterAction(cluster, keyspace, getNewFactors(change), before),

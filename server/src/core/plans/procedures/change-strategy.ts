@@ -4,6 +4,7 @@
  */
 
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
+import { assessReplicationChange, type ReplicationSafety } from '../../changes/safe-replication.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -19,7 +20,7 @@ import { listKeyspacesQuery } from '../data-preconditions.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import { createValueError } from '../plan-error.ts'
 import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
-import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
+import { withRestrictedReads } from '../read-restrictions.ts'
 import { findKeyspace, findRfByDatacenter } from '../replication-edits.ts'
 import {
   buildAlterActions,
@@ -65,7 +66,7 @@ export const changeStrategyProcedure: Procedure = {
     if (problem !== undefined) return err(problem)
     const selected = [...simple].filter(([name]) => keyspace === undefined || name === keyspace)
     const factors = spreadFactors(new Map(selected.map(([name, rf]) => [name, Number(to ?? rf)])), cluster.datacenters)
-    const moved = listMovedKeyspaces(cluster, factors)
+    const moved = assessMoves(cluster, factors).map(safety => safety.keyspace)
     return ok({
       title: msg`Move [keyspace|keyspaces] ${[...factors.keys()]} to NetworkTopologyStrategy`,
       rationale:
@@ -117,25 +118,24 @@ export function spreadFactors(
   return new Map([...rfByKeyspace].map(([name, rf]) => [name, spread(rf)]))
 }
 
-/** Lists the keyspaces whose replicas may be on other nodes afterward. */
-function listMovedKeyspaces(cluster: Cluster, factors: FactorsByKeyspace): readonly string[] {
-  const layout = getReplicaLayout(cluster)
-  return filterDurableKeyspaces(factors.keys()).filter(name => {
-    const { replication, isAssumed } = layout.keyspaces.get(name) ?? {}
-    const [rf, ...others] = factors.get(name)!.values()
-    if (isAssumed || replication?.kind !== 'simple' || others.length > 0 || !layout.isComplete) return true
-    const { length } = cluster.nodes
-    const keepsPlacement = layout.isPlacementSameInBothStrategies || rf === 1 || rf === length
-    return !keepsPlacement || rf !== Math.min(replication.rf.total, length) || cluster.datacenters.length > 1
-  })
+/** Assesses the keyspaces whose replicas may be on other nodes afterward. */
+function assessMoves(cluster: Cluster, factors: FactorsByKeyspace): readonly ReplicationSafety[] {
+  const { keyspaces } = getReplicaLayout(cluster)
+  return filterDurableKeyspaces(factors.keys())
+    .map(keyspace => {
+      const replication = keyspaces.get(keyspace)?.replication
+      const from = replication?.kind === 'simple' ? replication.rf.total : 0
+      return assessReplicationChange({ keyspace, cluster, from, to: factors.get(keyspace)! })
+    })
+    .filter(({ movesReplicas }) => movesReplicas)
 }
 
 /** Lists the steps that change the strategy of the keyspaces. The old replicas keep their data until a cleanup. */
 export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): readonly PlanStep[] {
   if (factors.size === 0) return []
 
-  const moved = listMovedKeyspaces(start, factors)
-  const safeguards = moved.map(name => findReadSafeguard(getReplicaLayout(start), name, [factors.get(name)!]))
+  const moves = assessMoves(start, factors)
+  const [moved, safeguards] = [moves.map(({ keyspace }) => keyspace), moves.map(({ reads }) => reads)]
   const alterStep: PlanStep = {
     title: msg`Switch [keyspace|keyspaces] ${[...factors.keys()]} to NetworkTopologyStrategy`,
     guarantee: 'any one node',

@@ -3,6 +3,7 @@
  * before any client is required to log in.
  */
 
+import { findReadSafeguard } from '../../changes/read-safeguard.ts'
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
@@ -22,7 +23,7 @@ import type {
   PlanStepAction,
   Procedure,
 } from '../procedure.ts'
-import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
+import { withRestrictedReads } from '../read-restrictions.ts'
 import { buildAlterStatement, findRfByDatacenter, writeReplicationMigration } from '../replication-edits.ts'
 import { listRepairSteps } from '../replication-steps.ts'
 import { buildConfigRestartActions, createRollingStep } from '../rolling-restart.ts'

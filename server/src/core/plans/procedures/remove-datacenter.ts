@@ -3,6 +3,7 @@
  * move, the replicas are repaired and dropped, and the nodes are decommissioned last.
  */
 
+import { findReadSafeguard } from '../../changes/read-safeguard.ts'
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
@@ -29,7 +30,7 @@ import { sortNaturally } from '../name-lists.ts'
 import { createValueError, type PlanError } from '../plan-error.ts'
 import type { PlanClusterState, PlanOutline, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
 import { createDatacenterOption, successorOption } from '../procedure-options.ts'
-import { findReadSafeguard, withRestrictedReads } from '../read-restrictions.ts'
+import { withRestrictedReads } from '../read-restrictions.ts'
 import { findKeyspace, findRfByDatacenter, getRfIn } from '../replication-edits.ts'
 import {
   buildAlterActions,

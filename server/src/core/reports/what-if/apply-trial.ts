@@ -10,13 +10,14 @@ import { ok, type Result } from '../../control-flow/result.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { getWorkloads, type Workload } from '../../model/client/workload.ts'
+import { hasDatacenter } from '../../model/cluster/added-nodes.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { parseReplicationOption } from '../../project-config/replication-text.ts'
-import { hasDatacenter } from '../../remedies/change-facts.ts'
-import { describeAction, type Remedy } from '../../remedies/describe-remedy.ts'
+import type { Remedy } from '../../remedies/describe-remedy.ts'
 import type { Factors, RemedyChange } from '../../remedies/remedy-change.ts'
 import { applyChange, findDeclaration, findFactors } from '../../remedies/remedy-change.ts'
+import { describeAction } from '../../remedies/remedy-steps.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { listRfChanges, listSizeChanges, type NumberChange, type Offer } from './offered-remedies.ts'
@@ -195,7 +196,7 @@ export function describeStep({ offer: { shown, remedies }, changed }: TrialStep)
 
   const titles = remedies.flatMap(remedy => {
     const { disks: _, ...rest } = findRest(remedy, changed, remedy.target.keyspace.cluster!)
-    return capitalize(describeAction(remedy.target, rest, false, 'brief')) || []
+    return capitalize(describeAction(remedy.target, rest, { style: 'brief' })) || []
   })
   const { plan: _, effort: __, ...others } = shown
   return titles.length > 0 ? { ...others, id: `${shown.id} in part`, title: titles.join('. '), sets } : undefined

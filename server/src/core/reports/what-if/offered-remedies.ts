@@ -4,13 +4,13 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { formatPlanCommand, type PlanLink, toPlanAnswers } from '../../format/plan-link.ts'
+import { formatPlanCommand, formatPlanOffer, type PlanLink, toPlanAnswers } from '../../format/plan-link.ts'
+import { type AddedNode, listNewRacks } from '../../model/cluster/added-nodes.ts'
 import { type Cluster, isSketch, type Keyspace, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
-import { listNewRacks } from '../../remedies/change-facts.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
-import { describeNeedsAndCost } from '../../remedies/finding-remedies.ts'
-import { type AddedNode, type Factors, findFactors } from '../../remedies/remedy-change.ts'
+import { describeConditionsAndCost } from '../../remedies/finding-remedies.ts'
+import { type Factors, findFactors } from '../../remedies/remedy-change.ts'
 import { measureSite } from '../cluster-map.ts'
 import type { OfferedRemedy, WhatIfAnswer } from './what-if-answer.ts'
 import type { RemedyControl } from './what-if-question.ts'
@@ -28,22 +28,27 @@ export function createOffer(remedies: readonly Remedy[], keyspaces?: readonly st
   const { target, plan } = remedies[0]!
   const collect = (select: (remedy: Remedy) => string | readonly string[]) => unique(remedies.flatMap(select))
   const scope = keyspaces && msg`This changes the requests to ${keyspaces}.`
+  const losses = collect(({ loss }) => loss ?? [])
 
   const shown = {
     id: remedies.map(identifyRemedy).join(),
     keyspace: target.keyspace.name,
-    title: collect(({ brief }) => brief.title).join('. '),
-    cost: joinSentences(scope, ...collect(({ brief }) => brief.loss ?? []), ...collect(describeNeedsAndCost)),
+    title: collect(({ briefTitle }) => briefTitle).join('. '),
+    cost: joinSentences(scope, ...losses, ...collect(describeConditionsAndCost)),
     sets: remedies.flatMap(listRemedyControls),
     ...omitUndefined({
       keyspaces,
-      condition: joinSentences(...collect(({ brief }) => brief.conditions)) || undefined,
-      effort: joinSentences(scope, ...collect(({ brief }) => brief.efforts)) || undefined,
+      condition: joinSentences(...losses, ...collect(({ conditions }) => conditions)) || undefined,
+      effort: joinSentences(scope, ...collect(({ expenses }) => expenses), ...collect(describeDelay)) || undefined,
       plan: toPanelPlan(target.keyspace.cluster!, plan),
     }),
   }
   return { shown, fullTitle: collect(({ title }) => title).join('. '), remedies }
 }
+
+/** Says what must happen before a plan can be opened. */
+const describeDelay = ({ plans }: Remedy): string | readonly string[] =>
+  plans?.delays.length ? `${formatPlanOffer(plans)}.` : []
 
 /** No command can read the files of a sketch. */
 export function toPanelPlan(cluster: Cluster, link: PlanLink | undefined): WhatIfAnswer['trialPlan'] {

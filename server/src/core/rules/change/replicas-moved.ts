@@ -11,6 +11,8 @@ import { describeDataRisks, describeEmptyRoleReplicas, holdsRoles } from '../../
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { computeMovedData } from '../../changes/moved-data.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
+import { assessReplicationChange, type ReplicationSafety } from '../../changes/safe-replication.ts'
+import { listSafetyConditions } from '../../changes/safety-conditions.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -19,10 +21,12 @@ import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
 import { defineEditRule, type Violation, type ViolationText } from '../rule.ts'
-import { linkFactorPlan, linkSimplePlan } from '../shared/factor-plan.ts'
+import { linkFactorPlan, linkSimplePlan, linkStrategyPlan } from '../shared/factor-plan.ts'
+import { toAdvised } from '../shared/replication-advice.ts'
 import { createRevertFixes, referToPlan } from './change-advice.ts'
 
 export default defineEditRule({
@@ -135,9 +139,7 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
 
   if (oldKind && newKind && oldKind !== newKind) {
     const losesData = listReplicationRisks(pair).some(({ kind }) => kind === 'data-lost')
-    const withoutPlan = losesData
-      ? 'Restore the old replication'
-      : 'Run a full repair on every node before and right after this change, and read at ALL in between'
+    const withoutPlan = losesData ? 'Restore the old replication' : adviseOnDeployment(assessEdit(pair))
     return {
       headline: `Keyspace ${name} changes its replication strategy, so token ranges may move without their data`,
       detail: joinSentences(
@@ -154,21 +156,13 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
   const rfChanges = raised.map(
     ({ datacenter, before, after }) => msg`${datacenter}${datacenter && ': '}${before} → ${after}`,
   )
-  const datacenters = raised.flatMap(({ datacenter }) => datacenter ?? [])
 
   // From RF 1 to 3, the two empty replicas are a quorum by themselves. From RF 2 to 3, the one empty replica is not.
   const canQuorumBeEmpty = raised.some(({ before: oldRf, after: newRf }) => newRf - oldRf >= computeQuorum(newRf))
 
-  const resized = listResizedDatacenters(pair)
-  const plan =
-    newKind === 'simple'
-      ? linkSimplePlan(name, raised[0]!.after, pair.after.cluster)
-      : linkFactorPlan(
-          name,
-          resized.map(({ datacenter, after }) => [datacenter, after]),
-        )
+  const safety = assessEdit(pair)
   const [risk] = describeDataRisks(listReplicationRisks(pair))
-  const repair = `${repairCommand} on each node${datacenters.length > 0 ? msg` of [datacenter|datacenters] ${datacenters}` : ''}`
+  const isOneStep = !safety.needsSteps && listResizedDatacenters(pair).length < 2
 
   return {
     headline: `Keyspace ${name} gets a higher replication factor (${formatList(rfChanges)}), and the new replicas start empty`,
@@ -178,12 +172,25 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
         ? 'Until then, even quorum reads may miss data.'
         : (risk ?? 'Until then, reads at ONE may miss data.'),
     ),
-    // The empty replicas of several datacenters add up, so reading at QUORUM may not be enough.
-    help:
-      canQuorumBeEmpty || resized.length > 1
-        ? msg`${referToPlan(formatPlanArguments(plan))}${resized.length > 1 && ', which changes and repairs one datacenter at a time'}`
-        : `Deploy this only with a node for each replica, and with reads at a quorum. Then run ${repair}`,
+    help: isOneStep ? adviseOnDeployment(safety) : adviseOnSteps(pair, safety),
   }
+}
+
+const assessEdit = ({ before, after }: BeforeAfter<Keyspace>): ReplicationSafety =>
+  assessReplicationChange({ ...toAdvised(after), from: toAdvised(before).from, to: toAdvised(after).from })
+
+const adviseOnDeployment = (safety: ReplicationSafety): string =>
+  ['Do not deploy this edit by itself', ...listSafetyConditions([safety])].join('. ')
+
+function adviseOnSteps(pair: BeforeAfter<Keyspace>, safety: ReplicationSafety): string {
+  const { name, cluster } = pair.after
+  const { from: factors } = toAdvised(pair.after)
+  const resized = listResizedDatacenters(pair).map(({ datacenter, after }) => [datacenter, after] as const)
+
+  // `change-factor` keeps SimpleStrategy only while the files do not show all nodes.
+  const linkSimple = cluster && isClusterComplete(cluster) ? linkStrategyPlan : linkSimplePlan
+  const plan = typeof factors === 'number' ? linkSimple(name, factors) : linkFactorPlan(name, resized)
+  return [referToPlan(formatPlanArguments(plan)), ...listSafetyConditions([safety])].join('. ')
 }
 
 /** Reports nodes whose rack has changed and that will start despite the change. */

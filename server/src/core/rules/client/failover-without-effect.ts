@@ -2,7 +2,7 @@
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { namePlan, text } from '../../format/text.ts'
+import { text } from '../../format/text.ts'
 import { isStated } from '../../model/client/client.ts'
 import { canFailOver, listFailoverDatacenters, listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { driverOptions } from '../../model/client-config/driver-settings.ts'
@@ -243,10 +243,7 @@ function* checkTargets(
     detail: `Its requests ${usable === undefined ? 'will' : 'may'} fail while datacenter ${local} is down.`,
     help:
       usable === undefined
-        ? adviseOnFurtherDatacenter(
-            target.keyspace,
-            text` with ${namePlan('change-factor', { keyspace: target.keyspace.name })}`,
-          )
+        ? adviseOnFurtherDatacenter(target.keyspace)
         : `Put ${usable} first in \`preferred-remote-dcs\``,
   }
 }

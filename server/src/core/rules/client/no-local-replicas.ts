@@ -1,13 +1,14 @@
 /** Reports a client whose keyspace has no replicas in its local datacenter. */
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
-import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { namePlan, text } from '../../format/text.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { text } from '../../format/text.ts'
 import { listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { defineRule } from '../rule.ts'
 import { checkProfiles, hasReplicasIn, locateSetting } from '../shared/client-checks.ts'
+import { adviseOnFirstReplicas } from '../shared/replica-advice.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 
 export default defineRule({
@@ -87,11 +88,8 @@ datastax-java-driver {
       if (hasReplicasIn(replication, local)) return
       const fails = isLocalLevel(consistency.value)
       const others = cluster.datacenters.filter(datacenter => hasReplicasIn(replication, datacenter.name))
-      const plan = namePlan('change-factor', { keyspace: keyspace.name, dc: local })
-      const help =
-        others.length > 0
-          ? text`Move the client to a datacenter with replicas (${others}), or add replicas with ${plan}`
-          : text`Add replicas in ${local} with ${plan}`
+      const intro = others.length > 0 ? msg`Move the client to a datacenter with replicas (${others}), or ` : ''
+      const help = adviseOnFirstReplicas(keyspace, [local], intro)
       yield {
         span: locateSetting(client, loadBalancing.localDatacenter, client.keyspace),
         effect: fails && consistency.span ? 'never-works' : 'informs',

@@ -6,7 +6,7 @@ import type { Access, StaleRead } from '../../simulation/verdict/stale-reads.ts'
 import { createSpan, getSpanKey, getSpanText } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import type { Fix } from '../rule.ts'
-import { recommendedRf } from '../shared/replica-advice.ts'
+import { recommendedRf } from '../shared/factor-plan.ts'
 
 export type Quorum = 'LOCAL_QUORUM' | 'QUORUM'
 

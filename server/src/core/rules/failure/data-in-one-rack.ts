@@ -3,14 +3,14 @@
 import { findRacksWithAllReplicas } from '../../analysis/failure/replica-concentration.ts'
 import { getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { hasAllUnits } from '../../model/cluster/knowledge.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { defineRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
-import { adviseOnFurtherDatacenter, formatStrategyPlan } from '../shared/replica-advice.ts'
+import { adviseOnFurtherDatacenter } from '../shared/replica-advice.ts'
+import { adviseOnStrategy } from '../shared/replication-advice.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared/supersessions.ts'
 import { formatShare } from '../shared/workload-findings.ts'
 
@@ -111,7 +111,7 @@ CREATE KEYSPACE shop WITH replication =
         {
           headline: msg`All replicas of keyspace ${keyspace} are in rack ${datacenter}/${datacenter.racks[0]!.name}`,
           detail: msg`It is the only rack in datacenter ${datacenter}. If that rack is destroyed, the data will be lost.`,
-          help: adviseOnFurtherDatacenter(keyspace, ', and rebuild them before clients read from them'),
+          help: adviseOnFurtherDatacenter(keyspace),
         },
         'breaks-later',
         datacenter.name,
@@ -165,11 +165,11 @@ function* checkSimpleStrategy(
   )
 }
 
-function addStrategyAdvice({ name }: Keyspace, headline: string, example: string): ViolationText {
+function addStrategyAdvice(keyspace: Keyspace, headline: string, example: string): ViolationText {
   return {
     headline,
-    detail: `${example} SimpleStrategy ignores racks. After a change of strategy, reads may miss data until a full repair has finished.`,
-    help: text`Use NetworkTopologyStrategy with ${formatStrategyPlan(name)}`,
+    detail: `${example} SimpleStrategy ignores racks.`,
+    help: adviseOnStrategy(keyspace),
   }
 }
 

@@ -3,7 +3,6 @@
 import { omitNetwork, omitTopologyChanges } from '../../analysis/failure/simulated-cluster.ts'
 import { noFailure } from '../../analysis/network/reachability.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { assessRequest } from '../../simulation/assessment/assess-request.ts'
@@ -12,7 +11,7 @@ import { listExpectedRequests } from '../../simulation/requests/expected-request
 import { asGiven } from '../../simulation/scenario/prepare-cluster.ts'
 import { findLargestShortfall } from '../../simulation/wording/shortage-messages.ts'
 import { defineRule } from '../rule.ts'
-import { formatStrategyPlan } from '../shared/replica-advice.ts'
+import { adviseOnStrategy } from '../shared/replication-advice.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 import { describeAssumedLevel } from '../shared/workload-findings.ts'
 
@@ -86,10 +85,7 @@ CREATE KEYSPACE shop WITH replication =
           shortfall && msg`It needs ${shortfall.needed} [replica|replicas], but finds only ${shortfall.alive}.`,
           workload?.levelsAssumed === true && describeAssumedLevel(workload),
         ),
-        help:
-          replication.kind === 'simple'
-            ? text`Switch to NetworkTopologyStrategy with ${formatStrategyPlan(name)}`
-            : 'Find the cause with `foretell resilience`',
+        help: replication.kind === 'simple' ? adviseOnStrategy(keyspace) : 'Find the cause with `foretell resilience`',
         entities: [keyspace],
         relatedEntities: [cluster, datacenterEntity(cluster, client)],
       }

@@ -140,6 +140,6 @@ function adviseOnLevel({ workload, use, failures }: WorkloadUseTolerance): Wordi
     return 'Do not fail over to a joining datacenter until its rebuild has finished'
   const local = toLocalLevel(use.level)
   if (local === undefined || workload.config?.strong === true || !keepsStrongReads(workload.keyspace, use, local))
-    return adviseOnFurtherDatacenter(workload.keyspace, ', and rebuild them before clients use them')
+    return adviseOnFurtherDatacenter(workload.keyspace)
   return `If clients have local replicas and need no consistency across datacenters, use ${local}`
 }

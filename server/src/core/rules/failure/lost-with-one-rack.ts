@@ -2,12 +2,12 @@
 
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { evaluateWorkloadUses } from '../../simulation/tolerance/workload-tolerance.ts'
 import { defineRule } from '../rule.ts'
-import { formatStrategyPlan, type ReplicaAdvice } from '../shared/replica-advice.ts'
+import type { ReplicaAdvice } from '../shared/replica-advice.ts'
+import { adviseOnStrategy } from '../shared/replication-advice.ts'
 import { supersededByFailedAssertion, supersededByLocationName } from '../shared/supersessions.ts'
 import {
   formatShare,
@@ -127,8 +127,8 @@ workloads:
   },
 })
 
-function adviseOnRacks({ name, replication }: Keyspace): ReplicaAdvice {
-  if (replication.kind !== 'simple')
+function adviseOnRacks(keyspace: Keyspace): ReplicaAdvice {
+  if (keyspace.replication.kind !== 'simple')
     return {
       detail: 'If nodes have data, the way to other racks is a new datacenter.',
       help: 'Use as many racks as the RF, but never change the rack of a node that has data',
@@ -136,10 +136,9 @@ function adviseOnRacks({ name, replication }: Keyspace): ReplicaAdvice {
   return {
     detail: joinSentences(
       'SimpleStrategy ignores racks, and NetworkTopologyStrategy needs as many racks as the RF.',
-      'After the change, reads may miss data until a full repair has finished.',
       'Do not change the rack of a node that has data.',
     ),
-    help: text`Use NetworkTopologyStrategy with ${formatStrategyPlan(name)}`,
+    help: adviseOnStrategy(keyspace),
   }
 }
 

@@ -2,13 +2,19 @@
 
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
+import { countAllNodes } from '../../model/cluster/exact-counts.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { createSpan } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { adviseOnUnknownDatacenters, listUnknownDatacenters } from '../shared/replica-advice.ts'
+import {
+  adviseOnFirstReplicas,
+  adviseOnUnknownDatacenters,
+  chooseFirstFactors,
+  listUnknownDatacenters,
+} from '../shared/replica-advice.ts'
 import { findReplicationMap, listClientFacingDatacenters, listKeyspacesKeptOut } from '../shared/replication-maps.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
@@ -95,17 +101,11 @@ CREATE KEYSPACE shop WITH replication =
     yield {
       span: replication.span,
       headline: `Keyspace ${name} has no replicas in ${formatDatacenters(names, 6)}, so local requests will always fail there`,
-      detail: joinSentences(
-        'This affects LOCAL_QUORUM and LOCAL_ONE.',
-        `To serve clients there, add ${names.length === 1 ? 'the datacenter' : 'the datacenters'} to the replication map.`,
-        `Then run \`nodetool rebuild -ks ${name} -- SOURCE_DC\` on each of ${names.length === 1 ? 'its' : 'their'} nodes.`,
-        'SOURCE_DC must already have the data.',
-        'Until the rebuild has finished, reads can miss existing data.',
-      ),
+      detail: 'This affects LOCAL_QUORUM and LOCAL_ONE.',
       help:
         misnamed.length > 0
           ? adviseOnUnknownDatacenters(misnamed)
-          : 'If clients use the keyspace there, follow `foretell explain replication/datacenter-left-out`',
+          : adviseOnFirstReplicas(keyspace, names, 'If clients use the keyspace there, '),
       entities: [keyspace],
       relatedEntities: names.map(name => datacenterEntity(cluster, name)),
       fixes: () => {
@@ -120,10 +120,11 @@ CREATE KEYSPACE shop WITH replication =
         )
           return []
 
-        const rf = Math.max(...replicated.map(datacenter => factors.get(datacenter.name)!.total))
-        const newText = missing
-          .map(datacenter => `, '${datacenter.name}': ${Math.min(rf, datacenter.nodes.length)}`)
-          .join('')
+        // The fix has the factors of the help, and none if that starts with nodes.
+        const added = [...chooseFirstFactors(keyspace, names)]
+        if (added.some(([datacenter, rf]) => (countAllNodes(cluster, datacenter) ?? rf) < rf)) return []
+
+        const newText = added.map(([datacenter, rf]) => `, '${datacenter}': ${rf}`).join('')
         const span = createSpan(lastEntry.span.file, lastEntry.span.end, lastEntry.span.end)
         return [
           { title: `Add ${formatList(names, 6)} to the replication map`, safe: false, edits: [{ span, newText }] },

@@ -6,16 +6,19 @@
 
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { text, type Wording } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
+import { isSingleNodeCluster } from '../../model/cluster/single-node.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
-import { recommendedRf } from '../shared/replica-advice.ts'
+import { recommendedRf } from '../shared/factor-plan.ts'
+import { adviseOnFactors, adviseOnNodes, adviseOnSimpleFactor, toAdvised } from '../shared/replication-advice.ts'
 import { findReplicationMapEntry } from '../shared/replication-maps.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 
@@ -37,7 +40,10 @@ export default defineRule({
     ),
     'For example, with two nodes and RF 3, LOCAL_QUORUM needs both nodes.',
   ),
-  remedy: 'Lower the replication factor to the number of nodes, or add nodes.',
+  remedy: joinSentences(
+    'Add nodes. If they exist already, list them in foretell.yaml.',
+    'Lower the replication factor only if it stays at 3 or more, and its quorum then tolerates more failed nodes.',
+  ),
   errorMessages: [
     'Your replication factor … for keyspace … is higher than the number of nodes …',
     'UnavailableException',
@@ -50,8 +56,17 @@ export default defineRule({
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 3};
---                                                        ^ 💡 warning[replication/factor-exceeds-nodes]: 2 nodes
+--                                                        ^ warning[replication/factor-exceeds-nodes]: 2 nodes
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc1': 33};
+--                                              ^^ 💡 warning[replication/factor-exceeds-nodes]: 3 nodes
+`,
+  ],
   valid: `
 #- cluster: 2x3
 #- schema.cql
@@ -70,17 +85,17 @@ CREATE KEYSPACE shop WITH replication =
     ]) {
       const { rf, nodeCount, datacenter, span, isLiteral } = shortage
       const [scope, level] = datacenter ? [`datacenter ${datacenter}`, 'LOCAL_QUORUM'] : ['the cluster', 'QUORUM']
-      const target = findIntendedFactor(keyspace, shortage) ?? nodeCount
+      const target = findLowerFactor(keyspace, shortage)
 
       yield {
         span,
         headline: `Keyspace ${name} has RF ${rf}, but ${scope} has only ${pluralize(nodeCount, 'node')}`,
         detail: `${level} needs ${computeQuorum(rf)} replicas${describeOutcome(computeQuorum(rf), nodeCount)}.`,
-        help: `Lower the replication factor to ${target}${keyspace.cluster?.nodes.length === 1 ? '' : ', or add nodes'}`,
+        help: adviseOnShortage(keyspace, shortage, target),
         entities: [keyspace, ...(datacenter ? keyspaceDatacenterEntities(keyspace, datacenter) : [])],
         relatedEntities: datacenter ? [] : (keyspace.cluster?.datacenters ?? []),
         fixes: () =>
-          isLiteral
+          isLiteral && target !== undefined
             ? [
                 {
                   title: `Set the replication factor to ${target}`,
@@ -94,10 +109,33 @@ CREATE KEYSPACE shop WITH replication =
   },
 })
 
-/** The usual factor of the other datacenters is better than one replica on every node, and `33` is a typo of `3`. */
-function findIntendedFactor(keyspace: Keyspace, { rf, nodeCount }: NodeShortage): number | undefined {
+/**
+ * Finds a common RF whose quorum spares more nodes than the present one. The usual factor of the other datacenters is
+ * better than one replica on every node, and `33` is a typo of `3`. Below 3, Foretell would advise raising it again.
+ */
+function findLowerFactor(keyspace: Keyspace, { rf, nodeCount }: NodeShortage): number | undefined {
   const others = [...(getReplicationFactors(keyspace)?.values() ?? [])].map(({ total }) => total)
-  return [...others, ...(rf >= 10 ? [recommendedRf] : [])].find(other => other >= recommendedRf && other <= nodeCount)
+  const largest = Math.max(recommendedRf, nodeCount - 1 + (nodeCount % 2))
+  const countSpare = (factor: number): number => Math.min(factor, nodeCount) - computeQuorum(factor)
+
+  return [...others, ...(rf >= 10 ? [recommendedRf] : []), largest].find(
+    factor => factor >= recommendedRf && factor <= Math.max(nodeCount, largest) && countSpare(factor) > countSpare(rf),
+  )
+}
+
+function adviseOnShortage(keyspace: Keyspace, shortage: NodeShortage, lower: number | undefined): Wording {
+  const { rf, nodeCount, datacenter } = shortage
+  const subject = toAdvised(keyspace)
+  if (lower !== undefined)
+    return datacenter === undefined
+      ? adviseOnSimpleFactor(subject, lower)
+      : adviseOnFactors(subject, new Map([[datacenter, lower]]))
+
+  const nodes = adviseOnNodes(subject, [{ datacenter, count: rf, present: nodeCount }])
+  const isForDevelopers = subject.cluster && isSingleNodeCluster(subject.cluster)
+  return isForDevelopers
+    ? text`${nodes}. If this one node is only for development, create the keyspace there with RF 1`
+    : nodes
 }
 
 function describeOutcome(quorum: number, nodeCount: number): string {

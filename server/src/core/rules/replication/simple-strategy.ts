@@ -1,17 +1,13 @@
 /** Reports a user keyspace with SimpleStrategy, which ignores datacenters and racks. */
 
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
-import { type Cluster, type Datacenter, hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
-import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { adviseOnSimpleResidency, findBreachIn } from '../../model/keyspace/residency.ts'
-import { knownValue } from '../../source/fact.ts'
-import { defineRule, type Violation } from '../rule.ts'
-import { formatStrategyPlan, unrepairedReadsWarning } from '../shared/replica-advice.ts'
-import { formatNetworkTopologyMap } from '../shared/replication-maps.ts'
+import { defineRule } from '../rule.ts'
+import { adviseOnStrategy, chooseStrategyRf } from '../shared/replication-advice.ts'
+import { fixStrategy } from '../shared/weak-factors.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
 
 export default defineRule({
@@ -84,7 +80,6 @@ CREATE KEYSPACE shop WITH replication =
     // The advice for one datacenter is about racks, which assumed nodes do not have.
     if (getPreparation(cluster).hasAssumedNodes && !isMultiDatacenter) return
 
-    const rf = knownValue(replication.rf)?.total
     const breach = findBreachIn(keyspace, names)
     yield {
       span: replication.span,
@@ -92,42 +87,12 @@ CREATE KEYSPACE shop WITH replication =
       headline: isMultiDatacenter
         ? `Keyspace ${name} uses SimpleStrategy, which does not distinguish between ${formatDatacenters(names, 5)}`
         : `Keyspace ${name} uses SimpleStrategy, which ignores racks and any datacenter that you add later`,
-      detail: joinSentences(
-        isMultiDatacenter && 'LOCAL_QUORUM and LOCAL_ONE requests can fail for rows with too few local replicas.',
-        `The keyspace needs NetworkTopologyStrategy${isMultiDatacenter ? '' : ` with datacenter ${names[0]}`}, and then a full repair.`,
-        unrepairedReadsWarning,
-      ),
-      help: breach ? adviseOnSimpleResidency(breach) : adviseOnSwitch(cluster, name),
+      detail: isMultiDatacenter
+        ? 'LOCAL_QUORUM and LOCAL_ONE requests can fail for rows with too few local replicas.'
+        : `The keyspace needs NetworkTopologyStrategy with datacenter ${names[0]}.`,
+      help: breach ? adviseOnSimpleResidency(breach) : adviseOnStrategy(keyspace),
       entities: [keyspace],
-      fixes: () => {
-        // The new map would list every datacenter. That is wrong if an assertion keeps the keyspace out of one
-        // (`breach`), and incomplete if the files may not show them all.
-        if (
-          rf === undefined ||
-          breach ||
-          getKnowledge(cluster).extent === 'open' ||
-          names.length > cluster.datacenters.length
-        )
-          return []
-
-        const chooseRf = ({ nodes }: Datacenter) => Math.max(1, Math.min(rf, nodes.length))
-        // Rack-aware placement needs a rack for each replica. With fewer racks, the user has to choose the replication
-        // factor.
-        if (cluster.datacenters.some(dc => dc.racks.length > 1 && dc.racks.length < chooseRf(dc))) return []
-        const map = formatNetworkTopologyMap(cluster.datacenters.map(dc => [dc.name, chooseRf(dc)]))
-        return [
-          {
-            title: 'Use NetworkTopologyStrategy with the datacenters of this cluster',
-            safe: false,
-            edits: [{ span: replication.span, newText: map }],
-          },
-        ]
-      },
+      fixes: () => fixStrategy(keyspace, chooseStrategyRf(keyspace)),
     }
   },
 })
-
-const adviseOnSwitch = (cluster: Cluster, keyspace: string): Violation['help'] =>
-  hasKnownNodes(cluster)
-    ? text`Switch to NetworkTopologyStrategy with ${formatStrategyPlan(keyspace)}`
-    : 'Use NetworkTopologyStrategy if the keyspace is new. Otherwise add the output of `nodetool status` to get a plan'

@@ -4,12 +4,14 @@ import { sumBy } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { completeCluster } from '../../model/cluster/complete-cluster.ts'
 import { hasExactlyOneNode } from '../../model/cluster/single-node.ts'
 import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
 import { defineRule } from '../rule.ts'
-import { adviseOnRf, adviseOnRfWithoutNodes, type ReplicaAdvice, recommendedRf } from '../shared/replica-advice.ts'
+import { recommendedRf } from '../shared/factor-plan.ts'
+import { adviseOnRf, adviseOnRfWithoutNodes, type ReplicaAdvice } from '../shared/replica-advice.ts'
 import { locateWeakFactors } from '../shared/weak-factors.ts'
 
 export default defineRule({
@@ -20,8 +22,10 @@ export default defineRule({
   versions: 'all',
   appliesTo: 'multi-node',
   title: 'keyspace with a single replica',
-  description:
+  description: joinSentences(
     'Reports a user keyspace that has only one replica (RF 1) in the whole cluster. With exactly one node, it is an info at most.',
+    'Without node files, it is a warning only beside a keyspace in several datacenters.',
+  ),
   rationale:
     'With RF 1, a disk failure loses data permanently. Part of the data is also unavailable whenever a node is down.',
   remedy: joinParagraphs(
@@ -70,21 +74,24 @@ CREATE KEYSPACE shop WITH replication =
       datacenters = [...(factors?.keys() ?? [])]
     }
     if (replicas !== 1) return
-    const advice = adviseOnKeyspace(keyspace)
     yield {
       span: replication.span,
       ...locateWeakFactors(keyspace, datacenters),
       effect: keyspace.cluster && hasExactlyOneNode(keyspace.cluster) ? 'informs' : 'breaks-later',
       formerSpan: replication.span,
       headline: `Keyspace ${name} has RF 1, so a disk failure will lose data`,
-      detail: joinSentences('Part of the data will be unavailable whenever a node is down.', advice.detail),
-      help: advice.help,
+      detail: 'Part of the data will be unavailable whenever a node is down.',
+      help: adviseOnKeyspace(keyspace).help,
       entities: [keyspace],
     }
   },
 })
 
-function adviseOnKeyspace(keyspace: Keyspace): ReplicaAdvice {
+function adviseOnKeyspace(given: Keyspace): ReplicaAdvice {
+  // Assumed nodes give the advice the clients of the keyspace, and the datacenters of its neighbors.
+  const completed = given.detachedFrom && completeCluster(given.detachedFrom)
+  const keyspace = (completed?.nodes[0] && completed.keyspaces.find(({ name }) => name === given.name)) ?? given
+
   const { cluster } = keyspace
   const replication = getRingReplication(keyspace)
   if (!cluster || !replication) return adviseOnRfWithoutNodes(keyspace, recommendedRf)

@@ -15,12 +15,12 @@ import { validateCqlSyntax } from '../../validation/cql/grammar/validate-syntax.
 import { findCqlProperty, getEffectiveReplicationFactors } from '../../validation/cql/replication-map.ts'
 import { validateKeyspaceStatement } from '../../validation/cql/validate-keyspace.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { recommendedRf } from '../shared/factor-plan.ts'
 import {
   buildKeyspaceErrorFixes,
   describeKeyspaceError,
   keyspaceErrorsReportedElsewhere,
 } from '../shared/keyspace-errors.ts'
-import { recommendedRf } from '../shared/replica-advice.ts'
 
 export default defineRule({
   id: 'replication/statement-refused',

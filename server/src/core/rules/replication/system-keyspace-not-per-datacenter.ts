@@ -29,13 +29,13 @@ import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { createSpan, toAnchorSpan } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
+import { recommendedRf } from '../shared/factor-plan.ts'
 import {
   adviseOnNodeFailure,
   adviseOnUnmetLevel,
   findWeakerLevel,
   type ReplicaAdvice,
   type ReplicaAdviceQuery,
-  recommendedRf,
 } from '../shared/replica-advice.ts'
 import { formatNetworkTopologyMap } from '../shared/replication-maps.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'

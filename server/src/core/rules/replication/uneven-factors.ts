@@ -2,12 +2,12 @@
 
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { namePlan, text } from '../../format/text.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { defineRule } from '../rule.ts'
+import { adviseOnFactors, toAdvised } from '../shared/replication-advice.ts'
 import { listClientFacingDatacenters } from '../shared/replication-maps.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 import { locateWeakFactors } from '../shared/weak-factors.ts'
@@ -79,7 +79,11 @@ CREATE KEYSPACE shop WITH replication =
         compareTolerance(lowest, highest),
         `Clients that fail over to ${lowest.name} will be less protected.`,
       ),
-      help: text`If clients fail over to ${lowest.name}, raise its RF with ${namePlan('change-factor', { keyspace: keyspace.name, dc: lowest.name })}`,
+      help: adviseOnFactors(
+        toAdvised(keyspace),
+        new Map([[lowest.name, highest.total]]),
+        `If clients fail over to ${lowest.name}, `,
+      ),
       entities: [keyspace],
     }
   },

@@ -8,27 +8,31 @@ import {
   isSerialLevel,
 } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { assessReplicationChange, type NodeNeed } from '../../changes/safe-replication.ts'
+import { listSafetyConditions } from '../../changes/safety-conditions.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import type { PlanLink } from '../../format/plan-link.ts'
-import { namePlan, namePlanLink, text, type Wording } from '../../format/text.ts'
-import { formatList } from '../../format/text-format.ts'
+import { offerPlans, text, type Wording } from '../../format/text.ts'
 import { type Cluster, type Keyspace, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { countAllNodes, lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
-import { listMapFactors } from '../../model/keyspace/map-replicas.ts'
+import type { RfByDatacenter } from '../../model/keyspace/plain-factors.ts'
+import { toFactors } from '../../model/keyspace/plain-factors.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { describeResidency, findBreachIn, hasResidency, mayStoreIn } from '../../model/keyspace/residency.ts'
-import { linkFactorPlan, linkSimplePlan, listRaiseNeeds } from './factor-plan.ts'
-
-/** The smallest replication factor whose quorum tolerates one replica down. */
-export const recommendedRf = 3
+import { recommendedRf } from './factor-plan.ts'
+import { needsSavedOutput } from './new-nodes.ts'
+import {
+  type AdvisedKeyspace,
+  adviseOnFactors,
+  adviseOnNodes,
+  adviseOnSimpleFactor,
+  adviseOnStrategy,
+  toAdvised,
+} from './replication-advice.ts'
 
 /** An even RF has a quorum that tolerates no more than that of the RF below it. */
 const toCommonRf = (least: number): number => Math.max(recommendedRf, least + 1 - (least % 2))
-
-/** Follows any advice to add or move replicas, because the new replicas start empty. */
-export const unrepairedReadsWarning = 'Until the repair has finished, reads can miss existing data.'
 
 export interface ReplicaAdviceQuery {
   readonly cluster: Cluster
@@ -43,8 +47,6 @@ export interface ReplicaAdvice {
   readonly detail?: string | undefined
   readonly help: Wording
 }
-
-const repairNote = `New replicas need a full repair. ${unrepairedReadsWarning}`
 
 /** Levels that wait for a fixed number of replicas, whatever the replication factor is. */
 const fixedReplicaCounts: Partial<Record<ConsistencyLevel, number>> = { ONE: 1, LOCAL_ONE: 1, TWO: 2, THREE: 3 }
@@ -64,17 +66,14 @@ export function adviseOnNodeFailure(request: ReplicaAdviceQuery, shortages: read
     )
       return { detail: reason, help: 'Set auth_read_consistency_level to LOCAL_QUORUM' }
     if (getCurrentRf(replication, null) >= recommendedRf) return { detail: reason, help: 'Use QUORUM instead of ALL' }
-    const { detail, help } = adviseOnRf(request, [null], recommendedRf)
+    const { help } = adviseOnRf(request, [null], recommendedRf)
     return {
-      detail: joinSentences(reason, 'QUORUM needs RF 3.', detail),
+      detail: joinSentences(reason, 'QUORUM needs RF 3.'),
       help: text`Use QUORUM instead of ALL. ${help}`,
     }
   }
   if (replication.kind === 'simple' && isLocalLevel(level) && cluster.datacenters.length > 1)
-    return {
-      detail: `The keyspace needs NetworkTopologyStrategy. ${repairNote}`,
-      help: text`Use RF 3 in each datacenter with ${formatStrategyPlan(keyspace, recommendedRf)}`,
-    }
+    return { help: adviseOnSimpleFactor(toSubject(request), recommendedRf) }
   const fixedCount = fixedReplicaCounts[level]
   const datacenters = unique(shortages.map(({ datacenter }) => datacenter))
   return adviseOnRf(request, datacenters, toCommonRf((fixedCount ?? 1) + 1))
@@ -101,12 +100,40 @@ export function adviseOnUnmetLevel(
 ): ReplicaAdvice {
   const barred = adviseOnResidency(request, [datacenter])
   if (barred) return barred
-  if (remaining === 0)
-    return {
-      help: text`Add replicas${datacenter !== null && ` in datacenter ${datacenter}`} with ${request.replication.kind === 'simple' ? formatStrategyPlan(request.keyspace) : namePlan('change-factor', { keyspace: request.keyspace, ...(datacenter !== null && { dc: datacenter }) })}`,
-    }
-  if (fixedReplicaCounts[request.level] !== undefined) return adviseOnRf(request, [datacenter], toCommonRf(needed))
-  return { help: 'Lower the replication factor to the number of nodes, or add nodes' }
+
+  const { cluster, replication, level } = request
+  const count = getCurrentRf(replication, datacenter)
+  const present = countAllNodes(cluster, datacenter)
+  if (replication.kind === 'simple' && remaining === 0)
+    return { help: adviseOnSimpleFactor(toSubject(request), Math.max(count, recommendedRf)) }
+  if (count === 0 || fixedReplicaCounts[level] !== undefined)
+    return adviseOnRf(request, [datacenter], toCommonRf(needed))
+
+  // The level counts replicas that no node holds.
+  const factors =
+    replication.kind === 'simple' || datacenter !== null ? [datacenter] : replication.rfByDatacenter.keys()
+  const needs = listNodeNeeds(request, [...factors], 0)
+  return {
+    help: adviseOnNodes(request, needs.length > 0 ? needs : [{ datacenter: datacenter ?? undefined, count, present }]),
+  }
+}
+
+const toSubject = ({ cluster, keyspace, replication }: Omit<ReplicaAdviceQuery, 'level'>): AdvisedKeyspace => ({
+  keyspace,
+  cluster,
+  from: toFactors(replication),
+})
+
+/** Lists the datacenters that have fewer nodes than their RF, or than `least`. Null stands for the whole cluster. */
+function listNodeNeeds(
+  { cluster, replication }: Omit<ReplicaAdviceQuery, 'level'>,
+  datacenters: readonly (string | null)[],
+  least: number,
+): readonly NodeNeed[] {
+  return datacenters.flatMap(name => {
+    const [count, present] = [Math.max(least, getCurrentRf(replication, name)), countAllNodes(cluster, name)]
+    return present !== undefined && present < count ? { datacenter: name ?? undefined, count, present } : []
+  })
 }
 
 /**
@@ -122,14 +149,15 @@ export function adviseOnRf(
   if (misnamed.length > 0) return { help: adviseOnUnknownDatacenters(misnamed) }
   const barred = adviseOnResidency(request, datacenters)
   if (barred) return barred
-  const currentRf = Math.min(...datacenters.map(name => getCurrentRf(replication, name)))
-  const neededNodes = Math.max(targetRf, currentRf)
-  const tooSmall = datacenters.filter(name => (countAllNodes(cluster, name) ?? neededNodes) < neededNodes)
-  const locationClause = tooSmall.includes(null) ? 'the cluster has' : msg`${tooSmall as string[]} [has|each have]`
-  const addNodes = tooSmall.length > 0 && `Add nodes until ${locationClause} at least ${neededNodes}`
-  if (currentRf >= targetRf) return { help: addNodes || 'Use a consistency level that needs fewer replicas' }
-  const raise = describeRaise(request, datacenters, targetRf)
-  return { detail: repairNote, help: addNodes ? text`${addNodes}, then raise ${raise}` : text`Raise ${raise}` }
+
+  if (datacenters.every(name => getCurrentRf(replication, name) >= targetRf)) {
+    const needs = listNodeNeeds(request, datacenters, targetRf)
+    return {
+      help: needs.length > 0 ? adviseOnNodes(request, needs) : 'Use a consistency level that needs fewer replicas',
+    }
+  }
+  if (replication.kind === 'simple') return { help: adviseOnSimpleFactor(toSubject(request), targetRf) }
+  return { help: adviseOnFactors(toSubject(request), chooseFactors(request, datacenters, targetRf)) }
 }
 
 function adviseOnResidency(
@@ -143,53 +171,67 @@ function adviseOnResidency(
   return breach && { help: msg`Do not use the keyspace in ${breach.outside}, because ${describeResidency(breach)}` }
 }
 
-/** Advises replicas in a further datacenter, as far as foretell.yaml allows one. `how` ends the sentence. */
-export function adviseOnFurtherDatacenter(keyspace: Keyspace, how: Wording): Wording {
-  if (!hasResidency(keyspace)) return text`Add replicas in another datacenter${how}`
+/** Advises replicas in a further datacenter, as far as foretell.yaml allows one. */
+export function adviseOnFurtherDatacenter(keyspace: Keyspace): Wording {
   const factors = getReplicationFactors(keyspace)
   const allowed = keyspace.cluster?.datacenters.find(
     ({ name }) => !factors?.get(name)?.total && mayStoreIn(keyspace, name),
   )
-  return allowed
-    ? text`Add replicas in datacenter ${allowed.name}${how}`
-    : `Accept this, or first let foretell.yaml allow another datacenter for keyspace ${keyspace.name}`
+  if (!allowed && hasResidency(keyspace))
+    return `Accept this, or first let foretell.yaml allow another datacenter for keyspace ${keyspace.name}`
+  if (!factors) return adviseOnStrategy(keyspace)
+  if (allowed) return adviseOnFirstReplicas(keyspace, [allowed.name])
+
+  const subject = toAdvised(keyspace)
+  const to = new Map([...(subject.from as RfByDatacenter), [newDatacenter, chooseFirstRf(subject.from)]])
+  const conditions = listSafetyConditions([assessReplicationChange({ ...subject, to })], [newDatacenter])
+  const links = [{ procedure: 'add-datacenter', options: { keyspace: keyspace.name } }]
+  const delays = !keyspace.cluster || needsSavedOutput(keyspace.cluster) ? (['saved-output'] as const) : []
+  return text`Add a datacenter, and give ${keyspace} replicas there. ${conditions.join('. ')}. ${offerPlans({ links, delays })}`
 }
+
+/** No real datacenter has this name. */
+const newDatacenter = '(new)'
+
+const chooseFirstRf = (from: AdvisedKeyspace['from']): number =>
+  toCommonRf(Math.max(...(typeof from === 'number' ? [from] : from.values())))
+
+/** A datacenter gets the RF of the others, as far as it has nodes for that, and at least the usual one. */
+export function chooseFirstFactors(keyspace: Keyspace, datacenters: readonly string[]): RfByDatacenter {
+  const rf = chooseFirstRf(toAdvised(keyspace).from)
+  const limitRf = (name: string): number => ((countAllNodes(keyspace.cluster, name) ?? rf) < rf ? recommendedRf : rf)
+  return new Map(datacenters.map(name => [name, limitRf(name)]))
+}
+
+/** `intro` starts the sentence. */
+export const adviseOnFirstReplicas = (keyspace: Keyspace, datacenters: readonly string[], intro = ''): Wording =>
+  adviseOnFactors(toAdvised(keyspace), chooseFirstFactors(keyspace, datacenters), intro)
 
 /** Returns advice on how to reach `targetRf` replicas for a keyspace that is checked without nodes. */
 export function adviseOnRfWithoutNodes(keyspace: Keyspace, targetRf: number): ReplicaAdvice {
-  const factors = listMapFactors(keyspace).flatMap(([name, rf]) => (rf === 0 ? [] : [[name, targetRf] as const]))
-  const { name, replication } = keyspace
-  const link = replication.kind === 'simple' ? linkSimplePlan(name, targetRf, undefined) : linkFactorPlan(name, factors)
-  return { detail: repairNote, help: text`Raise ${describePlannedRaise(link, factors)}` }
+  const subject = { ...toAdvised(keyspace), cluster: undefined }
+  if (typeof subject.from === 'number') return { help: adviseOnSimpleFactor(subject, targetRf) }
+
+  const withReplicas = [...subject.from].filter(([, rf]) => rf > 0)
+  return { help: adviseOnFactors(subject, new Map(withReplicas.map(([name]) => [name, targetRf]))) }
 }
 
-function describePlannedRaise(link: PlanLink, factors: readonly (readonly [string, number])[]): Wording {
-  const needs = listRaiseNeeds(link.options.keyspace!, factors, link.procedure === 'change-strategy').join('. ')
-  return text`RF to ${formatList(unique(factors.map(([, rf]) => String(rf))))} with ${namePlanLink(link)}. ${needs}`
-}
-
-/** Tells what to raise and how, as the object of "raise". */
-function describeRaise(
-  { cluster, keyspace, replication }: Omit<ReplicaAdviceQuery, 'level'>,
+/** Where the total counts, each datacenter takes as many replicas as it has nodes for. */
+function chooseFactors(
+  { cluster, replication }: Omit<ReplicaAdviceQuery, 'level'>,
   datacenters: readonly (string | null)[],
   targetRf: number,
-): Wording {
-  const toTarget = (name: string) => [name, targetRf] as const
-  if (replication.kind === 'simple') {
-    const link = linkSimplePlan(keyspace, targetRf, cluster)
-    const names = link.isForWholeRing ? [unnamedDatacenter] : cluster.datacenters.map(({ name }) => name)
-    return describePlannedRaise(link, names.map(toTarget))
-  }
+): RfByDatacenter {
   const named = datacenters.filter(name => name !== null)
-  const withReplicas = [...replication.rfByDatacenter.keys()].filter(name => getCurrentRf(replication, name) > 0)
+  const factors = toFactors(replication) as RfByDatacenter
+  const withReplicas = [...factors].flatMap(([name, rf]) => (rf > 0 ? name : []))
   const isHigher = ([name, rf]: readonly [string, number]): boolean => rf > getCurrentRf(replication, name)
-  const wanted = (named.length > 0 ? named : withReplicas).map(toTarget).filter(isHigher)
-  // Where the total counts, each datacenter takes as many replicas as it has nodes for.
+
+  const wanted = (named.length > 0 ? named : withReplicas).map(name => [name, targetRf] as const).filter(isHigher)
   const fitting = (named.length === 0 && withReplicas.length > 1 ? wanted : [])
     .map(([name, rf]) => [name, Math.min(rf, countAllNodes(cluster, name) ?? rf)] as const)
     .filter(isHigher)
-  const factors = [fitting, wanted].find(({ length }) => length > 0) ?? [toTarget(unnamedDatacenter)]
-  return describePlannedRaise(linkFactorPlan(keyspace, factors), factors)
+  return new Map([fitting, wanted].find(({ length }) => length > 0) ?? [[unnamedDatacenter, targetRf]])
 }
 
 /** Lists the datacenters that have replicas but certainly no nodes. Other advice must wait until they are corrected. */
@@ -202,10 +244,6 @@ export function listUnknownDatacenters(
 
 export function adviseOnUnknownDatacenters(names: readonly string[]): string {
   return msg`First correct the replication of the keyspace: no node is in [datacenter|datacenters] ${names}`
-}
-
-export function formatStrategyPlan(keyspace: string, rf?: number): Wording {
-  return namePlan('change-strategy', { keyspace, ...(rf !== undefined && { to: String(rf) }) })
 }
 
 export function getCurrentRf(replication: RingReplication, datacenter: string | null): number {

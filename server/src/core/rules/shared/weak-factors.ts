@@ -1,12 +1,17 @@
-/** Locates a replication factor of 1 or 2 in its statement, and offers to raise it. */
+/** Locates a replication factor of 1 or 2 in its statement, and offers to raise it or to change its strategy. */
 
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
+import { findBreachIn } from '../../model/keyspace/residency.ts'
 import { getSpanText } from '../../source/span.ts'
-import type { Violation } from '../rule.ts'
-import { recommendedRf } from './replica-advice.ts'
+import type { Fix, Violation } from '../rule.ts'
+import { recommendedRf } from './factor-plan.ts'
+import { listStrategyDatacenters } from './replication-advice.ts'
+import { formatNetworkTopologyMap } from './replication-maps.ts'
 
 type WeakFactors = Required<Pick<Violation, 'span' | 'fixes'>>
 
@@ -18,6 +23,11 @@ export function locateWeakFactors(keyspace: Keyspace, datacenters: readonly stri
       : [],
   )
   if (!factors[0] || keyspace.isObserved) return undefined
+
+  // The help leaves SimpleStrategy in the same step. With only another number, the strategy would be reported next.
+  if (keyspace.replication.kind === 'simple' && listStrategyDatacenters(keyspace.cluster))
+    return { span: factors[0].span, fixes: () => fixStrategy(keyspace, recommendedRf) }
+
   const edits = unique(factors.map(({ span }) => span)).map(span => ({
     span,
     newText: getSpanText(span).replace(/\d+/, String(recommendedRf)),
@@ -26,6 +36,25 @@ export function locateWeakFactors(keyspace: Keyspace, datacenters: readonly stri
   const hasNodes =
     getPreparation(keyspace.cluster).hasAssumedNodes ?? factors.every(({ nodes }) => nodes >= recommendedRf)
   return { span: factors[0].span, fixes: () => (hasNodes ? [{ title, safe: false, edits }] : []) }
+}
+
+/** Offers NetworkTopologyStrategy with one RF in every datacenter, as far as each has nodes for it. */
+export function fixStrategy(keyspace: Keyspace, rf: number | undefined): readonly Fix[] {
+  const { cluster, replication } = keyspace
+  if (!cluster || rf === undefined) return []
+
+  // The new map would list every datacenter. That is wrong if an assertion keeps the keyspace out of one, and
+  // incomplete if the files may not show them all.
+  const names = listDistinctDatacenters(cluster)
+  const mayHaveMore = getKnowledge(cluster).extent === 'open' || names.length > cluster.datacenters.length
+  if (mayHaveMore || findBreachIn(keyspace, names)) return []
+
+  // A shortage is mended with nodes, and not with a weak factor.
+  const factors = cluster.datacenters.map(({ name, nodes }) => [name, Math.min(rf, nodes.length)] as const)
+  if (factors.some(([, count]) => count < Math.min(rf, recommendedRf))) return []
+
+  const edits = [{ span: replication.span, newText: formatNetworkTopologyMap(factors) }]
+  return [{ title: 'Use NetworkTopologyStrategy with the datacenters of this cluster', safe: false, edits }]
 }
 
 function listFactors({ replication, cluster }: Keyspace, datacenters: readonly string[]) {

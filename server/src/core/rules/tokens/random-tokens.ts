@@ -18,9 +18,9 @@ import { findFactSpan, listSpansByFile } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import { findYamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
+import { recommendedRf } from '../shared/factor-plan.ts'
 import { addSetting } from '../shared/line-edits.ts'
 import { findMostFrequent } from '../shared/neighbor-values.ts'
-import { recommendedRf } from '../shared/replica-advice.ts'
 import { supersededByOutOfRange } from '../shared/supersessions.ts'
 
 export default defineRule({

@@ -32,6 +32,8 @@ export interface DownNodeAdvice {
   readonly start: string
   /** What to do if the nodes cannot come back. */
   readonly fallback: string
+  /** The same advice as a step before another outage: a phrase in lower case, and sentences without their periods. */
+  readonly restore: { readonly action: string; readonly conditions: readonly string[] }
 }
 
 export interface AdviceOptions {
@@ -68,13 +70,15 @@ export function adviseOnDownNodes(
   // Old data is better than none, so gc_grace_seconds sets no limit for the only copy.
   if (keyspacesAtRisk.length > 0) {
     const data = describeData(keyspacesAtRisk)
+    const fallback = removes
+      ? `Look for ${its} old volumes or a backup first: ${data} may have no other copy, and \`nodetool removenode\` gives that up`
+      : `Do not replace or remove ${subject}, which can lose ${data}. If a disk is lost, restore it from a backup`
     return {
       copies: 'only-here',
       keyspacesAtRisk,
       start: `Start ${subject} again with ${its} data, because ${data} may have no other copy`,
-      fallback: removes
-        ? `Look for ${its} old volumes or a backup first: ${data} may have no other copy, and \`nodetool removenode\` gives that up`
-        : `Do not replace or remove ${subject}, which can lose ${data}. If a disk is lost, restore it from a backup`,
+      fallback,
+      restore: { action: `start ${subject} again with ${its} data and repair ${it}`, conditions: [fallback] },
     }
   }
 
@@ -92,6 +96,13 @@ export function adviseOnDownNodes(
     keyspacesAtRisk,
     start: `Start ${subject} again, unless ${has} been down for more than ${limit}`,
     fallback: `If ${subject} cannot come back${isVerified ? '' : ', and every keyspace has replicas on live nodes'}, ${command}`,
+    restore: {
+      action: `start ${subject} and repair ${it}`,
+      conditions: [
+        `If ${has} been down for more than ${limit}, do not start ${it}, because deleted rows can come back`,
+        `Instead, ${command}${isVerified ? '' : ', once you know that every keyspace has replicas on live nodes'}`,
+      ],
+    },
   }
 }
 

@@ -1,0 +1,103 @@
+/** The sentences that say what makes a change of replication safe. No rule, remedy or front end has its own. */
+
+import { groupBy } from '../collections/group-by.ts'
+import { unique } from '../collections/lists.ts'
+import { quoteShellWord } from '../format/escape.ts'
+import { code, msg } from '../format/message-template.ts'
+import { formatList } from '../format/text-format.ts'
+import type { NodeNeed, ReplicationSafety } from './safe-replication.ts'
+
+/**
+ * Returns sentences without their periods, in the order in which they matter. Keyspaces that change together share
+ * them. `newDatacenters` do not exist yet, so the sentences do not use their names.
+ */
+export function listSafetyConditions(
+  safeties: readonly ReplicationSafety[],
+  newDatacenters: readonly string[] = [],
+): readonly string[] {
+  const has = (select: (safety: ReplicationSafety) => boolean): boolean => safeties.some(select)
+  const needs = safeties.flatMap(({ nodes }) => nodes).filter(need => !newDatacenters.includes(need.datacenter!))
+  const isRepaired = has(({ raises, movesReplicas }) => movesReplicas || raises.some(({ isFirst }) => !isFirst))
+
+  return [
+    needs.length > 0 && describeNodeNeeds(needs),
+    has(safety => safety.mayOmitDatacenters) && 'Name every datacenter, because one that you leave out loses its data',
+    has(safety => safety.repairsFirst) && 'Run a full repair before the change',
+    isRepaired && describeRepair(safeties),
+    describeRebuild(safeties, newDatacenters),
+    !isRepaired && has(safety => safety.needsOneDatacenterAtATime) && 'Finish one datacenter before you start the next',
+    ...describeReads(safeties.filter(({ raises, movesReplicas }) => movesReplicas || raises.length > 0)),
+    has(safety => safety.needsCleanup) && 'Run `nodetool cleanup` last',
+  ].filter(sentence => sentence !== false)
+}
+
+function describeNodeNeeds(needs: readonly NodeNeed[]): string {
+  const parts = [...groupBy(needs, ({ count }) => count)].map(([count, group]) => {
+    const names = unique(group.flatMap(({ datacenter }) => datacenter ?? []))
+    const subject = names.length === 0 ? 'the cluster has' : msg`${names} [has|each have]`
+    return msg`${subject} at least ${count} [node|nodes]`
+  })
+  return `Make sure that ${formatList(parts, parts.length)}`
+}
+
+function describeRepair(safeties: readonly ReplicationSafety[]): string {
+  const limits = [
+    safeties.some(({ needsSteps }) => needsSteps) && 'by 1 at a time',
+    safeties.some(({ needsOneDatacenterAtATime }) => needsOneDatacenterAtATime) && 'in one datacenter at a time',
+  ].filter(limit => limit !== false)
+  if (limits.length > 0)
+    return `New replicas are empty, so raise the RF ${limits.join(' and ')}, and run a full repair after each step`
+
+  const again = safeties.some(({ repairsFirst }) => repairsFirst) ? 'another' : 'a full repair'
+  return `New replicas are empty, so run ${again} after the change`
+}
+
+function describeRebuild(safeties: readonly ReplicationSafety[], newDatacenters: readonly string[]): string | false {
+  const rebuilt = safeties.filter(({ raises }) => raises.some(({ isFirst }) => isFirst))
+  if (rebuilt.length === 0) return false
+
+  const names = unique(
+    rebuilt.flatMap(({ raises }) => raises.flatMap(raise => (raise.isFirst ? raise.datacenter! : []))),
+  )
+  const place = names.every(name => newDatacenters.includes(name))
+    ? `the new datacenter${names.length > 1 ? 's' : ''}`
+    : formatList(names, names.length)
+  const commands = rebuilt.map(({ keyspace, rebuildSource = 'SOURCE_DATACENTER' }) =>
+    code(`nodetool rebuild -ks ${quoteShellWord(keyspace)} -- ${quoteShellWord(rebuildSource)}`),
+  )
+  return `The replicas in ${place} start empty, so run ${formatList(commands, commands.length)} on each node there, and keep clients off ${place} until that has finished`
+}
+
+/** Keyspaces are named only if they need different things. */
+function describeReads(safeties: readonly ReplicationSafety[]): readonly string[] {
+  const groups = [...groupBy(safeties, safety => describeRestriction(safety))]
+  const hasSeveralKinds = groups.filter(([, [first]]) => !first!.holdsRoles).length > 1
+  return groups.flatMap(([, group]) => {
+    const names = hasSeveralKinds ? group.map(({ keyspace }) => keyspace) : []
+    return describeRestriction(group[0]!, names) ?? []
+  })
+}
+
+/** Returns undefined if the files show that every read is safe. */
+function describeRestriction(
+  { reads: { restriction, unsafeLevels }, unknownReaders, holdsRoles }: ReplicationSafety,
+  names: readonly string[] = [],
+): string | undefined {
+  const until = 'until the new replicas have their data'
+  if (holdsRoles)
+    return restriction === 'normal'
+      ? undefined
+      : `Logins can fail ${until}, so keep your cqlsh session open, and do not start or restart clients`
+
+  const of = names.length > 0 && msg` of ${names}`
+  if (restriction === 'paused') return msg`Stop all reads${of} first, because no consistency level is safe ${until}`
+  if (restriction !== 'normal') {
+    const from = unknownReaders !== 'all' && ` from ${formatList(unsafeLevels, unsafeLevels.length)}`
+    const cost = restriction === 'ALL' && '. Reads at ALL fail while any replica is down'
+    return msg`Switch reads${of}${from} to ${restriction} first, and keep that level ${until}${cost}`
+  }
+
+  if (unknownReaders === 'none') return undefined
+  const read = unknownReaders === 'all' ? 'read' : 'clients that your files do not show must read'
+  return msg`Until then, ${read}${names.length > 0 && msg` ${names}`} at LOCAL_QUORUM`
+}
