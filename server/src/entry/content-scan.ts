@@ -17,7 +17,7 @@ import {
   isSearchedToEnd,
   mentionsSavedOutput,
 } from '../core/syntax/file-kind.ts'
-import { mayBeInventory, mayHoldInventory } from '../core/syntax/inventory-detection.ts'
+import { mayBeInventory } from '../core/syntax/inventory-detection.ts'
 import { isTableUser } from '../core/syntax/table-users.ts'
 import { describeFileError } from './file-errors.ts'
 import { decodeFileText, maxFileSize, readBytes } from './file-text.ts'
@@ -47,11 +47,11 @@ export function hasRelevantContent(path: string, tables?: ReadonlySet<string>): 
 function searchFile(path: string, descriptor: number): boolean {
   const mayHaveSchema = isSchemaCandidate(path)
   const outputLength = isSavedOutputCandidate(path) ? getOutputSearchLength(path) : 0
-  const isOnlyForOutput = !mayHaveSchema && !mayHoldInventory(path)
+  const isOnlyForOutput = !mayHaveSchema && outputLength > 0
   const length = isOnlyForOutput ? Math.min(outputLength, candidateStartLength) : candidateStartLength
   let bytes = readPart(descriptor, 0, length)
   const start = toSearchText(bytes)
-  if (isKafkaSink(path, start) || mayBeInventory({ path, text: start })) return true
+  if (isKafkaSink(path, start) || (!mayHaveSchema && mayBeInventory({ path, text: start }))) return true
   if ((mayHaveSchema && isRelevantSource(path, start)) || mentionsSavedOutput(start.slice(0, outputLength))) return true
   if (mayHaveSchema && bytes.length === length && isSearchedToEnd(path, start))
     return fstatSync(descriptor).size <= maxFileSize && isRelevantSource(path, toSearchText(readBytes(path)))

@@ -9,16 +9,23 @@
 import { isStageWord, mayStartWithEnvironment, startsWithEnvironment } from '../source/environments.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
 
-/** Matches `production`, `db.ini`, `10.0.0.1`, `hosts.prod` and `prod.hosts`. */
-const inventoryFormPattern = /^[^.]+$|\.(?:ini|ya?ml|\d+)$|(?:^|[._-])(?:hosts|inventory)(?:\.|$)/i
+/** Matches the end of `db.ini`, `10.0.0.1` and `prod.hosts`. */
+const inventoryExtensionPattern = /^\.(?:ini|ya?ml|\d+|hosts|inventory)$/
+/** Matches `hosts.prod`. */
+const inventoryStemPattern = /(?:hosts|inventory)\./
 /** What Ansible skips in an inventory folder, and backups, examples and templates. */
 const ignoredNamePattern =
   /^\.|~$|\.(?:orig|cfg|retry|bak|swp|md|txt|rst|pyc|pyo|rpm|j2|sh|py|json|toml|cql|conf|properties|options|old|backup|example|sample|dist|tmpl|tpl|template)$/
 
-/** Checks by the form of its name whether the text of a file is worth a look. */
+/** Checks by the form of its name whether the text of a file is worth a look. The search asks this of every file. */
 export function mayHoldInventory(path: string): boolean {
   const name = baseName(path)
-  return inventoryFormPattern.test(name) && !ignoredNamePattern.test(name)
+  const dot = name.lastIndexOf('.')
+  if (dot < 0) return !name.endsWith('~')
+  return (
+    (inventoryExtensionPattern.test(name.slice(dot)) || inventoryStemPattern.test(name)) &&
+    !ignoredNamePattern.test(name)
+  )
 }
 
 const inventoryWordPattern = /(?:^|[._-])(?:hosts?|inventor(?:y|ies))(?:[._-]|$)/i
@@ -48,7 +55,7 @@ export const hasInventoryPath = (path: string): boolean =>
 export function mayBeInventory({ path, text }: SourceFile): boolean {
   if (!mayHoldInventory(path)) return false
   if (isYamlInventory({ path, text })) return hasYamlGroups(text)
-  if (!looksLikeIniInventory(text)) return hasInventoryPath(path) && hasIniGroups(text)
+  if (!looksLikeIniInventory(text)) return hasIniGroups(text) && hasInventoryPath(path)
 
   // Any list of words is a valid inventory, so one without a group, a variable or an address needs a clear name.
   const name = baseName(path)
