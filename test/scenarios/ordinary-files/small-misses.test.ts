@@ -1,4 +1,4 @@
-/** Tests a failed bind, stale reads in one datacenter, the table option auto_repair, and anonymous volumes. */
+/** Tests a failed bind, stale reads in one datacenter, auto_repair, anonymous volumes and equal answers. */
 import { describe, expect, test } from 'vitest'
 import { getFindings } from '../../support/check.ts'
 import { checkFixture, printOnFixture } from '../../support/run-fixture.ts'
@@ -92,4 +92,34 @@ volumes:
   data:
 `
   expect(getFindings('deploy/data-not-persistent', fixture)[0]!.headline).toContain(phrase)
+})
+
+describe('resilience on alternative manifests', () => {
+  const createManifest = (folder: string, replicas: number) => `#- ${folder}/db.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata: { name: db }
+spec:
+  serviceName: db
+  replicas: ${replicas}
+  template:
+    spec:
+      containers:
+        - name: cassandra
+          image: cassandra:4.1
+          env: [{ name: CASSANDRA_SEEDS, value: db-0.db }]
+`
+  const fixture = createManifest('aws', 3) + createManifest('gcp', 3) + createManifest('small', 2)
+  const countTables = (output: string): number => output.split('Rolling restart').length - 1
+
+  test('prints equal answers once, and names every cluster', async () => {
+    const output = await printOnFixture('resilience', fixture)
+    expect(countTables(output)).toBe(2)
+    expect(output).toMatch(/gcp\/db.yaml\) has the same results as .*aws\/db.yaml/)
+  })
+
+  test('keeps each in JSON and with --verbose', async () => {
+    expect(JSON.parse(await printOnFixture('resilience --format json', fixture)).clusters).toHaveLength(3)
+    expect(await printOnFixture('resilience --verbose', fixture)).not.toContain('the same results')
+  })
 })

@@ -23,6 +23,7 @@ import { formatAssumptions } from '../simulation/wording/verdict-assumptions.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { noClusterText, type ReportBlock } from './document.ts'
+import { type ClusterAnswer, mergeEqualAnswers } from './equal-answers.ts'
 import { askAboutWorkspace } from './fact-request.ts'
 import { listScorecardSteps, toStepBlock } from './next-steps.ts'
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
@@ -66,16 +67,16 @@ export function buildResilienceDocument(
         'Use `--replication` to try another replication.'),
     !verbose && scenarios.length > 0 && 'Details: `--verbose`.',
   ]
+
+  const sections = answers.map(({ page, text, scenario }): ClusterAnswer => {
+    if (!text) return { scenario, blocks: [describeSingleNode(page)] }
+    // A notice speaks of "this cluster", so only that of a sole cluster can join the footer.
+    const notices = answers.length > 1 && describeNotices(scenario)
+    const footnotes = notices ? [{ kind: 'footnote', text: notices } as const] : []
+    return { scenario, blocks: [...buildClusterBlocks(page, text, verbose), ...footnotes] }
+  })
   return [
-    ...answers.flatMap(({ page, text }): readonly ReportBlock[] => {
-      if (!text) return [describeSingleNode(page)]
-      // A notice speaks of "this cluster", so only that of a sole cluster can join the footer.
-      const notices = answers.length > 1 && describeNotices(page.scenario)
-      return [
-        ...buildClusterBlocks(page, text, verbose),
-        ...(notices ? [{ kind: 'footnote', text: notices } as const] : []),
-      ]
-    }),
+    ...(verbose ? sections.flatMap(({ blocks }) => blocks) : mergeEqualAnswers(sections)),
     ...buildFooterBlocks(answers, options),
   ]
 }
