@@ -80,7 +80,6 @@ const withOffice = (prefixes: string, toOffice: string) =>
 
 test.each<readonly [string, Files]>([
   ['summaries that include the own LAN', write('hub', 2, summaries)],
-  ['default routes to a hub', write('hub', 2, { 'gw-east>hub': '0.0.0.0/0', 'gw-west>hub': '0.0.0.0/0' })],
   [
     'sections without tunnel addresses',
     editFiles(write('mesh', 3), text => text.replaceAll(/10\.99\.0\.\d\/32, /g, '')),
@@ -121,6 +120,13 @@ test.each<readonly [string, Files]>([
   ],
 ])('accepts %s', async (_, files) => {
   expect(listHeadlines(files)).toEqual([])
+  expect((await query(files, 'simulate', '--level', 'ALL')).result).toBe('ok')
+  expect((await query(files, 'simulate', '--level', 'ALL', '--lose', 'gateway:gw-east')).result).toBe('fails')
+})
+
+test('default routes to a hub carry the traffic, and get one warning', async () => {
+  const files = write('hub', 2, { 'gw-east>hub': '0.0.0.0/0', 'gw-west>hub': '0.0.0.0/0' })
+  expect(listHeadlines(files)).toEqual(['warning: 0.0.0.0/0 is a default route into the tunnel'])
   expect((await query(files, 'simulate', '--level', 'ALL')).result).toBe('ok')
   expect((await query(files, 'simulate', '--level', 'ALL', '--lose', 'gateway:gw-east')).result).toBe('fails')
 })
