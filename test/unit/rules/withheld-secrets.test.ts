@@ -39,7 +39,7 @@ test.each([
     true,
   ],
   ['only the public keys', withhold(/(PublicKey).*/g, 'PEER_PUBLIC_KEY'), true],
-  ['empty keys', withhold(/(PrivateKey).*/g, ''), true],
+  ['one empty key', withhold(/(PrivateKey).*/, ''), true],
   ['damaged keys', withhold(/(PrivateKey).*/g, 'kJvsj6pTHg3MuqEW78'), true],
 ])('check and simulate agree on %s', async (_, text, isMistake) => {
   expect(listFindings(text)[0]).toBe(isMistake ? 'error wireguard/unfilled-values' : undefined)

@@ -20,6 +20,8 @@ export interface FileSubject {
   readonly isOutsideGit?: boolean | undefined
   /** The settings whose secrets are withheld in this file, although the other hosts have real ones. */
   readonly filledElsewhere?: readonly string[] | undefined
+  /** Set for a WireGuard file that lacks only keys, in a mesh in which no host's file has a private key. */
+  readonly hasAssumedKeys?: boolean | undefined
   /** The MTU of the underlay network, from foretell.yaml. */
   readonly underlayMtu?: number | undefined
   /** For a foretell.yaml, the files that it references and that could not be read, each with the reason. */

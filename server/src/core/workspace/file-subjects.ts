@@ -23,7 +23,7 @@ import { getProjectConfig } from '../project-config/foretell-yaml.ts'
 import { listOriginFiles, resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { indexSecretsFilledElsewhere } from './withheld-secrets.ts'
+import { indexSecretsFilledElsewhere, listPathsWithAssumedKeys } from './withheld-secrets.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
 /**
@@ -48,6 +48,7 @@ export function createFileSubjects(
   const problemsByPath = groupByPath(isolated ? [] : findSetupProblems(model, files))
   const findTables = createCatalogFinder(files, model, isolated, cache)
   const filledByPath = indexSecretsFilledElsewhere(model)
+  const keylessPaths = listPathsWithAssumedKeys(model)
 
   for (const parsed of files) {
     const { path } = parsed.file
@@ -68,7 +69,8 @@ export function createFileSubjects(
     const tables = findTables(parsed)
     const isInKeyspace = placed.has(getSequence(path))
     const isOutsideGit = hasKeyOutsideGit(parsed, options)
-    const context = { isOutsideGit, isInKeyspace, tables, clients, setupProblems, undefinedVariables }
+    const hasAssumedKeys = keylessPaths.has(path)
+    const context = { isOutsideGit, hasAssumedKeys, isInKeyspace, tables, clients, setupProblems, undefinedVariables }
 
     const inputs = [
       ...Object.values(context),

@@ -6,6 +6,7 @@ import { unique } from '../collections/lists.ts'
 import { collectMountedPaths } from '../deployments/collect-deployments.ts'
 import type { Model } from '../model/build-model.ts'
 import { listKeysFilledElsewhere } from '../model/mesh/forgotten-keys.ts'
+import { hasAssumedKeys } from '../model/mesh/node-faults.ts'
 import type { Node } from '../model/node/node.ts'
 import type { LiteralPasswordSetting } from '../model/node/password-settings.ts'
 import { findLiteralPasswords } from '../model/node/password-settings.ts'
@@ -61,6 +62,11 @@ export const indexSecretsFilledElsewhere = ({ meshes, clusters }: Model): Readon
     ),
     ...clusters.flatMap(({ nodes }) => listPasswordsFilledElsewhere(nodes)),
   ])
+
+export const listPathsWithAssumedKeys = ({ meshes }: Model): ReadonlySet<string> =>
+  new Set(
+    meshes.flatMap(mesh => mesh.interfaces.flatMap(iface => (hasAssumedKeys(mesh, iface) ? iface.file.file.path : []))),
+  )
 
 function listPasswordsFilledElsewhere(nodes: readonly Node[]): readonly (readonly [string, readonly string[]])[] {
   const yamls = unique(nodes.flatMap(({ yaml }) => yaml ?? []))

@@ -14,6 +14,7 @@ import type { Node } from '../node/node.ts'
 import { getBooleanSetting } from '../node/setting.ts'
 import { findInternodePort } from '../node/storage-port.ts'
 import { listForgottenKeys } from './forgotten-keys.ts'
+import { areKeysKeptElsewhere, lacksPrivateKey } from './interface-doubts.ts'
 import { evaluateFirewall } from './iptables-in-hooks.ts'
 import type { Mesh, MeshInterface } from './mesh.ts'
 import { getNodeInterfaces, isInTunnelNetwork, isSameAddress } from './mesh-queries.ts'
@@ -26,6 +27,7 @@ export function isInterfaceRejected(mesh: Mesh, iface: MeshInterface): boolean {
   const { file, node } = iface
   // Nobody deploys a merge conflict. What the file will say is unknown.
   if (file.problems.some(({ kind }) => kind === 'merge-conflict')) return false
+  if (areKeysKeptElsewhere(mesh) && hasOnlyBlankedKeys(mesh, iface)) return false
   // systemd-networkd skips a peer with an invalid key, and keeps the interface.
   if (
     listForgottenKeys(mesh, iface).some(
@@ -45,7 +47,7 @@ export function isInterfaceRejected(mesh: Mesh, iface: MeshInterface): boolean {
   )
 }
 
-/** Checks whether the only errors of a file are secret keys that were left out to keep them out of the repository. */
+/** Checks whether the only errors of a file are keys that were left out to keep them out of the repository. */
 export function hasOnlyBlankedKeys(mesh: Mesh, iface: MeshInterface): boolean {
   const { file } = iface
   const names = [...file.errors.map(({ word }) => word), ...listForgottenKeys(mesh, iface).map(({ key }) => key)]
@@ -55,11 +57,19 @@ export function hasOnlyBlankedKeys(mesh: Mesh, iface: MeshInterface): boolean {
     !file.isMounted &&
     isCleanedCopy(file) &&
     names.length > 0 &&
-    names.every(name => name === 'PrivateKey' || name === 'PresharedKey') &&
+    names.every(name => name === 'PrivateKey' || name === 'PresharedKey' || name === 'PublicKey') &&
     file.errors.every(isUnfilledWireGuardValue) &&
     findWgQuickUpErrors(file).length === 0
   )
 }
+
+/**
+ * Checks whether an interface works only with keys that no host's file has. Answers assume them, and nothing that a
+ * program acts on does.
+ */
+export const hasAssumedKeys = (mesh: Mesh, iface: MeshInterface): boolean =>
+  areKeysKeptElsewhere(mesh) &&
+  (hasOnlyBlankedKeys(mesh, iface) || (!iface.file.managed && lacksPrivateKey(iface.file)))
 
 /** The file of a gateway is often committed without its key, so that leaves undecided whether the interface is up. */
 export const isInterfaceDown = (mesh: Mesh, iface: MeshInterface): boolean =>

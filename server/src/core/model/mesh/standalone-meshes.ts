@@ -17,7 +17,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import { assessTunnel, type TunnelState } from './handshakes.ts'
 import type { Mesh, MeshHost, MeshInterface, MeshPeer } from './mesh.ts'
 import { findEndpointHost, formatEndpoint, isLinkLocal } from './mesh-queries.ts'
-import { hasOnlyBlankedKeys, isInterfaceRejected } from './node-faults.ts'
+import { hasAssumedKeys, hasOnlyBlankedKeys, isInterfaceRejected } from './node-faults.ts'
 
 export interface StandaloneMesh {
   /** Differs from the name of every cluster and every other standalone mesh. */
@@ -193,7 +193,11 @@ export function buildStandaloneMesh(name: string, group: readonly Mesh[]): Stand
     neighbors,
     misdirectedPeers: new Set(intended.keys()),
     rejectedInterfaces: new Set(rejected),
-    blankedInterfaces: new Set(group.flatMap(mesh => mesh.interfaces.filter(iface => hasOnlyBlankedKeys(mesh, iface)))),
+    blankedInterfaces: new Set(
+      group.flatMap(mesh =>
+        mesh.interfaces.filter(iface => hasOnlyBlankedKeys(mesh, iface) || hasAssumedKeys(mesh, iface)),
+      ),
+    ),
     assessTunnel: peer => assessTunnel(meshByInterface.get(peer.iface)!, peer),
   }
 }

@@ -4,7 +4,7 @@ import { bulletList, joinParagraphs, joinSentences } from '../../format/message-
 import { settingEntity } from '../../model/entity.ts'
 import { lacksPrivateKey } from '../../model/mesh/interface-doubts.ts'
 import { createSpan } from '../../source/span.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { insertLinesBelow } from '../shared/line-edits.ts'
 import { hookReloadWarning } from '../shared/tunnel-reload.ts'
 
@@ -18,6 +18,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a WireGuard file that has no PrivateKey line.',
     'The rule skips files in which a hook, such as PostUp, might set the key.',
+    'If several hosts have files and none has a private key, the keys are probably kept elsewhere, which is one warning.',
   ),
   rationale: joinSentences(
     'Without a private key, no handshake completes.',
@@ -73,7 +74,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  *check({ parsed }) {
+  *check({ parsed, hasAssumedKeys }) {
     if (parsed.kind !== 'wireguard' || !lacksPrivateKey(parsed)) return
 
     const [header] = parsed.interface.headers
@@ -95,10 +96,7 @@ PersistentKeepalive = 25
 
     yield {
       span: header ?? parsed.peers[0]?.header ?? createSpan(parsed.file, 0, 0),
-      effect: 'never-works',
-      headline: header ? 'This interface has no PrivateKey' : 'This file has no [Interface] section with a PrivateKey',
-      detail: 'The interface will come up, but its tunnels will stay down.',
-      help: 'Add PrivateKey, or a PostUp hook that sets the key',
+      ...(hasAssumedKeys ? keysKeptElsewhere : describeMissingKey(header !== undefined)),
       entities: [settingEntity(parsed, 'PrivateKey')],
       fixes: () =>
         header
@@ -112,4 +110,20 @@ PersistentKeepalive = 25
           : [],
     }
   },
+})
+
+type Description = Pick<Violation, 'effect' | 'headline' | 'detail' | 'help'>
+
+const keysKeptElsewhere: Description = {
+  effect: 'breaks-later',
+  headline: 'No WireGuard file of this mesh has a private key',
+  detail: 'Foretell assumes that the keys are added on the hosts. Without them, the tunnels will stay down.',
+  help: 'If the keys are kept on the hosts, load them with a PostUp hook. Otherwise add PrivateKey',
+}
+
+const describeMissingKey = (hasSection: boolean): Description => ({
+  effect: 'never-works',
+  headline: hasSection ? 'This interface has no PrivateKey' : 'This file has no [Interface] section with a PrivateKey',
+  detail: 'The interface will come up, but its tunnels will stay down.',
+  help: 'Add PrivateKey, or a PostUp hook that sets the key',
 })

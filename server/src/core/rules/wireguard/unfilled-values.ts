@@ -29,6 +29,7 @@ export default defineRule({
       'Also reports placeholder text where a key, address or port should be.',
       'Template files are not reported, because their values are filled in later.',
       'A file without a real private key is an example or a cleaned copy, so it gets only an info unless a node uses it.',
+      'If all hosts lack their private keys, the missing keys of the nodes are a warning.',
       'The placeholders that a quick fix or completion has left also get an info.',
     ),
     'A word in place of a key, such as `REDACTED`, counts as a secret that was left out on purpose, unless:',
@@ -105,7 +106,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  *check({ parsed, belongsToNode, filledElsewhere }) {
+  *check({ parsed, belongsToNode, filledElsewhere, hasAssumedKeys }) {
     // A template is meant to be filled in.
     if (parsed.kind !== 'wireguard' || parsed.template) return
     const rejected = findUnfilledWireGuardValues(parsed, filledElsewhere)
@@ -120,7 +121,7 @@ PersistentKeepalive = 25
     const outcome = `${terms.program} will reject ${parsed.managed?.tool === 'systemd-networkd' ? 'the stand-in' : 'this file'}`
     yield {
       span: first.span,
-      effect: rejected.length === 0 ? 'informs' : chooseEffect(parsed, belongsToNode),
+      effect: rejected.length === 0 ? 'informs' : chooseEffect(parsed, belongsToNode, hasAssumedKeys),
       headline:
         values.length === keys.length
           ? msg`${keys} [is|are] not filled in, so ${outcome}`
@@ -143,7 +144,12 @@ function lacksOnlyPrivateKey(values: readonly UnfilledWireGuardValue[]): boolean
 }
 
 /** A setup script that Foretell does not read may fill in a mounted copy. */
-function chooseEffect(parsed: ParsedWireGuard, belongsToNode: boolean | undefined): FindingEffect {
+function chooseEffect(
+  parsed: ParsedWireGuard,
+  belongsToNode: boolean | undefined,
+  hasAssumedKeys = false,
+): FindingEffect {
+  if (belongsToNode && hasAssumedKeys) return 'breaks-later'
   if (belongsToNode !== false || !isCleanedCopy(parsed)) return 'refuses'
   return parsed.isMounted ? 'breaks-later' : 'informs'
 }

@@ -32,6 +32,7 @@ import type { RequestSelection } from '../requests/select-requests.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { listHostsWithAssumedKeys } from './assumed-keys.ts'
 import { listClusterGaps, type WorkspaceContext } from './cluster-gaps.ts'
 import { canAddReplicas, canChangeReplication } from './gap-scope.ts'
 import type { AskedRequests } from './needed-sites.ts'
@@ -72,7 +73,7 @@ export type Doubt =
   | { readonly reason: 'unknown-place'; readonly nodes: readonly string[] }
   | { readonly reason: 'stalled-join' | 'unanswered'; readonly nodes: readonly string[] }
   | {
-      readonly reason: 'unknown-zones' | 'unknown-racks' | 'possible-gateway' | 'missing-peers'
+      readonly reason: 'unknown-zones' | 'unknown-racks' | 'possible-gateway' | 'missing-peers' | 'missing-keys'
       readonly nodes: readonly string[]
     }
   | { readonly reason: 'unconfirmed-members' | 'contradicted' | 'no-request' | 'no-replicas' | 'unknown-strategy' }
@@ -132,6 +133,9 @@ export function findUnconfirmed(cluster: Cluster, covers: (keyspace: string) => 
 
   const [faultyTunnels] = listTunnelDoubts(cluster)
   if (faultyTunnels) return faultyTunnels
+
+  const keyless = listHostsWithAssumedKeys(cluster)
+  if (keyless.length > 0) return { reason: 'missing-keys', nodes: keyless }
 
   const { isUnconfirmed, routes } = getKnowledge(cluster)
   if (isUnconfirmed) return { reason: 'unconfirmed-members' }

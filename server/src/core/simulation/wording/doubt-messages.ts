@@ -188,6 +188,10 @@ const describeNodeDoubt = {
     cause: msg`[node|nodes] ${nodes} [has|have] no WireGuard peer for some of the other nodes`,
     help: 'Add the missing peers, or the WireGuard files of all nodes and gateways.',
   }),
+  'missing-keys': (nodes: readonly string[]): DoubtText => ({
+    cause: msg`the WireGuard [file|files] of ${nodes} [has|have] no private key`,
+    help: '`foretell check` shows how to load the keys with a PostUp hook.',
+  }),
   'unknown-zones': (nodes: readonly string[]): DoubtText => ({
     cause: msg`no file states the zone of [node|nodes] ${nodes}`,
     help: 'Set `nodes.NAME.zone` in foretell.yaml.',

@@ -15,6 +15,7 @@ import { formatReplication } from '../scenario/replication-option.ts'
 import { nameSavedFile } from '../scenario/saved-state.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import { type AssessedCluster, type Assessment, canWork, type RequestResult } from '../verdict/assess-failure.ts'
+import { listHostsWithAssumedKeys } from '../verdict/assumed-keys.ts'
 import { awaitsLogin, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
 import { describeNeededNodes } from './assumed-node-messages.ts'
 import { ordinaryRoleAssumption } from './dependency-messages.ts'
@@ -149,6 +150,10 @@ function listSuccessAssumptions(
     ['nodes', describeUnreadSetups(doubts)],
     ['state', assumedUp.length > 0 && msg`that ${assumedUp} [is|are] up`],
     ['state', !!errorFiles && msg`that the error in ${errorFiles.map(nameSavedFile)} does not affect these requests`],
+    [
+      'network',
+      listHostsWithAssumedKeys(cluster).length > 0 && 'that the hosts have the WireGuard keys that their files lack',
+    ],
     ['network', network !== undefined && !isNetworkKnown && 'working tunnels'],
   ]
 }
