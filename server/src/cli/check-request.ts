@@ -71,7 +71,7 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
     baseline: values.baseline,
     includeSuppressed: values['include-suppressed'],
     updateBaseline: values['update-baseline'],
-    select: parseRuleSelectors(values.select),
+    select: parseRuleSelectors(values.select).flatMap(addRulesOfOtherGroups),
     ignore: parseRuleSelectors(values.ignore),
     quiet: values.quiet,
     verbose: values.verbose,
@@ -95,6 +95,10 @@ function parseRuleSelectors(lists: readonly string[]): readonly string[] {
       return selector
     })
 }
+
+/** The rule for all table options has its id from the repair options, with which it began. An id never changes. */
+const addRulesOfOtherGroups = (selector: string): readonly string[] =>
+  selector === 'cql' ? [selector, 'repair/removed-table-option'] : [selector]
 
 /** Returns whether a rule is among the selectors, by its id or by its group. */
 export function matchesRuleSelector(rule: string, selectors: readonly string[]): boolean {

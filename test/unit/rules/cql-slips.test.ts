@@ -7,6 +7,7 @@ import { renderRulePage } from '../../../server/src/core/help/rule-page.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { runCommand } from '../cli/run-command.ts'
 import { ambiguousSlips, correctedSlips, slipSchema, writeSlip } from './cql-slip-cases.ts'
 
 /** Lists the errors and warnings that are no consequence of another. */
@@ -46,6 +47,18 @@ test.each(['# Old rows\nDELETE FROM shop.users WHERE id = 1;', 'DELETE FROM shop
   '--fix lets no query run: %s',
   statement => expect(listCauses(inScript(statement)).map(({ fixes }) => fixes()[0]?.safe)).toEqual([false]),
 )
+
+test('the rest of a string with a stray quote is not printed as a name', () => {
+  const causes = listCauses(inScript("INSERT INTO shop.users (id, name) VALUES (1, 'a, 'top-secret', 'b);"))
+  expect(causes.map(({ headline, help }) => `${headline} ${help}`)).toEqual([expect.not.stringContaining('secret')])
+})
+
+test('a statement in source code gets the help of its habit', () => {
+  const code =
+    'from cassandra.cluster import Cluster\nsession.execute("CREATE TABLE shop.t (id int PRIMARY KEY, e-mail text)")'
+  const causes = listCauses({ 'schema.cql': slipSchema, 'app.py': code })
+  expect(causes.find(({ rule }) => rule === 'client/query-rejected')?.help).toBe('Write `e_mail`')
+})
 
 test('quotes are corrected although the statement has another mistake', () => {
   const [finding] = listCauses(inScript('UPDATE shop.users SET name = "Mira" WHERE id = 1 OR id = 2;'))
@@ -90,6 +103,13 @@ test.each([
   ['mtu/above-underlay', '#'],
 ])('the page of %s shows a suppression that starts with %s', (id, sign) => {
   expect(renderRulePage(ruleById.get(id)!)).toContain(`\`${sign} foretell: ignore ${id}`)
+})
+
+test('--select cql includes the table options', async () => {
+  const files = { 'schema.cql': "CREATE TABLE shop.t (id int PRIMARY KEY) WITH compression = {'class': ''};" }
+  expect((await runCommand(['check', '--select', 'cql'], new Map(Object.entries(files)))).output).toContain(
+    "{'enabled': false}",
+  )
 })
 
 describe('a name in another case', () => {

@@ -101,7 +101,7 @@ test('unified compaction is not offered the options that it ignores', () => {
 
 test.each([
   'CREATE TABLE notes$0',
-  'USE zoo;\nCREATE TABLE IF NOT EXISTS $0',
+  'CREATE TABLE IF NOT EXISTS animals$0',
   'CREATE TYPE zoo.$0',
   'CREATE TYPE zoo.t (a int, $0',
   'CREATE TABLE zoo.meals (a int, price$0',

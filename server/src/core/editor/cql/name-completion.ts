@@ -22,7 +22,7 @@ export const suggestKeyspaces = ({ snapshot }: StatementContext): readonly Sugge
     'keyspace',
   )
 
-/** A new table, view or type needs its keyspace, unless a USE has selected one. */
+/** A new table, view or type needs its keyspace, unless a USE has selected one and the script never writes it. */
 export function suggestQualifiers({
   snapshot,
   tokens,
@@ -31,11 +31,14 @@ export function suggestQualifiers({
   keyspace,
 }: StatementContext): readonly Suggestion[] {
   const isObjectName = isCqlWord(tokens[0], 'create') && [...trace.slots.keys()].every(index => index === tokens.length)
-  if (!isObjectName || keyspace !== undefined || !['table', 'view', 'type'].includes(trace.objectKind ?? '')) return []
+  if (!isObjectName || !['table', 'view', 'type'].includes(trace.objectKind ?? '')) return []
 
   // Editors match loosely, so they would offer `shop` for a table named `sp`.
   const typed = getSpanText(word).toLowerCase()
-  const names = snapshot.keyspaces.filter(({ name, isSystem }) => !isSystem && name.toLowerCase().startsWith(typed))
+  const isWanted = (name: string) => keyspace === undefined || word.file.text.slice(0, word.start).includes(` ${name}.`)
+  const names = snapshot.keyspaces.filter(
+    ({ name, isSystem }) => !isSystem && name.toLowerCase().startsWith(typed) && isWanted(name),
+  )
   return suggestNames(
     names.map(({ name }) => formatCqlIdentifier(name)),
     'keyspace',

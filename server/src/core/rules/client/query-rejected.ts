@@ -10,7 +10,7 @@ import { getSpanText } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { describeCallMismatch } from '../shared/call-mismatch-messages.ts'
 import { withLiteralFixes } from '../shared/code-fixes.ts'
-import { toQuerySyntaxViolation, toQueryViolation } from '../shared/query-violations.ts'
+import { explainHabit, toQuerySyntaxViolation, toQueryViolation } from '../shared/query-violations.ts'
 import { formatCassandraWithVersion } from '../shared/replication-maps.ts'
 import { toSchemaViolation } from '../shared/schema-error-messages.ts'
 import { describeTableError } from '../shared/table-error-messages.ts'
@@ -75,6 +75,7 @@ find = SimpleStatement("SELECT email FROM users WHERE id = %s")
             statement,
             toQuerySyntaxViolation(text, syntaxError, locateInStatement(statement, range)),
           ),
+          ...explainHabit(text, subject.version.series),
           ...identify(''),
         }
       }
@@ -104,7 +105,8 @@ function reportSchemaRejection(rejection: SchemaRejection, version: CassandraVer
   if (rejection.kind === 'syntax') {
     const { error } = rejection
     const span = locateInStatement(code, { start: Math.min(error.start, error.end - 1), end: error.end })
-    return toQuerySyntaxViolation(statement.span.file.text, error, span, 'statement')
+    const violation = toQuerySyntaxViolation(statement.span.file.text, error, span, 'statement')
+    return { ...violation, ...explainHabit(getSpanText(statement.span), version.series) }
   }
   const span = locateInStatement(code, rejection.error.span)
   const server = formatCassandraWithVersion(version)

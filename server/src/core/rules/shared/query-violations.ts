@@ -2,7 +2,7 @@
 
 import { canBeCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import type { QueryErrorKind } from '../../catalog/cql-query-errors.ts'
-import { latestSeries } from '../../catalog/versions/version-series.ts'
+import { latestSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import { statementEntity } from '../../model/entity.ts'
 import type { FileSubject } from '../../model/file-subject.ts'
 import { listRejectedQueries } from '../../model/keyspace/script-queries.ts'
@@ -90,6 +90,12 @@ export function toQuerySyntaxViolation(text: string, error: CqlSyntaxError, span
     help: keyword ? `Replace it with \`${keyword}\`` : help,
     fixes: () => offerReplacement(span, token === word ? keyword?.toLowerCase() : keyword),
   }
+}
+
+/** A statement in source code gets the explanation of a habit, but not its fix, whose quotes would need escapes. */
+export function explainHabit(text: string, series: VersionSeries): Pick<Violation, 'detail' | 'help'> | undefined {
+  const habit = findCqlHabit(createSpan({ path: 'statement.cql', text }, 0, text.length), { series })
+  return habit?.reason ? { detail: `It is rejected because ${habit.reason}.`, help: habit.help } : undefined
 }
 
 export function* reportQuerySyntaxErrors(subject: FileSubject): Iterable<Violation> {

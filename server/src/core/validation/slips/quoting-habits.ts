@@ -169,6 +169,10 @@ export const matchHyphenatedName: HabitMatcher = (fault, token) => {
   const own = ranges.find(({ start, end }) => start <= token.start && token.start < end)
   if (!own) return false
 
+  // After a value, the word may be the rest of a string with a stray quote, and so a secret.
+  const before = tokens.findLast(({ end }) => end <= own.start)
+  if (before?.kind !== 'word' && before?.kind !== 'symbol') return false
+
   const name = read(own)
   const quoted = [name, name.toLowerCase()].find(each => table?.columns.has(each))
   const newName = quoted ? formatCqlIdentifier(quoted) : name.replaceAll('-', '_')
