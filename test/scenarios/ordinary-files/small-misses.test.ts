@@ -1,6 +1,8 @@
 /** Tests a failed bind, stale reads in one datacenter, auto_repair, anonymous volumes and equal answers. */
 import { describe, expect, test } from 'vitest'
-import { getFindings } from '../../support/check.ts'
+import { getCompletions } from '../../../server/src/core/editor/completion.ts'
+import { buildSnapshot, getFindings } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
 import { checkFixture, printOnFixture } from '../../support/run-fixture.ts'
 
 describe('explain', () => {
@@ -92,6 +94,17 @@ volumes:
   data:
 `
   expect(getFindings('deploy/data-not-persistent', fixture)[0]!.headline).toContain(phrase)
+})
+
+test.each([
+  ['5.0.7', false],
+  ['5.0.8', true],
+])('completion on %s offers auto_repair: %s', (version, isOffered) => {
+  const text = 'CREATE TABLE shop.carts (id int PRIMARY KEY) WITH au'
+  const snapshot = buildSnapshot(parseFixture(`#- cassandra: ${version}\n#- schema.cql\n${text}`))
+  const labels = getCompletions(snapshot, 'schema.cql', text.length).map(({ label }) => label)
+  expect(labels).toContain('compaction')
+  expect(labels.includes('auto_repair')).toBe(isOffered)
 })
 
 describe('resilience on alternative manifests', () => {

@@ -7,7 +7,7 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { traceCqlStatement } from '../../validation/cql/grammar/trace-statement.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
-import { findCqlFile, getCqlStatementPrefix, resolveKeyspaceName, resolveSeries } from './cursor-context.ts'
+import { findCqlFile, getCqlStatementPrefix, resolveKeyspaceName, resolveVersion } from './cursor-context.ts'
 import { buildReplicationSnippet } from './option-completion.ts'
 import { followsOpenBatch, suggestInQuery } from './query-completion.ts'
 import { suggestInStatement } from './schema-completion.ts'
@@ -40,13 +40,14 @@ export function getCqlCompletions(
 
   const prefix = getCqlStatementPrefix(parsed, offset)
   const { word } = prefix
-  const series = resolveSeries(snapshot, path, offset)
+  const version = resolveVersion(snapshot, path, offset)
+  const { series } = version
   const suggestOutsideQueries = () => {
     const tokens = fillPlaceholders(joinPlaceholders(prefix.tokens))
     const trace = traceCqlStatement(parsed.file.text, tokens, series)
     const use = parsed.statements.findLast(({ kind, span }) => kind === 'use' && span.start < word.start)
     const keyspace = use && resolveKeyspaceName(parsed, use)
-    return suggestInScript(parsed, { ...prefix, tokens, snapshot, series, trace, keyspace, isTriggered })
+    return suggestInScript(parsed, { ...prefix, tokens, snapshot, version, series, trace, keyspace, isTriggered })
   }
 
   const inQuery = prefix.tokens.length > 0 ? suggestInQuery(snapshot, parsed, word, series) : undefined

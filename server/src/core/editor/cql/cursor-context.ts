@@ -1,6 +1,6 @@
 /** Lookups by offset in a CQL file: the enclosing statement, its keyspace, and the tokens before the cursor. */
 
-import type { VersionSeries } from '../../catalog/versions/version-series.ts'
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { unique } from '../../collections/lists.ts'
 import { detachFromEmptyCluster, type Keyspace, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { completeCluster } from '../../model/cluster/complete-cluster.ts'
@@ -191,9 +191,9 @@ export function findMapLiteralContext(tokens: readonly CqlToken[]): CqlMapLitera
   return { property: property.text, side, key: side === 'value' ? key : undefined, entries }
 }
 
-export function resolveSeries(snapshot: Snapshot, path: string, offset: number): VersionSeries {
+export function resolveVersion(snapshot: Snapshot, path: string, offset: number): CassandraVersion {
   const keyspace =
     findKeyspaceAtOffset(snapshot, path, offset) ??
     snapshot.keyspaces.find(({ statement }) => statement.file.path === path)
-  return (keyspace?.version ?? snapshot.getFallbackVersion(path)).series
+  return keyspace?.version ?? snapshot.getFallbackVersion(path)
 }

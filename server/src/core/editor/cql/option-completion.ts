@@ -15,6 +15,7 @@ import { findTableOption, listCompactionStrategies, listTableOptionNames } from 
 import { unique } from '../../collections/lists.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { getDatacenterSize } from '../../model/cluster/cluster-extent.ts'
+import { lacksAutoRepair } from '../../model/repair/auto-repair.ts'
 import { isStorageAttached, saiOptions } from '../../validation/cql/schema/validate-dependents.ts'
 import type { CompletionKind } from '../editor-types.ts'
 import { type CqlMapLiteralContext, listCandidateDatacenters } from './cursor-context.ts'
@@ -60,6 +61,7 @@ export function suggestOptions(context: StatementContext): readonly Suggestion[]
 
   // The rows of a view expire with those of its table.
   return unique([...usualTableOptions, ...listTableOptionNames(series)])
+    .filter(name => name !== 'auto_repair' || !lacksAutoRepair(context.version))
     .filter(name => isUnused(name) && (trace.objectKind !== 'view' || name !== 'default_time_to_live'))
     .map((label, rank) => ({ label, kind: 'key', insertText: `${label} = `, detail: describeOptionType(label), rank }))
 }

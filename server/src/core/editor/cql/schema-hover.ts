@@ -19,7 +19,7 @@ import { formatPrimaryKey, type QueryTable } from '../../validation/cql/query/qu
 import { replaySchema } from '../../validation/cql/schema/replay-schema.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { resolveSeries } from './cursor-context.ts'
+import { resolveVersion } from './cursor-context.ts'
 import { findNameAtOffset, type IndexedName } from './names/name-index.ts'
 import { findDefinedNames, resolveTables } from './names/resolve-names.ts'
 import { getTableCatalog } from './query-context.ts'
@@ -53,7 +53,7 @@ function describeName(snapshot: Snapshot, indexed: IndexedName): string | undefi
       return addTitle(findCqlTypeDescription(name))
     case 'function':
       return addTitle(
-        findCqlFunctionDescription(name, resolveSeries(snapshot, span.file.path, span.start)),
+        findCqlFunctionDescription(name, resolveVersion(snapshot, span.file.path, span.start).series),
         `${getSpanText(span)}()`,
       )
     case 'keyspace':

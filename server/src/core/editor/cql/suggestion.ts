@@ -1,4 +1,5 @@
 /** What the parts of CQL completion share. */
+import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { isCqlSymbol } from '../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../syntax/cql/lexer.ts'
@@ -14,6 +15,7 @@ export type Suggestion = Omit<CompletionItem, 'replace'>
 /** A statement up to the word at the cursor. */
 export interface StatementContext extends CqlStatementPrefix {
   readonly snapshot: Snapshot
+  readonly version: CassandraVersion
   readonly series: VersionSeries
   readonly trace: TracedStatement
   /** The keyspace of the last USE. */
