@@ -6,6 +6,7 @@ import { getDatacenterRf, type RingReplication } from '../../analysis/ring/clust
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import type { Wording } from '../../format/text.ts'
 import { isStated } from '../../model/client/client.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
@@ -31,12 +32,14 @@ import type { TextEdit } from '../../source/text-edit.ts'
 import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
 import { recommendedRf } from '../shared/factor-plan.ts'
 import {
+  adviseOnFirstReplicas,
   adviseOnNodeFailure,
   adviseOnUnmetLevel,
   findWeakerLevel,
   type ReplicaAdvice,
   type ReplicaAdviceQuery,
 } from '../shared/replica-advice.ts'
+import { adviseOnSpreading } from '../shared/replication-advice.ts'
 import { formatNetworkTopologyMap } from '../shared/replication-maps.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
 
@@ -131,7 +134,13 @@ ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy
 
 type Problem = ViolationText & Pick<Violation, 'effect' | 'appliesTo'>
 
-const followSteps = 'Follow the steps in `foretell explain replication/system-keyspace-not-per-datacenter`'
+/** Without the names of all datacenters, no plan can be made. */
+function adviseOnSimpleRoles(cluster: Cluster, from: number, intro = ''): Wording {
+  const hasNames = cluster.datacenters.length > 0 && cluster.nodesWithoutDatacenter.length === 0
+  return hasNames
+    ? adviseOnSpreading({ keyspace: authKeyspaceName, cluster, from }, recommendedRf, intro)
+    : 'Follow the steps in `foretell explain replication/system-keyspace-not-per-datacenter`'
+}
 
 function checkExplicit(cluster: Cluster, keyspace: Keyspace, logins: LoginWorkload): Violation | undefined {
   const replication = getRingReplication(keyspace)
@@ -141,7 +150,7 @@ function checkExplicit(cluster: Cluster, keyspace: Keyspace, logins: LoginWorklo
   // A Kubernetes operator that sets the replication also creates its own superuser.
   const isSetByOperator = isDeploymentDefault(span)
   const problem =
-    checkDatacenters(request) ??
+    checkDatacenters(keyspace, request) ??
     checkReads(request, logins, isSetByOperator) ??
     (isSetByOperator ? undefined : checkSuperuserReads(request))
   const fixes = () =>
@@ -156,13 +165,13 @@ function wouldLoseReplicas({ datacenters }: Cluster, replication: RingReplicatio
   return factors.some(([name, { total }]) => total > Math.min(recommendedRf, countNodes(name)))
 }
 
-function checkDatacenters({ cluster, replication }: ReplicaAdviceQuery): Problem | undefined {
+function checkDatacenters(keyspace: Keyspace, { cluster, replication }: ReplicaAdviceQuery): Problem | undefined {
   if (cluster.nodes.length < 2) return undefined
-  const detail = 'The keyspace needs NetworkTopologyStrategy with replicas in every datacenter, and then a full repair.'
+  const detail = 'The keyspace needs NetworkTopologyStrategy with replicas in every datacenter.'
   if (replication.kind === 'simple') {
     if (cluster.datacenters.length < 2) return undefined
     const headline = 'Keyspace system_auth uses SimpleStrategy, so logins depend on nodes in other datacenters'
-    return { effect: 'breaks-later', headline, detail, help: followSteps }
+    return { effect: 'breaks-later', headline, detail, help: adviseOnSimpleRoles(cluster, replication.rf.total) }
   }
   const missing = cluster.datacenters.filter(({ name }) => getDatacenterRf(replication, name) === 0)
   if (missing.length === 0) return undefined
@@ -170,7 +179,10 @@ function checkDatacenters({ cluster, replication }: ReplicaAdviceQuery): Problem
     effect: 'breaks-later',
     headline: `Keyspace system_auth has no replicas in ${formatDatacenters(missing.map(({ name }) => name))}`,
     detail: joinSentences('Logins there will fail or depend on another datacenter.', detail),
-    help: followSteps,
+    help: adviseOnFirstReplicas(
+      keyspace,
+      missing.map(({ name }) => name),
+    ),
   }
 }
 
@@ -260,10 +272,9 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload): Violation | unde
     headline: `By default, keyspace system_auth has SimpleStrategy with RF ${rf}, which can make logins fail`,
     detail: joinSentences(
       `Unless you changed it manually, ${consequence}.`,
-      'Replicate `system_auth` to every datacenter with ALTER KEYSPACE, then repair the keyspace.',
-      'Do the same for `system_distributed` and `system_traces`.',
+      'Keyspaces `system_distributed` and `system_traces` need replicas in every datacenter too.',
     ),
-    help: followSteps,
+    help: adviseOnSimpleRoles(cluster, rf, 'If it still has that default, '),
     fixes: () => (userKeyspace ? fixReplication(cluster, logins, map => appendAlterStatements(userKeyspace, map)) : []),
   }
 }

@@ -82,17 +82,19 @@ export function chooseStrategyRf({ cluster, replication }: Keyspace): number | u
   return rf && hasRoom ? Math.max(rf, recommendedRf) : rf
 }
 
-/** Advises NetworkTopologyStrategy for a keyspace with SimpleStrategy, on the nodes that it has. */
-export function adviseOnStrategy(keyspace: Keyspace): Wording {
-  const cluster = keyspace.cluster!
-  const target = chooseStrategyRf(keyspace) ?? recommendedRf
+export const adviseOnStrategy = (keyspace: Keyspace): Wording =>
+  adviseOnSpreading(toAdvised(keyspace), chooseStrategyRf(keyspace) ?? recommendedRf)
+
+/** Advises NetworkTopologyStrategy with `rf` in each datacenter, as far as that has nodes. */
+export function adviseOnSpreading(subject: AdvisedKeyspace, rf: number, intro = ''): Wording {
+  const cluster = subject.cluster!
   const factors = completeCluster(cluster).datacenters.map(
-    ({ name }) => [name, Math.min(target, countAllNodes(cluster, name) ?? target)] as const,
+    ({ name }) => [name, Math.min(rf, countAllNodes(cluster, name) ?? rf)] as const,
   )
-  return adviseOnNewStrategy(toAdvised(keyspace), new Map(factors), target)
+  return adviseOnNewStrategy(subject, new Map(factors), rf, intro)
 }
 
-function adviseOnNewStrategy(subject: AdvisedKeyspace, to: RfByDatacenter, planRf: number): Wording {
+function adviseOnNewStrategy(subject: AdvisedKeyspace, to: RfByDatacenter, planRf: number, intro = ''): Wording {
   const byRf = [...groupBy(to, ([, rf]) => rf)]
   const factors = byRf.map(([rf, group]) => {
     const names = group.map(([name]) => name)
@@ -101,7 +103,12 @@ function adviseOnNewStrategy(subject: AdvisedKeyspace, to: RfByDatacenter, planR
 
   const action = `move ${subject.keyspace} to NetworkTopologyStrategy with ${formatList(factors, 5)}`
   const cluster = subject.cluster && completeCluster(subject.cluster)
-  return adviseOnChange({ ...subject, cluster }, to, { action, link: linkStrategyPlan(subject.keyspace, planRf) })
+  return adviseOnChange(
+    { ...subject, cluster },
+    to,
+    { action, link: linkStrategyPlan(subject.keyspace, planRf) },
+    intro,
+  )
 }
 
 /** Nodes that the files show to be missing come first. */
