@@ -127,19 +127,19 @@ export function carryOut(spec: ClusterSpec, { text, change }: Advice): readonly 
   // Each kind of write is followed with the reads that were sure to see it. Old data is on every replica.
   const isLocalOnSimple = ({ level }: Request) =>
     'ring' in start.factors && level.startsWith('LOCAL') && Object.keys(spec.nodes).length > 1
-  const recent = writes.filter(write => !isLocalOnSimple(write)).map(write => listAnswers(start, write))
   const worked = (request: Request): boolean => listAnswers(start, request).length > 0
   // With RF 3 on two nodes, a quorum read meets every write, but only by the accident that the remedy ends.
   const designed = { ...start, replicas: start.factors }
-  const isSure = (read: Request, placements: readonly Counts[]): boolean =>
-    worked(read) && !isLocalOnSimple(read) && placements.every(holders => !canMiss(designed, read, holders))
+  const isSure = (read: Request, write: Request): boolean =>
+    worked(read) && !isLocalOnSimple(read) && listAnswers(designed, write).every(set => !canMiss(designed, read, set))
   const admitsStaleReads = /[Rr]eads in another datacenter may/.test(text)
-  let tracked = [[start.replicas], ...recent].flatMap((placements, index) => {
-    const isSeen = oldReads.map(
-      (read, i) => index === 0 || (isSure(read, placements) && (!admitsStaleReads || isSure(reads[i]!, placements))),
-    )
-    return placements.map(holders => ({ holders, isOld: index === 0, isSeen }))
-  })
+  const recent = writes
+    .filter(write => !isLocalOnSimple(write))
+    .flatMap(write => {
+      const isSeen = oldReads.map((read, i) => isSure(read, write) && (!admitsStaleReads || isSure(reads[i]!, write)))
+      return listAnswers(start, write).map(holders => ({ holders, isOld: false, isSeen }))
+    })
+  let tracked = [{ holders: start.replicas, isOld: true, isSeen: oldReads.map(() => true) }, ...recent]
 
   // New nodes stream their ranges, and become further replicas where the RF was above the number of nodes.
   const wanted = Number(conditionPatterns.nodes.exec(text)?.[1] ?? 0)

@@ -11,6 +11,7 @@ import type { RawFinding } from '../findings/finding.ts'
 import { resolveSeverity } from '../findings/suppressions.ts'
 import { getWorkloads } from '../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { countAllNodes } from '../model/cluster/exact-counts.ts'
 import { describeResidency, findResidencyBreach } from '../model/keyspace/residency.ts'
 import { parseAssertion, type ValidAssertion } from '../project-config/assertion.ts'
 import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
@@ -71,6 +72,15 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
   const pairs = pairAffectedKeyspaces(goal.keyspace, changed, changesLevels)
   const names = pairs.map(([{ name }]) => name)
 
+  // A level that leaves the datacenter only hides a shortage of nodes, and is taken back once they are there.
+  const leavesDatacenter = listLevelChanges(goal.keyspace, change).some(
+    ({ level, to }) => isLocalLevel(level) && !isLocalLevel(to),
+  )
+  const short = after.datacenters.find(
+    ({ name }) => (findFactors(changed)?.get(name) ?? 0) > (countAllNodes(after, name) ?? Number.POSITIVE_INFINITY),
+  )
+  if (leavesDatacenter && short) return err(`${short.name} would still have fewer nodes than replicas`)
+
   // Where a new node would be in the mesh is unknown.
   const lost = failureKinds
     .filter(kind => !(change.addNodes && isMeshKind(kind)))
@@ -79,9 +89,6 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
 
   const findings = subtractFindings(listFindings(after, names), listFindings(before, names))
   // The remedy of the new finding would lead back, as from QUORUM for fresh reads to LOCAL_QUORUM for fast ones.
-  const leavesDatacenter = listLevelChanges(goal.keyspace, change).some(
-    ({ level, to }) => isLocalLevel(level) && !isLocalLevel(to),
-  )
   const leadsBack = (finding: RawFinding): boolean =>
     goal.isOptional
       ? changesLevels && finding.goal !== undefined
