@@ -122,6 +122,19 @@ ${lines}
     expect(await rateLostNode(createFixture(`${copy}\n${line}`))).toBe('unknown')
   })
 
+  test.each([
+    ['SimpleSnitch', 'north', '', 'unknown'],
+    ['SimpleSnitch', 'datacenter1', '', 'ok'],
+    ['GossipingPropertyFileSnitch', 'north', 'south', 'unknown'],
+    ['GossipingPropertyFileSnitch', 'north', 'north', 'ok'],
+  ])('with %s, a keyspace in %s and the rack file of "%s", the answer is %s', async (snitch, mapped, own, result) => {
+    const rackFile = own && `#- conf/cassandra-rackdc.properties\ndc=${own}\nrack=r1\n`
+    const fixture = createFixture('COPY conf/ /etc/cassandra/')
+      .replace('GossipingPropertyFileSnitch', snitch)
+      .replace("'north'", `'${mapped}'`)
+    expect(await rateLostNode(fixture + rackFile)).toBe(result)
+  })
+
   test('keeps the doubt about logins that the copied file enables', async () => {
     expect(await rateLostNode(createFixture(copy, 'authenticator: PasswordAuthenticator'))).toBe('unknown')
     expect(await rateLostNode(createFixture(copy, 'authenticator:\n  class_name: AllowAllAuthenticator'))).toBe('ok')

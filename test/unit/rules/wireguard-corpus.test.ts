@@ -38,8 +38,10 @@ describe('unrelated files in one folder (fixtures)', () => {
     expect(findings.filter(isWarningOrMisread).map(formatFinding)).toEqual([
       'host-bits.conf wireguard/misread-value',
       'network-as-address.conf wireguard/misread-value',
-      'save-config.conf wireguard/rewritten-at-down',
     ])
+    expect(findings.filter(({ severity }) => severity === 'info').map(formatFinding)).toContain(
+      'save-config.conf wireguard/rewritten-at-down',
+    )
   })
 
   test('reports nothing about meshes, MTUs or reachability', () => {

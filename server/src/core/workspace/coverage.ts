@@ -19,6 +19,7 @@ import type { InputState } from '../model/input-state.ts'
 import { listScriptGaps } from '../model/joins/describe-basis.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import { listCompetingScripts } from '../model/keyspace/competing-definitions.ts'
+import { listMapDatacenters } from '../model/keyspace/map-replicas.ts'
 import {
   describeHiddenStatement,
   describeUnreadStatement,
@@ -29,8 +30,10 @@ import { listUncomparedFiles } from '../model/mesh/leftover-peers.ts'
 import { listUnmatchedWireGuardOutputs } from '../model/mesh/observed-interfaces.ts'
 import { listHeapGaps } from '../model/node/heap.ts'
 import { listUnidentifiedHosts } from '../model/node/missed-files.ts'
+import { locateImageNodes } from '../model/node/stand-in-nodes.ts'
 import { listUnreadRepairJobs } from '../model/repair/repair-schedule.ts'
 import { listOmittedConfigParts } from '../project-config/omitted-config-parts.ts'
+import { knownValue } from '../source/fact.ts'
 import { describeLimit, LimitExceededError } from '../source/limits.ts'
 import {
   type Aspect,
@@ -96,7 +99,9 @@ export function computeCoverage(
 
   const gaps = [
     ...entries.filter(({ file }) => !isFixture(file)),
-    ...model.deployments.flatMap(deployment => listDeploymentGaps(deployment, isFixture)),
+    ...model.deployments.flatMap(deployment =>
+      listDeploymentGaps(doubtMisplacedImage(deployment, model, files), isFixture),
+    ),
     ...model.configs.all.flatMap(listOmittedConfigParts),
     ...listClientGaps(model, isFixture),
   ]
@@ -105,6 +110,26 @@ export function computeCoverage(
   const isNew = ({ file, line }: NotAnalyzed) =>
     !isFixture(file) && !gaps.some(gap => gap.file === file && (gap.line ?? line) === line)
   return createCoverage([...gaps, ...model.nodes.flatMap(listHeapGaps).filter(isNew)])
+}
+
+/** An image that only copies files starts ordinary nodes, unless those files rule out a datacenter of the maps. */
+function doubtMisplacedImage(deployment: Deployment, model: Model, files: readonly ParsedFile[]): Deployment {
+  const isOrdinary = deployment.notAnalyzed?.some(({ kind }) => kind === 'start')
+  const location = isOrdinary ? locateImageNodes(deployment, model, files) : undefined
+  const datacenter = location && knownValue(location.datacenter)
+  if (datacenter === undefined) return deployment
+
+  // A rack file is for one datacenter, and others may have their own. SimpleSnitch allows no other.
+  const mapped = model.keyspaces.flatMap(listMapDatacenters)
+  const fits =
+    location!.source === 'simple-snitch' ? mapped.every(name => name === datacenter) : mapped.includes(datacenter)
+  if (fits || mapped.length === 0) return deployment
+
+  const notAnalyzed = deployment.notAnalyzed!.map(({ kind: _, maySet: __, ...entry }) => ({
+    ...entry,
+    reason: `${entry.reason} Its files put them in datacenter ${datacenter}, which does not fit the replication.`,
+  }))
+  return { ...deployment, notAnalyzed }
 }
 
 /**

@@ -13,6 +13,7 @@ import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { certain, getBasis, isUsable, type Joined, likely, onBasis } from '../../source/basis.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import { dirName } from '../../source/source-file.ts'
+import { parseFile } from '../../syntax/file-kind.ts'
 import { officialImageSettings } from '../../syntax/image-script.ts'
 import { markSettingsUnknown } from '../../syntax/image-settings.ts'
 import type { ParsedCassandraYaml, ParsedFile } from '../../syntax/parsed-file.ts'
@@ -142,6 +143,21 @@ function createStandIn(
   const version = resolveDraftVersion(draft, config, () => override ?? (isOlder ? undefined : imageVersion))
   const basis = use.isInstalled && !isOlder ? certain : likely({ kind: 'unused-file' })
   return { node: createNode(draft, version), ...onBasis(basis) }
+}
+
+/** Returns where the files that an image installs put a node, unless something overrides them when it is started. */
+export function locateImageNodes(
+  { image }: Deployment,
+  model: Model,
+  files: readonly ParsedFile[],
+): Node['location'] | undefined {
+  const installed = files.filter(({ kind, file }) => nodeFileKinds.has(kind) && image?.installedPaths.has(file.path))
+  if (installed.length === 0) return undefined
+
+  // The entry point could overwrite the snitch, so the workspace has marked it as unknown. Here it counts as written.
+  const written = installed.map(parsed => (parsed.kind === 'cassandra-yaml' ? parseFile(parsed.file) : parsed))
+  const use = { isInstalled: true, hasEntryPoint: false, imageVersion: image!.version }
+  return createStandIn(written, use, model.configs.getConfig(installed[0]!.file.path), undefined).node.location
 }
 
 /** A partial file that nothing installs is probably a part of another one. */
