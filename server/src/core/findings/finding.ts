@@ -122,7 +122,7 @@ export interface Finding extends FindingOccurrence {
   readonly isInferred?: true
   /** Set where consequences are folded (`consequences.ts`): the findings that it stands for, the most severe first. */
   readonly consequences?: readonly Finding[]
-  /** Set if `fixes` tries each fix on a copy of the workspace. This lists them without that cost. */
+  /** Set if `fixes` tries each fix on a copy of the workspace. This lists them without a further try. */
   readonly listUntriedFixes?: () => readonly Fix[]
 }
 

@@ -98,5 +98,7 @@ export function vetFixes(finding: Finding, tryFix: TryFix, inReports: boolean): 
     requireFixes: required =>
       inReports || required === 'all' ? keepHarmless(requireFixes(required)) : requireFixes(required),
   }))
-  return inReports ? { ...vetted, listUntriedFixes: finding.fixes } : vetted
+  const isNotRefuted = (fix: Fix) =>
+    mayReveal(finding, fix) || countBlamed(tryFix.recall(fix)?.added ?? [], finding, fix) === 0
+  return inReports ? { ...vetted, listUntriedFixes: lazy(() => finding.fixes().filter(isNotRefuted)) } : vetted
 }

@@ -12,7 +12,11 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { applyEdits } from '../../source/text-edit.ts'
 import type { Snapshot } from '../snapshot.ts'
 
-export type TryFix = (fix: Fix) => Task<Trial>
+export interface TryFix {
+  (fix: Fix): Task<Trial>
+  /** Returns the result of an earlier try, if there was one. */
+  readonly recall: (fix: Fix) => Trial | undefined
+}
 
 export interface Trial {
   readonly removed: ReadonlySet<Finding>
@@ -39,7 +43,8 @@ export function createFixTrials(
   wasReported: Snapshot['wasReported'],
 ): TryFix {
   const trials = new Map<string, Trial>()
-  return function* (fix) {
+  const recall = (fix: Fix) => (trials.size > 0 ? trials.get(getResultKey(fix)) : undefined)
+  function* tryFix(fix: Fix): Task<Trial> {
     const key = getResultKey(fix)
     if (!trials.has(key)) {
       const after = yield* snapshot.withEdits(fix.edits)
@@ -48,6 +53,7 @@ export function createFixTrials(
     }
     return trials.get(key)!
   }
+  return Object.assign(tryFix, { recall })
 }
 
 /** Findings also go when nodes are no longer compared, as when all get one address. That explains nothing. */

@@ -55,8 +55,7 @@ export interface MendableCount {
 export function countMendable(snapshot: Snapshot, findings: readonly Finding[], name?: string): MendableCount {
   const choices = listMendableClusters(snapshot)
   const names = name === undefined && choices.length > 1 ? choices.map(cluster => cluster.name) : [name]
-  // The fixes of errors and warnings have mostly been tried already. Trying those of every info would slow each check.
-  const listFixes = (finding: Finding) => ((!isErrorOrWarning(finding) && finding.listUntriedFixes) || finding.fixes)()
+  const listFixes = ({ fixes, listUntriedFixes = fixes }: Finding) => listUntriedFixes()
 
   const counts = names.slice(0, maxCountedClusters).map(cluster => {
     const scope = findings.length > 0 ? selectMendingScope(snapshot, cluster) : undefined
