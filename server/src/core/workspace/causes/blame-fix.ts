@@ -28,11 +28,15 @@ export function countBlamed(added: readonly Finding[], finding: RawFinding, fix:
     const [first, last] = [start, end].map(offset => offsetToPosition(file, offset).line)
     return editedLines.get(file.path)?.some(range => range.first <= last! && first! <= range.last)
   }
-  return added.filter(other =>
-    isIntended
-      ? other.severity === 'error' && other.occurrences.some(({ span }) => isOnEditedLine(span))
-      : other.certainty === 'proven' && listSpans(other).some(isOnEditedLine),
-  ).length
+  if (isIntended)
+    return added.filter(
+      ({ severity, occurrences }) => severity === 'error' && occurrences.some(({ span }) => isOnEditedLine(span)),
+    ).length
+
+  // A few characters change no design, but a fix that writes a line anew answers for the advice on it too.
+  const isSmall = fix.edits.every(isNearEdit)
+  return added.filter(other => (!isSmall || other.certainty === 'proven') && listSpans(other).some(isOnEditedLine))
+    .length
 }
 
 const listSpans = ({ occurrences }: Finding): readonly Span[] =>
