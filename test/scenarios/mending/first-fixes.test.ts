@@ -80,6 +80,15 @@ test('a fix is not blamed for the mistake that it uncovers', async () => {
   expect((await mend(files)).files).toEqual(healthy)
 })
 
+test('a shortage of nodes has no fix, and still folds its consequences', async () => {
+  const files = Object.fromEntries(Object.entries(healthy).filter(([path]) => !/^graz[23]|wg0/.test(path)))
+  const findings = await listFindings(spoil([['cassandra.yaml', ',10.44.2.2', '']], files))
+  expect(findings.find(({ rule }) => rule === 'replication/factor-exceeds-nodes')!.fixes).toEqual([])
+  const consequences = findings.filter(({ causedBy }) => causedBy?.startsWith('replication/factor-exceeds-nodes'))
+  expect(consequences.length).toBeGreaterThan(0)
+  expect(consequences.flatMap(({ fixes }) => fixes)).toEqual([])
+})
+
 describe('stale reads', () => {
   const createFiles = (level: string, map = "'porto': 3"): Files => ({
     ...Object.fromEntries(Object.entries(healthy).filter(([path]) => /^porto.\/cassandra/.test(path))),

@@ -12,6 +12,11 @@ const flaws = {
   youngGeneration: ['.options', '-Xms8G', '-Xms4G\n-Xmn800M'],
   copiedFile: ['graz3/cassandra.yaml', /10\.44\.2\.3/g, '10.44.2.2'],
   simpleSnitch: ['cassandra.yaml', 'GossipingPropertyFileSnitch', 'SimpleSnitch'],
+  rolesInOneSite: [
+    'schema',
+    /$/,
+    `ALTER KEYSPACE system_auth WITH replication = ${replication.replace(", 'graz': 3", '')};\n`,
+  ],
   largeMtu: ['wg0.conf', '1420', '1500'],
   otherName: ['porto3/cassandra.yaml', 'Trams', 'Test Cluster'],
 } as const satisfies Record<string, Flaw>

@@ -148,12 +148,12 @@ test('a line that is commented out on one node is restored', () => {
   expect(applyEdits(finding!.span.file, finding!.fixes()[0]!.edits)).toContain('dc=dc1\nrack=r3\n')
 })
 
-test('a fix that uncovers a warning elsewhere is in reports too', () => {
+test('an unsafe fix that reveals a warning is in the light bulb, but not in reports', () => {
   const services = ['a', 'b', 'c'].map(
     name => `  ${name}:\n    image: cassandra:5.0\n    environment: { CASSANDRA_SEEDS: a }\n`,
   )
   const [finding] = listFailures(`#- compose.yaml\nservices:\n${services.join('').replace('  b:\n    ', '  b:\n\t')}`)
-  expect(listTitles(finding)).toEqual(['Correct the indentation'])
+  expect(listTitles(finding)).toEqual([])
   expect(finding!.requireFixes('all').map(({ title }) => title)).toEqual(['Correct the indentation'])
 })
 

@@ -94,6 +94,7 @@ CREATE KEYSPACE shop WITH replication =
         help: adviseOnShortage(keyspace, shortage, target),
         entities: [keyspace, ...(datacenter ? keyspaceDatacenterEntities(keyspace, datacenter) : [])],
         relatedEntities: datacenter ? [] : (keyspace.cluster?.datacenters ?? []),
+        trialEdits: isLiteral ? [{ span, newText: String(nodeCount) }] : undefined,
         fixes: () =>
           isLiteral && target !== undefined
             ? [

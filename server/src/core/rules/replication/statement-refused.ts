@@ -3,6 +3,7 @@
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { cqlFalseValues, cqlTrueValues, replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
 import type { Keyspace, KeyspaceStatementExecution } from '../../model/cluster/cluster.ts'
 import {
   findKeyspaceErrors,
@@ -128,7 +129,10 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
           effect: 'refuses',
           ...describeKeyspaceError(error, keyspace, executed.statement),
           entities: [keyspace],
-          fixes: () => buildKeyspaceErrorFixes(error, keyspace, keyspace.version.series),
+          fixes: () =>
+            error.kind === 'system-auth-without-datacenter'
+              ? addMissingDatacenters(keyspace, executed)
+              : buildKeyspaceErrorFixes(error, keyspace, keyspace.version.series),
         }
       }
 
@@ -192,6 +196,22 @@ function replaceWithAlter(keyspace: Keyspace, executed: KeyspaceStatementExecuti
       edits: [{ span, newText: 'ALTER KEYSPACE ' }],
     },
   ]
+}
+
+/** Offers nothing if a name in the map may be a typo, or if a missing datacenter is short of nodes. */
+function addMissingDatacenters({ cluster }: Keyspace, { statement }: KeyspaceStatementExecution): readonly Fix[] {
+  const map = findCqlProperty(statement.properties, 'replication')?.value
+  if (!cluster || map?.kind !== 'map') return []
+  const listed = map.entries.map(({ key }) => key.text).filter(key => key !== 'class')
+  const missing = cluster.datacenters.filter(({ name }) => !listed.includes(name))
+  if (listed.length + missing.length > cluster.datacenters.length) return []
+  if (missing.length === 0 || missing.some(({ nodes }) => nodes.length < recommendedRf)) return []
+
+  const { file, end } = map.entries.at(-1)!.span
+  const names = missing.map(({ name }) => name)
+  const newText = names.map(name => `, '${name}': ${recommendedRf}`).join('')
+  const edits = [{ span: createSpan(file, end, end), newText }]
+  return [{ title: `Add ${formatList(names, 6)} to the replication map`, safe: false, edits }]
 }
 
 /** Reports a duplicate property or map key, which Cassandra's parser rejects. */

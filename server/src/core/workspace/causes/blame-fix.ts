@@ -15,28 +15,26 @@ import { computeEditDistance } from '../../strings/closest-name.ts'
 export function countBlamed(added: readonly Finding[], finding: RawFinding, fix: Fix): number {
   if (added.length === 0) return 0
   const editedLines = indexEditedLines(fix.edits)
-
-  // Advice changes the design, so it answers for whatever points into the files that it edits, and for any error.
-  if (!undoesMistake(finding, fix)) {
-    const isInEditedFile = ({ file }: Span) => editedLines.has(file.path)
-    return added.filter(other => other.severity === 'error' || listSpans(other).some(isInEditedFile)).length
-  }
-
-  // A correction answers only for its own lines. If the intended text is known, a weakness of that text is not new.
-  const isIntended = fix.isRestoring || isRespelling(fix)
+  const isInEditedFile = ({ file }: Span) => editedLines.has(file.path)
   const isOnEditedLine = ({ file, start, end }: Span) => {
     const [first, last] = [start, end].map(offset => offsetToPosition(file, offset).line)
     return editedLines.get(file.path)?.some(range => range.first <= last! && first! <= range.last)
   }
-  if (isIntended)
-    return added.filter(
-      ({ severity, occurrences }) => severity === 'error' && occurrences.some(({ span }) => isOnEditedLine(span)),
-    ).length
 
-  // A few characters change no design, but a fix that writes a line anew answers for the advice on it too.
-  const isSmall = fix.edits.every(isNearEdit)
-  return added.filter(other => (!isSmall || other.certainty === 'proven') && listSpans(other).some(isOnEditedLine))
-    .length
+  // Advice changes the design, so it answers for any error, for its own subject, and for the files that it edits.
+  const getGroup = ({ rule }: RawFinding) => rule.split('/')[0]
+  const followsAdvice = (other: Finding) =>
+    other.severity === 'error' || getGroup(other) === getGroup(finding) || listSpans(other).some(isInEditedFile)
+
+  // A correction answers for its own lines. A weakness of the restored or retyped text was there all along.
+  const isSmall = finding.effect !== 'refuses' && fix.edits.every(isNearEdit)
+  const followsCorrection = (other: Finding) => {
+    if (other.effect === 'refuses' && finding.effect !== 'refuses' && isInEditedFile(other.span)) return true
+    const isWeakness = fix.isRestoring ? other.severity !== 'error' : isSmall && other.certainty === 'advice'
+    return !isWeakness && listSpans(other).some(isOnEditedLine)
+  }
+
+  return added.filter(undoesMistake(finding, fix) ? followsCorrection : followsAdvice).length
 }
 
 const listSpans = ({ occurrences }: Finding): readonly Span[] =>

@@ -83,9 +83,13 @@ export function putFixFirst(finding: Finding, restoring: Fix): Finding {
 export function vetFixes(finding: Finding, tryFix: TryFix, inReports: boolean): Finding {
   const listEffects = lazy(() => {
     const fixes = finding.fixes()
-    const added = fixes.map(fix =>
-      fix.safe && !isErrorOrWarning(finding) ? 0 : countBlamed(runToCompletion(tryFix(fix)).added, finding, fix),
-    )
+    const added = fixes.map(fix => {
+      if (fix.safe && !isErrorOrWarning(finding)) return 0
+      const trial = runToCompletion(tryFix(fix))
+      // Nothing is known about a deployment that cannot be read, so it is unknown what its fix only uncovers.
+      const isBlind = finding.rule === 'syntax/deployment-unreadable'
+      return isBlind ? trial.added.length : countBlamed(trial.added, finding, fix)
+    })
     return fixes.map((fix, index) => {
       if (added[index]! > (mayReveal(finding, fix) ? Math.min(...added) : 0)) return 'harms'
       return added[index]! > 0 && !fix.safe ? 'reveals' : undefined

@@ -134,7 +134,8 @@ function applyFix(snapshot: Snapshot, { edits }: Fix): { after: Snapshot; edited
 function bringsFinding({ finding, fix }: ChosenFix, before: Snapshot, after: Snapshot): boolean {
   if (splitsCluster(before, after) && !fix.isRestoring && finding.effect !== 'refuses') return true
   const { added } = compareFindings(before.findings, after.findings, before.wasReported)
-  const lasting = mayReveal(finding, fix) ? added.filter(other => !fix.safe && other.fixes().length === 0) : added
+  const isDeadEnd = (other: Finding) => other.severity === 'error' && !fix.safe && other.fixes().length === 0
+  const lasting = mayReveal(finding, fix) ? added.filter(isDeadEnd) : added
   return countBlamed(lasting, finding, fix) > 0
 }
 
