@@ -80,6 +80,11 @@ test('a fix is not blamed for the mistake that it uncovers', async () => {
   expect((await mend(files)).files).toEqual(healthy)
 })
 
+test('a mistyped port is the cause, although rules report the lines that disagree with it', async () => {
+  const { files } = await mend(spoil([['graz2/wg0', 'ListenPort = 51820', 'ListenPort = 51280']]))
+  expect(files).toEqual(healthy)
+})
+
 test('a shortage of nodes has no fix, and still folds its consequences', async () => {
   const files = Object.fromEntries(Object.entries(healthy).filter(([path]) => !/^graz[23]|wg0/.test(path)))
   const findings = await listFindings(spoil([['cassandra.yaml', ',10.44.2.2', '']], files))

@@ -328,8 +328,8 @@ function chooseCauses(causes: readonly Cause[]): readonly Cause[] {
       return { ...cause, removed: new Set(removed) }
     })
 
-  // Of two lines that disagree, the one that a rule reports is no witness against the other.
-  const isReported = (line: Span) => causes.some(({ owner }) => owner && isOnLine(owner, line))
+  // Of two lines that disagree, one that is a cause itself is no witness against the other.
+  const isReported = (line: Span) => chosen.some(({ owner }) => owner && isOnLine(owner, line))
   return chosen.filter(({ owner, odd }) => owner || !odd || !isReported(resolveOrigin(odd.witness)))
 }
 
