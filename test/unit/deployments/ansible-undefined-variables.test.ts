@@ -108,7 +108,7 @@ test('offers to correct the one host that misspells the variable', () => {
 
 test('does not suggest a similar variable that has its own use', () => {
   const changes = {
-    ...inTemplate('a: {{ cassandra_dc }}{{ cassandra_rack }}'),
+    ...inTemplate('hints_directory: /{{ cassandra_dc }}/{{ cassandra_rack }}'),
     'group_vars/all.yml': 'cassandra_dc: a\n',
   }
   expect(listFixedTexts(changes)).toEqual([])

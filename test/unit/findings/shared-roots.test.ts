@@ -47,7 +47,9 @@ datastax-java-driver.basic {
       ).toEqual(['2'])
       expect(listHeadlines(applyOnlyFix(snapshot))).toBe('')
       const { path, text } = snapshot.parsed.get('api/application.conf')!.file
-      expect(getHover(snapshot, path, text.indexOf('LOCAL_QUORUM'))!.markdown).toContain('**Help:** Raise the RF')
+      expect(getHover(snapshot, path, text.indexOf('LOCAL_QUORUM'))!.markdown).toContain(
+        '**Help:** Raise the replication factor',
+      )
     },
   )
 
