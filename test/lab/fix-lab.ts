@@ -219,7 +219,7 @@ function chooseSteps(help: string, folder: string, history: History): string {
     help,
   )?.[1]
   if (recovery) return recovery
-  const [, conditions, otherwise] = /\(only if ([^)]+)\)\. If [^,]+, (.+)$/.exec(help) ?? []
+  const [, conditions, otherwise] = /Make that change only if (.+?)\. If [^,]+, (.+)$/.exec(help) ?? []
   if (!conditions || !otherwise) throw new Error(`the lab does not understand the help "${help}"`)
   return conditions.split(', or ').some(text => holds(text, folder, history)) ? startStep : otherwise
 }

@@ -98,7 +98,9 @@ test.each(Object.entries(parts))(
       const files = { ...write(design), 'foretell.yaml': filled }
       expect(ask(files)).toBe(ask(whole(design)))
       expect(summarize(files).members).toEqual(summarize(whole(design)).members)
-      expect(await printOnFixture(`simulate --lose ${lose}`, toFixture(files))).not.toContain('To decide this')
+      expect(await printOnFixture(`simulate --lose ${lose}`, toFixture(files))).not.toContain(
+        'To get a definite answer',
+      )
     })
     await fc.assert(property, { seed: 11, numRuns: shareOfRuns(5) })
   },

@@ -73,7 +73,7 @@ const oneHourStep = Math.round((stepCount * Math.log(3600 / minSeconds)) / Math.
 function Duration({ answer }: { readonly answer: WhatIfAnswer }): JSX.Element {
   const [step, setStep] = useState(oneHourStep)
   const seconds = toSeconds(step)
-  const text = formatDuration(Math.round(seconds) * 1000, 'rounded')
+  const text = formatDuration(Math.round(seconds) * 1000, 'rounded', true)
   const delivery = estimateDelivery(answer, seconds)
 
   return (

@@ -84,10 +84,10 @@ const LevelName = (row: LevelRow): JSX.Element =>
   )
 
 const baseLabels: { readonly [V in NonNullable<ResultCell['onBase']>]: string } = {
-  survives: 'ok',
-  partial: 'partly unavailable',
-  fails: 'unavailable',
-  unknown: 'unknown',
+  survives: 'works',
+  partial: 'partly fails',
+  fails: 'fails',
+  unknown: 'may fail',
 }
 
 function Cell({ row, client }: { readonly row: LevelRow; readonly client: string }): JSX.Element | null {

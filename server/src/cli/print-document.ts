@@ -62,6 +62,12 @@ function printBlock(block: ReportBlock, layout: TerminalLayout): readonly string
       return [...printStatusLines(block.lines, layout), ...printItems(block.items ?? [], width)]
     case 'paragraph':
       return wrapText(block.text, width)
+    case 'enumeration':
+      return [
+        ...wrapText(block.text, width),
+        ...printItems(block.items, width),
+        ...(block.closing ? wrapText(block.closing, width) : []),
+      ]
     case 'list':
       return [...printHeading(block.heading), ...printItems(block.items, width)]
     case 'places': {

@@ -19,13 +19,12 @@ import { describeReportScorecard } from '../core/reports/scorecard-report.ts'
 const [maxRows, maxTargets] = [12, 3]
 
 export function printScorecard(page: ResilienceTextReportData, steps: readonly ReportStep[]): string {
-  const { size, assumed, lines, weakestPoint, notes } = describeReportScorecard(page)
+  const { size, assumed, lines, notes } = describeReportScorecard(page)
   const summary = joinSentences(`${size}.`, assumed)
   return [
     `<section class="failures"><h1>${escapeHtml(describeCluster(page.scenario.cluster))}</h1>`,
     `<p class="quiet">${renderHtmlText(summary)}</p>`,
     ...lines.map(printLine),
-    weakestPoint ? `<p><strong>Weakest point: ${escapeHtml(weakestPoint)}.</strong></p>` : '',
     ...notes.map(note => `<p class="quiet">${renderHtmlText(note)}</p>`),
     ...steps.map(printStep),
     '</section>',

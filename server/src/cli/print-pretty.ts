@@ -1,6 +1,6 @@
 /**
- * Terminal output of `foretell check`. An error or warning has its headline, its source line and its help, and any
- * other finding takes one line. `--verbose` adds the detail, the rule's background and the related locations.
+ * Terminal output of `foretell check`. An error or warning has its headline, its source line and its help. An info
+ * has no source line, and a hint takes one line. `--verbose` adds the detail, the rule's background and the related locations.
  */
 
 import { addToGroup, groupBy } from '../core/collections/group-by.ts'
@@ -8,8 +8,8 @@ import { unique } from '../core/collections/lists.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding, RawFinding } from '../core/findings/finding.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
-import { joinSentences } from '../core/format/message-template.ts'
-import { pluralize } from '../core/format/text-format.ts'
+import { joinSentences, msg } from '../core/format/message-template.ts'
+import { formatList, pluralize } from '../core/format/text-format.ts'
 import { parseProse } from '../core/help/page-blocks.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
 import { addRemedies, type FindingRemedy } from '../core/remedies/finding-remedies.ts'
@@ -73,7 +73,7 @@ export function printPrettyReport(complete: PrettyReport): string {
   return `${lines.join('\n')}\n${printCoverage(mapCoveragePaths(report.coverage, report.formatPath), layout)}`
 }
 
-/** Lists the findings by severity and rule. The one-line entries of infos and hints form the last paragraph. */
+/** Lists the findings by severity and rule. The one-line entries of hints form the last paragraph. */
 function listParagraphs(report: PrettyReport, layout: TerminalLayout): readonly (readonly string[])[] {
   const byRule = new Map<string, Finding[]>()
   for (const severity of severityOrder)
@@ -84,8 +84,13 @@ function listParagraphs(report: PrettyReport, layout: TerminalLayout): readonly 
   const minorLines: string[] = []
   for (const findings of byRule.values()) {
     const { severity, rule } = findings[0]!
-    if (!report.verbose && (severity === 'info' || severity === 'hint')) {
-      minorLines.push(...printMinorFindings(findings, report, layout.paint))
+    if (!report.verbose && severity === 'hint') {
+      minorLines.push(...new Set(printShortFindings(summarizeMinorFindings(findings), report, layout.paint)))
+      continue
+    }
+    if (!report.verbose && severity === 'info') {
+      const infos = summarizeMinorFindings(findings).map(finding => printInfo(finding, report, layout))
+      paragraphs.push(...[...groupBy(infos, lines => lines.join('\n')).values()].map(([first]) => first!))
       continue
     }
     const fullCount = report.verbose ? findings.length : maxFullFindings
@@ -97,6 +102,14 @@ function listParagraphs(report: PrettyReport, layout: TerminalLayout): readonly 
     paragraphs.push(printShortFindings(findings.slice(fullCount), report, layout.paint))
   }
   return [...paragraphs, minorLines].filter(paragraph => paragraph.length > 0)
+}
+
+function printInfo(finding: Finding, report: PrettyReport, layout: TerminalLayout): string[] {
+  return [
+    ...printHeadline(finding, layout),
+    `  ${layout.paint.faint(formatLocation(finding.span, report) + formatOtherOccurrences(finding))}`,
+    ...printNote('help', addRemedies(finding).help, layout),
+  ]
 }
 
 /** Prints one finding in full. If `explain` is true, a verbose report adds the rationale and remedy of its rule. */
@@ -152,16 +165,12 @@ function formatLocations(occurrences: readonly RawFinding[], report: PrettyRepor
   return `${listed.join(' ')}${omittedCount > 0 ? ` and ${pluralize(omittedCount, 'more location')}` : ''}`
 }
 
-/** Prints the infos or hints of one rule. Many of them become one line, which has their count and the first of them. */
-function printMinorFindings(findings: readonly Finding[], report: PrettyReport, paint: TerminalPainter): string[] {
-  // Clusters that share a template get the same line.
-  if (findings.length <= maxFullFindings) return [...new Set(printShortFindings(findings, report, paint))]
-  const [first] = findings
-  return printShortFindings(
-    [{ ...first!, headline: `${findings.length} findings, such as: ${first!.headline}` }],
-    report,
-    paint,
-  )
+/** Many infos or hints of one rule become one, which has their count and the first of them. */
+function summarizeMinorFindings(findings: readonly Finding[]): readonly Finding[] {
+  const first = findings[0]!
+  return findings.length <= maxFullFindings
+    ? findings
+    : [{ ...first, headline: `${findings.length} findings, such as: ${first.headline}` }]
 }
 
 /** Prints findings of one rule on one line each. The lines are not wrapped, so that they can be searched. */
@@ -190,9 +199,11 @@ function printSummary(report: PrettyReport, { paint, width }: TerminalLayout): s
   const scope = describeCheckScope(report)
   const lines: string[] = []
   if (totals.length > 0) {
-    const result = `${totals.map(({ severity, text }) => getSeverityColor(severity, paint)(text)).join(', ')} in ${scope}.`
-    const more = report.verbose ? 'For more, run `foretell explain RULE`.' : 'For details, use --verbose.'
-    const fits = `${totals.map(({ text }) => text).join(', ')} in ${scope}. ${more}`.length <= width
+    const start = `Checked ${describeCheckedPart(report)}:`
+    const list = (texts: readonly string[]): string => formatList(texts, texts.length)
+    const result = `${start} ${list(totals.map(({ severity, text }) => getSeverityColor(severity, paint)(text)))}.`
+    const more = report.verbose ? 'For more, run `foretell explain RULE`.' : 'Add `--verbose` for the reasons.'
+    const fits = `${start} ${list(totals.map(({ text }) => text))}. ${more}`.length <= width
     lines.push(`${result}${fits ? ' ' : '\n'}${paint.faint(more)}`)
   } else if (report.requestedFiles === 0) lines.push(describeEmptyCheck(coverage))
   else
@@ -206,6 +217,13 @@ function printSummary(report: PrettyReport, { paint, width }: TerminalLayout): s
   for (const line of report.listFixLines?.() ?? [])
     lines.push(...(line.startsWith(' ') ? [line] : wrapText(line, width, width)))
   return lines
+}
+
+/** Returns text such as `6 nodes in 14 files`. */
+function describeCheckedPart(summary: CheckSummary): string {
+  const { files, requestedFiles, nodes, clusters } = summary
+  if (requestedFiles !== files || nodes === 0) return describeCheckScope(summary)
+  return msg`${pluralize(nodes, 'node')}${clusters > 1 && ` of ${clusters} clusters`} in ${pluralize(files, 'file')}`
 }
 
 function summarizeQueries({ queries, verbose, formatPath, columns }: PrettyReport): readonly string[] {

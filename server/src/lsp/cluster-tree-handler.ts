@@ -61,10 +61,10 @@ function buildScorecardItem(
   { result, now, warning, caveat, lines, weakestPoint, assumed, notes, restartWarning }: ClusterScorecard,
   cluster: string,
 ): ClusterTreeNode {
-  const buildRow = ({ result, condition, effect, target }: (typeof lines)[number]): ClusterTreeNode => ({
+  const buildRow = ({ result, condition, effect, reason, target }: (typeof lines)[number]): ClusterTreeNode => ({
     kind: 'scorecard',
     name: condition,
-    detail: effect.replaceAll('`', ''),
+    detail: (reason ? `${effect}. ${reason}` : effect).replaceAll('`', ''),
     result,
     ...(target && { loseId: target }),
     cluster,
@@ -72,8 +72,9 @@ function buildScorecardItem(
   })
   const children = [...(now ? [{ ...buildRow(now), isCurrent: true }] : []), ...lines.map(buildRow)]
 
+  const tolerates = msg`Tolerates any single failure${lines.some(({ needsSwitch }) => needsSwitch) && ' if clients switch'}`
   const names = {
-    ok: restartWarning ? msg`${restartWarning.nodes} will not start again` : 'Tolerates any single failure',
+    ok: restartWarning ? msg`${restartWarning.nodes} will not start again` : tolerates,
     unknown: 'Failure tolerance unknown',
     // Without a weakest point, either something fails already or only the traffic of a lost datacenter must move.
     fails: now?.result === 'fails' ? 'Requests fail now' : 'Traffic must move if a datacenter fails',
@@ -81,7 +82,7 @@ function buildScorecardItem(
   const detail = joinSentences(restartWarning?.says, warning, caveat, assumed, ...notes)
   return {
     kind: 'scorecard',
-    name: weakestPoint ? `Weakest point: ${weakestPoint}` : names[result],
+    name: weakestPoint?.slice(0, -1).replaceAll('`', '') ?? names[result],
     detail: detail.replaceAll('`', ''),
     result,
     ...(now?.result === 'fails' && { isCurrent: true }),

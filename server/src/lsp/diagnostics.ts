@@ -6,16 +6,16 @@ import { getProblemKey } from '../core/change-review/fold-changes.ts'
 import { addToGroup, groupBy } from '../core/collections/group-by.ts'
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
 import { addConsequences, foldConsequences } from '../core/findings/consequences.ts'
-import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../core/findings/finding.ts'
+import { expandMarkedOccurrences, type Finding, type FindingAtOccurrence } from '../core/findings/finding.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Span } from '../core/source/span.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { getUnderlinedSpan, toDiagnostic, type UriResolver } from './to-lsp.ts'
 
-/** Lists findings as an editor shows them: consequences folded, and one entry for each occurrence. */
+/** Lists findings as an editor shows them: consequences folded, and one entry for each marked occurrence. */
 export const listProblems = (findings: readonly Finding[]): readonly FindingAtOccurrence[] =>
-  foldConsequences(findings).flatMap(expandOccurrences)
+  foldConsequences(findings).flatMap(expandMarkedOccurrences)
 
 /** Adds what the last comparison folded under a finding. */
 export function addChanges(

@@ -51,7 +51,7 @@ export async function comparison({ editor, step, picture, whatIf, verdict, statu
     await whatIf.getByRole('button', { name: /^node db4/ }).click()
     await whatIf.getByRole('tab', { name: 'Levels' }).click()
     await verdict('fail', 'With db4 down')
-    await whatIf.locator('[aria-label^="LOCAL_QUORUM from frankfurt: ok →"] .on-base').first().waitFor()
+    await whatIf.locator('[aria-label^="LOCAL_QUORUM from frankfurt: works →"] .on-base').first().waitFor()
     await whatIf.locator('.compared').waitFor()
     await picture('before-and-after')
     await runCommand('Foretell: Stop Comparing')

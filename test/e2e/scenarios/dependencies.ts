@@ -32,7 +32,7 @@ export async function run({ editor, step, picture, status, whatIf, verdict }: St
     await verdict('unknown', 'With db1 down, requests to billing may fail')
     await whatIf.locator('.step', { hasText: 'The replication of system_auth is unknown' }).waitFor()
     await whatIf.getByRole('tab', { name: 'Levels' }).click()
-    await whatIf.getByText('ok if logins work').first().waitFor()
+    await whatIf.getByText('works if logins do').first().waitFor()
     await picture('panel')
   })
 }

@@ -167,7 +167,7 @@ services:
   test('may come from a module of settings, and the answer says that it is a default', () => {
     const text = containers(3) + fromSettings
     expect(judge(text)).toBe('ok unknown')
-    expect(formatVerdict(simulate(text))).toContain('Assumed: that CL is QUORUM')
+    expect(formatVerdict(simulate(text))).toContain('assumed that CL is QUORUM')
   })
 })
 

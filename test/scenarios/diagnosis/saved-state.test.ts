@@ -96,7 +96,7 @@ describe('an error beside the output', () => {
   ])('that fits the state %s is named by an OK', async (states, message) => {
     const text = createCapture(states, { shop: 'dc1=3', system_auth: 'dc1=3' }) + message
     expect((await run('simulate', text)).text).toMatch(
-      /^OK [^.]*(?:\.\d+)*[^.]*\. Assumed: [^.]*that the error in cluster.txt does not affect/,
+      /^OK [^.]*(?:\.\d+)*[^.]*\. [^.]*assumed that: [^.]*the error in cluster.txt does not affect/,
     )
     expect((await run('resilience', text)).text).toContain('the error in cluster.txt')
   })
@@ -159,21 +159,19 @@ describe('a keyspace that fails with all nodes up', () => {
   })
 
   test('is not blamed on an outage', async () => {
-    expect((await run('simulate --lose 10.1.0.1', healthy)).text).toContain(
-      'nothing fails that works with all nodes up',
-    )
+    expect((await run('simulate --lose 10.1.0.1', healthy)).text).toContain('The outage breaks nothing else')
   })
 
   test('does not hide what a failure adds to the scorecard', async () => {
     const { text } = await run('resilience --no-auth', createCapture('UN UN UN', { ...keyspaces, carts: 'dc1=2' }))
-    expect(text).toMatch(/If any node fails, LOCAL_QUORUM on keyspace carts fails/)
+    expect(text).toMatch(/If any node or rack is lost, LOCAL_QUORUM on keyspace carts fails/)
   })
 
   test('blocks the gate until it is ignored, and is then named', async () => {
     expect(await run(gate, healthy)).toEqual({ status: 1, text: expect.stringContaining('--ignore-keyspace') })
     expect(await run(`${gate} --ignore-keyspace leftover`, healthy)).toEqual({
       status: 0,
-      text: expect.stringContaining('`--ignore-keyspace`: leftover'),
+      text: expect.stringContaining('did not check leftover, because of `--ignore-keyspace`'),
     })
     expect((await run(`${gate} --ignore-keyspace leftover`, createCapture('UN DN UN', keyspaces))).status).toBe(1)
   })

@@ -60,7 +60,9 @@ seed_provider: [{ class_name: org.apache.cassandra.locator.SimpleSeedProvider, p
 
   test('has its condition beside the edit', async () => {
     const text = withSeeds('10.20.1.11,10.20.1.21').replace('db4/', '*/')
-    expect(await print('check --verbose', text)).toMatch(/10\.20\.1\.12 \(only if db2 [^)]+\)\. If the seed does exist/)
+    expect(await print('check --verbose', text)).toMatch(
+      /10\.20\.1\.12\. Make that change only if db2 [^.]+\. If the seed does exist/,
+    )
   })
 })
 

@@ -85,7 +85,7 @@ const tunnelsOnly = keep('#- mesh: 4', /\.conf$/).replace(/db(\d)/g, 'host$1') +
 
 test.each([
   ['host2', /^OK .* With node host2 down, LOCAL_QUORUM on keyspace shop works/],
-  ['host1,host2', /^UNKNOWN .* No file states the datacenter of nodes host1 and host2/],
+  ['host1,host2', /^UNKNOWN .* No file gives the datacenter of nodes host1 and host2/],
   ['host1,host2,host3,host4,db1,db2,db3', /^UNKNOWN /],
   ['host1,tunnel:host2/host3', /^UNKNOWN .* Other nodes may need/],
 ])('a schema beside a mesh answers for the keyspace with %s down', async (targets, result) => {

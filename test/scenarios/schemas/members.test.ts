@@ -51,7 +51,7 @@ test('saved members get those files, and keep their racks', () => {
 test.each(['shared', 'topology'] as const)('the %s layout passes the gate only with saved output', async name => {
   const files = { ...schema, ...sharedLayouts[name](design) }
   const gate = 'simulate --lose rack:gent/row1 --all-up --fail-on-outage'
-  expect(await print(gate, files)).toMatch(/Outage check failed.*do not prove who/)
+  expect(await print(gate, files)).toMatch(/Outage check failed.*may have nodes that are not in your files/)
   expect(await print(gate, { ...files, 'status.txt': status })).toContain('Outage check passed')
 })
 
@@ -124,7 +124,7 @@ test('a saved member without a peer is reported', async () => {
 
 test('an OK on assumed nodes says how many it needs, and no table names one', async () => {
   const text = await print('resilience', schema)
-  expect(text).toContain('at least 3 nodes per datacenter')
+  expect(text).toContain('each datacenter has at least 3 nodes')
   expect(text).not.toMatch(/db\d/)
 })
 

@@ -53,7 +53,7 @@ test.each([
 test('the gate takes stated nodes, but no stated replication and no count beyond all hosts', async () => {
   expect(await gate('turku-1', state(six))).toContain('Outage check passed')
   expect(await gate('turku-1', state(`${six}\n${rf3}`, {}))).toContain('Outage check failed')
-  expect(await gate('turku-db1', state(six, hosts))).toContain('do not prove who')
+  expect(await gate('turku-db1', state(six, hosts))).toContain('may have nodes that are not in your files')
 })
 
 test('no restart batch or plan has a counted node', async () => {
@@ -69,7 +69,7 @@ const container = { ...forDevelopers, 'compose.yaml': 'services: { store: { imag
 test.each([rf3, `${six}\n${rf3}`, `clusters: { live: { ${six}, ${rf3} } }`])(
   '%s is production beside a container',
   async text => {
-    expect(await run('resilience', state(text, container))).toContain('OK If any node fails')
+    expect(await run('resilience', state(text, container))).toContain('OK Requests survive the loss of any one node')
     expect(await run('check', state(text, container))).not.toContain('contradicts')
   },
 )

@@ -36,13 +36,13 @@ describe('an assertion about hint delivery time', () => {
   test('fails when even the lower bound exceeds the limit', () => {
     expect(evaluate(createAssertion('1h'))).toMatchObject({
       kind: 'failed',
-      reason: 'hint delivery will take at least 4.4 h',
+      reason: 'hint delivery will take at least 4.4 hours',
     })
   })
   test('is never proven, only unrefuted', () => {
     expect(evaluate(createAssertion('6h'))).toEqual({
       kind: 'unrefuted',
-      detail: 'hint delivery will take at least 4.4 h',
+      detail: 'hint delivery will take at least 4.4 hours',
     })
   })
   test('fails when some writes get no hints', () => {

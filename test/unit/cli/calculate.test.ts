@@ -22,12 +22,12 @@ const outage = {
 
 test('prints the hint estimates for a two-hour datacenter outage', async () => {
   const { output, status } = await calculate('hints', outage)
-  expect(output).toBe(`  Hints stored   about 7.6 GB on each coordinator, over about 2 h
-  Delivery time  at least 11 h, starting up to 20 s after the nodes are back
+  expect(output).toBe(`  Hints stored   about 7.6 GB on each coordinator, over about 2 hours
+  Delivery time  at least 11 hours, starting up to 20 s after the nodes are back
   Delivery rate  about 95 kB/s from each coordinator to each node, limited by
                  hinted_handoff_throttle divided by the number of other nodes
   Second outage  no hints will be stored if the same nodes go down again from
-                 about 3 h to at least 13 h after the first outage began
+                 about 3 hours to at least 13 hours after the first outage began
                  (hint_window_persistent_enabled)
   Repair         not needed if all hints are delivered
   Assumption     Cassandra 5.0 defaults for hinted_handoff_throttle,

@@ -67,7 +67,7 @@ test('the summary and JSON count the queries in the requested code', async () =>
 test('source code is checked without any configuration', async () => {
   const files = new Map([['loans.py', 'session.prepare("UPDATE loans SET title = ?, WHERE id = ?")\n']])
   const { status, output } = await runCommand(['check'], files)
-  expect([status, output]).toEqual([0, expect.stringContaining('1 warning in 1 file.')])
+  expect([status, output]).toEqual([0, expect.stringContaining('Checked 1 file: 1 warning.')])
 })
 
 test('a YAML file with a seed provider is checked if it is named', async () => {
@@ -204,7 +204,7 @@ describe('pretty output', () => {
     expect(output).toContain('   1 │ longestOutage: soon\n     │                ^^^^')
     expect(output).toMatch(/\n {2}Why {8}\S/)
     expect(output).toMatch(/\n {2}Solution {3}\S/)
-    expect(output).toContain('\n2 errors in 1 file. For more, run `foretell explain RULE`.\n')
+    expect(output).toContain('\nChecked 1 file: 2 errors. For more, run `foretell explain RULE`.\n')
     expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
   })
   test('prints a message once for many files', async () => {

@@ -26,16 +26,23 @@ describe('check', () => {
       expect.stringContaining('^^^^^'),
       `  help: ${help}`,
       '',
-      expect.stringMatching(/^1 warning in .* For details, use --verbose\.$/),
+      expect.stringMatching(/^Checked 3 nodes in 6 files: 1 warning\. Add `--verbose` for the reasons\.$/),
       'If this cluster is not deployed yet, `foretell check --fix --not-deployed` can fix it.',
       '',
     ])
   })
 
-  test('gives an info one line, and shows it in full with --verbose', async () => {
+  test('gives a hint one line, an info its place and help, and shows either in full with --verbose', async () => {
     const fixture = `${snapshotsOff}#- foretell.yaml\nrules:\n  disk/auto-snapshot-off: info\n`
-    const [line, next] = (await check(fixture)).split('\n')
-    expect(line).toContain(`info disk/auto-snapshot-off: ${headline} (dc1/db1/cassandra.yaml:`)
+    expect((await check(fixture)).split('\n').slice(0, 4)).toEqual([
+      `info disk/auto-snapshot-off: ${headline}`,
+      expect.stringMatching(/^ {2}dc1\/db1\/cassandra\.yaml:\d+:16 and 1 more location$/),
+      `  help: ${help}`,
+      '',
+    ])
+
+    const [line, next] = (await check(fixture.replace('off: info', 'off: hint'))).split('\n')
+    expect(line).toContain(`hint disk/auto-snapshot-off: ${headline} (dc1/db1/cassandra.yaml:`)
     expect(next).toBe('')
     const verbose = await check(fixture, '--verbose')
     for (const part of [headline, help, detail, 'Why  ', 'Also at  ']) expect(verbose).toContain(part)

@@ -21,7 +21,7 @@ async function diff(create: string, ...options: string[]): Promise<string> {
 test('failed assertions are folded under the RF that fails them', async () => {
   const text = await diff('CREATE KEYSPACE')
   expect(text).toMatch(/^This edit causes 1 new error\./)
-  expect(text).toMatch(/error failure\/lost-with-one-node: .* This also causes 2 failed assertions/)
+  expect(text).toMatch(/error failure\/lost-with-one-node: .* Fixing this also clears 2 failed assertions/)
   expect(text).not.toContain('assertions/failed')
   expect(text).toContain('warning change/replicas-dropped')
 })

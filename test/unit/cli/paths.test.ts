@@ -86,11 +86,11 @@ describe('workspace of a path', () => {
   })
   test('defaults to the working directory, or to the path itself if it is outside that directory', async () => {
     writeFiles(cluster)
-    expect((await runCli(root, ['check', firstPath])).output).toMatch(/in 1 file \(workspace: 6 files, 3 nodes/)
+    expect((await runCli(root, ['check', firstPath])).output).toMatch(/Checked 1 file \(workspace: 6 files, 3 nodes/)
     const elsewhere = join(root, 'elsewhere')
     mkdirSync(elsewhere)
     const [datacenter] = firstPath.split('/')
-    expect((await runCli(elsewhere, ['check', `../${datacenter}`])).output).toMatch(/in 6 files, 3 nodes/)
+    expect((await runCli(elsewhere, ['check', `../${datacenter}`])).output).toMatch(/Checked 3 nodes in 6 files/)
   })
   test('exits with 2 if there is nothing to check, unless --allow-empty is given', async () => {
     writeFiles({ 'README.md': 'nothing' })

@@ -71,7 +71,7 @@ describe('rendered manifests', () => {
 
   test('are not mixed with their sources in the working directory', async () => {
     const { output } = await pipe(manifests, 'check -', { 'db.yaml': manifests.replace('replicas: 3', 'replicas: 5') })
-    expect(output).toContain('3 nodes, 1 cluster')
+    expect(output).toContain('Checked 3 nodes in 1 file:')
   })
 
   test('follow the foretell.yaml of the working directory', async () => {

@@ -79,7 +79,7 @@ describe('resilience command', () => {
   })
   test('pretty output fits in 80 columns', async () => {
     const { output } = await runCommand(['resilience'], unknownTokens)
-    expect(output).toContain('  LOCAL_QUORUM *  dc1         1      1      ok\n')
+    expect(output).toContain('  dc1         LOCAL_QUORUM (assumed)  any 1       any 1       works\n')
     expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
   })
 })
@@ -106,7 +106,9 @@ describe('text output and restart advice', () => {
       const { output } = await runCommand(argv, files)
       const lines = output.split('\n')
       expect(lines.length, argv[0]).toBeLessThan(75)
-      expect(Math.max(...lines.map(line => line.length)), argv[0]).toBeLessThanOrEqual(80)
+      // A command is never wrapped, so that it can be pasted.
+      const prose = lines.filter(line => !line.startsWith('  foretell plan '))
+      expect(Math.max(...prose.map(line => line.length)), argv[0]).toBeLessThanOrEqual(80)
     }
   })
   test('restarts one node at a time when no keyspace is known', async () => {

@@ -136,7 +136,9 @@ describe('workloads', () => {
       },
     ])
     const printed = await getOutputLines(workload, '--lose', 'dc:dc1', '--verbose')
-    expect(printed[0]).toBe('FAIL  With datacenter dc1 down, QUORUM writes of keyspace shop fail in dc1.')
+    expect(printed[0]).toBe(
+      'FAIL  With datacenter dc1 down, QUORUM writes of keyspace shop fail for clients in dc1. The clients fail over to dc2. QUORUM needs 4 of the 6 replicas, but only 3 are up.',
+    )
     expect(printed.slice(1, 3)).toEqual(
       workloads.map(({ says }: { says: string }, index: number) => `${['FAIL', 'OK  '][index]}  ${says}`),
     )
@@ -145,10 +147,11 @@ describe('workloads', () => {
     expect((await simulate('--lose', 'dc:dc1')).clusters[0].workloads).toEqual([])
     const { output } = await runCommand(['simulate', '--lose', 'dc:dc1'], files, { columns: 300 })
     expect(output.replaceAll('\n      ', ' ').split('\n')[0]).toBe(
-      'OK    With datacenter dc1 down, LOCAL_QUORUM on keyspace shop works in dc2. Clients in dc1 must switch to dc2. Assumed: that consistency level.',
+      'OK    With datacenter dc1 down, LOCAL_QUORUM on keyspace shop works for clients in dc2. Clients in dc1 must connect to dc2.',
     )
-    expect(output).toContain('  LOCAL_QUORUM *     ●●●          2             ok\n')
-    expect(output).toContain('  QUORUM             ●●●○○○       4             unavailable\n')
+    expect(output).toContain('Foretell assumed that clients use LOCAL_QUORUM.')
+    expect(output).toContain('  LOCAL_QUORUM (assumed)  ●●●          2             works\n')
+    expect(output).toContain('  QUORUM                  ●●●○○○       4             fails\n')
   })
   test('are marked if they fail even with all nodes up', async () => {
     const failingWorkload = '  - { keyspace: shop, read: LOCAL_QUORUM, clients: [dc2] }\n'
@@ -158,7 +161,7 @@ describe('workloads', () => {
     ])
     const { output } = await runCommand(['simulate', '--lose', 'node:db1'], filesWithoutReplicas, { columns: 300 })
     expect(output.replaceAll('\n      ', ' ').split('\n')[0]).toBe(
-      'FAIL  With node db1 down, nothing fails that works with all nodes up. As before, LOCAL_QUORUM reads of keyspace shop fail in dc2.',
+      'FAIL  With node db1 down, LOCAL_QUORUM reads of keyspace shop fail for clients in dc2, just as with all nodes up. LOCAL_QUORUM needs 1 replica in dc2, but keyspace shop has none there. The outage breaks nothing else.',
     )
   })
 })
@@ -239,13 +242,13 @@ test('pretty output fits in 80 columns and names the nodes that are down', async
   const { output, status } = await runCommand(['simulate', '--lose', 'rack:dc1/r1'], files)
   expect(status).toBe(0)
   expect(output).toContain('With rack dc1/r1 down')
-  expect(output).toContain('db1 needs a repair')
+  expect(output).toMatch(/If db1 crashed, .* Repair it/)
   expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
 })
 
 test('a terminal without Unicode gets replica counts instead of dots', async () => {
   const { output } = await runCommand(['simulate', '--lose', 'db1'], files, { isAscii: true })
-  expect(output).toMatch(/LOCAL_QUORUM \* +2 of 3 +2 +ok/)
-  expect(output).toMatch(/EACH_QUORUM +2 of 3, 3 of 3 +2 in each DC +ok/)
+  expect(output).toMatch(/LOCAL_QUORUM \(assumed\) +2 of 3 +2 +works/)
+  expect(output).toMatch(/EACH_QUORUM +2 of 3, 3 of 3 +2 in each DC +works/)
   expect(output).not.toMatch(/[^\n -~]/)
 })

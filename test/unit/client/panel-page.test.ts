@@ -26,9 +26,9 @@ test('with all nodes up, the page has the scorecard and the remedy for its weake
   const { read, readAttribute, readDots } = await openPage(lostQuorum)
   const listConditions = (selector: string) => readAttribute(selector, 'data-tip').map(text => text!.split(',')[0])
   expect(read('.badge')).toEqual(['AT RISK'])
-  expect(listConditions('.kind:has(.fail)')).toEqual(['If any node fails', 'If any rack fails'])
-  expect(listConditions('.kind:has(.warn)')).toEqual(['If a datacenter fails'])
-  expect(listConditions('.kind:has(.ok)')).toEqual(['If any link fails'])
+  expect(listConditions('.kind:has(.fail)')).toEqual(['If any node or rack is lost', 'If any node or rack is lost'])
+  expect(listConditions('.kind:has(.warn)')).toEqual(['If a datacenter is lost'])
+  expect(listConditions('.kind:has(.ok)')).toEqual(['Requests survive a cut link between the datacenters.'])
   expect(readDots()).toEqual(['(●●)', '(●●)'])
   expect(read('.node.down')).toEqual([])
   expect(read('.step')).toEqual([expect.stringMatching(/^Raise carts to RF 3/)])
@@ -86,7 +86,7 @@ test('a failed gateway shows its links and its tunnels as down', async () => {
 test('a node that is down now is to be started before it is replaced', async () => {
   const { read } = await openPage(readFolder('samples/running-cluster'))
   expect(read('.node.dead')).toHaveLength(1)
-  expect(read('.step')).toEqual([expect.stringMatching(/Start 10.1.0.12 again, unless .* 10 d .*Plan replacement$/)])
+  expect(read('.step')).toEqual([expect.stringMatching(/Start 10.1.0.12 again, unless .* 10 days .*Plan replacement$/)])
 })
 
 test('a lost site leads with what fails elsewhere, and its own clients are gray', async () => {
@@ -160,7 +160,9 @@ test('a datacenter without replicas has no dots, even for a level that counts th
 test('each failure has a step with its remedy, and a trial says what it leaves failing', async () => {
   const files = createFiles('1x3', createKeyspace('carts', "'dc1': 2") + createKeyspace('logs', "'dc1': 1"))
   const { read, click } = await openPage(files, { lose: ['node:db1'] })
-  expect(read('.verdict')[0]).toMatch(/^FAIL .* carts fails .* assuming LOCAL_QUORUM. Also failing: keyspace logs.$/)
+  expect(read('.verdict')[0]).toMatch(
+    /^FAIL .* carts fails .* assuming clients use LOCAL_QUORUM. .* Also failing: keyspace logs.$/,
+  )
   expect(read('.step.remedy')).toEqual([expect.stringContaining('carts'), expect.stringContaining('logs')])
 
   await click('Try it')

@@ -93,7 +93,7 @@ const amountPattern =
  * outage duration. The share is what one more replica adds to three.
  */
 const inputValues = new Set(
-  '83 ms,777 GB,59 min,58 min,9 d,2 h,7 MB,333 bytes,2 s,10 s,3 h,10 d,1 h,13.9 h,18 s,18.4 s,27.6 s,25 MB,1 MiB,24 MiB,64 MiB,33 %'.split(
+  '83 ms,777 GB,59 min,58 min,9 days,2 hours,7 MB,333 bytes,2 s,10 s,3 hours,10 days,1 hour,13.9 hours,18 s,18.4 s,27.6 s,25 MB,1 MiB,24 MiB,64 MiB,33 %'.split(
     ',',
   ),
 )

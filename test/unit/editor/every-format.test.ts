@@ -72,7 +72,7 @@ test.each([
   [schema.replace('NetworkTop', 'Network$0Top'), ['for each datacenter. Replicas are placed in different racks']],
   [
     schema.replace('shop.orders', 'shop.or$0ders').replace('));', ')) WITH default_time_to_live = 86400;'),
-    ['2 columns · partition key: `id` · clustering key: `day`', 'kept for 10 d', 'expire after 1 d'],
+    ['2 columns · partition key: `id` · clustering key: `day`', 'kept for 10 days', 'expire after 1 day'],
   ],
   [`${schema}ALTER TABLE shop.orders WITH gc$0_grace_seconds = 3600`, ['must be repaired within this time']],
   [`${schema}-- foretell: ignore seeds/too-$0few because`, ['**seeds/too-few** · warning', 'running seed to join']],

@@ -111,6 +111,6 @@ test('the scorecard joins the parts of the network, and the tree has the gateway
 test('the scorecard says once that requests still fail', () => {
   const snapshot = open(define('shop', 7))
   expect(buildClusterScorecard(snapshot.clusters[0]!, snapshot).lines.map(({ condition }) => condition)).toEqual([
-    'If a node or rack fails',
+    'If a node or a rack is lost',
   ])
 })

@@ -6,12 +6,12 @@ import { expect, test } from 'vitest'
 import { formatEstimate, formatEstimateAmount } from '../../../server/src/core/format/estimate.ts'
 
 test.each([
-  [39_937, 's', 'atLeast', 'at least 11 h'],
-  [39_500, 's', 'atLeast', 'at least 10 h'],
+  [39_937, 's', 'atLeast', 'at least 11 hours'],
+  [39_500, 's', 'atLeast', 'at least 10 hours'],
   [18.42, 's', 'about', 'about 18 s'],
   [119, 's', 'about', 'about 120 s'],
   [110 * 60, 's', 'about', 'about 110 min'],
-  [300_000, 's', 'about', 'about 3.5 d'],
+  [300_000, 's', 'about', 'about 3.5 days'],
   [320, 'ms', 'atLeast', 'at least 320 ms'],
   [0.5, 'ms', 'exact', 'exactly 0.5 ms'],
   [2500, 'ms', 'atLeast', 'at least 2.5 s'],
@@ -23,6 +23,6 @@ test.each([
 })
 
 test('never rounds a lower bound up, and keeps a round value despite floating-point error', () => {
-  expect(formatEstimateAmount(10.99 * 3600, 's', 'atLeast')).toBe('10 h')
-  expect(formatEstimateAmount(0.07 * 100 * 3600, 's', 'atLeast')).toBe('7 h')
+  expect(formatEstimateAmount(10.99 * 3600, 's', 'atLeast')).toBe('10 hours')
+  expect(formatEstimateAmount(0.07 * 100 * 3600, 's', 'atLeast')).toBe('7 hours')
 })

@@ -105,7 +105,7 @@ test('the hover of a typo has the help with its condition, and links to the reci
     { message: expect.stringMatching(/^Consequence: .* \(and \d more\)$/) },
   ])
   expect(await hover(rackdc, 'ols')).toMatch(
-    /^\*\*Help:\*\* Did you mean oslo\? \(only if [^.]*\)\n\n\[Details and \d consequences…\]/,
+    /^\*\*Help:\*\* Did you mean oslo\? Make that change only if [^.]*\n\n\[Details and \d consequences…\]/,
   )
   expect(await hover(rackdc, 'ols', { isWhole: true })).toMatch(/nodetool decommission.*- Consequence/s)
 })
@@ -190,4 +190,17 @@ test('a lens gets its title only when it is resolved, with the bad news first', 
     'QUORUM fails if a datacenter is lost',
     'Simulate failure…',
   ])
+})
+
+test('a setting that every node lacks is one problem, also while another of the files is edited', async () => {
+  const { open, edit, find, firstPass } = await start()
+  await firstPass
+  const paths = Object.keys(cluster).filter(path => path.endsWith('cassandra.yaml'))
+  const listMarked = () => paths.filter(path => find(path, 'disk/failures-ignored').length > 0)
+  expect(listMarked()).toEqual([yaml])
+
+  const other = paths.at(-1)!
+  await open(other)
+  await edit(other, `${cluster[other]}# a comment\n`)
+  expect(listMarked()).toEqual([yaml])
 })

@@ -43,11 +43,11 @@ describe('tree of two datacenters', () => {
     const lines = renderTree(await requestTree(createTwoDcFiles()))
     expect(lines.slice(0, 12)).toEqual([
       'cluster prod · Cassandra 5.0 (inferred from settings) · 6 nodes',
-      '  scorecard Tolerates any single failure · Assumed: LOCAL_QUORUM.',
-      '    scorecard If any node fails · requests succeed',
-      '    scorecard If any rack fails · requests succeed',
-      '    scorecard If any datacenter fails · requests succeed once its clients switch',
-      '    scorecard If any link fails · requests succeed',
+      '  scorecard Tolerates any single failure if clients switch · Your files name no consistency level, so Foretell assumed that clients use LOCAL_QUORUM.',
+      '    scorecard If any node is lost · requests succeed',
+      '    scorecard If any rack is lost · requests succeed',
+      '    scorecard If any datacenter is lost · requests succeed if its clients connect to another datacenter',
+      '    scorecard If any link is lost · requests succeed',
       '  datacenter dc1 · 3 nodes, 3 racks',
       '    rack r1 · 1 node',
       '      node db11 · dc1/r1 · 10.20.1.1',
@@ -55,7 +55,7 @@ describe('tree of two datacenters', () => {
       '        file cassandra-rackdc.properties',
       '    rack r2 · 1 node',
     ])
-    expect(lines.at(-1)).toBe('  keyspace shop · tolerates 1 failure')
+    expect(lines.at(-1)).toBe('  keyspace shop · tolerates 1 failure if clients switch')
     expect(lines.filter(line => line.startsWith('  datacenter'))).toHaveLength(2)
   })
   test('gives each item its location and failure target id', async () => {
@@ -107,7 +107,7 @@ test('gives no verdict on a keyspace with an unknown strategy, and omits system 
     'schema.cql':
       "CREATE KEYSPACE own WITH replication = {'class': 'com.example.Own'};\nALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};\n",
   }
-  expect(renderTree(await requestTree(files)).filter(line => line.includes('keyspace'))).toEqual([
+  expect(renderTree(await requestTree(files)).filter(line => line.startsWith('  keyspace'))).toEqual([
     '  keyspace own · tolerance unknown',
   ])
 })
@@ -125,12 +125,12 @@ test('gives each keyspace its own verdict, and none to a keyspace that does not 
   }
   const keyspaces = flattenTree(await requestTree(files)).filter(({ kind }) => kind === 'keyspace')
   expect(keyspaces.map(({ name, result, detail }) => `${name} ${result}: ${detail}`).toSorted()).toEqual([
-    'safe ok: tolerates 1 failure',
+    'safe ok: tolerates 1 failure if clients switch',
     'unused undefined: no workload',
     'weak fails: would fail with 1 node down',
   ])
   expect(keyspaces.find(({ name }) => name === 'weak')!.tooltip).toMatch(
-    /^FAIL: If any node in dc1 fails, LOCAL_QUORUM/,
+    /^FAIL: If any node or rack in dc1 is lost, LOCAL_QUORUM/,
   )
 })
 test('marks each node that has an error, in whichever of its files', async () => {

@@ -45,7 +45,7 @@ test('in an empty window, the pasted text is the cluster', async () => {
       down: ['10.20.1.12'],
       unsafeToRestart: ['10.20.1.11', '10.20.1.13'],
       isPasted: true,
-      startAdvice: 'Start 10.20.1.12 again, unless it has been down for more than 10 d (gc_grace_seconds).',
+      startAdvice: 'Start 10.20.1.12 again, unless it has been down for more than 10 days (gc_grace_seconds).',
       isReplaceable: true,
     },
   ])

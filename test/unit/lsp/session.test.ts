@@ -332,7 +332,7 @@ describe('requests', () => {
     expect(await lsp.request('foretell/plan', params)).toMatchObject({ markdown })
     const page = await lsp.request<{ markdown: string }>('foretell/simulate', { lose: [], keyspace: 'shop' })
     expect(page.markdown).toContain('Failures tolerated in the worst case')
-    expect(page.markdown).toMatch(/LOCAL_QUORUM.*\| 1 \| 1 \| ok \|/)
+    expect(page.markdown).toMatch(/LOCAL_QUORUM.*\| any 1 \| any 1 \| works \|/)
   })
 
   test('finds workspace symbols by fuzzy match', async () => {

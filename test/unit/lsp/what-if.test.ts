@@ -43,7 +43,7 @@ test('a smallest failing set breaks the request, and an unknown consistency leve
   const lose = sets[0]!.map(name => `node:${name}`)
   const result = await lsp.request<SimulateResponse>('foretell/simulate', { lose, cluster: 'prod' })
   expect(result.markdown).toMatch(
-    /FAIL.*LOCAL_QUORUM on keyspace shop fails in dc1\. {2}\n {2}Assumed: that consistency level/,
+    /FAIL.*LOCAL_QUORUM on keyspace shop fails for clients in dc1\..*assumed that clients use LOCAL_QUORUM/s,
   )
   expect((await requestCutSets('SIX')).sets).toEqual([])
 })

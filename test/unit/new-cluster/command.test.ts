@@ -38,9 +38,9 @@ describe('foretell new', () => {
     const { path, foretell } = createTempFolder({})
     const { status, output } = await foretell('new', 'a/b', '--datacenters', 'east:3,west:2', '--network', 'gateways')
     expect(status).toBe(0)
-    expect(output).toMatch(/FAIL +If any node in west fails/)
+    expect(output).toMatch(/FAIL +If any node( or rack)? in west is lost/)
     expect(readFileSync(join(path, 'a/b/README.md'), 'utf8')).toMatch(
-      /does not survive\n\n\* If any node in west fails/,
+      /does not survive\n\n\* If any node( or rack)? in west is lost/,
     )
     expect(readFileSync(join(path, 'a/b/foretell.yaml'), 'utf8')).toContain(
       '# Not met by this design: every keyspace survives any 1 node',

@@ -190,7 +190,7 @@ describe('plans', () => {
   })
 
   test('a lower MTU needs a repair if the fault outlasted the hints', async () => {
-    expect(await run('plan change-mtu --to 1340')).toMatch(/for more than 3 h.*nodetool repair/s)
+    expect(await run('plan change-mtu --to 1340')).toMatch(/for more than 3 hours.*nodetool repair/s)
     expect(await run('plan change-mtu --to 1440')).not.toContain('nodetool repair')
   })
 })

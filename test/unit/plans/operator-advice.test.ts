@@ -148,8 +148,8 @@ describe('switch-clients', () => {
   }
 
   test.each([
-    [864000, 'was down for more than 3 h, run `nodetool repair -full`'],
-    [3600, 'was down for more than 1 h, run `nodetool repair -full`'],
+    [864000, 'was down for more than 3 hours, run `nodetool repair -full`'],
+    [3600, 'was down for more than 1 hour, run `nodetool repair -full`'],
     [0, 'was down at all, run `nodetool repair -full`'],
   ])('asks for a repair once hints stop or expire (gc_grace_seconds: %i)', (seconds, advice) => {
     expect(getStep(plan(seconds), 'Move the clients back')).toContain(advice)
@@ -157,8 +157,10 @@ describe('switch-clients', () => {
 
   test('warns about old data before the nodes are started', () => {
     const text = plan(3600)
-    expect(getStep(text, 'Do the maintenance')).toContain('Down for more than 1 h: Do not restart')
-    expect(text).not.toContain('Down for longer:')
+    expect(getStep(text, 'Do the maintenance')).toContain(
+      'After more than 1 hour, tombstones may be gone. Do not restart',
+    )
+    expect(text).not.toContain('A longer outage needs a repair')
     expect(getStep(text, 'Move the clients back')).toMatch(/keep its nodes stopped.*is up \(UN\)/s)
   })
 

@@ -8,6 +8,11 @@ const oddNode = '#- cluster: 2x3\n#- dc2/db6/cassandra-rackdc.properties\ndc=DC2
 const passwords = '#- */*/cassandra.yaml (patch)\nauthenticator: PasswordAuthenticator\n'
 const assertion = '#- foretell.yaml\nassertions: [shop from dc1 survives any 1 node]\n'
 
+const firstSteps: Record<string, RegExp> = {
+  'replication/unknown-datacenter': /^First correct the name of the datacenter|^Fix the cause first/,
+  'topology/names-nearly-equal': /^First fix .*, but other nodes are in "dc2"|^Fix the cause first/i,
+}
+
 test.each([
   ['in the map', `#- cluster: 2x2\n${schema("'dc1': 2, 'DC2': 2")}`, 'replication/unknown-datacenter'],
   [
@@ -31,6 +36,6 @@ test.each([
   const { findings } = await checkFixture(fixture)
   const failures = findings.filter(finding => /^failure\/lost-with-one-node|^assertions\/failed/.test(finding.rule))
   expect(failures).not.toEqual([])
-  for (const { help } of failures) expect(help).toMatch(new RegExp(`^First fix ${rule}|^Fix the cause first`))
+  for (const { help } of failures) expect(help).toMatch(firstSteps[rule]!)
   expect(findings.flatMap(({ remedies = [] }) => remedies)).toEqual([])
 })

@@ -20,9 +20,11 @@ test.each([
   )
   const output = (await runCommand(['resilience'], files)).output.replace(/\s+/g, ' ')
   expect(
-    /(?:To survive the loss of a node(?: or a rack)?[,:]|First fix [^.]+\.) (.*)/.exec(output)?.[1] ?? output,
+    /(?:To survive the loss of a node(?: or a rack)?[,:]|First fix the problem in schema\.cql: [^.]+\.) (.*)/.exec(
+      output,
+    )?.[1] ?? output,
   ).toMatch(remedy)
-  expect(output).not.toContain('Weakest point: SimpleStrategy')
+  expect(output).not.toContain('SimpleStrategy places replicas')
 })
 
 test('the plan that lowers the RF of SimpleStrategy runs as printed', async () => {

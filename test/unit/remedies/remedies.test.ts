@@ -286,7 +286,9 @@ describe('the choice of an operator', () => {
 
   test('a wrong datacenter name comes before any remedy', async () => {
     const spec = { ...rfTwo, replication: { eats: 3 }, workload: use('LOCAL_QUORUM', 'east') }
-    expect(await run('resilience', spec)).toMatch(/First fix replication\/unknown-datacenter: .*eats/)
+    expect(await run('resilience', spec)).toMatch(
+      /First fix the problem in schema\.cql: No node is in datacenter .eats/,
+    )
   })
 
   test('a missing route comes before any remedy', async () => {
@@ -296,7 +298,7 @@ describe('the choice of an operator', () => {
     ])
     files.set('dc1/db2/wg0.conf', files.get('dc1/db2/wg0.conf')!.replace('10.20.1.11/32', '10.20.1.111/32'))
     const output = (await runCommand(['resilience'], files)).output.replace(/\s+/g, ' ')
-    expect(output).toMatch(/First fix (mesh|reach)\/.*db2/)
+    expect(output).toMatch(/First fix the problem in dc1\/db2\/wg0\.conf: Host db2 does not list/)
     expect(output).not.toContain('survive the loss of a node')
   })
 

@@ -45,7 +45,8 @@ describe('the banner of a failure', () => {
   test('gives the share of the data, and the assumed level', () => {
     expect(read(ask(weak, { lose: ['node:west-1'] }))).toEqual([
       'FAIL With west-1 down, sessions fails in west',
-      'Reads and writes of **about 33 %** of the data, assuming *LOCAL_QUORUM*.',
+      'Reads and writes of **about 33 %** of the data, assuming *clients use LOCAL_QUORUM*.',
+      'LOCAL_QUORUM needs both replicas in west, and about 33 % of the data has one on west-1.',
     ])
   })
 
@@ -80,7 +81,7 @@ describe('the banner of a failure', () => {
     expect(read(answer)).toEqual([
       'UNKNOWN With db1 and db2 down, shop may fail in east',
       'It depends on *how many nodes east has*.',
-      'Assuming *LOCAL_QUORUM*.',
+      'Assuming *clients use LOCAL_QUORUM*.',
     ])
     expect(answer.banner.sentences[0]![1]).toMatchObject({ style: 'question', subject: 'nodes', datacenter: 'east' })
     expect(answer.remarks).toEqual([
@@ -105,7 +106,7 @@ describe('the banner of a failure', () => {
     const values = { sites: [], keyspaces: [{ name: 'sessions', replication: 'east:3,west:3' }] }
     expect(read(ask(weak, { lose: ['node:west-1'], values }))).toEqual([
       'OK With west-1 down, both keyspaces work',
-      'Assuming *LOCAL_QUORUM* and *RF 3 in west for sessions*.',
+      'Assuming *clients use LOCAL_QUORUM* and *RF 3 in west for sessions*.',
       'Your schema has RF 2.',
     ])
   })
@@ -126,7 +127,10 @@ describe('the banner of a failure', () => {
 describe('the banner with nothing down', () => {
   test('is the weakest point', () => {
     const answer = ask(weak, {})
-    expect(read(answer)).toEqual(['AT RISK RF 2 in west leaves sessions no node to spare', 'Assuming *LOCAL_QUORUM*.'])
+    expect(read(answer)).toEqual([
+      'AT RISK RF 2 in west leaves sessions no node to spare',
+      'Assuming *clients use LOCAL_QUORUM*.',
+    ])
     expect(answer.scorecard!.weakest).toEqual({ keyspace: 'sessions', datacenters: ['west'] })
   })
 
@@ -134,7 +138,7 @@ describe('the banner with nothing down', () => {
     const answer = ask(declare('read: QUORUM, write: QUORUM, clients: [east]'), {})
     expect(read(answer)).toEqual([
       'AT RISK Losing west would break shop in east',
-      'Weakest point: QUORUM across datacenters on keyspace shop.',
+      'The weakest point is QUORUM across datacenters on keyspace shop.',
     ])
     expect(answer.scorecard!.weakest).toEqual({ keyspace: 'shop', datacenters: ['east'] })
   })
@@ -142,7 +146,7 @@ describe('the banner with nothing down', () => {
   test('starts from the nodes that saved output shows as down', () => {
     expect(read(ask(load(readFolder('samples/running-cluster')), {})).slice(0, 2)).toEqual([
       'AT RISK With 10.1.0.12 down, losing 10.1.0.11 would break shop',
-      'Weakest point: node 10.1.0.12, which is down now.',
+      'The weakest point is node 10.1.0.12, which is down now.',
     ])
   })
 
@@ -171,7 +175,7 @@ describe('the banner with nothing down', () => {
 
   test('has no internal name for a datacenter that no file names', () => {
     const snapshot = loadTexts({ 'cassandra.yaml': 'cluster_name: one\nlisten_address: 10.0.0.1\nnum_tokens: 16\n' })
-    expect(read(ask(snapshot, {})).join(' ')).toContain('Weakest point: the only node of the cluster.')
+    expect(read(ask(snapshot, {})).join(' ')).toContain('The weakest point is the only node of the cluster.')
   })
 })
 

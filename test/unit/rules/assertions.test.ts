@@ -121,7 +121,7 @@ describe('combined failures and outage durations', () => {
       `${cluster}${assertions('shop survives any 1 node for 2h', 'shop survives any 1 node for 6h')}`,
     )
     expect(messages).toEqual([
-      expect.stringMatching(/`shop` will need a repair after the outage \(hints are stored for only 3 h\)/),
+      expect.stringMatching(/`shop` will need a repair after the outage \(hints are stored for only 3 hours\)/),
     ])
   })
   test('evaluates the named operation, such as a logged batch', () => {

@@ -174,7 +174,7 @@ describe('a split between replicas', () => {
   test('fails the requests that cross it', async () => {
     expect(await query(lacksSubnet, 'simulate', '--level', 'EACH_QUORUM')).toMatchObject({
       result: 'fails',
-      reason: expect.stringMatching(/^east cannot reach west/),
+      reason: expect.stringMatching(/none is reachable\. east cannot reach west/),
     })
   })
 

@@ -58,25 +58,31 @@ const reaperResource = (scheduling: string) => ({
 })
 
 it.each<[Files, string]>([
-  [{ crontab: weekly }, 'every 7 d'],
+  [{ crontab: weekly }, 'every 7 days'],
   [
     { 'cron.d/repair': 'MAILTO=ops\n@weekly cassandra /usr/bin/nodetool repair shop carts >> repair.log 2>&1' },
-    'every 7 d',
+    'every 7 days',
   ],
-  [{ 'cron.monthly/repair': '#!/bin/sh\nnodetool repair -pr\n' }, 'every 31 d'],
-  [{ crontab: '@weekly nodetool repair $KEYSPACE' }, 'every 7 d'],
-  [{ 'db1/crontab': weekly, 'db2/crontab': '0 2 * * 4 nodetool repair -pr', 'db3/crontab': weekly }, 'every 7 d'],
-  [{ crontab: `${weekly}\n@daily nodetool repair shop other` }, 'every 7 d'],
-  [{ crontab: `${weekly}\n@daily nodetool repair --preview` }, 'every 7 d'],
-  [cronJob('nodetool -h db1 repair'), 'every 7 d'],
-  [{ 'repair.yml': '- hosts: db\n  tasks:\n    - cron: name=r dow=0 hour=1 job="nodetool repair -pr"' }, 'every 167 h'],
-  [{ 'repair.yml': '- hosts: db\n  tasks:\n    - cron: { special_time: weekly, job: nodetool repair }' }, 'every 7 d'],
-  [reaper(automatic), 'every 7 d'],
-  [reaper(`${automatic}, REAPER_SCHEDULE_DAYS_BETWEEN=14`), 'every 14 d'],
-  [reaperResource('enabled: true'), 'every 7 d'],
+  [{ 'cron.monthly/repair': '#!/bin/sh\nnodetool repair -pr\n' }, 'every 31 days'],
+  [{ crontab: '@weekly nodetool repair $KEYSPACE' }, 'every 7 days'],
+  [{ 'db1/crontab': weekly, 'db2/crontab': '0 2 * * 4 nodetool repair -pr', 'db3/crontab': weekly }, 'every 7 days'],
+  [{ crontab: `${weekly}\n@daily nodetool repair shop other` }, 'every 7 days'],
+  [{ crontab: `${weekly}\n@daily nodetool repair --preview` }, 'every 7 days'],
+  [cronJob('nodetool -h db1 repair'), 'every 7 days'],
+  [
+    { 'repair.yml': '- hosts: db\n  tasks:\n    - cron: name=r dow=0 hour=1 job="nodetool repair -pr"' },
+    'every 167 hours',
+  ],
+  [
+    { 'repair.yml': '- hosts: db\n  tasks:\n    - cron: { special_time: weekly, job: nodetool repair }' },
+    'every 7 days',
+  ],
+  [reaper(automatic), 'every 7 days'],
+  [reaper(`${automatic}, REAPER_SCHEDULE_DAYS_BETWEEN=14`), 'every 14 days'],
+  [reaperResource('enabled: true'), 'every 7 days'],
   [
     { 'cassandra-reaper.yaml': 'repairIntensity: 0.9\nscheduleDaysBetween: 9\nautoScheduling: { enabled: true }' },
-    'every 9 d',
+    'every 9 days',
   ],
   [{ 'db1/etc/cron.d/repair': '@daily root nodetool repair -pr' }, 'nodes db2 and db3 are never'],
   [
@@ -95,12 +101,12 @@ it.each<[Files, string]>([
   [{ crontab: '@daily nodetool repair -pr >> "repair-`date +%F`.log"' }, 'cron ends'],
   [{ crontab: '@daily (nodetool repair -pr; date +%F) >> out' }, 'cron ends'],
   [{ crontab: '@daily date +%F; nodetool repair -pr' }, 'cron ends'],
-  [{ crontab: `${weekly}\n@daily /opt/repair.sh > out-$(date +%F)` }, 'every 7 d'],
+  [{ crontab: `${weekly}\n@daily /opt/repair.sh > out-$(date +%F)` }, 'every 7 days'],
   [{ 'repair.yml': '- hosts: db\n  tasks:\n    - cron:\n        job: nodetool repair > $(date +%F)' }, 'cron ends'],
-  [{ crontab: `${weekly}\n@daily find /var/log -name 'repair*' -delete` }, 'every 7 d'],
-  [{ crontab: `${weekly}\n@daily root /bin/gzip /srv/repair.out` }, 'every 7 d'],
-  [{ crontab: `${weekly}\n@daily upload /var/log/cassandra/repair.txt` }, 'every 7 d'],
-  [{ crontab: `${weekly}\n@daily /opt/rotate-repair-logs.sh` }, 'every 7 d'],
+  [{ crontab: `${weekly}\n@daily find /var/log -name 'repair*' -delete` }, 'every 7 days'],
+  [{ crontab: `${weekly}\n@daily root /bin/gzip /srv/repair.out` }, 'every 7 days'],
+  [{ crontab: `${weekly}\n@daily upload /var/log/cassandra/repair.txt` }, 'every 7 days'],
+  [{ crontab: `${weekly}\n@daily /opt/rotate-repair-logs.sh` }, 'every 7 days'],
   [{ crontab: '@daily ssh -J db1 db2 nodetool repair -pr' }, 'nodes db1 and db3 are never'],
 ])('reports %j', (files, headline) => {
   expect(describeRepairs({ ...cluster(), ...files })).toContain(headline)
@@ -168,8 +174,8 @@ it.each([
 })
 
 it.each([
-  ['-Xss256k', /will repair nothing because.*every 7 d/s],
-  ['-Dcassandra.autorepair.enable=false', /will repair nothing because.*every 7 d/s],
+  ['-Xss256k', /will repair nothing because.*every 7 days/s],
+  ['-Dcassandra.autorepair.enable=false', /will repair nothing because.*every 7 days/s],
   ['-Dcassandra.autorepair.enable=true', /^$/],
 ])('counts auto_repair in 5.0 with %s only if it runs', (option, expected) => {
   const headlines = describeRepairs({
@@ -183,7 +189,7 @@ it.each([
 
 it('reads auto_repair only if it is enabled', () => {
   const types = 'repair_type_overrides: { full: { enabled: true, min_repair_interval: 14d } }'
-  expect(describeRepairs(cluster(3, `auto_repair: { enabled: true, ${types} }`))).toContain('every 14 d')
+  expect(describeRepairs(cluster(3, `auto_repair: { enabled: true, ${types} }`))).toContain('every 14 days')
   expect(describeRepairs(cluster(3, `auto_repair: { enabled: false, ${types} }`))).toBe('')
 })
 
@@ -193,7 +199,7 @@ it.each(['400.5h', '14D'])('does not judge the auto_repair interval %s, which Ca
 })
 
 it.each([
-  ['weekday: "{{ day }}"', '', /^Deleted rows .* every 7 d, but gc_grace_seconds is 5 d$/],
+  ['weekday: "{{ day }}"', '', /^Deleted rows .* every 7 days, but gc_grace_seconds is 5 days$/],
   ['weekday: "{{ 6 | random(seed=inventory_hostname) }}"', '', /^$/],
   ['weekday: "{{ day }}"', 'when: day == 5', /^$/],
   ['weekday: "{{ day }}", state: absent', '', /^$/],

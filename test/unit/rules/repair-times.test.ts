@@ -86,7 +86,7 @@ describe('a script that cron calls', () => {
   const unread = 'not analyzed: ops/cron.d/jobs (settings)'
 
   test.each([
-    ['set -eu\n# If it fails, cron sends mail.\nnodetool repair -full || exit 1', /every 31 d/],
+    ['set -eu\n# If it fails, cron sends mail.\nnodetool repair -full || exit 1', /every 31 days/],
     ['nodetool repair -pr -dc dc1', /^repair\/command-rejected/],
     ['# nodetool repair is left to Reaper\nnodetool cleanup', /^$/],
   ])('reads %j', async (script, pattern) => {
@@ -134,8 +134,8 @@ describe('a script that cron calls', () => {
 
 describe('a systemd timer', () => {
   test.each([
-    ['OnCalendar=monthly', /every 31 d/],
-    ['OnCalendar=*-*-15 02:00:00', /every 31 d/],
+    ['OnCalendar=monthly', /every 31 days/],
+    ['OnCalendar=*-*-15 02:00:00', /every 31 days/],
     ['OnCalendar=weekly', /^$/],
     ['OnCalendar=Monday..Friday *-*-* 02:00', /^$/],
     ['OnCalendar=*-*-01 02:00\nOnCalendar=Sun 02:00', /^$/],
@@ -149,7 +149,7 @@ describe('a systemd timer', () => {
   test('follows Unit and a script, and ignores other timers', async () => {
     const other = '#- ops/night.timer\n[Timer]\nOnCalendar=monthly\nUnit=upkeep.service\n'
     const service = '#- ops/upkeep.service\n[Service]\nExecStart=-/bin/sh /opt/run.sh\n#- bin/run.sh\nnodetool repair\n'
-    expect(await describeRepairs(cluster + other + service)).toMatch(/every 31 d/)
+    expect(await describeRepairs(cluster + other + service)).toMatch(/every 31 days/)
     expect(await describeRepairs(cluster + createTimer('OnBootSec=1h', '/opt/backup.sh'))).toBe('')
     expect(await describeRepairs(`${cluster}#- ops/repair.timer\n[Timer]\nOnCalendar=daily\n`)).toMatch(/^not analyzed/)
   })

@@ -60,7 +60,7 @@ test.each([
   [
     'replication/datacenter-left-out',
     "'DC1': 3, 'dc2': 3",
-    '. Editing the map moves replicas, so do that only if it is not deployed yet, and otherwise use `foretell plan change-factor --keyspace shop --dc dc1 --to 3`',
+    '. A new replication moves replicas, so edit this statement only if it is not deployed yet. Otherwise, follow the steps of `foretell plan change-factor --keyspace shop --dc dc1 --to 3`',
   ],
 ])('%s asks to correct a misspelled datacenter before anything else', (rule, factors, caveat) => {
   const fixture = `#- cassandra: 3.11\n${workspace('2x3', factors, 'ONE')}`

@@ -29,7 +29,9 @@ describe('without a schema', () => {
   })
 
   test('resilience has a table, and restarts one node at a time', async () => {
-    expect(await runText(noSchema, 'resilience')).toContain('tolerated by assumed keyspace (RF east: 3, west: 2)\n')
+    expect(await runText(noSchema, 'resilience')).toContain(
+      'the assumed keyspace survives, one at a time (RF east: 3, west: 2)\n',
+    )
     expect((await runResilience(noSchema)).restartBatches).toHaveLength(8)
   })
 

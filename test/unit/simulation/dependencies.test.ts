@@ -157,7 +157,7 @@ WHERE ${key
       ...create('abcabc', [byBuyer]),
       ...createCluster({ east: 'abcabc' }, 'authenticator: PasswordAuthenticator'),
     }
-    expect(await runProse(files, 'simulate --lose east1')).toMatch(/ok if logins work.*view updates may fail/)
+    expect(await runProse(files, 'simulate --lose east1')).toMatch(/works if logins do.*view updates may fail/)
   })
 
   test('plans and diff name the effect', async () => {
@@ -187,7 +187,7 @@ session = Cluster(["10.0.0.1"]).connect("shop")
 session.execute("INSERT INTO orders (id, line) VALUES (1, 1) IF NOT EXISTS")`,
   }
   const output = await runProse(files, 'resilience --verbose')
-  expect(output).toContain('any one link: Use LOCAL_SERIAL for transactions')
+  expect(output).toContain('loss of a link, use LOCAL_SERIAL for transactions')
   expect(output).not.toMatch(/raise the RF/i)
 })
 

@@ -40,7 +40,7 @@ test('a missing file of variables may name the seeds of a larger cluster', async
     'schema.cql': createKeyspace('shop', 3),
   }
   expect(await runText(files, 'check')).not.toContain('factor-exceeds-nodes')
-  expect(await runText(files, 'simulate --lose db1')).toMatch(/^OK .*at least 3 nodes/)
+  expect(await runText(files, 'simulate --lose db1')).toMatch(/^OK .*at least 3 nodes/s)
 })
 
 test.each([

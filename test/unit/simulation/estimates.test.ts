@@ -17,8 +17,8 @@ test.each([
     }
     const output = await runText(files, 'simulate --lose east1 --lose east2')
     expect(output).toMatch(verdict)
-    expect(output).toMatch(/LOCAL_QUORUM \* +●○○ +2 +(unknown; on average )?about 6 % unavailable/)
-    expect(output).toMatch(/ALL +●○○ +3 +about 44 % unavailable/)
+    expect(output).toMatch(/LOCAL_QUORUM \(assumed\) +●○○ +2 +(may fail, on average|fails) for about 6 % of the data/)
+    expect(output).toMatch(/ALL +●○○ +3 +fails for about 44 % of the data/)
   },
 )
 

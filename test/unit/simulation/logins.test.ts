@@ -51,7 +51,9 @@ test('the default replication is assumed and reported if no file sets one', asyn
     says: expect.stringMatching(/^If system_auth still has its default/),
   })
   expect(assuming.join()).toContain('it assumes the default (SimpleStrategy, RF 1)')
-  expect(await runText(files, 'resilience --verbose')).toContain('logins (system_auth, assumed SimpleStrategy, RF 1)')
+  expect(await runText(files, 'resilience --verbose')).toContain(
+    'logins survive, one at a time (system_auth, assumed SimpleStrategy, RF 1)',
+  )
   const overridden = await simulate(files, '--lose east1 --keyspace system_auth --replication east:3')
   expect(overridden.workloads).toMatchObject([{ after: 'survives' }])
 })
@@ -94,7 +96,7 @@ test('logins are checked where the clients end up, and do not fail over by thems
 test('resilience warns when one node blocks logins', async () => {
   const files = withAuthKeyspace({ east: 2 })
   expect(await runText(files, 'resilience')).toContain(
-    'FAIL  If any node fails, requests to keyspace shop fail for some roles',
+    'FAIL  If any node or rack is lost, requests to keyspace shop fail for some roles',
   )
   expect((await runResilience(files)).workloads).toMatchObject([{ keyspace: 'system_auth', tolerates: { nodes: 0 } }])
 })

@@ -37,8 +37,8 @@ describe('one cluster', () => {
   test('leads with the clients elsewhere, and gives the others one line', async () => {
     const output = await loseFra('core')
     expect(output.split('\n').slice(0, 2)).toEqual([
-      'FAIL  With datacenter fra down, QUORUM on keyspace shipments fails in ams.',
-      'FAIL  Clients in fra that do not fail over have no node left for keyspace carts.',
+      'FAIL  With datacenter fra down, QUORUM on keyspace shipments fails for clients in ams. QUORUM needs 4 of the 6 replicas, but only 3 are up.',
+      'FAIL  Clients in fra that do not fail over cannot reach keyspace carts.',
     ])
     expect(output.match(/\w+\/store\.py/g)).toEqual(['shipping/store.py'])
   })
@@ -50,7 +50,7 @@ describe('one cluster', () => {
 
   test('says first that nothing else fails, and still fails', async () => {
     expect(await loseFra('cache')).toMatch(
-      /^FAIL {2}With datacenter fra down, only the clients in fra fail\. They have no node left/,
+      /^FAIL {2}With datacenter fra down, only the clients in fra fail\. They cannot reach keyspace sessions\. Their driver connects only to fra/,
     )
   })
 
@@ -78,14 +78,14 @@ test('the panel shows a failover only at the levels at which the driver has one'
   const { answer } = runToCompletion(askWhatIf(workspace.snapshot(), { cluster: 'prod', lose: ['dc:east'] }))
   const readCell = (label: string) =>
     answer!.keyspaces[0]!.rows.find(row => row.label === label)!.cells.find(({ client }) => client === 'east')!.text
-  expect(['ONE', 'LOCAL_ONE'].map(readCell)).toEqual(['ok after failover to west', 'no node is up'])
+  expect(['ONE', 'LOCAL_ONE'].map(readCell)).toEqual(['works after failover to west', 'no node is up'])
 })
 
 describe('several clusters', () => {
   test.each(['fra', 'dc:fra', 'site:fra'])('start with one line each for %s', async target => {
     expect((await runText(estate, `simulate --lose ${target}`)).split('\n').slice(0, 4)).toEqual([
       'FAIL  core   shipments fails for clients in ams',
-      'FAIL  cache  only the clients in fra, which have no node left',
+      'FAIL  cache  only the clients in fra fail, because their datacenter is down',
       '',
       'Cluster core (Cassandra 5.0)',
     ])
@@ -112,8 +112,8 @@ describe('several clusters', () => {
     'include sketches, and ask once for their nodes with %j',
     async options => {
       const output = await run(sketches, 'simulate', '--lose', 'fra', ...options)
-      expect(output.match(/requests succeed if clients in fra switch/g)).toHaveLength(2)
-      expect(output.match(/State facts in foretell.yaml|The nodes are assumed/g)).toHaveLength(1)
+      expect(output.match(/requests succeed if clients in fra connect to another/g)).toHaveLength(2)
+      expect(output.match(/To give your real nodes|The nodes are assumed/g)).toHaveLength(1)
     },
   )
 })
@@ -141,11 +141,11 @@ describe('the way back', () => {
   })
 })
 
-test('the heading of a scorecard names the assumed level once', async () => {
+test('the assumptions of a scorecard name the assumed level once', async () => {
   const schema = shop['schema.cql'] + createKeyspace('logs', { east: 2, west: 2 })
   const files = { ...shop, 'schema.cql': schema, 'app/db.py': writeClient('10.0.0.1', 'east', 'shop', 'ONE') }
-  const [heading] = (await run(files, 'resilience')).split('FAIL')
-  expect(heading!.match(/LOCAL_QUORUM/g)).toHaveLength(1)
+  const [assumptions] = /Your files .*? foretell\.yaml\./.exec(await run(files, 'resilience')) ?? []
+  expect(assumptions!.match(/LOCAL_QUORUM/g)).toHaveLength(1)
 })
 
 describe('a client that picks coordinators everywhere', () => {
@@ -191,7 +191,7 @@ func connect() {
 
   test('is corrected before `check` advises more replicas', async () => {
     expect(await run(onlyEast, 'check', '--select', 'consistency/level-never-met')).toMatch(
-      /help: .*remote-coordinators/,
+      /help: First fix .* picks coordinators in every datacenter/,
     )
   })
 })

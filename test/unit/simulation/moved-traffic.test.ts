@@ -39,7 +39,7 @@ test('an application in each site gets a WARN, and programs still see a failure'
   expect(await runText(everywhere, 'simulate --lose dc:east')).toMatch(/^WARN .*works if its traffic moves to west/)
   expect(await simulate(everywhere, '--lose dc:east')).toMatchObject({ result: 'fails', trafficMovesTo: ['west'] })
   const text = await runText(everywhere, 'resilience')
-  expect(text).toMatch(/WARN +If a datacenter fails, the application works if its traffic moves/)
+  expect(text).toMatch(/WARN +If a datacenter is lost, the application works if its traffic moves/)
   expect(text).not.toContain('FAIL')
 })
 
@@ -52,7 +52,7 @@ test('the picker, the tree and the HTML report show the same WARN', async () => 
   })
   const { summary, details } = createKeyspaceJudge(snapshot.clusters[0]!, snapshot)('shop')
   expect(summary).toBe('tolerates 1 failure if its traffic moves')
-  expect(details.join()).toContain('WARN: If a datacenter fails')
+  expect(details.join()).toContain('WARN: If a datacenter is lost')
   const { files } = await runCommand(['report', '-o', 'page.html'], Object.entries(everywhere))
   const overview = files
     .get('page.html')!
@@ -151,5 +151,5 @@ test.each([
 }
 `
   const text = await runText({ ...cluster, 'cart/src/main/resources/application.conf': conf }, command)
-  expect(text.match(/must\s+outlive\s+its\s+site/g)).toHaveLength(1)
+  expect(text.match(/helps\s+only\s+if\s+the\s+application/g)).toHaveLength(1)
 })

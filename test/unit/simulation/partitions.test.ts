@@ -52,7 +52,7 @@ test('a link fails without WireGuard files, and both sides keep writing', async 
     { clientDatacenter: 'east', failsWith: 'unavailable' },
     { clientDatacenter: 'west', failsWith: 'unavailable' },
   ])
-  expect(await runText(plain, 'simulate --lose link:east/west')).toMatch(/higher\stimestamp\swins/)
+  expect(await runText(plain, 'simulate --lose link:east/west')).toMatch(/later\stimestamp\swins/)
 })
 
 test('a third datacenter turns Unavailable into timeouts', async () => {
@@ -87,7 +87,7 @@ test('a node without a zone leaves a zone failure unknown, unless it already fai
   expect((await simulate(files, '--lose zone:a')).result).toBe('fails')
   expect(await simulate(files, '--lose zone:b')).toMatchObject({
     result: 'unknown',
-    doubt: expect.stringContaining('No file states the zone of nodes west1'),
+    doubt: expect.stringContaining('No file gives the zone of nodes west1'),
   })
   // A bare name is a rack before it is a zone.
   const { errorOutput } = await runCommand(['simulate', '--lose', 'a'], Object.entries(files))
@@ -112,7 +112,7 @@ test.each([
 
 test('one tunnel breaks QUORUM writes in the scorecard and in an assertion', async () => {
   expect(await runText(mesh, `resilience ${quorumWrites}`)).toMatch(
-    /^FAIL +If a tunnel such as db1\/db4 fails, about 33 %/m,
+    /^FAIL +If a tunnel such as db1\/db4 is lost, about 33 %/m,
   )
   const assert = (request: string) =>
     runText(

@@ -93,7 +93,7 @@ const surfaces: readonly (readonly [string, (files: Files) => unknown, RegExp])[
     /failure\/lost-with-one-node: LOCAL_QUORUM on keyspace fair fails when one node/,
   ],
   ['simulate', files => run(files, 'simulate --lose dc:oslo'), /^FAIL .* app\/sell.py:7: transaction/],
-  ['resilience', files => run(files, 'resilience'), /FAIL If any node in bergen fails/],
+  ['resilience', files => run(files, 'resilience'), /FAIL If any node( or rack)? in bergen is lost/],
   ['explain', files => run(files, 'explain', unavailable), /fair.* 3 of .*5.* oslo/],
   [
     'the report',
@@ -151,7 +151,7 @@ test.each<[string, Files, string, RegExp]>([
     'the other datacenter can be lost',
     { ...healthy, ...oneHost },
     'simulate --lose dc:bergen',
-    /^OK .*Assumed: [^.]*at least 3 nodes in oslo.* 5 h /,
+    /^OK .*assumed that: [^.]*oslo has at least 3 nodes.* 5 hours,/,
   ],
   [
     'the gate does not pass',
@@ -206,7 +206,7 @@ test.each<[string, Files, string, RegExp]>([
     'a container offers production',
     { ...container, ...schema("'datacenter1': 1") },
     'resilience',
-    /^Cluster Test Cluster is one node .* `--replication east:3,west:3`. .*: `foretell init`. $/,
+    /^Cluster Test Cluster is one node .* `foretell init --write`.* `--replication east:3,west:3`. $/,
   ],
   [
     'its clients are tried in each datacenter',
@@ -246,7 +246,7 @@ test.each<[string, Files, string, RegExp]>([
 test('the name that one keyspace had in a cluster of its own still selects it', async () => {
   const files = { 'a.cql': create('a', "'oslo': 2") + create('b', "'oslo': 3, 'bergen': 3") }
   expect(await run(files, 'resilience --cluster', 'sketch (oslo, bergen)')).toMatch(
-    /^Cluster \(unnamed\) .* in 2 datacenters/,
+    /^The unnamed cluster .* in 2 datacenters/,
   )
 })
 

@@ -49,7 +49,7 @@ describe.each([true, false])('with the ring: %s', hasRing => {
     const files = save('UN UN ?J', { rf: 2, hasRing })
     const output = await runText(files, 'simulate --no-auth')
     expect(output).toMatch(/FAIL .* writes of keyspace shop fail for .* while 10\.1\.0\.3 is joining/)
-    expect(output).not.toContain('repair')
+    expect(output.replace(/timeline\s+of\s+hints\s+and\s+repairs/, '')).not.toMatch(/repair/i)
     expect((await runCheck(files)).map(({ message }) => message).join()).toContain('and writes fail')
   })
 
@@ -146,7 +146,7 @@ describe('a node whose native transport is off', () => {
     )
     expect(status).toBe(1)
     expect(output).toContain('enablebinary')
-    expect(output).toContain('10.1.0.1 needs a repair')
+    expect(output).toMatch(/If 10\.1\.0\.1 crashed, .*\sRepair it/)
     expect(await runText(refuse(2, 3), 'resilience')).not.toContain('foretell plan')
   })
 })

@@ -57,7 +57,7 @@ class Shop {
 test('a transaction without a serial level uses SERIAL', async () => {
   const files = createWorkspace({})
   expect(formatVerdict(await simulate(files, '--operation lwt --lose dc:west'))).toMatch(
-    /, SERIAL .* fail in east\. Assumed: that consistency level/,
+    /, SERIAL .* fail for clients in east\. .* assumed that clients use SERIAL/,
   )
   for (const assertion of ['shop lwt survives any 1 link', 'shop lwt stays local'])
     expect(await listAssertionRules(createWorkspace({}, assertion))).toEqual(['assertions/failed'])

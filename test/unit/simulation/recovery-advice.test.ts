@@ -16,7 +16,7 @@ test('a crash with periodic commit log sync needs a repair inside the hint windo
   expect(periodic).toContain('after a clean shutdown no repair is needed')
   expect(periodic).toContain('After a crash or power loss, repair anyway, because the last 10 s of writes')
   const batch = await getAdvice(twoDatacenters('commitlog_sync: batch'), '--lose east2 --for 1h')
-  expect(batch).toContain('Hints are stored for 3 h, so no repair is needed.')
+  expect(batch).toContain('Hints are stored for 3 hours, so no repair is needed.')
   expect(batch).not.toContain('crash')
 })
 
@@ -25,7 +25,7 @@ test('repair advice includes the deadline', async () => {
   files['schema.cql'] += 'CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 259200;'
   const output = await getAdvice(files, '--lose east2 --for 2d')
   expect(output).toContain('Run `nodetool repair --full` on east2.')
-  expect(output).toContain('Finish the repair within 3 d of the start of the outage')
+  expect(output).toContain('Finish the repair within 3 days of the start of the outage')
 })
 
 test('a datacenter is repaired before its clients return, and rebuilt after gc_grace_seconds', async () => {

@@ -16,8 +16,8 @@ const twoKeyspaces = {
 test('failures come first, and a percentage counts unavailable data', async () => {
   const lines = (await runText(twoKeyspaces, 'simulate --lose east1')).split('\n')
   expect(lines[0]).toMatch(/^FAIL {2}With node east1 down, .* keyspace sessions fails for about 67 % of the data/)
-  expect(lines.find(line => line.startsWith('Keyspace'))).toBe('Keyspace sessions (RF east: 2)')
-  expect(lines.slice(1).filter(line => line.includes('%') && !line.includes('% unavailable'))).toEqual([])
+  expect(lines.find(line => line.startsWith('Keyspace'))).toBe('Keyspace sessions (RF east: 2), worst case')
+  expect(lines.slice(1).filter(line => line.includes('%') && !/fails for .* % of the data/.test(line))).toEqual([])
 })
 
 test('keyspaces with different replication never share numbers or an explanation', async () => {
@@ -45,7 +45,9 @@ const meshFiles = Object.fromEntries(parseFixture(exampleMesh(4, {}, true)).file
 test('rows that differ for one consistency level are labeled as reads and writes', async () => {
   const sample = Object.fromEntries(readFolder('samples/two-datacenters').map(({ path, text }) => [path, text]))
   const output = await runText(sample, 'resilience --level QUORUM --verbose')
-  expect(output).toMatch(/QUORUM \(reads\) \* +1 +1 +fails +1 .*\n +QUORUM \(writes\) \* +1 +1 +fails +0 /)
+  expect(output).toMatch(
+    /QUORUM \(reads\) \* +any 1 +any 1 +fails +any 1 .*\n +QUORUM \(writes\) \* +any 1 +any 1 +fails +none /,
+  )
 })
 
 test.each(['counter', 'scan', 'batch', 'write'])(

@@ -16,23 +16,23 @@ const open = (shape: string, factors: string, more = '') =>
 const sharedRack = '#- dc1/db2/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n'
 
 test.each([
-  ['2x3', "'dc1': 2, 'dc2': 2", '', 'If any node fails', 'RF 2 of keyspace shop'],
-  ['2x3', "'dc1': 3, 'dc2': 2", '', 'If any node in dc2 fails', 'RF 2 of keyspace shop'],
-  ['1x2', "'dc1': 3", '', 'If any node fails', 'only 2 nodes for RF 3 of keyspace shop'],
-  ['1x3', "'dc1': 3", workload('read: ALL'), 'If any node fails', 'consistency level ALL on keyspace shop'],
-  ['1x3', "'dc1': 3", sharedRack, 'If rack dc1/r1 fails', '2 of the 3 replicas of keyspace shop in one rack'],
+  ['2x3', "'dc1': 2, 'dc2': 2", '', 'If any node or rack is lost', 'RF 2 of keyspace shop'],
+  ['2x3', "'dc1': 3, 'dc2': 2", '', 'If any node or rack in dc2 is lost', 'RF 2 of keyspace shop'],
+  ['1x2', "'dc1': 3", '', 'If any node or rack is lost', 'only 2 nodes for RF 3 of keyspace shop'],
+  ['1x3', "'dc1': 3", workload('read: ALL'), 'If any node or rack is lost', 'consistency level ALL on keyspace shop'],
+  ['1x3', "'dc1': 3", sharedRack, 'If rack dc1/r1 is lost', '2 of the 3 replicas of keyspace shop in one rack'],
   [
     '2x3',
     "'dc1': 3, 'dc2': 3",
     workload('read: LOCAL_QUORUM, clients: [dc2]'),
-    'If datacenter dc2 fails',
+    'If datacenter dc2 is lost',
     'clients in dc2 without a failover',
   ],
   [
     '2x3',
     "'dc1': 3, 'dc2': 3",
     workload('read: QUORUM'),
-    'If any datacenter fails',
+    'If any datacenter is lost',
     'QUORUM across datacenters on keyspace shop',
   ],
   // No failover helps against the loss of the other datacenter.
@@ -40,7 +40,7 @@ test.each([
     '2x3',
     "'dc1': 3, 'dc2': 3",
     workload('read: QUORUM, clients: [dc1]'),
-    'If a datacenter such as dc2 fails',
+    'If a datacenter such as dc2 is lost',
     'QUORUM across datacenters on keyspace shop',
   ],
   // Neither change repairs these alone.
@@ -48,16 +48,16 @@ test.each([
     '2x3',
     "'dc1': 3",
     workload('read: LOCAL_QUORUM, clients: [dc1]'),
-    'If datacenter dc1 fails',
+    'If datacenter dc1 is lost',
     'keyspace shop without replicas in dc2, and clients in dc1 without a failover',
   ],
-  ['1x2', "'dc1': 2", '', 'If any node fails', 'RF 2 of keyspace shop on only 2 nodes'],
+  ['1x2', "'dc1': 2", '', 'If any node or rack is lost', 'RF 2 of keyspace shop on only 2 nodes'],
 ])('%s with %s %s', (shape, factors, more, condition, cause) => {
   const snapshot = open(shape, factors, more)
   const { now, lines, weakestPoint } = buildClusterScorecard(snapshot.clusters[0]!, snapshot)
   expect(now).toBeUndefined()
   expect(lines.find(({ result }) => result === 'fails')?.condition).toBe(condition)
-  expect(weakestPoint).toBe(cause)
+  expect(weakestPoint).toBe(`The weakest point is ${cause}.`)
 })
 
 test('a node that is down is the present and the cause, and the others are only a condition', () => {
@@ -73,8 +73,8 @@ ${row('UN', 1)}\n${row('DN', 2)}\n${row('UN', 3)}\n\n`
   const snapshot = open('1x3', "'dc1': 3", status)
   const { now, lines, weakestPoint } = buildClusterScorecard(snapshot.clusters[0]!, snapshot)
   expect(now).toEqual({ result: 'ok', condition: 'Now, with db2 down', effect: 'requests succeed' })
-  expect(lines[0]).toMatchObject({ result: 'fails', condition: 'If any node also fails' })
-  expect(weakestPoint).toBe('node db2, which is down now')
+  expect(lines[0]).toMatchObject({ result: 'fails', condition: 'If any node or a rack such as dc1/r1 is also lost' })
+  expect(weakestPoint).toBe('The weakest point is node db2, which is down now.')
 })
 
 test('the panel and the report open on the keyspace that would fail', () => {

@@ -27,7 +27,7 @@ const withWorkloads = (files: Files, ...workloads: readonly string[]): Files => 
 
 describe('every deciding assumption stands above the first table', () => {
   const findTop = (text: string, format: string): string => {
-    const end = text.search(format === 'markdown' ? /^\| /m : /^ {2}(?:Consistency level|Level) /m)
+    const end = text.search(format === 'markdown' ? /^\| /m : /^ {2}(?:Consistency level|Clients in) /m)
     expect(end).toBeGreaterThan(0)
     return text.slice(0, end).replaceAll('\\', '').replace(/\s+/g, ' ')
   }
@@ -46,7 +46,7 @@ describe('every deciding assumption stands above the first table', () => {
 
     for (const format of ['pretty', 'markdown']) {
       const top = findTop(await runText(files, `${command} --format ${format}`), format)
-      for (const { text } of decidingAssumptions) expect(top.slice(top.indexOf('Assumed:'))).toContain(text)
+      for (const { text } of decidingAssumptions) expect(top.slice(top.indexOf('assumed that'))).toContain(text)
     }
   })
 
@@ -58,7 +58,7 @@ describe('every deciding assumption stands above the first table', () => {
       const { decidingAssumptions } = await simulate(files, '--lose east1')
       return decidingAssumptions.flatMap(({ kind, text }) => (kind === 'racks' ? text : []))
     }
-    expect(await listRacks('xxx')).toEqual(['one rack in east'])
+    expect(await listRacks('xxx')).toEqual(['there is one rack in east'])
     expect(await listRacks('abx')).toEqual([])
   })
 })
@@ -67,7 +67,7 @@ describe('the headline', () => {
   test('names what the options chose, and the next line what they leave out', async () => {
     expect(await simulate(twoSites, '--lose west1 --level LOCAL_ONE --client-dc east')).toMatchObject({
       headline: 'With node west1 down, LOCAL_ONE on keyspace shop works for clients in east.',
-      conditions: [{ kind: 'scope', text: 'Other levels and datacenters were not checked.' }],
+      conditions: [{ kind: 'scope', text: 'Other consistency levels and datacenters were not checked.' }],
       decidingAssumptions: [],
     })
   })
@@ -90,8 +90,8 @@ describe('the headline', () => {
 
   test('is followed by what the clients must do', async () => {
     expect(await simulate(twoSites, '--lose dc:east')).toMatchObject({
-      headline: 'With datacenter east down, LOCAL_QUORUM on keyspace shop works in west.',
-      conditions: [{ kind: 'switch', text: 'Clients in east must switch to west.' }],
+      headline: 'With datacenter east down, LOCAL_QUORUM on keyspace shop works for clients in west.',
+      conditions: [{ kind: 'switch', text: 'Clients in east must connect to west.' }],
     })
   })
 
@@ -110,7 +110,7 @@ describe('if only logins are in doubt', () => {
       /^UNKNOWN +With node east1 down, keyspace shop has enough replicas for LOCAL_QUORUM, but logins may fail\./,
     )
     expect(countIn(text, 'UNKNOWN')).toBe(1)
-    expect(countIn(text, 'No file shows the replication of system_auth')).toBe(1)
+    expect(countIn(text, 'keeps passwords in keyspace system_auth')).toBe(1)
 
     const gate = await runCommand(
       'simulate --lose east1 --fail-on-outage --all-up'.split(' '),
@@ -129,8 +129,8 @@ describe('if only logins are in doubt', () => {
     )
     const { rows, notes } = runToCompletion(askWhatIf(snapshot, { cluster: 'prod', lose: [] })).answer!.scorecard!
     expect(rows.map(({ status, says }) => `${status} ${says}`)).toEqual([
-      'UNKNOWN If any node fails, keyspace shop has enough replicas for LOCAL_QUORUM',
-      'UNKNOWN If any rack fails, keyspace shop has enough replicas for LOCAL_QUORUM',
+      'UNKNOWN If a node or a rack is lost, keyspace shop has enough replicas for LOCAL_QUORUM, but logins may fail.',
+      'UNKNOWN If a node or a rack is lost, keyspace shop has enough replicas for LOCAL_QUORUM, but logins may fail.',
     ])
     expect(notes.filter(note => note.includes('system_auth'))).toHaveLength(1)
   })
@@ -175,12 +175,12 @@ describe('a remedy', () => {
 })
 
 test.each([
-  [twoSites, '', '* assumed'],
-  [twoSites, ' --level ONE', '* from `--level`'],
-  [withWorkloads(twoSites, 'keyspace: shop, read: QUORUM'), '', '* from foretell.yaml:2'],
+  [twoSites, '', 'LOCAL_QUORUM (assumed) '],
+  [twoSites, ' --level ONE', '* You chose this level with `--level`.\n'],
+  [withWorkloads(twoSites, 'keyspace: shop, read: QUORUM'), '', '* Your clients use this level (foretell.yaml:2).\n'],
 ])('a table says where its level comes from (%#)', async (files, options, legend) => {
   for (const command of ['simulate --lose east1', 'resilience'])
-    expect(await runText(files, command + options)).toContain(`\n  ${legend}\n`)
+    expect(await runText(files, command + options)).toContain(`\n  ${legend}`)
 })
 
 test.each([

@@ -77,7 +77,7 @@ test('a failed link leaves replicas up, but not reachable', () => {
   const { cell, keyspace } = select(atQuorum, ['link:east/west'])
   const text = '3 reachable in the cluster, 4 needed'
   expect(cell.counts).toEqual([{ datacenter: null, alive: 3, total: 6, needed: 4, isMet: false, text, longText: text }])
-  expect(keyspace.clients).toMatchObject([{ label: 'Clients at QUORUM', result: 'fails', text: 'unavailable' }])
+  expect(keyspace.clients).toMatchObject([{ label: 'Clients at QUORUM', result: 'fails', text: 'fails' }])
 })
 
 test('each client has its own result after a failover', () => {
@@ -86,8 +86,8 @@ test('each client has its own result after a failover', () => {
   expect(keyspaces[0]!.rows[0]!.cells[0]!.because).toMatch(/^In us-west, TWO needs 2 /)
   const applications = keyspaces.flatMap(({ clients }) => clients.filter(client => client.applications.length > 0))
   expect(applications.map(({ label, text }) => `${label}: ${text}`)).toEqual([
-    'Client sessions at TWO: unavailable after failover to us-west',
-    'Client orders at TWO: ok after failover to us-west',
+    'Client sessions at TWO: fails after failover to us-west',
+    'Client orders at TWO: works after failover to us-west',
   ])
 })
 
@@ -167,9 +167,9 @@ test('a weaker level fails over as the level in use does', () => {
   const { rows } = select(twoKeyspaces, ['dc:east']).keyspace
   const fromEast = Object.fromEntries(rows.map(({ label, cells }) => [label, `${cells[0]!.result}: ${cells[0]!.text}`]))
   expect(fromEast).toMatchObject({
-    LOCAL_QUORUM: 'ok: ok if they switch to west',
-    LOCAL_ONE: 'ok: ok if they switch to west',
-    QUORUM: 'fails: unavailable even if they switch to west',
+    LOCAL_QUORUM: 'ok: works if they switch to west',
+    LOCAL_ONE: 'ok: works if they switch to west',
+    QUORUM: 'fails: fails even if they switch to west',
   })
   const pinned = select(atQuorum, ['dc:east']).keyspace.rows.find(({ level }) => level === 'LOCAL_ONE')!
   expect(pinned.cells[0]).toMatchObject({ result: 'fails', text: 'no node is up' })
@@ -179,7 +179,7 @@ test('only the headline states its share, and another result states its own when
   const answer = ask(twoKeyspaces, ['node:east1'])
   const { keyspace, cell } = selectResult(answer, undefined)!
   const cells = keyspace.rows.flatMap(row => row.cells)
-  expect(answer.headline).toContain('67 %')
+  expect(answer.reason).toContain('67 %')
   expect([cell.because, ...[...cells, ...keyspace.clients].map(({ text }) => text)].join()).not.toContain('%')
   expect(keyspace.rows.find(({ level }) => level === 'ALL')!.cells[0]!.because).toContain('67 %')
 })

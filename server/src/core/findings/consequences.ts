@@ -79,7 +79,7 @@ export function addConsequences<F extends Finding>(
   }
 }
 
-/** For example: `This also causes 2 failed assertions and 6 other findings`. */
+/** For example: `Fixing this also clears 2 failed assertions and 6 other findings`. */
 export function describeConsequences(consequences: readonly Finding[]): string {
   if (consequences.every(({ relation }) => relation === 'same-reason'))
     return `The reason is the same for ${pluralize(consequences.length, 'other assertion')}`
@@ -91,5 +91,5 @@ export function describeConsequences(consequences: readonly Finding[]): string {
     ...(assertions > 0 ? [pluralize(assertions, 'failed assertion')] : []),
     ...(others > 0 ? [pluralize(others, 'other finding')] : []),
   ]
-  return `This also causes ${formatList(counts)}`
+  return `Fixing this also clears ${formatList(counts)}`
 }

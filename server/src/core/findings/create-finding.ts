@@ -31,7 +31,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
   const { effect, restsOn } = weighViolation(violation, violation.effect ?? rule.effects[0])
   const appliesTo = violation.appliesTo ?? rule.appliesTo
   const plan = findPlanLink(violation.help)
-  const { formerSpan, formerFindings, quiet, locatesCause, missingFact, isNeverApplied } = violation
+  const { formerSpan, isUnset, formerFindings, quiet, locatesCause, missingFact, isNeverApplied } = violation
 
   return {
     rule: rule.id,
@@ -43,6 +43,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
       restsOn,
       root: violation.root,
       formerSpan,
+      isUnset,
       formerFindings,
       quiet,
       locatesCause,

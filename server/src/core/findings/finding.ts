@@ -44,6 +44,8 @@ export interface RawFinding {
   readonly span: Span
   readonly root?: SharedRoot
   readonly formerSpan?: Span
+  /** It is about a setting that the file lacks. */
+  readonly isUnset?: true
   readonly formerFindings?: readonly FormerFinding[]
   readonly locatesCause?: true
   readonly isNeverApplied?: true
@@ -142,4 +144,14 @@ export function expandOccurrences(finding: Finding): readonly FindingAtOccurrenc
     parent: finding,
     occurrenceIndex,
   }))
+}
+
+/**
+ * Lists the occurrences that an editor marks. A setting that many files lack has no wrong line in any of them, so only
+ * the first is marked. An error stays in each file, because each of those nodes will not start.
+ */
+export function expandMarkedOccurrences(finding: Finding): readonly FindingAtOccurrence[] {
+  const all = expandOccurrences(finding)
+  const unset = finding.severity === 'error' ? [] : all.filter(({ isUnset }) => isUnset)
+  return unset.length > 1 ? all.filter(occurrence => !occurrence.isUnset || occurrence === unset[0]) : all
 }

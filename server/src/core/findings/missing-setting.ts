@@ -32,7 +32,9 @@ export function locateMissingSetting(violation: Violation): Violation {
   // A mark on the line of `num_tokens` invites removing its `#`, after which a node with data does not start.
   const commentable = setting.name === 'num_tokens' ? [] : names
   const place = commentable.map(name => findCommentedSetting(yaml.file, name)?.key).find(Boolean) ?? start
-  return place ? { ...violation, span: place, formerSpan: violation.formerSpan ?? span } : violation
+  return place
+    ? { ...violation, isUnset: true, span: place, formerSpan: violation.formerSpan ?? span }
+    : { ...violation, isUnset: true }
 }
 
 /** Returns undefined if the workspace has no such file, as for the defaults of an image. */

@@ -3,9 +3,9 @@ import { roundEstimate, roundLowerBound } from './significant-digits.ts'
 import { formatDecimal } from './text-format.ts'
 
 /**
- * - `exact`, for configured values: the largest unit that divides the duration (`90 s`, `150 min`, `1 d`).
- * - `rounded`, for the timeline of an outage: at most one decimal (`18.4 s`, `27 min`, `2.5 h`).
- * - `estimate`: two significant digits (`18 s`, `11 h`).
+ * - `exact`, for configured values: the largest unit that divides the duration (`90 s`, `150 min`, `1 day`).
+ * - `rounded`, for the timeline of an outage: at most one decimal (`18.4 s`, `27 min`, `2.5 hours`).
+ * - `estimate`: two significant digits (`18 s`, `11 hours`).
  * - `lowerBound`: two significant digits, rounded down.
  */
 export type DurationPrecision = 'exact' | 'rounded' | 'estimate' | 'lowerBound'
@@ -13,9 +13,15 @@ export type DurationPrecision = 'exact' | 'rounded' | 'estimate' | 'lowerBound'
 const millisPerUnit = { d: 86_400_000, h: 3_600_000, min: 60_000, s: 1000, ms: 1 } as const
 type Unit = keyof typeof millisPerUnit
 
-export function formatDuration(millis: number, precision: DurationPrecision = 'exact'): string {
+/** In a sentence, `3 h` and `10 d` are easy to misread. The smaller units are familiar from timeouts. */
+const unitWords: { readonly [U in Unit]?: string } = { d: 'day', h: 'hour' }
+
+/** With `isLabel`, such as for the axis of a chart, every unit is abbreviated. */
+export function formatDuration(millis: number, precision: DurationPrecision = 'exact', isLabel = false): string {
   const unit = chooseUnit(millis, precision)
-  return `${formatAmount(millis, unit, precision)} ${unit}`
+  const amount = String(formatAmount(millis, unit, precision))
+  const word = !isLabel && unitWords[unit]
+  return word ? `${amount} ${word}${amount === '1' ? '' : 's'}` : `${amount} ${unit}`
 }
 
 function chooseUnit(millis: number, precision: DurationPrecision): Unit {

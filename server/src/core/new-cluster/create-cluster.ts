@@ -55,7 +55,7 @@ export function createCluster(
   const cluster = snapshot.clusters[0]!
   const scorecard = buildClusterScorecard(cluster, snapshot)
   const lines = listScorecardLines(scorecard)
-  const weaknesses = lines.filter(({ result }) => result !== 'ok').map(line => `${formatScorecardLine(line)}.`)
+  const weaknesses = lines.filter(({ result }) => result !== 'ok').map(formatScorecardLine)
   const warnings = snapshot.findings.filter(({ severity }) => severity === 'error' || severity === 'warning')
 
   const files: readonly NewFile[] = [

@@ -209,7 +209,7 @@ function listLosses(goal: Goal, change: RemedyChange, { losesRemoteWrites }: Sid
       : isWeakened && ['weaker consistency', 'Consistency is then weaker, because fewer replicas confirm a request.'],
     change.serial !== undefined && [
       'transactions must then come from one datacenter at a time',
-      'Transactions must then come from one datacenter at a time.',
+      'Send transactions from one datacenter at a time.',
     ],
     change.authRead !== undefined && [
       'nodes may see changes of roles late',

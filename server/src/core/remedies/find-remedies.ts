@@ -72,13 +72,14 @@ function reaches(goal: Goal, { target, change }: Remedy): boolean {
 
 /** The finding may have remedies itself. They are those of the goal too, if they reach it. */
 function deferTo(finding: RawFinding | undefined, goal: Goal): RemedySearch {
-  if (!finding) return { remedies: [], firstStep: 'First let all nodes reach each other; see `foretell check`' }
+  if (!finding)
+    return { remedies: [], firstStep: 'First fix the findings that keep the nodes from reaching each other' }
   const own = createFindingGoal(finding)
   const found = own ? searchRemedies(own) : noGoals
   const remedies = found.remedies.filter(({ change }) => !changesLostDatacenter(goal, change))
   if (own?.key === goal.key || (remedies[0] && reaches(goal, remedies[0])))
     return { remedies: remedies.filter(remedy => reaches(goal, remedy)) }
-  const firstStep = `First fix ${finding.rule}: ${finding.headline}`
+  const firstStep = `First fix the problem in ${finding.span.file.path}: ${finding.headline}`
   // Changing what a node has stored is safe only under the conditions that the finding itself gets.
   if (finding.changesStored) return { remedies: [], firstStep, blocker: finding }
   return { remedies: [], firstStep: `${firstStep}. ${remedies[0]?.help ?? finding.help}`, blocker: finding }

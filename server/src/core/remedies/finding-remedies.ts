@@ -66,7 +66,7 @@ function search(finding: Advised): FindingRemedies {
     found.blocker?.rule === 'replication/unknown-datacenter' &&
     found.blocker.span.file === goal.keyspace.statement.file
   )
-    return { remedies, firstStep: `First fix ${found.blocker.rule}, which names the wrong datacenter` }
+    return { remedies, firstStep: 'First correct the name of the datacenter that this script gets wrong' }
   if (found.firstStep) return { remedies, firstStep: sanitizeMessage(found.firstStep) }
   const recommended = goal.isAssertion || !goal.kinds.some(isMeshKind) ? remedies[0] : undefined
   const alternatives = remedies.filter(remedy => remedy !== recommended)

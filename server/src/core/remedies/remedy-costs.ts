@@ -58,7 +58,7 @@ export function listCautions(
       'levels',
       !losesRemoteWrites && levels.some(becomesLocal) && 'Reads in another datacenter may then miss the latest write',
     ],
-    ['levels', change.serial && 'Transactions from two datacenters can both succeed, even if they conflict'],
+    ['levels', change.serial && 'Transactions from two datacenters can then both succeed, even if they conflict'],
     // A lost datacenter takes its instances of the application along.
     ['failover', failover && kinds.includes('datacenter') && msg`The application must also run in ${failover}`],
     [

@@ -58,7 +58,7 @@ function describeRest(assessment: Assessment): string {
   if (lacksOnlyLogins(assessment)) return 'enough replicas, but logins may fail'
   if (result !== 'ok') return 'the result is unknown'
   const switching = unique(results.filter(isAssumedToSwitch).map(({ client }) => client))
-  return msg`requests succeed${switching.length > 0 && msg` if clients in ${switching} switch`}`
+  return msg`requests succeed${switching.length > 0 && msg` if clients in ${switching} connect to another datacenter`}`
 }
 
 function describeFailures(results: readonly RequestResult[], assessment: Assessment, hasSites: boolean): string {
@@ -69,9 +69,9 @@ function describeFailures(results: readonly RequestResult[], assessment: Assessm
   if (assessment.trafficMovesTo) return describeTrafficMove(assessment.trafficMovesTo)
   if (losesOnlyOwnSite(first))
     return isOtherwiseCertain(assessment)
-      ? msg`only the clients in ${sites}, which have no node left`
-      : msg`the clients in ${sites} have no node left; the rest is unknown`
-  if (assessment.results.every(({ hasNoCoordinator }) => hasNoCoordinator)) return 'no node is left'
+      ? msg`only the clients in ${sites} fail, because their datacenter is down`
+      : msg`the clients in ${sites} fail, because their datacenter is down; the rest is unknown`
+  if (assessment.results.every(({ hasNoCoordinator }) => hasNoCoordinator)) return 'no node is up'
 
   // Each application gets its first keyspace into the line before any gets a second.
   const byClient = [...groupBy(results, ({ workload }) => workload?.config?.levelsFrom?.client).values()]
@@ -84,7 +84,7 @@ function describeFailures(results: readonly RequestResult[], assessment: Assessm
     ({ result, outcome, unmet }) => result === 'fails' && (unmet ?? outcome).verdict !== 'fails',
   )
   const where = hasSites && msg` for clients in ${sites}`
-  const cause = first.hasNoCoordinator ? ', which have no node left' : rankBySite(first) > 0 && ', despite a failover'
+  const cause = first.hasNoCoordinator ? ', which cannot reach a node' : rankBySite(first) > 0 && ', despite a failover'
   // For example: "payments and shipments fail for clients in ams, despite a failover".
   return msg`${formatList(names, 4)} ${isPartial && 'partly '}${verb}${where}${first.chronic ? ', even with all nodes up' : where && cause}`
 }

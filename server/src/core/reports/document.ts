@@ -59,6 +59,8 @@ export type ReportBlock =
   | ({ readonly kind: 'step' } & ReportStep)
   | { readonly kind: 'statuses'; readonly lines: readonly ReportStatusLine[]; readonly items?: readonly string[] }
   | { readonly kind: 'paragraph'; readonly text: string }
+  /** A sentence that `items` complete, and the sentences that follow them. */
+  | { readonly kind: 'enumeration'; readonly text: string; readonly items: readonly string[]; readonly closing: string }
   | {
       readonly kind: 'table'
       readonly heading: string
@@ -90,7 +92,7 @@ export function limitStatusLines(
   return summaryLineStatuses.flatMap(status => {
     const matching = lines.filter(line => line.status === status)
     if (matching.length <= maxPerStatus) return matching
-    const text = `${matching.length - maxPerStatus + 1} more. Use \`--verbose\` to see all.`
+    const text = `${matching.length - maxPerStatus + 1} more results are not shown.`
     return [...matching.slice(0, maxPerStatus - 1), { status, text }]
   })
 }
@@ -102,6 +104,8 @@ export function buildStatusLinesBlock(
 ): readonly ReportBlock[] {
   return lines.length > 0 ? [{ kind: 'statuses', lines: limitStatusLines(lines, maxPerStatus) }] : []
 }
+
+export const verboseOffer = 'Add `--verbose` for more detail.'
 
 export const emptyWorkspaceHelp =
   'To try a design, run `foretell resilience --sketch east:3,west:3`. To write its files, run `foretell new orders --datacenters east:3,west:3`.'
@@ -134,6 +138,10 @@ function renderBlock(block: ReportBlock): string {
       return `### ${renderMarkdownText(block.heading)}\n\n${block.items.map(renderPlace).join('\n')}`
     case 'yaml':
       return [renderMarkdownText(block.text), '', '```yaml', ...block.lines, '```'].join('\n')
+    case 'enumeration':
+      return [renderMarkdownText(block.text), renderBullets(block.items), renderMarkdownText(block.closing)]
+        .filter(Boolean)
+        .join('\n\n')
     case 'paragraph':
     case 'footnote':
       return renderMarkdownText(block.text)

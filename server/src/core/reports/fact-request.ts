@@ -166,22 +166,32 @@ export function askForFacts(requests: readonly FactRequest[], needsNames = false
     .flatMap(({ facts, settlesNothing }) => (settlesNothing && !needsNames ? [] : facts))
     .filter(({ assumed }) => !assumed)
   if (deciding.length === 0) return undefined
-  const orSaved = deciding.every(({ fact }) => fact === 'nodes') && ', or save the output of `nodetool status` here'
+  const orSaved = deciding.every(({ fact }) => fact === 'nodes') && 'save the output of `nodetool status` here'
   const orAltered =
     deciding.every(fact => fact.fact === 'replication' && fact.keyspace === authKeyspaceName) &&
-    ', or add your `ALTER KEYSPACE system_auth` statement'
+    'add your `ALTER KEYSPACE system_auth` statement to a .cql file here'
+  const other = orSaved || orAltered
   return {
-    text: msg`To decide this, complete these lines in foretell.yaml${orSaved}${orAltered}:`,
+    text: msg`To get a definite answer, ${other && `${other}. Or `}copy these lines into foretell.yaml, and replace each placeholder:`,
     lines: formatFactLines(aboutOutages(requests), needsNames),
   }
 }
 
-/** Returns the sentence that leads from a decided answer to the block. */
-export function pointToFacts(requests: readonly FactRequest[]): string | false {
-  const kinds = unique(aboutOutages(requests).flatMap(({ facts }) => facts.map(({ fact }) => fact)))
-  return (
-    kinds.length > 0 && `State ${kinds.length > 1 ? 'facts' : `your ${kinds[0]}`} in foretell.yaml: \`foretell init\`.`
-  )
+const factNouns: { readonly [F in UnstatedFact['fact']]: string } = {
+  nodes: 'nodes',
+  replication: 'replication',
+  levels: 'consistency levels',
+  authentication: 'authentication',
+  memory: 'memory',
+}
+
+/** Returns the sentence that leads from a decided answer to the block. `init --write` keeps an existing file. */
+export function pointToFacts(requests: readonly FactRequest[], hasConfig: boolean): string | false {
+  const nouns = unique(aboutOutages(requests).flatMap(({ facts }) => facts.map(({ fact }) => factNouns[fact])))
+  const action = hasConfig
+    ? 'add the lines that `foretell init` prints to foretell.yaml'
+    : 'run `foretell init --write` and edit foretell.yaml'
+  return nouns.length > 0 && `To give your real ${formatList(nouns, nouns.length)}, ${action}.`
 }
 
 /** Returns a plain scalar if YAML reads it back as the same string, otherwise a quoted scalar. */

@@ -1,6 +1,6 @@
 /**
- * The human-readable report of `simulate`: the verdict, other results, the next step, the table that explains it
- * and one line about repair. Everything else is added on request.
+ * The human-readable report of `simulate`: the verdict, other results, the assumptions, the table that explains it, the
+ * next step and what to do afterward. Everything else is added on request.
  */
 
 import { isAnythingDown } from '../analysis/network/reachability.ts'
@@ -9,7 +9,6 @@ import { unique } from '../collections/lists.ts'
 import { formatDuration } from '../format/duration.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
-import { capitalize } from '../format/text-format.ts'
 import { needsAssumedRole } from '../simulation/assessment/assess-request.ts'
 import { adviseOnSavedState, hasOnlySingleReplicas } from '../simulation/recovery/down-node-advice.ts'
 import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
@@ -45,6 +44,7 @@ import {
   type ReportBlock,
   type ReportStatusLine,
   renderMarkdown,
+  verboseOffer,
 } from './document.ts'
 import { buildFailingStatementBlocks, listShownStatements } from './failing-statements.ts'
 import type { ClusterFailureReport, FailureReportResult, FailureTextReportData } from './failure-report.ts'
@@ -53,7 +53,15 @@ import { buildOutageGateBlocks, type OutageGate } from './gate-report.ts'
 import { buildMeshFailureBlocks } from './mesh/mesh-failure-report.ts'
 import { listFailureSteps, toStepBlock } from './next-steps.ts'
 import { buildOutcomeTables } from './outcome-tables.ts'
-import { buildAssumptionBlocks, buildFooterBlocks, describeCluster, sortLargestClusterFirst } from './scenario-lines.ts'
+import {
+  buildAssumptionBlocks,
+  buildFooterBlocks,
+  buildVerdictAssumptionBlocks,
+  describeCluster,
+  describeReplacement,
+  offerCheck,
+  sortLargestClusterFirst,
+} from './scenario-lines.ts'
 import { omitQuotedEntries } from './simulated-coverage.ts'
 
 export interface FailureDocumentOptions {
@@ -87,12 +95,13 @@ export function buildFailureDocument(
     isUnknown: page.assessment.result === 'unknown',
     assumptions: getFailure(page).decidingAssumptions,
   }))
+  const replacement = !report.gate && describeReplacement(answers)
   return [
     ...gate,
     ...(count > 1 ? [buildSummaryBlock(summaries)] : []),
     ...sorted.flatMap(page => [
       ...(count > 1 ? [{ kind: 'title', text: describeCluster(page.subject.scenario.cluster) } as const] : []),
-      ...buildClusterBlocks(getFailure(page), page, options, report.gate),
+      ...buildClusterBlocks(getFailure(page), page, options, { gate: report.gate, replacement }),
     ]),
     ...buildFooterBlocks(answers, listFooterOptions(pages, options), report.gate !== undefined),
     ...report.meshes.flatMap(mesh => buildMeshFailureBlocks(mesh, options.verbose)),
@@ -109,10 +118,13 @@ function listFooterOptions(
     ...(isBrief
       ? unique(scenarios.flatMap(({ savedState }) => (savedState ? listSavedStateNotices(savedState) : [])))
       : []),
+    offerCheck(pages.flatMap(({ assessment }) => assessment.doubts)),
     scenarios.some(({ assumedKeyspaces }) => assumedKeyspaces.size > 0) &&
       'For real results, add the schema, or try `--replication`.',
-    isBrief && !showsTimeline && pages.some(({ timeline }) => timeline.length > 0) && 'Timeline: `--for 6h`.',
-    isBrief && 'Details: `--verbose`.',
+    isBrief &&
+      (!showsTimeline && pages.some(({ timeline }) => timeline.length > 0)
+        ? 'Add `--for 6h` for a timeline of hints and repairs, or `--verbose` for more detail.'
+        : verboseOffer),
   ]
 }
 
@@ -133,16 +145,15 @@ function buildClusterBlocks(
   failure: ClusterFailureReport,
   page: FailureTextReportData,
   { verbose, showsTimeline, isTrial, formatPath }: FailureDocumentOptions,
-  gate: OutageGate | undefined,
+  { gate, replacement }: { readonly gate: OutageGate | undefined; readonly replacement: string | false },
 ): readonly ReportBlock[] {
   const { subject, assessment, targets } = page
-  const lines = [buildVerdictLine(failure, gate, verbose), ...listFurtherLines(page, verbose, gate !== undefined)]
+  const lines = [buildVerdictLine(failure, page, gate, verbose), ...listFurtherLines(page, verbose, gate !== undefined)]
   // A gate is asked whether to go on now, and a remedy takes days.
   const steps = gate || isTrial ? [] : listFailureSteps(subject, assessment, targets, verbose)
 
   const isLong = verbose || showsTimeline
   const closing = joinSentences(
-    !verbose && describeUnaffected(page),
     !gate && describeScopeAndStart(page),
     !isLong && summarizeRecovery(subject, page.failure),
     ...(isLong ? [] : page.wayBack),
@@ -151,33 +162,40 @@ function buildClusterBlocks(
   return [
     { kind: 'statuses', lines },
     ...buildFailingStatementBlocks(listShownStatements(assessment, verbose), verbose, formatPath),
-    ...steps.map(toStepBlock),
+    ...buildVerdictAssumptionBlocks(omitNotedByGate(failure.decidingAssumptions, gate), replacement),
     ...buildOutcomeTables(page, verbose),
+    ...steps.map(toStepBlock),
     ...(closing === '' ? [] : [{ kind: 'paragraph', text: closing } as const]),
     ...(isLong ? buildRecoveryBlocks(page) : []),
     ...(verbose ? buildAssumptionBlocks(failure.assuming, failure.unknown, subject.scenario) : []),
   ]
 }
 
-/** The kinds of conditions and assumptions that a gate lists when it passes. */
-const notedByGate: readonly string[] = ['driver', 'ordinary-role']
+/** Leaves out the conditions and assumptions that a gate lists when it passes. */
+function omitNotedByGate<T extends { readonly kind: string }>(
+  parts: readonly T[],
+  gate: OutageGate | undefined,
+): readonly T[] {
+  return parts.filter(({ kind }) => !gate?.passed || (kind !== 'driver' && kind !== 'ordinary-role'))
+}
 
-/** Leaves out the parts that the lines of a gate or of `--verbose` have. */
+/** Leaves out the parts that the lines of a gate or of `--verbose` have. The assumptions get their own paragraph. */
 function buildVerdictLine(
   failure: ClusterFailureReport,
+  page: FailureTextReportData,
   gate: OutageGate | undefined,
   verbose: boolean,
 ): ReportStatusLine {
-  const { headline, reason, doubt, conditions, decidingAssumptions } = failure
-  const isKept = ({ kind }: { readonly kind: string }): boolean => !gate?.passed || !notedByGate.includes(kind)
+  const { headline, reason, doubt, conditions } = failure
   const details = listVerdictDetails({
     headline,
     ...(reason && { reason }),
     ...(doubt && !gate && !verbose && { doubt }),
-    conditions: conditions.filter(isKept),
-    decidingAssumptions: decidingAssumptions.filter(isKept),
+    conditions: omitNotedByGate(conditions, gate),
+    decidingAssumptions: [],
   })
-  return { status: getVerdictStatus(failure), text: headline, details }
+  const unaffected = !verbose && describeUnaffected(page)
+  return { status: getVerdictStatus(failure), text: headline, details: unaffected ? [...details, unaffected] : details }
 }
 
 function listFurtherLines(
@@ -278,21 +296,19 @@ export function describeUnaffected({
   if (result === 'ok' || doubts.length > 0) return false
   const logins = results.filter(request => request.source === 'login' && countsForVerdict(request))
   const clients = listUnaffected(results, 'client')
-  const parts = [
-    clients.length > 0 && msg`clients in ${clients}`,
+  const canLogIn =
     logins.length > 0 &&
-      !subject.scenario.logins!.isAssumed &&
-      logins.every(login => login.result === 'ok') &&
-      !lines.some(line => line.results.some(request => request.login && hasCaveat(request))) &&
-      'logins',
-  ].filter(part => part !== false)
+    !subject.scenario.logins!.isAssumed &&
+    logins.every(login => login.result === 'ok') &&
+    !lines.some(line => line.results.some(request => request.login && hasCaveat(request)))
   const keyspaces = listUnaffected(
     results.filter(({ source }) => source !== 'login'),
     'keyspace',
   )
   return joinSentences(
     keyspaces.length > 0 && msg`[Keyspace|Keyspaces] ${keyspaces} [is|are] not affected.`,
-    parts.length > 0 && `${capitalize(parts.join(' and '))} are not affected.`,
+    clients.length > 0 && msg`Clients in ${clients} are not affected.`,
+    canLogIn && 'Logins still work.',
   )
 }
 

@@ -1,6 +1,7 @@
 /** The scorecard of one keyspace, short enough for a row of the cluster tree. */
 
 import { runToCompletion } from '../control-flow/task.ts'
+import { msg } from '../format/message-template.ts'
 import { getSimulatedName } from '../model/client/name-keyspace.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { findWorstVerdict, type Verdict } from '../simulation/assessment/assess-request.ts'
@@ -9,7 +10,11 @@ import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import { combineMovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import { computeScorecard, findWeakestRow } from '../simulation/verdict/scorecard.ts'
-import { describeScorecard, formatScorecardLine, listScorecardLines } from '../simulation/wording/scorecard-messages.ts'
+import {
+  describeScorecard,
+  explainScorecardLine,
+  listScorecardLines,
+} from '../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import { formatAssumptions } from '../simulation/wording/verdict-assumptions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -53,14 +58,17 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
     const text = describeScorecard(subject, scorecard)
     const details = [
       ...(text.warning ? [`WARN: ${text.warning}`] : []),
-      ...listScorecardLines(text).map(line => `${getVerdictStatus(line)}: ${formatScorecardLine(line)}`),
+      ...listScorecardLines(text).map(line => `${getVerdictStatus(line)}: ${explainScorecardLine(line)}`),
       ...(text.caveat ? [`WARN: ${text.caveat}`] : []),
       ...[formatAssumptions(text.assumptions) || []].flat(),
       ...text.notes,
     ]
 
     const { trafficMovesTo } = combineMovedTraffic([current, ...rows])
-    const summary = trafficMovesTo ? `${summaries.ok} if its traffic moves` : summaries[result]
+    const mustSwitch = result === 'ok' && rows.some(({ needsSwitch }) => needsSwitch)
+    const summary = trafficMovesTo
+      ? `${summaries.ok} if its traffic moves`
+      : msg`${summaries[result]}${mustSwitch && ' if clients switch'}`
     return { result, failsNow: current.result === 'fails', summary, details }
   }
 }

@@ -7,7 +7,7 @@ import { joinSentences, msg } from '../format/message-template.ts'
 import { describePlanOffer } from '../format/plan-link.ts'
 import { capitalize, formatAlternatives } from '../format/text-format.ts'
 import { isSketch } from '../model/cluster/cluster.ts'
-import { adviseTogether, identifySteps } from '../remedies/describe-remedy.ts'
+import { adviseTogether, identifySteps, type RemedyAdvice } from '../remedies/describe-remedy.ts'
 import { findFailureRemedies, type KeyspaceRemedies, listHeadlineKeyspaces } from '../remedies/failure-remedies.ts'
 import { adviseOnSavedState } from '../simulation/recovery/down-node-advice.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
@@ -46,6 +46,17 @@ const groupBySteps = <S extends KeyspaceRemedies>(searches: readonly S[]): reado
   ).values(),
 ]
 
+/** A new datacenter has a plan for each keyspace, but is added only once. So the first keyspace stands for the rest. */
+function omitRepeats<S extends KeyspaceRemedies>(groups: readonly (readonly S[])[]): readonly (readonly S[])[] {
+  const byAction = groupBy(groups, group => {
+    const remedy = group[0]!.remedies[0]
+    return remedy?.plans?.links[0]?.procedure === 'add-datacenter' && remedy.steps.length === 1
+      ? remedy.steps[0]!.action
+      : group
+  })
+  return [...byAction.values()].map(([first]) => first!)
+}
+
 /** Lists the steps for the failing rows. */
 export function listScorecardSteps(
   subject: AssessedCluster,
@@ -58,12 +69,13 @@ export function listScorecardSteps(
       searchHeadline(subject, assessment, kind, verbose ? 10 : undefined).map(search => ({ ...search, kind })),
     )
 
-  const groups = groupBySteps(searches)
-  const steps = groups.map(group => {
+  const groups = verbose ? groupBySteps(searches) : omitRepeats(groupBySteps(searches))
+  const steps = groups.map((group, index) => {
     const failure = `the loss of ${formatAlternatives(unique(group.map(({ kind }) => `a ${kind}`)))}`
     const keyspaces = listKeyspaces(group)
     const isForAll = keyspaces.length === listKeyspaces(searches).length
-    return toStep(group, isForAll ? `To survive ${failure}` : msg`To let ${keyspaces} survive ${failure}`, verbose)
+    const purpose = isForAll ? `To survive ${failure}` : msg`To let ${keyspaces} survive ${failure}`
+    return toStep(group, purpose, verbose, groups[index - 1])
   })
 
   const unit = rows.findLast(({ trafficMovesTo }) => trafficMovesTo)?.unit
@@ -118,8 +130,26 @@ const listKeyspaces = (searches: readonly KeyspaceRemedies[]): readonly string[]
 
 const toParagraph = (action: string, conditions: readonly string[]): string => `${[action, ...conditions].join('. ')}.`
 
+const adviseGroup = (group: readonly KeyspaceRemedies[]): RemedyAdvice =>
+  adviseTogether(group.map(search => search.remedies[0]!))
+
+/** Leaves out the beginning of some advice, if that is all of the advice just above it. */
+function omitPrevious(advice: RemedyAdvice, previous: readonly KeyspaceRemedies[] = []): RemedyAdvice {
+  if (!previous.at(-1)?.remedies[0] || previous.at(-1)!.firstStep) return advice
+  const { steps, plans } = adviseGroup(previous)
+  const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b)
+  const [next, ...rest] = advice.steps.slice(steps.length)
+  if (!next || !isEqual(steps, advice.steps.slice(0, steps.length)) || !isEqual(plans, advice.plans)) return advice
+  return { steps: [{ ...next, action: `first do the above, and then ${next.action}` }, ...rest], plans: undefined }
+}
+
 /** `purpose` starts the first sentence. Expenses and alternatives need `verbose`. */
-function toStep(group: readonly KeyspaceRemedies[], purpose: string, verbose: boolean): ReportStep {
+function toStep(
+  group: readonly KeyspaceRemedies[],
+  purpose: string,
+  verbose: boolean,
+  previous?: readonly KeyspaceRemedies[],
+): ReportStep {
   const { remedies, obstacle, firstStep } = group.at(-1)!
   if (firstStep) return { action: `${firstStep}.` }
   const [recommended, ...others] = remedies
@@ -133,7 +163,7 @@ function toStep(group: readonly KeyspaceRemedies[], purpose: string, verbose: bo
     ...alternatives.map(({ help, expenses }) => joinSentences(`Or: ${help}.`, ...expenses)),
   ]
 
-  const { steps, plans } = adviseTogether(group.map(search => search.remedies[0]!))
+  const { steps, plans } = omitPrevious(adviseGroup(group), previous)
   const offer = plans && describePlanOffer(plans, isSketch(recommended.target.keyspace.cluster!))
   const ending = {
     ...(offer && { lead: offer.sentence + (offer.commands.length > 0 ? ':' : '.'), commands: offer.commands }),

@@ -5,7 +5,7 @@
 import { lacksCoordinators } from '../analysis/failure/failure-summary.ts'
 import { hasHiddenTimeouts, isLikelyPartlyUnavailable } from '../analysis/failure/outcome.ts'
 import type { RequirementCount } from '../analysis/requests/range-evaluation.ts'
-import { getDatacenterRf, getTotalRf, type RingReplication } from '../analysis/ring/cluster-topology.ts'
+import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { sumBy, unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
@@ -20,6 +20,7 @@ import type { RequestResult } from '../simulation/verdict/assess-failure.ts'
 import { assessRequests } from '../simulation/verdict/assess-failure.ts'
 import { canOverturn } from '../simulation/verdict/doubts.ts'
 import { summarizeUnmetDependency } from '../simulation/wording/dependency-messages.ts'
+import { countPlacedReplicas } from '../simulation/wording/failure-reason.ts'
 import { statusByVerdict } from '../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { ReportBlock, ReportStatusLine, ReportTableCell } from './document.ts'
@@ -62,7 +63,7 @@ interface OutcomeTable {
 }
 
 function buildKeyspaceTables(
-  { heading, replication, rows, isExpected, describeSources }: KeyspaceReportRows<ComparedOutcome>,
+  { heading, replication, rows, isExpected, isAssumed, describeSources }: KeyspaceReportRows<ComparedOutcome>,
   page: FailureTextReportData,
   verbose: boolean,
 ): readonly OutcomeTable[] {
@@ -70,7 +71,7 @@ function buildKeyspaceTables(
   const requests = assessment.results.filter(({ keyspace }) => representatives.get(keyspace) === rows[0]?.keyspace)
   const judge = createCellJudge(page, requests)
   const buildLines = (outcomes: readonly ComparedOutcome[]) =>
-    mergeOperationRows(outcomes, isExpected, (outcome, isUsed) =>
+    mergeOperationRows(outcomes, { isExpected, isAssumed }, (outcome, isUsed) =>
       formatCells(outcome, judge(outcome), replication, isUsed),
     )
 
@@ -87,17 +88,25 @@ function buildKeyspaceTables(
     const outcomes = group[0]![1]
     const lines = buildLines(outcomes)
     const failing = lines.filter(({ rows: [outcome] }) => judgeOutcome(outcome!) !== 'ok')
-    // Without a network partition, the replica counts are explanation enough.
+    // Without a network partition, the replica counts are explanation enough. So is the reason of the verdict,
+    // unless the tokens are known, so that the note can name the nodes.
+    const isStated = ({ level, ring }: ComparedOutcome): boolean =>
+      level === worst?.level && worst.result === 'fails' && ring.basis === 'bounds'
     const explained = verbose
       ? failing
-      : failing.filter(line => isPartitioned && line.rows.some(isExpected)).slice(0, 1)
+      : failing.filter(line => isPartitioned && line.rows.some(isExpected) && !line.rows.some(isStated)).slice(0, 1)
     const tightest = outcomes.filter(isExpected).map(({ required }) => findTightestReplicaRequirement(required))
+    const hasGuests = requests.some(
+      ({ client, outcome, isDeclared }) =>
+        isDeclared && !clients.includes(client) && clients.includes(outcome.clientDatacenter),
+    )
+    const relation = hasGuests ? 'that connect to' : 'in'
 
     return {
       keyspace: outcomes[0]!.keyspace,
       block: {
         kind: 'table',
-        heading: `${heading}${hasSeveralDatacenters ? `, coordinator in ${formatAlternatives(clients)}` : ''}`,
+        heading: msg`${heading}, worst case${hasSeveralDatacenters && ` for clients ${relation} ${formatAlternatives(clients)}`}`,
         columns: ['Consistency level', `Replicas ${isPartitioned ? 'reachable' : 'up'}`, 'Needed', 'Result'],
         rows: lines.map(({ label, cells }) => [label, ...cells]),
         legend: describeSources(group.flatMap(([, own]) => own)),
@@ -183,14 +192,6 @@ export function countSilentReplicas({ alive, needed }: RequirementCount, all: re
   return spare >= 0 && alive - needed === spare ? Math.min(alive, spare + 1) : 0
 }
 
-/** Counts the replicas, live or not, that a requirement is about. */
-export function countPlacedReplicas(count: RequirementCount, replication: RingReplication): number {
-  const { alive, datacenter, full, batchlog, pending = 0 } = count
-  const isCluster = datacenter === null || replication.kind === 'simple'
-  const rf = isCluster ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
-  return full || batchlog ? alive : Math.max(alive, rf + pending)
-}
-
 export interface CellResult extends Pick<RequestAssessment, 'result' | 'unmet'> {
   readonly text: string
 }
@@ -232,21 +233,22 @@ export function createCellJudge(
 export function formatResult(outcome: ComparedOutcome): ReportStatusLine {
   const { verdict, before, freshness, ring } = outcome
   const status = statusByVerdict[judgeOutcome(outcome)]
+  const part = `${formatUnavailableShare(ring) ?? 'part'} of the data`
 
   // In these cases, the replica counts in the row would suggest another result than clients get.
   if (freshness === 'empty') return { status, text: 'can return no rows' }
   if (hasHiddenTimeouts(outcome)) return { status, text: summarizeTimeouts(outcome) }
   if (outcome.failsWith === 'timeout' && verdict !== 'survives')
-    return { status, text: verdict === 'fails' ? 'times out' : `${formatUnavailableShare(ring) ?? 'part'} times out` }
+    return { status, text: verdict === 'fails' ? 'times out' : `times out for ${part}` }
 
-  if (verdict === 'fails') return { status, text: before === 'fails' ? 'always unavailable' : 'unavailable' }
-  if (verdict === 'partial') return { status, text: `${formatUnavailableShare(ring) ?? 'partly'} unavailable` }
+  if (verdict === 'fails') return { status, text: before === 'fails' ? 'always fails' : 'fails' }
+  if (verdict === 'partial') return { status, text: `fails for ${part}` }
   if (verdict === 'unknown') {
-    const share = isLikelyPartlyUnavailable(outcome) && `; on average ${formatUnavailableShare(ring)} unavailable`
-    return { status, text: msg`unknown${share}` }
+    const share = isLikelyPartlyUnavailable(outcome) && `, on average for ${part}`
+    return { status, text: msg`may fail${share}` }
   }
 
   if (outcome.failsWith) return { status, text: 'fails on some coordinators' }
-  if (outcome.timesOutBriefly) return { status, text: 'ok after brief timeouts' }
-  return { status, text: freshness === 'stale' ? 'ok, but may miss a write' : 'ok' }
+  if (outcome.timesOutBriefly) return { status, text: 'works after brief timeouts' }
+  return { status, text: freshness === 'stale' ? 'works, but may miss a write' : 'works' }
 }

@@ -1,9 +1,8 @@
-/** The human-readable report of `resilience`: the scorecard, then the tables and the restart batches. */
+/** The human-readable report of `resilience`: the scorecard, the next steps, the tables and the restart batches. */
 
 import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import { sumBy } from '../collections/lists.ts'
-import { joinSentences } from '../format/message-template.ts'
-import { pluralize } from '../format/text-format.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 import { isForDevelopment } from '../model/assembly/assumed-production.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
@@ -11,6 +10,7 @@ import { listDependencies } from '../simulation/requests/dependencies.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
+import { nameKeyspaces } from '../simulation/wording/request-names.ts'
 import {
   describeScorecard,
   formatScorecardLine,
@@ -19,10 +19,9 @@ import {
   type ScorecardText,
 } from '../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
-import { formatAssumptions } from '../simulation/wording/verdict-assumptions.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { noClusterText, type ReportBlock } from './document.ts'
+import { noClusterText, type ReportBlock, verboseOffer } from './document.ts'
 import { type ClusterAnswer, mergeEqualAnswers } from './equal-answers.ts'
 import { askAboutWorkspace } from './fact-request.ts'
 import { listScorecardSteps, toStepBlock } from './next-steps.ts'
@@ -30,10 +29,18 @@ import { productionOffer, unknownReplicationText } from './production-layouts.ts
 import type { ResilienceReportResult, ResilienceTextReportData } from './resilience-report.ts'
 import { listRestartConditions } from './restart-conditions.ts'
 import { buildRestartBlocks, buildUnstartableBlocks } from './restart-document.ts'
-import { buildAssumptionBlocks, buildFooterBlocks, describeCluster, sortLargestClusterFirst } from './scenario-lines.ts'
+import {
+  buildAssumptionBlocks,
+  buildFooterBlocks,
+  buildVerdictAssumptionBlocks,
+  describeCluster,
+  describeReplacement,
+  offerCheck,
+  sortLargestClusterFirst,
+} from './scenario-lines.ts'
 import { omitQuotedEntries } from './simulated-coverage.ts'
 import { selectTableRows } from './table-selection.ts'
-import { buildToleranceTable } from './tolerance-tables.ts'
+import { buildToleranceTable, type ToleranceRows } from './tolerance-tables.ts'
 
 /** Keeps a cluster with dozens of keyspaces readable. `--verbose` lifts the limit. */
 const maxTables = 4
@@ -62,10 +69,11 @@ export function buildResilienceDocument(
   const offer = pages.every(({ scenario }) => isForDevelopment(scenario.cluster)) && productionOffer
   const options = [
     answers.length === 1 && scenarios.map(describeNotices).join(''),
+    offerCheck(pages.flatMap(({ scorecard }) => scorecard.current.doubts)),
     offer ||
       (scenarios.some(({ assumedKeyspaces }) => assumedKeyspaces.size > 0) &&
         'Use `--replication` to try another replication.'),
-    !verbose && scenarios.length > 0 && 'Details: `--verbose`.',
+    !verbose && scenarios.length > 0 && verboseOffer,
   ]
 
   const sections = answers.map(({ page, text, scenario }): ClusterAnswer => {
@@ -73,7 +81,10 @@ export function buildResilienceDocument(
     // A notice speaks of "this cluster", so only that of a sole cluster can join the footer.
     const notices = answers.length > 1 && describeNotices(scenario)
     const footnotes = notices ? [{ kind: 'footnote', text: notices } as const] : []
-    return { scenario, blocks: [...buildClusterBlocks(page, text, verbose), ...footnotes] }
+    return {
+      scenario,
+      blocks: [...buildClusterBlocks(page, text, verbose, describeReplacement(answers)), ...footnotes],
+    }
   })
   return [
     ...(verbose ? sections.flatMap(({ blocks }) => blocks) : mergeEqualAnswers(sections)),
@@ -94,19 +105,20 @@ function buildClusterBlocks(
   page: ResilienceTextReportData,
   text: ScorecardText,
   verbose: boolean,
+  replacement: string | false,
 ): readonly ReportBlock[] {
   const { scenario, restartPlan, restartWarning } = page
   const { cluster } = scenario
-  const { size, assumptions, now, warning, lines, caveat, weakestPoint, notes } = text
-  const closing = [...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []), ...notes]
+  const { size, assumptions, now, warning, lines, caveat, notes } = text
   return [
-    { kind: 'title', text: `${describeCluster(cluster)}: ${size}`, note: formatAssumptions(assumptions) },
+    { kind: 'title', text: `${describeCluster(cluster)} has ${size}.` },
     ...(now ? [buildScorecardBlock([now])] : []),
     ...buildWarningBlocks(restartWarning?.says),
     ...buildWarningBlocks(warning),
     buildScorecardBlock(lines),
     ...buildWarningBlocks(caveat),
-    ...closing.map(sentences => ({ kind: 'paragraph', text: sentences }) as const),
+    ...notes.map(sentences => ({ kind: 'paragraph', text: sentences }) as const),
+    ...buildVerdictAssumptionBlocks(assumptions, replacement),
     ...listScorecardSteps(page, page.scorecard, verbose).map(toStepBlock),
     ...buildResilienceTables(page, verbose),
     ...(restartWarning && restartPlan.batches.length > 1
@@ -131,7 +143,11 @@ const hasScorecard = ({ scenario: { cluster }, scorecard }: ResilienceTextReport
 
 export const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBlock => ({
   kind: 'statuses',
-  lines: lines.map(line => ({ status: getVerdictStatus(line), text: formatScorecardLine(line) })),
+  lines: lines.map(line => ({
+    status: getVerdictStatus(line),
+    text: formatScorecardLine(line),
+    details: line.reason ? [line.reason] : [],
+  })),
 })
 
 const buildWarningBlocks = (text: string | undefined): readonly ReportBlock[] =>
@@ -152,10 +168,17 @@ export function buildResilienceTables(page: ResilienceTextReportData, verbose: b
     .map(group => (verbose ? group : { ...group, rows: group.rows.filter(group.isExpected) }))
     .filter(({ rows }) => rows.length > 0)
     .toSorted((a, b) => getMeanTolerance(a.rows) - getMeanTolerance(b.rows))
-    .map(({ heading, rows, isExpected, describeSources }) => {
-      const sources = describeSources(rows)
-      const legend = sources && logins?.isAssumed ? `${sources}. The numbers do not count logins.` : sources
-      const table = { heading: heading.charAt(0).toLowerCase() + heading.slice(1), rows, isExpected, legend }
+    .map(({ keyspaces, replication, rows, isExpected, isAssumed, describeSources }) => {
+      const names = nameKeyspaces(keyspaces.map(keyspace => ({ keyspace })))
+      const table = {
+        subject: `${names} ${keyspaces.length > 1 ? 'survive' : 'survives'}`,
+        replication: formatReplication(replication),
+        legend: joinSentences(
+          describeSources(rows),
+          logins?.isAssumed && 'Logins may fail sooner than this table shows.',
+        ),
+        ...{ rows, isExpected, isAssumed },
+      }
       return buildToleranceTable({ ...table, mayIgnoreRacks: derived?.mayIgnoreRacks }, cluster, verbose, hasDownNodes)
     })
   const shown = verbose ? tables : tables.slice(0, maxTables)
@@ -164,8 +187,8 @@ export function buildResilienceTables(page: ResilienceTextReportData, verbose: b
     request => listDependencies(page.scenario, request, 'stated').length > 0,
   )
   const note = joinSentences(
-    tables.length > shown.length && `${pluralize(tables.length - shown.length, 'more table')} not shown.`,
-    verbose && isDependent && shown.length > 0 && 'Only the rows with * also count logins and materialized views.',
+    tables.length > shown.length && msg`${tables.length - shown.length} more [table is|tables are] not shown.`,
+    verbose && isDependent && shown.length > 0 && 'Only the levels in use also count logins and materialized views.',
   )
   return [
     ...shown,
@@ -181,7 +204,13 @@ function buildLoginTable(
 ): readonly ReportBlock[] {
   if (!logins || rows.length === 0) return []
   const { isAssumed, replication } = logins
-  const heading = `logins (system_auth, ${isAssumed ? 'assumed ' : ''}${formatReplication(replication)})`
-  const legend = !isAssumed && '* the level at which nodes read roles'
-  return [buildToleranceTable({ heading, rows, isExpected: () => !isAssumed, legend }, cluster, verbose, hasDownNodes)]
+  const table: ToleranceRows = {
+    subject: 'logins survive',
+    replication: `system_auth, ${isAssumed ? 'assumed ' : ''}${formatReplication(replication)}`,
+    legend: !isAssumed && '* Nodes read roles at this level.',
+    rows,
+    isExpected: () => !isAssumed,
+    isAssumed: () => false,
+  }
+  return [buildToleranceTable(table, cluster, verbose, hasDownNodes)]
 }

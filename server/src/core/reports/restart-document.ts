@@ -8,7 +8,7 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { assumedKeyspaceName } from '../simulation/scenario/scenario.ts'
 import type { ClusterRestartPlan, InterruptedWorkload } from '../simulation/verdict/restart-plan.ts'
 import { nameViews } from '../simulation/wording/dependency-messages.ts'
-import { describeKeyspaces } from '../simulation/wording/summary-lines.ts'
+import { nameKeyspaces } from '../simulation/wording/request-names.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
 import type { RestartWarning } from './restart-errors.ts'
 
@@ -57,16 +57,18 @@ export function buildRestartBlocks(
 
   // A table in which every batch has one node would say no more than this sentence.
   if (sequentialReason !== undefined || batches.length === nodes.length)
-    return buildReportListBlock(heading, [
-      ...notes,
-      msg`Restart one node at a time${sequentialReason && `, because ${sequentialReason}`}.`,
-    ])
+    return buildReportListBlock(heading, [...notes, adviseOneAtATime(plan)])
 
   const rows = batches.map((batch, index) => [
     String(index + 1),
     formatTruncatedList(batch, verbose ? batch.length : maxNodesPerBatch),
   ])
   return [{ kind: 'table', heading, columns: ['Batch', 'Nodes that can be down together'], rows, notes }]
+}
+
+function adviseOneAtATime({ sequentialReason, interruptedWorkloads }: ClusterRestartPlan): string {
+  if (sequentialReason) return `Restart one node at a time, because ${sequentialReason}.`
+  return msg`Restart one node at a time${interruptedWorkloads.length > 0 && ' to keep those errors to a minimum'}.`
 }
 
 function describeUnprovenNodes(
@@ -92,15 +94,17 @@ function describeInterruptions(workloads: readonly InterruptedWorkload[], { data
   })
   return [...groupBy(located, workload => `${getCause(workload)} ${workload.where}`).values()].map(group => {
     const { level, login, where, views, needsFailover, operation } = group[0]!
-    const effect = 'can fail even if only one node is restarted at a time.'
+    const effect = 'can fail, even while only one node restarts.'
     if (login === 'assumed')
       return `If system_auth still has its default replication, logins and requests${where} ${effect}`
     if (login) return `Logins and requests${where} ${effect}`
-    const keyspaces = describeKeyspaces(group.map(({ keyspace }) => keyspace))
-    if (operation === 'truncate') return `${keyspaces}: TRUNCATE fails while any node restarts.`
-    const requests = views ? `${level} writes that update ${nameViews(views)}` : level
+    const keyspaces = nameKeyspaces(group)
+    if (operation === 'truncate') return `TRUNCATE in ${keyspaces} fails while any node restarts.`
+    const requests = views
+      ? `${level} writes that update ${nameViews(views)} in ${keyspaces}`
+      : `${level} on ${keyspaces}`
     return joinSentences(
-      `${keyspaces}${where && `, clients${where}`}: ${requests} ${effect}`,
+      `${requests} can fail${where && ` for clients${where}`}, even while only one node restarts.`,
       needsFailover && noFailoverNote,
     )
   })

@@ -4,13 +4,20 @@ import { groupBy } from '../collections/group-by.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { capitalize } from '../format/text-format.ts'
 import { type Cluster, isSketch } from '../model/cluster/cluster.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
+import {
+  formatClusterName,
+  schemaClusterName,
+  statedClusterName,
+  unknownClusterName,
+} from '../model/cluster/cluster-name.ts'
 import type { MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
+import type { Doubt } from '../simulation/verdict/doubts.ts'
 import { countAssumedNodes } from '../simulation/wording/assumed-node-messages.ts'
-import type { VerdictAssumption } from '../simulation/wording/verdict-assumptions.ts'
+import { hasFinding } from '../simulation/wording/doubt-messages.ts'
+import { describeAssumptions, type VerdictAssumption } from '../simulation/wording/verdict-assumptions.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
-import type { FactRequest } from './fact-request.ts'
+import type { FactBlock, FactRequest } from './fact-request.ts'
 import { askForFacts, pointToFacts } from './fact-request.ts'
 
 /**
@@ -21,10 +28,17 @@ export function sortLargestClusterFirst<T>(pages: readonly T[], getScenario: (pa
   return pages.toSorted((a, b) => getScenario(b).cluster.nodes.length - getScenario(a).cluster.nodes.length)
 }
 
+const unnamedTitles = new Map([
+  [statedClusterName, 'The cluster in foretell.yaml'],
+  [schemaClusterName, 'The unnamed cluster'],
+  [unknownClusterName, 'The unnamed cluster'],
+])
+
 /** Formats a title such as `Cluster orders (Cassandra 5.0)`. */
 export function describeCluster(cluster: Cluster): string {
   const { name, version } = cluster
-  return `Cluster ${isSketch(cluster) ? name : formatClusterName(name)} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
+  const title = unnamedTitles.get(name) ?? `Cluster ${formatClusterName(name)}`
+  return `${isSketch(cluster) ? `Cluster ${name}` : title} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
 }
 
 /** The `snapshot` field of the JSON reports. */
@@ -55,6 +69,35 @@ interface AnsweredCluster {
   readonly assumptions: readonly VerdictAssumption[]
 }
 
+/** Builds the paragraph on what a verdict assumes. `replacement` says how to give the real values. */
+export function buildVerdictAssumptionBlocks(
+  assumptions: readonly VerdictAssumption[],
+  replacement: string | false,
+): readonly ReportBlock[] {
+  const { lead, items, rest } = describeAssumptions(assumptions)
+  const closing = joinSentences(replacement, rest)
+  if (items.length > 0) return [{ kind: 'enumeration', text: lead, items, closing }]
+  return assumptions.length > 0 ? [{ kind: 'paragraph', text: joinSentences(lead, closing) }] : []
+}
+
+/** Only a report names the command. The editor shows the same doubts, and has the findings beside them. */
+export const offerCheck = (doubts: readonly Doubt[]): string | false =>
+  doubts.some(hasFinding) && 'Run `foretell check` to see what to change.'
+
+const findFactBlock = (answers: readonly AnsweredCluster[]): FactBlock | undefined =>
+  askForFacts(answers.flatMap(({ missing, isUnknown }) => (isUnknown ? missing : [])))
+
+/** Only the assumptions of a sole cluster say how to replace them. For several, the footer says it once. */
+export function describeReplacement(answers: readonly AnsweredCluster[]): string | false {
+  const [first, ...others] = answers
+  if (!first || others.length > 0 || findFactBlock(answers)) return false
+  if (describeAssumptions(first.assumptions).lead === '') return false
+  return pointToFacts([first.missing], hasConfig(answers))
+}
+
+const hasConfig = (answers: readonly AnsweredCluster[]): boolean =>
+  answers.some(({ scenario }) => scenario.cluster.config.file !== undefined)
+
 /**
  * Builds the end of a report, once for all its clusters: where the nodes come from, further `options`, and the one way
  * to state what is missing.
@@ -64,7 +107,7 @@ export function buildFooterBlocks(
   options: readonly (string | false)[],
   hasGate = false,
 ): readonly ReportBlock[] {
-  const block = askForFacts(answers.flatMap(({ missing, isUnknown }) => (isUnknown ? missing : [])))
+  const block = findFactBlock(answers)
 
   // The reasons of a gate already say what is assumed.
   const asked = hasGate ? [] : answers
@@ -73,10 +116,11 @@ export function buildFooterBlocks(
     return count && answers.length > 1 ? `In cluster ${formatClusterName(cluster.name)}, ${count}` : count || []
   })
 
-  const text = joinSentences(...counts, ...options, !block && pointToFacts(asked.map(({ missing }) => missing)))
+  const requests = block || describeReplacement(answers) ? [] : asked.map(({ missing }) => missing)
+  const text = joinSentences(...counts, pointToFacts(requests, hasConfig(answers)), ...options)
   return [
-    ...(text === '' ? [] : [{ kind: 'footnote', text } as const]),
     ...(block ? [{ kind: 'yaml', ...block } as const] : []),
+    ...(text === '' ? [] : [{ kind: 'footnote', text } as const]),
   ]
 }
 

@@ -8,7 +8,7 @@ import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import { computeScorecard } from '../simulation/verdict/scorecard.ts'
 import {
   describeScorecard,
-  formatScorecardLine,
+  explainScorecardLine,
   listScorecardLines,
   type ScorecardText,
 } from '../simulation/wording/scorecard-messages.ts'
@@ -44,7 +44,7 @@ export function describeReportScorecard(page: ResilienceTextReportData): ReportS
   const text = describeScorecard(page, page.scorecard)
   const lines = listScorecardLines(text).map(line => ({
     status: getVerdictStatus(line),
-    says: formatScorecardLine(line),
+    says: explainScorecardLine(line),
   }))
   const warn = (says: string | undefined) => (says ? [{ status: 'WARN', says } as const] : [])
   return {

@@ -37,11 +37,14 @@ export interface ReportRowOptions {
 export interface KeyspaceReportRows<R> {
   /** For example, `Keyspace shop (RF east: 3, west: 3)`. */
   readonly heading: string
+  readonly keyspaces: readonly string[]
   readonly replication: RingReplication
   readonly rows: readonly R[]
   /** Checks whether a row is about an expected request of any of the keyspaces. */
   readonly isExpected: (row: R) => boolean
-  /** Says where the levels of the expected ones among these rows come from. False if there are none. */
+  /** Checks whether all expected requests of a row are assumed. */
+  readonly isAssumed: (row: R) => boolean
+  /** Says where the levels of the rows with a `*` come from. False if there are none. */
   readonly describeSources: (rows: readonly R[]) => string | false
 }
 
@@ -93,11 +96,13 @@ export function selectTableRows<R extends ReportRequestRow>(
 
     return {
       heading: `${describeKeyspaces(keyspaces)} (${formatReplication(replication as RingReplication)})`,
+      keyspaces,
       replication: replication as RingReplication,
       rows: keyspaceRows.filter(isShown),
       isExpected: row => findRequests(row).length > 0,
+      isAssumed: row => findRequests(row).every(({ source }) => source === 'default'),
       describeSources: shown => {
-        const used = shown.flatMap(findRequests)
+        const used = shown.flatMap(findRequests).filter(({ source }) => source !== 'default')
         return used.length > 0 && `* ${describeLevelSources(used)}`
       },
     }
@@ -117,7 +122,7 @@ export interface ReportTableLine<R> {
  */
 export function mergeOperationRows<R extends ReportRequestRow>(
   rows: readonly R[],
-  isExpected: (row: R) => boolean,
+  { isExpected, isAssumed }: Pick<KeyspaceReportRows<R>, 'isExpected' | 'isAssumed'>,
   formatCells: (row: R, isExpected: boolean) => readonly ReportTableCell[],
 ): readonly ReportTableLine<R>[] {
   return consistencyLevelOrder.flatMap(level => {
@@ -125,8 +130,11 @@ export function mergeOperationRows<R extends ReportRequestRow>(
     const variants = [...groupBy(atLevel, row => JSON.stringify(formatCells(row, true))).values()]
     return variants.map(group => {
       const operations = group.map(({ operation }) => operation)
-      const label = `${formatLevelLabel(level, operations, variants.length > 1)}${group.some(isExpected) ? ' *' : ''}`
-      return { label, cells: formatCells(group[0]!, group.some(isExpected)), rows: group }
+      const used = group.filter(isExpected)
+      const isGuess = used.length > 0 && used.every(isAssumed)
+      const name = formatLevelLabel(level, operations, variants.length > 1, isGuess)
+      const label = used.length > 0 && !isGuess ? `${name} *` : name
+      return { label, cells: formatCells(group[0]!, used.length > 0), rows: group }
     })
   })
 }
@@ -136,7 +144,9 @@ export function formatLevelLabel(
   level: ReportRequestRow['level'],
   operations: readonly ReportRequestRow['operation'][],
   isPartial: boolean,
+  isAssumed = false,
 ): string {
   const nouns = operations.map(operation => (operation === 'lwt' ? 'LWT' : requestOperationNouns[operation]))
-  return isPartial || level === 'ANY' ? `${level} (${nouns.join(', ')})` : level
+  const notes = [...(isPartial || level === 'ANY' ? nouns : []), ...(isAssumed ? ['assumed'] : [])]
+  return notes.length > 0 ? `${level} (${notes.join(', ')})` : level
 }

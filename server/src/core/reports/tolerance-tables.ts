@@ -16,11 +16,14 @@ import type { ResilienceRowWithLatency } from './resilience-report.ts'
 import { mergeOperationRows } from './table-selection.ts'
 
 export interface ToleranceRows {
-  /** Such as `keyspace shop (RF east: 3)`. */
-  readonly heading: string
+  /** Such as `keyspace shop survives`. */
+  readonly subject: string
+  /** Such as `RF east: 3`. */
+  readonly replication: string
   readonly legend: string | false
   readonly rows: readonly ResilienceRowWithLatency[]
   readonly isExpected: (row: ResilienceRow) => boolean
+  readonly isAssumed: (row: ResilienceRow) => boolean
   /** The strategy may be another than the rows are for, so their racks are not shown. */
   readonly mayIgnoreRacks?: boolean | undefined
 }
@@ -37,7 +40,7 @@ const unitsBySize: readonly FailureUnitKind[] = ['nodes', 'tunnels', 'gateways',
  * if some differ does the table get a column for them.
  */
 export function buildToleranceTable(
-  { heading, rows, isExpected, legend, mayIgnoreRacks }: ToleranceRows,
+  { subject, replication, rows, isExpected, isAssumed, legend, mayIgnoreRacks }: ToleranceRows,
   cluster: Cluster,
   verbose: boolean,
   hasDownNodes: boolean,
@@ -48,9 +51,9 @@ export function buildToleranceTable(
   const units = unitsBySize.filter(unit => unit !== 'racks' || hasRacks)
 
   const buildLines = (clientRows: readonly ResilienceRowWithLatency[]) =>
-    mergeOperationRows(clientRows, isExpected, (row, isUsed) => [
+    mergeOperationRows(clientRows, { isExpected, isAssumed }, (row, isUsed) => [
       ...columns.map(({ format }) => muteUnlessUsed(format(row), isUsed)),
-      describeSize(row, units),
+      verbose ? describeSize(row, units) : '',
     ])
   const byClient = [...groupBy(rows, ({ clientDatacenter }) => clientDatacenter)].map(([client, clientRows]) => ({
     client,
@@ -61,9 +64,8 @@ export function buildToleranceTable(
   ]
   const listClients = (group: Readonly<typeof byClient>): readonly string[] => group.map(({ client }) => client)
 
-  // A narrow terminal has room for the clients or for an example, but not for both.
+  // The lines of the scorecard have the examples that matter, so the table has them only on request.
   const hasClients = groups.length > 1
-  const hasExample = verbose || !hasClients
   const buildRows = (group: Readonly<typeof byClient>) =>
     group[0]!.lines.map(({ label, cells, rows: lineRows }, index) => {
       const alike = group.flatMap(({ lines }) => lines[index]!.rows)
@@ -71,23 +73,25 @@ export function buildToleranceTable(
         ? 'one tunnel (writes time out)'
         : describeSmallestFailure(alike, units, hasDownNodes, cluster)
       return [
-        label,
         ...(hasClients ? [formatList(listClients(group), verbose ? group.length : 3)] : []),
+        label,
         ...cells.slice(0, -1),
-        ...(hasExample ? [muteUnlessUsed(example, lineRows.some(isExpected))] : []),
+        ...(verbose ? [muteUnlessUsed(example, lineRows.some(isExpected))] : []),
       ]
     })
 
   const clients =
-    !hasClients && cluster.datacenters.length > 1 && `, clients in ${formatAlternatives(listClients(byClient))}`
+    !hasClients &&
+    byClient.length < cluster.datacenters.length &&
+    `, for clients in ${formatAlternatives(listClients(byClient))}`
   return {
     kind: 'table',
-    heading: msg`${hasDownNodes ? 'Further failures' : 'Failures'} tolerated by ${heading}${clients}`,
+    heading: msg`${hasDownNodes ? 'Further outages' : 'Outages'} that ${subject}, one at a time (${replication})${clients}`,
     columns: [
-      'Level',
       ...(hasClients ? ['Clients in'] : []),
+      'Consistency level',
       ...columns.map(({ name }) => name),
-      ...(hasExample ? ['Can fail with'] : []),
+      ...(verbose ? ['Smallest outage that breaks it'] : []),
     ],
     rows: groups.flatMap(buildRows),
     legend,
@@ -113,7 +117,7 @@ function chooseColumns(
       // The only rack of a datacenter is that datacenter.
       const isOnlyRack = unit === 'racks' && datacenters.some(({ racks }) => racks.length < 2)
       const fallsShort = size !== null && size <= 1 && basis === 'exact' && !isOnlyRack
-      return fallsShort ? { status: 'FAIL', text: '0' } : formatTolerated(row, unit)
+      return fallsShort ? { status: 'FAIL', text: 'none' } : formatTolerated(row, unit)
     },
   })
 
@@ -122,12 +126,12 @@ function chooseColumns(
   const knownDatacenters = datacenters.filter(({ name }) => name !== unknownDatacenter)
   const units = listRelevantFailureUnits(rows)
   const columns = [
-    createColumn('Nodes', 'nodes'),
-    !mayIgnoreRacks && hasAllRacks(cluster) && createColumn('Racks', 'racks'),
-    knownDatacenters.length === 2 && { name: 'Remote DC down', format: formatRemoteDatacenter },
-    knownDatacenters.length > 2 && createColumn('Remote DCs', 'datacenters'),
-    verbose && units.includes('tunnels') && createColumn('Tunnels', 'tunnels'),
-    verbose && units.includes('gateways') && createColumn('Gateways', 'gateways'),
+    createColumn('Nodes down', 'nodes'),
+    !mayIgnoreRacks && hasAllRacks(cluster) && createColumn('Racks down', 'racks'),
+    knownDatacenters.length === 2 && { name: 'Other DC down', format: formatRemoteDatacenter },
+    knownDatacenters.length > 2 && createColumn('Other DCs down', 'datacenters'),
+    verbose && units.includes('tunnels') && createColumn('Tunnels down', 'tunnels'),
+    verbose && units.includes('gateways') && createColumn('Gateways down', 'gateways'),
     verbose && rows.some(({ latencyFloor }) => latencyFloor) && { name: 'Cross-DC latency', format: formatLatency },
   ]
   return columns.filter(column => column !== false)
@@ -143,20 +147,20 @@ function listRelevantFailureUnits(rows: readonly ResilienceRow[]): readonly Fail
 }
 
 /**
- * Formats the number of tolerated failures: `2`, `6+` if the search stopped there, `any` if no number breaks the
- * request, or `?` if it may not tolerate any.
+ * Formats the number of tolerated failures: `any 2`, `at least 6` if the search stopped there, `all` if no number
+ * breaks the request, or `unknown` if it may not tolerate any.
  */
 export function formatTolerated({ smallestFatal, tolerates }: ResilienceRow, unit: FailureUnitKind): string {
   const { size, atLeast } = smallestFatal[unit]
-  if (size !== null) return String(tolerates[unit])
-  if (atLeast !== undefined && atLeast <= 1) return '?'
-  return atLeast === undefined ? 'any' : `${tolerates[unit]}+`
+  if (size !== null) return tolerates[unit] > 0 ? `any ${tolerates[unit]}` : 'none'
+  if (atLeast !== undefined && atLeast <= 1) return 'unknown'
+  return atLeast === undefined ? 'all' : `at least ${tolerates[unit]}`
 }
 
 function formatRemoteDatacenter({ smallestFatal: { datacenters } }: ResilienceRow): ReportTableCell {
   const { size, atLeast, basis } = datacenters
   if (size === null && (atLeast ?? 2) < 2) return { status: 'UNKNOWN', text: 'unknown' }
-  if (size === null || size > 1) return { status: 'OK', text: 'ok' }
+  if (size === null || size > 1) return { status: 'OK', text: 'works' }
   return basis === 'exact' ? { status: 'FAIL', text: 'fails' } : { status: 'UNKNOWN', text: 'may fail' }
 }
 
@@ -211,7 +215,7 @@ function describeSmallestFailure(
   const example = msg`${unit !== 'nodes' && `${size === 1 ? unit.slice(0, -1) : unit} `}${set.join(', ')}`
   if (example.length > maxExampleLength) return text
   const isOnlySet = rows.every(row => String(row.smallestFatal[unit].sets) === String(set)) && (setCount ?? 1) === 1
-  return isOnlySet ? example : `e.g. ${example}`
+  return isOnlySet ? example : `${text}, such as ${set.join(', ')}`
 }
 
 /**

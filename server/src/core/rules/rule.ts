@@ -211,6 +211,8 @@ export interface Violation extends ViolationText {
   readonly root?: SharedRoot
   /** Where an earlier release reported it. A suppression comment there, or a baseline by file, still hides it. */
   readonly formerSpan?: Span | undefined
+  /** It is about a setting that the file lacks. `locateMissingSetting` sets this, and no rule does. */
+  readonly isUnset?: true
   /** What an earlier release may have reported instead. A baseline entry for one of them still hides it. */
   readonly formerFindings?: readonly FormerFinding[]
   /**

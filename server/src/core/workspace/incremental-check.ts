@@ -128,7 +128,14 @@ export function checkIncrementally(
     .map(finding => stateHarms(finding))
     .flatMap(finding => expandOccurrences(addConsequences(finding, consequences.get(finding.id))))
 
-  const filterByPath = (path: string) => occurrences.filter(({ span }) => span.file.path === path)
+  // A setting that many files lack stays marked in the one that the last pass chose.
+  const isMarkedElsewhere = ({ id, isUnset, severity }: FindingAtOccurrence, path: string): boolean =>
+    isUnset === true &&
+    severity !== 'error' &&
+    indexFindings(lastPass.checked).has(id) &&
+    !lastPass.getFileFindings(path).some(other => other.id === id)
+  const filterByPath = (path: string) =>
+    occurrences.filter(finding => finding.span.file.path === path && !isMarkedElsewhere(finding, path))
   return new Map(
     [...paths].map(path => [path, reconcileFindings(filterByPath(path), lastPass.getFileFindings(path), mapSpan)]),
   )

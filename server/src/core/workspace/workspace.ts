@@ -11,7 +11,7 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { foldConsequences } from '../findings/consequences.ts'
-import { expandOccurrences, type Finding, type FindingAtOccurrence } from '../findings/finding.ts'
+import { expandMarkedOccurrences, type Finding, type FindingAtOccurrence } from '../findings/finding.ts'
 import { buildModel, type Model, type VersionOverride } from '../model/build-model.ts'
 import { countQueries } from '../model/client/checked-statements.ts'
 import { buildIsolatedModel } from '../model/isolated-model.ts'
@@ -356,5 +356,5 @@ function subtract<T>(items: readonly T[], removed: readonly T[]): readonly T[] {
 }
 
 function groupFindingsByPath(findings: readonly Finding[]): ReadonlyMap<string, readonly FindingAtOccurrence[]> {
-  return groupBy(foldConsequences(findings).flatMap(expandOccurrences), finding => finding.span.file.path)
+  return groupBy(foldConsequences(findings).flatMap(expandMarkedOccurrences), finding => finding.span.file.path)
 }

@@ -47,7 +47,7 @@ describe('hover on a setting', () => {
   test('shows the type, value, default, versions and other names', () => {
     const markdown = hovered(`#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}max_hint_w$0indow: 6h\n`)!
     expect(markdown).toContain('**max_hint_window** · duration (ms, s, m, h, d)')
-    expect(markdown).toContain('Current value: **6 h**')
+    expect(markdown).toContain('Current value: **6 hours**')
     expect(markdown).toContain('Default in 4.1: `3h`')
     expect(markdown).toContain('Available in 4.1 and later')
     expect(markdown).toContain('Called `max_hint_window_in_ms` in 3.11 and 4.0')
@@ -91,7 +91,7 @@ describe('hover on a setting', () => {
     const markdown = hovered(`#- cassandra: 4.1\n#- cassandra.yaml\n${preamble}max_hint_wind$0ow_in_ms: 10800000\n`)!
     expect(markdown).toContain('integer, in milliseconds')
     expect(markdown).toContain('Renamed to `max_hint_window`')
-    expect(markdown).toContain('Current value: **3 h**')
+    expect(markdown).toContain('Current value: **3 hours**')
   })
   test('shows which versions have a rejected key, and its name in this version', () => {
     const markdown = hovered(`#- cassandra: 3.11\n#- cassandra.yaml\n${preamble}max_hint_wi$0ndow: 3h\n`)!
@@ -193,7 +193,7 @@ describe('hover on a setting', () => {
       'A round trip to datacenter dc2 takes 80 ms, so this timeout allows about 25 round trips.',
     )
     expect(hoverOn('max_hint_win$0dow: 3h')).toContain(
-      'foretell.yaml expects outages of up to 6 h. Such an outage will need a repair.',
+      'foretell.yaml expects outages of up to 6 hours. Such an outage will need a repair.',
     )
     expect(hoverOn('max_hint_win$0dow: 8h')).toContain('Hints cover such an outage')
     expect(hoverOn('hinted_handoff_thrott$0le: 1024KiB')).toContain(

@@ -51,7 +51,7 @@ describe('inlay hints', () => {
   test('convert large values of legacy settings to readable units and skip small ones', () => {
     const yaml = `${preamble}max_hint_window_in_ms: 10800000\nread_request_timeout_in_ms: 5000\ncommitlog_total_space_in_mb: 8192\nstream_throughput_outbound_megabits_per_sec: 200 # old\nphi_convict_threshold: 10\ncommitlog_segment_size_in_mb: 32\n`
     expect(listHints(`#- cassandra: 3.11\n#- db1/cassandra.yaml\n${yaml}`)).toEqual([
-      '3:32 = 3 h',
+      '3:32 = 3 hours',
       '5:34 = 8 GiB',
       '6:49 = 25 MB/s',
       '7:26 marks an unresponsive node down after 23.0 s',
@@ -62,7 +62,7 @@ describe('inlay hints', () => {
       listHints(
         `#- cassandra: 5.0\n#- db1/cassandra.yaml\n${preamble}max_hint_window: 10800000ms\nmax_hints_file_size: 128MiB\n`,
       ),
-    ).toEqual(['3:28 = 3 h'])
+    ).toEqual(['3:28 = 3 hours'])
   })
 })
 

@@ -94,7 +94,7 @@ test('a statement uses the level of the workload, or says what it assumes', () =
 
     **OK** One failed node, rack or link is tolerated.  
     **OK** One failed datacenter is tolerated once the clients switch to another datacenter.  
-    Assumed: LOCAL_QUORUM."
+    Your files do not show the consistency level of every client, so Foretell assumed that clients of keyspace shop use LOCAL_QUORUM."
   `)
 })
 

@@ -46,7 +46,7 @@ describe('hints for a datacenter that is down', () => {
     const { times, failure } = simulateOutage({ workload: writes }, twoHours)
     expect(times).toEqual([
       'By the end of the outage, about 2.3 GB of hints are stored on each node in dc1.',
-      'After datacenter dc2 is back, hint delivery takes at least 2 h, because Cassandra divides hinted_handoff_throttle by the number of other nodes (5).',
+      'After datacenter dc2 is back, hint delivery takes at least 2 hours, because Cassandra divides hinted_handoff_throttle by the number of other nodes (5).',
       expect.stringContaining('run `nodetool sethintedhandoffthrottlekb 5120` on each node in dc1'),
     ])
     expect(failure.numbers.map(({ what, unit, relation }) => [what, unit, relation])).toEqual([
@@ -116,7 +116,7 @@ test('a second outage gets no hints while old hints are pending', () => {
   const workload = ', writesPerSecond: 5000, meanWriteSize: 300B'
   const { times } = simulateOutage({ workload }, twoHours)
   expect(times).toContain(
-    'If datacenter dc2 goes down again before all hints are delivered, run a repair. A node gets no new hints while its undelivered hints are older than the hint window (hint_window_persistent_enabled). Counted from the start of the first outage, this risk lasts from about 3 h to at least 12 h.',
+    'If datacenter dc2 goes down again before all hints are delivered, run a repair. A node gets no new hints while its undelivered hints are older than the hint window (hint_window_persistent_enabled). Counted from the start of the first outage, this risk lasts from about 3 hours to at least 12 hours.',
   )
   const nonPersistent = withDc1Settings('hint_window_persistent_enabled: false')
   expect(simulateOutage({ workload, ...nonPersistent }, twoHours).times.join()).not.toContain('no new hints')
@@ -156,8 +156,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', ${s
 test('an estimate includes its formula and inputs', () => {
   // 2 × 780 MB ÷ (1 MiB/s ÷ 5) is about 7,400 s.
   expect(simulateOutage({ workload: writes }, twoHours).failure.numbers[1]).toMatchObject({
-    title: 'Hint delivery after an outage of 2 h',
-    told: 'at least 2 h',
+    title: 'Hint delivery after an outage of 2 hours',
+    told: 'at least 2 hours',
     formula: '⌈lost nodes ÷ threads⌉ × hints for each ÷ (throttle ÷ other nodes)',
     inputs: { 'lost nodes': '3', threads: '2', 'hints for each': '780 MB', throttle: '1 MiB/s', 'other nodes': '5' },
   })

@@ -28,7 +28,7 @@ describe('a misspelled datacenter', () => {
   test('has a condition that an operator can check, and a way out only for a node that stored it', () => {
     const { help, titles, isSafe } = findAdvice(rule, typo)
     expect(titles).toEqual(['Replace with dc1 (only if db4 last ran with dc1, or its data directory is empty)'])
-    expect(help).toMatch(/empty\)\. If db4 has stored DC1, remove it from the ring if it has joined .* empty its data/)
+    expect(help).toMatch(/empty\. If db4 has stored DC1, remove it from the ring if it has joined .* empty its data/)
     expect(isSafe).toBe(false)
   })
 

@@ -50,7 +50,7 @@ describe('a comment that makes cqlsh reject the statement below it', () => {
     ['# Select it\nUSE shop;\nTRUNCATE carts;', 'all rows of table carts'],
   ])('is not fixed unasked in %j', (script, deleted) => {
     const { help, titles, isSafe } = fixComment(script)
-    expect([help, titles[0]]).toEqual(Array(2).fill(expect.stringContaining(`(lets the script delete ${deleted})`)))
+    expect([help, titles[0]]).toEqual(Array(2).fill(expect.stringContaining(`lets the script delete ${deleted}`)))
     expect(isSafe).toBe(false)
   })
 

@@ -46,16 +46,28 @@ const goal = {} as MissedGoal
 
 test.each<[string, FixHarm[], RegExp, Partial<Finding>?]>([
   ['no harm', [], /^Edit it$/],
-  ['a deletion', [deletion], /^Edit it \(lets the script delete table a\)$/],
-  ['a skipped bootstrap', [{ kind: 'skips-bootstrap' }], /\(only if all .* use NetworkTopologyStrategy\)$/],
-  ['an edit that was not examined', [{ kind: 'may-change-identity' }], /\(only if the node last ran with/],
-  ['a migration', [migration], /^Edit it \(only if the script has not been applied\)\. .* in a new migration$/],
+  ['a deletion', [deletion], /^Edit it\. That lets the script delete table a$/],
+  [
+    'a skipped bootstrap',
+    [{ kind: 'skips-bootstrap' }],
+    /\. Make that change only if all .* use NetworkTopologyStrategy$/,
+  ],
+  [
+    'an edit that was not examined',
+    [{ kind: 'may-change-identity' }],
+    /\. Make that change only if the node last ran with/,
+  ],
+  [
+    'a migration',
+    [migration],
+    /^Edit it\. Make that change only if the script has not been applied\. .* in a new migration$/,
+  ],
   ['a rejected migration', [migration], /`flyway repair`/, { effect: 'refuses' }],
   ['a suppression in a migration', [migration], /leave it as it is$/, { rule: 'suppressions/needless' }],
   [
     'a move after another harm',
     [migration, move],
-    /^Edit it \(moves replicas; only if the script .*; only if not deployed yet\)/,
+    /^Edit it\. That moves replicas\. Make that change only if the script .*, and only if not deployed yet/,
   ],
   ['a certain harm among others', [migration, copy], /^Correct the error on the other nodes first/],
   [
@@ -65,7 +77,7 @@ test.each<[string, FixHarm[], RegExp, Partial<Finding>?]>([
   ],
   ['a remedy', [move], /^Edit it$/, { goal }],
   ['a remedy with a certain harm', [copy], /^Correct the error/, { goal }],
-  ['a new RF', [move], /^Edit it\. Editing the map .* change-factor --keyspace shop --dc dc1 --to 3`$/],
+  ['a new RF', [move], /^Edit it\. A new replication moves .* change-factor --keyspace shop --dc dc1 --to 3`$/],
   [
     'an unknown RF',
     [{ ...move, datacenter: undefined, rf: undefined }],
@@ -82,7 +94,7 @@ test('a help that names a plan needs no condition', () => {
 
 test('a title states each harm that is still possible, and a certain harm withdraws the fix', () => {
   const restated = stateHarms(state([deletion, migration]), harm => harm === deletion)
-  expect(restated.help).toBe('Edit it (lets the script delete table a)')
+  expect(restated.help).toBe('Edit it. That lets the script delete table a')
   expect(restated.fixes().map(({ title }) => title)).toEqual(['Edit (lets the script delete table a)'])
   expect(state([deletion, copy]).fixes()).toEqual([])
 })
@@ -102,13 +114,13 @@ test.each<[string, string, Edit, RegExp, Partial<Finding>?]>([
     'a wrong name',
     withHosts(misnamed),
     rename,
-    /db4 last ran with prod, or its data directory is empty\)\. If db4 has stored prdo, (?!.*seed list).*empty its data/,
+    /db4 last ran with prod, or its data directory is empty\. If db4 has stored prdo, (?!.*seed list).*empty its data/,
   ],
   [
     'a wrong name on a seed',
     withHosts(misnamed, { ...misnamed, seeds: [1, 5] }),
     rename,
-    /their data directories are empty\).* seed list/,
+    /their data directories are empty.* seed list/,
   ],
   [
     'two wrong names',
@@ -123,7 +135,7 @@ test.each<[string, string, Edit, RegExp, Partial<Finding>?]>([
     rename,
     /keep the data of all nodes/,
   ],
-  ['a value that is refused', withHosts(misnamed), rename, /is empty\)$/, { effect: 'refuses' }],
+  ['a value that is refused', withHosts(misnamed), rename, /is empty$/, { effect: 'refuses' }],
   [
     'a refused value that is running',
     withHosts({}) + saved,
@@ -131,7 +143,7 @@ test.each<[string, string, Edit, RegExp, Partial<Finding>?]>([
     /^Saved output shows that db4 has stored r1/,
     { effect: 'refuses' },
   ],
-  ['a value that was unknown', withHosts({ rack: '{{ x }}' }), ['db4', '{{ x }}', 'r1'], /is empty\)$/],
+  ['a value that was unknown', withHosts({ rack: '{{ x }}' }), ['db4', '{{ x }}', 'r1'], /is empty$/],
   [
     'a directory',
     withHosts({ settings: { hints_directory: '/a' } }),
@@ -162,10 +174,10 @@ test.each<[string, string, Edit, RegExp, Partial<Finding>?]>([
     ['db4', 'rack=R1', 'rack=r1'],
     /empty its data/,
   ],
-  ['a new seed', withHosts({}), addSeed, /db4 has joined the ring, or the cluster is new\)$/],
+  ['a new seed', withHosts({}), addSeed, /db4 has joined the ring, or the cluster is new$/],
   ['a seed outside the ring', withHosts({}) + saveRing([1, 2, 3]), addSeed, /^Let db4 join the ring first/],
-  ['an island', withHosts({ seeds: [4] }), join, /its data directory is empty\)\. If db4 has formed .* empty its data/],
-  ['an island of two', withHosts({ seeds: [4] }, { seeds: [4] }), join, /their data directories are empty\)/],
+  ['an island', withHosts({ seeds: [4] }), join, /its data directory is empty\. If db4 has formed .* empty its data/],
+  ['an island of two', withHosts({ seeds: [4] }, { seeds: [4] }), join, /their data directories are empty/],
   [
     'three late bootstraps',
     withHosts(off, off, off),
@@ -199,7 +211,7 @@ test.each([
 })
 
 test.each([
-  [false, /^Edit it \(only if the data directory of db5 is empty\)$/],
+  [false, /^Edit it\. Make that change only if the data directory of db5 is empty$/],
   [true, /^Saved output shows that db5 has stored r1/],
 ])('the help for a value that the user chooses, if saved output shows the old one: %s', (isCertain, expected) => {
   const cluster = loadCluster()

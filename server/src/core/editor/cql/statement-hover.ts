@@ -32,7 +32,7 @@ import {
 import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
 import { countAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
-import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
+import { describeScorecard, explainScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus, nameTrafficTargets } from '../../simulation/wording/summary-lines.ts'
 import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
@@ -130,7 +130,7 @@ function prepareStatement(
 /** Returns the paragraphs about the replicas, and about the failures with their assumptions. */
 function renderAssessment(subject: AssessedCluster): readonly string[] {
   const scorecard = runToCompletion(computeScorecard(subject))
-  const { now, warning, assumptions, notes } = describeScorecard(subject, scorecard)
+  const { now, warning, assumptions, lineDoubts, notes } = describeScorecard(subject, scorecard)
   const results = scorecard.current.results.filter(({ source }) => source !== 'login')
   const commits = unique(results.flatMap(request => (hasDefaultCommitLevel(request) ? [] : request.commitLevel!)))
   const needs = joinSentences(
@@ -138,7 +138,7 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
     commits.length > 0 && `It commits at ${commits.join(' or ')}.`,
   )
   const lines = [
-    ...(now ? [`**${getVerdictStatus(now)}** ${renderMarkdownText(formatScorecardLine(now))}.`] : []),
+    ...(now ? [`**${getVerdictStatus(now)}** ${renderMarkdownText(explainScorecardLine(now))}`] : []),
     ...(now?.result === 'fails'
       ? []
       : summarizeRows(scorecard.rows, Boolean(subject.scenario.savedState?.down.length))),
@@ -146,6 +146,7 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
   const caveats = joinSentences(
     warning,
     formatAssumptions(assumptions),
+    ...lineDoubts,
     ...notes,
     countAssumedNodes(subject.scenario.cluster),
   )

@@ -115,7 +115,7 @@ const createSwitchBackStep = (from: string, to: string, original: Cluster): Plan
       description: joinSentences(
         `Datacenter ${from} was down for less than gc_grace_seconds.`,
         `If not, keep its nodes stopped and the clients in ${to},`,
-        'and follow "Down for more than …" in the previous step.',
+        'and follow "After more than …" in the previous step.',
       ),
     },
     { description: `Every node of datacenter ${from} is up (UN).`, verifyWith: nodetoolCommands.status },

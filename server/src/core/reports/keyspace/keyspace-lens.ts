@@ -7,6 +7,7 @@ import { hasUnknownRoles } from '../../simulation/requests/dependencies.ts'
 import { listTruncations } from '../../simulation/requests/workload-requests.ts'
 import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
 import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
+import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { markAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
 import { describeFailureUnit } from '../../simulation/wording/unit-names.ts'
@@ -59,7 +60,8 @@ function describeNodes(
   if (row?.result === 'ok' && hasUnknownRoles(keyspace.cluster)) return `${tolerates}, but logins may fail`
   if (row?.result === 'ok') return msg`${tolerates}${nodes > spare && formatCause({ cause: 'failover' })}`
   if (row?.trafficMovesTo) return `${level} tolerates 1 ${noun} down if its traffic moves`
-  return `${level} has ${spare > 0 ? pluralize(spare, 'spare replica') : 'no spare replica'} (tolerance unknown)`
+  const doubt = row && lacksOnlyLogins(row.assessment) ? ', but logins may fail' : ' (tolerance unknown)'
+  return `${level} has ${spare > 0 ? pluralize(spare, 'spare replica') : 'no spare replica'}${doubt}`
 }
 
 /** Returns text such as ` in dublin` if the replicas there cannot spare a node, and those elsewhere can. */

@@ -27,11 +27,12 @@ import { assumedKeyspaceName } from '../../simulation/scenario/scenario.ts'
 import { assessRequests, countsForVerdict, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite, sortBySite } from '../../simulation/verdict/lost-sites.ts'
 import { describeUnmetDependency } from '../../simulation/wording/dependency-messages.ts'
+import { countPlacedReplicas } from '../../simulation/wording/failure-reason.ts'
 import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
 import type { CellResult } from '../outcome-tables.ts'
-import { countPlacedReplicas, countSilentReplicas, createCellJudge } from '../outcome-tables.ts'
+import { countSilentReplicas, createCellJudge } from '../outcome-tables.ts'
 import { formatLevelLabel } from '../table-selection.ts'
 import {
   type ClientAnswer,

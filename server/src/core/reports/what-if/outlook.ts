@@ -42,7 +42,7 @@ export function describeOutlook(subject: AssessedCluster, scorecard: Scorecard, 
   const hasForecast = scorecard.current.result === 'ok' && scorecard.rows.length > 0
   return {
     ...(hasForecast && { forecast: { ...describeForecast(subject.scenario, scorecard, text), assumptions } }),
-    ...(weakestPoint && { weakestPoint: `Weakest point: ${weakestPoint}.` }),
+    ...(weakestPoint && { weakestPoint }),
     ...(unknown && { open: findOpenQuestion(subject, unknown.assessment) }),
     warnings: [warning, caveat].flatMap(sentence => sentence || []),
   }
@@ -68,7 +68,7 @@ function describeForecast(scenario: Scenario, scorecard: Scorecard, text: Scorec
       losses.map(loss => msg`requests survive ${loss}${condition}`),
     ),
     details: rows.some(({ needsDriver }) => needsDriver)
-      ? ['A driver fails over, so its application must outlive its site.']
+      ? ['A driver fails over, which helps only if its application keeps running.']
       : [],
   }
 }
@@ -86,7 +86,7 @@ function describeUnknownRows(scenario: Scenario, scorecard: Scorecard, { lines }
     (doubt && formatDoubt({ ...doubt, help: '' })) ??
     (isAboutLogins && scenario.logins?.isAssumed
       ? describeUnknownRoles(scenario, assessment.results)
-      : `${formatScorecardLine(lines.find(({ kinds }) => kinds?.includes(kind))!)}.`)
+      : formatScorecardLine(lines.find(({ kinds }) => kinds?.includes(kind))!))
   return { status: 'UNKNOWN', headline: buildHeadline(scenario, clauses), details: [detail] }
 }
 
@@ -119,7 +119,7 @@ function describeRisk(scenario: Scenario, { kind, unit, assessment }: ScorecardR
       : victims.flatMap(names => places.map(place => `break ${names}${place}`))
   const losses = [nameUnit(cluster, unit, clients.length === 1 ? clients[0] : undefined), `one ${kind}`]
   const clauses = effects.flatMap(effect => losses.map(loss => `losing ${loss} would ${effect}`))
-  return { status, headline: buildHeadline(scenario, clauses), details: [`Weakest point: ${text.weakestPoint}.`] }
+  return { status, headline: buildHeadline(scenario, clauses), details: [text.weakestPoint!] }
 }
 
 /** The failures of a scorecard add to the nodes that saved output shows as down, so those come first. */

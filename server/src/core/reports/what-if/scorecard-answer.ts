@@ -14,7 +14,7 @@ import {
   type Scorecard,
   type ScorecardRow,
 } from '../../simulation/verdict/scorecard.ts'
-import { describeScorecard, formatScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
+import { describeScorecard, explainScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus, nameTrafficTargets, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
 import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
@@ -86,7 +86,7 @@ export function buildWhatIfScorecard(
       kind: row.kind,
       result: row.result,
       status: getVerdictStatus(row),
-      says: formatScorecardLine(lines.find(({ kinds }) => kinds?.includes(row.kind))!),
+      says: explainScorecardLine(lines.find(({ kinds }) => kinds?.includes(row.kind))!),
       ...(condition && { condition }),
       target: row.unit ? formatFailureTarget(row.unit) : '',
     }
@@ -103,7 +103,7 @@ export function buildWhatIfScorecard(
     rows,
     notes: [
       ...[warning, caveat].flatMap(note => note || []),
-      ...(weakestPoint ? [`Weakest point: ${weakestPoint}.`] : []),
+      ...(weakestPoint ? [weakestPoint] : []),
       ...steps.map(formatStep),
       ...notes,
     ],

@@ -187,7 +187,7 @@ function addTimeouts(
   ]
 }
 
-const formatTime = (seconds: number): string => formatDuration(Math.round(seconds) * 1000, 'rounded')
+const formatTime = (seconds: number): string => formatDuration(Math.round(seconds) * 1000, 'rounded', true)
 
 function attachEvents(
   timed: readonly TimedAdvice[],

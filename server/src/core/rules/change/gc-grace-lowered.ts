@@ -36,7 +36,7 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
 #- edit
 #- 002_grace.cql
 ALTER TABLE shop.orders WITH gc_grace_seconds = 86400;
---                                              ^^^^^ warning[change/gc-grace-lowered]: from 10 d to 1 d
+--                                              ^^^^^ warning[change/gc-grace-lowered]: from 10 days to 1 day
 `,
   valid: `
 #- cluster: 1x3

@@ -35,7 +35,7 @@ export default defineRule({
 #- edit
 #- dc1/db3/cassandra.yaml (patch)
 max_hint_window: 30m
-#                ^^^ info[change/hint-window-lowered]: 3 h
+#                ^^^ info[change/hint-window-lowered]: 3 hours
 `,
   valid: `
 #- cluster: 1x3

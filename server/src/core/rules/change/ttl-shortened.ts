@@ -33,7 +33,7 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
 #- edit
 #- 002_ttl.cql
 ALTER TABLE shop.orders WITH default_time_to_live = 86400;
---                                                  ^^^^^ warning[change/ttl-shortened]: after 1 d
+--                                                  ^^^^^ warning[change/ttl-shortened]: after 1 day
 `,
   valid: `
 #- 001_init.cql

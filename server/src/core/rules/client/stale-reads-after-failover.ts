@@ -62,7 +62,7 @@ datastax-java-driver {
   advanced.load-balancing-policy.dc-failover {
     max-nodes-per-remote-dc = 2
     allow-for-local-consistency-levels = true
-#                                        ^^^^ info[client/stale-reads-after-failover]: 3 h
+#                                        ^^^^ info[client/stale-reads-after-failover]: 3 hours
   }
 }
 `,

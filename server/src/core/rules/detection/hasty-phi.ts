@@ -63,7 +63,7 @@ phi_convict_threshold: 6
 #- cluster: 2x1
 #- */*/cassandra.yaml (patch)
 phi_convict_threshold: 8
-#                      ^ 💡 info[detection/hasty-phi]: 18.4 s
+#                      ^ 💡 info[detection/hasty-phi]: 18 seconds
 `,
   ],
   valid: `
@@ -93,13 +93,13 @@ phi_convict_threshold: 12
       yield {
         span: first.span,
         effect,
-        headline: `A slow link between datacenters may get healthy nodes marked down after ${formatDecimal(phi * secondsPerPhi)} s`,
+        headline: `If a link between datacenters stalls for ${Math.round(phi * secondsPerPhi)} seconds, healthy nodes are marked down`,
         detail: joinTexts(
           `phi_convict_threshold is ${values.size > 1 ? 'as low as ' : ''}${formatDecimal(phi)} on`,
           nodes.length === cluster.nodes.length ? 'all nodes,' : text`[node|nodes] ${nodes},`,
           'so a node is marked down after that long without a heartbeat.',
         ),
-        help: `Set phi_convict_threshold to 12 (${formatDecimal(12 * secondsPerPhi)} s)`,
+        help: `Set phi_convict_threshold to 12 on every node, so that they wait about ${Math.round(12 * secondsPerPhi)} seconds`,
         related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),
         entities: [cluster],
         relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'phi_convict_threshold')]),

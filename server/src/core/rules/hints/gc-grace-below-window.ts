@@ -45,7 +45,7 @@ export default defineRule({
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;
---                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 h
+--                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 hour
 `,
   valid: `
 #- cluster: 1x3

@@ -42,7 +42,7 @@ export default defineRule({
 #- cluster: 2x3
 #- foretell.yaml
 longestOutage: 6h
-#              ^^ warning[hints/outlived-by-outage]: 3 h
+#              ^^ warning[hints/outlived-by-outage]: 3 hours
 `,
   valid: `
 #- cluster: 2x3

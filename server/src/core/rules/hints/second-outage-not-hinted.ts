@@ -55,7 +55,7 @@ cassandra: "5.0"
 workloads:
   - { keyspace: shop, clients: [dc1], writesPerSecond: 400, meanWriteSize: 400B }
 longestOutage: 150m
-#              ^^^^ info[hints/second-outage-not-hinted]: about 3 h
+#              ^^^^ info[hints/second-outage-not-hinted]: about 3 hours
 `,
   valid: `
 #- cluster: 2x3

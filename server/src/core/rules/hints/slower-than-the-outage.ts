@@ -46,7 +46,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 workloads:
   - { keyspace: shop, clients: [dc1], writesPerSecond: 5000, meanWriteSize: 400B }
 longestOutage: 2h
-#              ^^ warning[hints/slower-than-the-outage]: at least 13 h
+#              ^^ warning[hints/slower-than-the-outage]: at least 13 hours
 `,
   valid: `
 #- cluster: 2x3

@@ -94,7 +94,9 @@ function* checkInterface(iface: MeshInterface): Generator<Violation> {
     const [peerName, otherName] = [namePeer(peer), namePeer(other)]
     yield {
       span: peer.endpoint!.span,
-      headline: text`The ${terms.peerSections} for ${peerName} and ${otherName} have the same endpoint, ${endpointKey}`,
+      headline: [peer, other].some(({ remote, section }) => !remote && section.name === undefined)
+        ? text`Two ${terms.peerSections} have the same endpoint, ${endpointKey}`
+        : text`The ${terms.peerSections} for ${peerName} and ${otherName} have the same endpoint, ${endpointKey}`,
       detail: 'Only one of the two peers can respond there.',
       help: joinTexts(
         text`Correct the wrong ${terms.key('Endpoint')},`,

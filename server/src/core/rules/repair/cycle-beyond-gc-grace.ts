@@ -65,7 +65,7 @@ export default defineRule({
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.cart (id uuid PRIMARY KEY)
   WITH gc_grace_seconds = 691200;
---                        ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 d
+--                        ^^^^^^ warning[repair/cycle-beyond-gc-grace]: at least 9.3 days
 #- foretell.yaml
 cassandra: "5.0"
 datacenters: { dc1: { load: 2TB } }

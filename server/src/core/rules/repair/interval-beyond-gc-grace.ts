@@ -48,7 +48,7 @@ repair: { interval: 7d }
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 86400;
---                                                                   ^^^^^ warning[repair/interval-beyond-gc-grace]: 1 d
+--                                                                   ^^^^^ warning[repair/interval-beyond-gc-grace]: 1 day
 `,
   valid: `
 #- cluster: 1x3
@@ -71,8 +71,8 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
       if (!interval || interval.value < defaultGcGraceSeconds * 1000 || keyspace.tables.length > 0) return
       yield {
         span: keyspace.nameSpan,
-        headline: msg`Deleted rows can come back in keyspace ${keyspace}: repair runs every ${formatDuration(interval.value)}, but the default gc_grace_seconds is 10 d`,
-        help: 'Repair more often, so that each cycle ends within 10 d',
+        headline: msg`Deleted rows can come back in keyspace ${keyspace}: repair runs every ${formatDuration(interval.value)}, but the default gc_grace_seconds is 10 days`,
+        help: 'Repair more often, so that each cycle ends within 10 days',
         related: [{ span: interval.span, message: 'the repair interval' }],
         entities: [keyspace],
       }

@@ -55,7 +55,7 @@ export default defineRule({
 cassandra: "5.0"
 datacenters:
   dc2: { load: 2TB, windows: { rebuild: 6h } }
-#                                       ^^ warning[streaming/outlives-its-window]: at least 11 h
+#                                       ^^ warning[streaming/outlives-its-window]: at least 11 hours
 `,
   valid: `
 #- cluster: 2x3

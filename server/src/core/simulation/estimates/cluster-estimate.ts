@@ -6,7 +6,7 @@ import { type Estimate, formatEstimate } from '../../format/estimate.ts'
 /** An estimate with everything that a reader needs to recompute it. */
 export interface DerivedEstimate extends Estimate {
   readonly title: string
-  /** The formatted value with its precision, such as `at least 11 h`. */
+  /** The formatted value with its precision, such as `at least 11 hours`. */
   readonly told: string
   /** The formula, in terms of the keys of `inputs`. */
   readonly formula: string

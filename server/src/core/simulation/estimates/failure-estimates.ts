@@ -72,7 +72,7 @@ function estimateHintCost(cluster: Cluster, failure: Failure, forSeconds: number
   return {
     estimates: listHintEstimates(
       forecast,
-      forSeconds === undefined ? [...assuming, 'The outage lasts 1 h.'] : assuming,
+      forSeconds === undefined ? [...assuming, 'The outage lasts 1 hour.'] : assuming,
     ).map(estimate => ({ ...estimate, outageSeconds: forSeconds ?? 3600 })),
     messages:
       forSeconds === undefined

@@ -80,7 +80,7 @@ export function describeConflicts(requests: readonly ClientRequest[]): string | 
   )
   const text = joinSentences(
     levels.some(level => oneSidedLevels.includes(level)) &&
-      'Both sides keep accepting local writes, and the higher timestamp wins.',
+      'Both sides keep accepting writes. If both change the same column of a row, the write with the later timestamp wins.',
     levels.includes('LOCAL_SERIAL') && 'A LOCAL_SERIAL transaction can apply on both sides.',
   )
   return text !== '' && text

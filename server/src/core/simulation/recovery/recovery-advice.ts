@@ -107,11 +107,33 @@ export function omitJoiningNodes({ cluster }: Scenario, failure: Failure): Failu
 }
 
 function describeRepairNeed({ down, downNodes, hintSeconds, settings }: Outage): string {
-  const needs = down.kind === 'way' ? 'both sides need a repair' : msg`${down.names} [needs|need] a repair`
-  if (hintSeconds === 0) return `After any outage, ${needs}, because some writes get no hints.`
+  const repair = describeReturn(down, downNodes)
+  if (hintSeconds === 0)
+    return `Some writes get no hints, so ${repair.subject} can miss writes in an outage of any length. ${repair.action}`
+
   const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
-  const crash = describeCrash(downNodes) && ' or after a crash'
-  return joinSentences(msg`After more than ${window}${crash}, ${needs}.`, describeTablesWithoutGrace(settings))
+  const mayCrash = describeCrash(downNodes) !== false
+  const condition = repair.pronoun
+    ? msg`${down.names} ${mayCrash && 'crashed, or '}[is|are] down for more than ${window}, ${repair.pronoun}`
+    : msg`${mayCrash && 'a node crashed, or '}the outage lasts more than ${window}, ${repair.subject}`
+  return joinSentences(`If ${condition} can miss writes.`, repair.action, describeTablesWithoutGrace(settings))
+}
+
+/** Says who misses writes, and when to repair them. There is a `pronoun` if the failure consists of nodes only. */
+function describeReturn(
+  { kind, names }: FailureSummary,
+  nodes: readonly Node[],
+): { readonly subject: string; readonly pronoun?: string; readonly action: string } {
+  if (kind === 'way') return { subject: 'both sides', action: 'Repair them when the connection is back.' }
+
+  const [subject, action] = [formatList(names), 'Repair them when they are back.']
+  if (names.length > 1)
+    return names.every(name => nodes.some(node => getShownName(node) === name))
+      ? { subject, pronoun: 'they', action }
+      : { subject: 'the affected nodes', action }
+  return nodes.length > 1
+    ? { subject, pronoun: 'its nodes', action }
+    : { subject, pronoun: 'it', action: 'Repair it when it is back.' }
 }
 
 export const clusterDownText = 'Nothing is written while every node is down, so a clean restart needs no repair.'
@@ -172,16 +194,16 @@ function adviseAnyDuration(outage: Outage): readonly string[] {
   const { hintSeconds, graceSeconds } = outage
   const grace = formatDuration(graceSeconds * 1000, 'rounded')
   const repair = `${describeRepair(outage)} Finish ${describeDeadline(outage)}.`
-  const late = `Down for more than ${grace}: ${adviseAfterGrace(outage).join(' ')}`
+  const late = `After more than ${grace}, tombstones may be gone. ${adviseAfterGrace(outage).join(' ')}`
   if (hintSeconds === 0) return [`${describeMissingHints(outage)}, so any outage needs a repair. ${repair}`, late]
   const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
   return [
     joinSentences(
-      `Down for up to ${window}: Hints replace the missed writes.`,
+      `If the outage lasts up to ${window}, hints replace the missed writes.`,
       lostHintsText,
       describeCrash(outage.downNodes),
     ),
-    ...(hintSeconds < graceSeconds ? [`Down for longer: ${repair}`] : []),
+    ...(hintSeconds < graceSeconds ? [`A longer outage needs a repair. ${repair}`] : []),
     late,
   ]
 }

@@ -31,7 +31,8 @@ export function describeWayBack(
   return [
     sites.length > 0 &&
       msg`A driver that fails over returns to ${sites} by itself, before the repair, so start those nodes with \`-Dcassandra.start_native_transport=false\`, and run \`nodetool enablebinary\` once they have caught up.`,
-    survivors.length > 0 && msg`If ${writers} never [returns|return], writes not yet sent to ${survivors} are lost.`,
+    survivors.length > 0 &&
+      msg`If ${writers} never [returns|return], writes that [it|they] acknowledged but had not yet sent to ${survivors} are lost.`,
   ].filter(sentence => sentence !== false)
 }
 

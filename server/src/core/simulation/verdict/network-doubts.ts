@@ -25,8 +25,13 @@ export type NetworkDoubt =
   /** No route is at fault, but the tunnels do not come up. */
   | { readonly reason: 'split-datacenters'; readonly names: readonly [string, string]; readonly isProven: boolean }
   | {
-      readonly reason: 'loopback-nodes' | 'uncovered-seeds' | 'faulty-tunnels' | 'outside-ring'
+      readonly reason: 'loopback-nodes' | 'uncovered-seeds' | 'faulty-tunnels'
       readonly nodes: readonly string[]
+    }
+  | {
+      readonly reason: 'outside-ring'
+      readonly nodes: readonly string[]
+      readonly differences: readonly ('cluster_name' | 'partitioner' | 'seeds')[]
     }
   | { readonly reason: 'assumed-network'; readonly assumption: string }
 
@@ -52,12 +57,15 @@ export function listSplitDoubts(
 const listRingDoubts = memoize((cluster: Cluster): readonly NetworkDoubt[] => {
   if (cluster.nodes.every(({ observed }) => observed?.isMember)) return []
   const rankings = [
-    rankValues(cluster, 'cluster_name', ({ clusterName }) => clusterName),
-    rankValues(cluster, 'partitioner', ({ partitioner }) => partitioner),
-    findIslands(cluster),
-  ]
-  const apart = rankings.flatMap(ranking => ranking?.sides.slice(1).flatMap(({ members }) => members) ?? [])
-  return apart.length > 0 ? [{ reason: 'outside-ring', nodes: unique(apart.map(({ name }) => name)) }] : []
+    ['cluster_name', rankValues(cluster, 'cluster_name', ({ clusterName }) => clusterName)],
+    ['partitioner', rankValues(cluster, 'partitioner', ({ partitioner }) => partitioner)],
+    ['seeds', findIslands(cluster)],
+  ] as const
+  const apart = rankings.flatMap(([setting, ranking]) =>
+    (ranking?.sides.slice(1) ?? []).flatMap(({ members }) => members.map(({ name }) => ({ name, setting }))),
+  )
+  const [nodes, differences] = [unique(apart.map(({ name }) => name)), unique(apart.map(({ setting }) => setting))]
+  return apart.length > 0 ? [{ reason: 'outside-ring', nodes, differences }] : []
 })
 
 /** Saved output shows whether a node has joined despite its file, as it may behind a proxy. */

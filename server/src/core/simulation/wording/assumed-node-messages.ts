@@ -1,7 +1,7 @@
 /** Says which nodes of a completed cluster are assumed. Every surface has its words from here. */
 
 import { msg } from '../../format/message-template.ts'
-import { pluralize } from '../../format/text-format.ts'
+import { formatList, pluralize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 
@@ -31,8 +31,8 @@ export const listAssumedLocations = ({ datacenters }: Cluster): readonly string[
   })
 
 /**
- * Returns a phrase such as `at least 3 nodes per datacenter`. An OK does not hold for fewer. The size of a datacenter
- * that is `lost` makes no difference.
+ * Returns a clause such as `london has at least 3 nodes`. An OK does not hold for fewer. The size of a datacenter that
+ * is `lost` makes no difference.
  */
 export function describeNeededNodes({ datacenters }: Cluster, lost: readonly string[]): string | false {
   const partlyKnown = datacenters.filter(
@@ -42,9 +42,9 @@ export function describeNeededNodes({ datacenters }: Cluster, lost: readonly str
   if (!first) return false
 
   const least = `at least ${pluralize(first.nodes.length, 'node')}`
-  if (datacenters.length === 1) return least
+  if (datacenters.length === 1) return `the cluster has ${least}`
   if (others.length > 0 && datacenters.every(({ nodes }) => nodes.length === first.nodes.length))
-    return `${least} per datacenter`
-  const parts = [`${least} in ${first.name}`, ...others.map(({ name, nodes }) => `${nodes.length} in ${name}`)]
-  return parts.join(', ')
+    return `each datacenter has ${least}`
+  const rest = others.map(({ name, nodes }) => `${name} at least ${nodes.length}`)
+  return formatList([`${first.name} has ${least}`, ...rest], partlyKnown.length)
 }

@@ -58,7 +58,7 @@ export function describeDependencyEffect({ result, unmet }: UnmetResult): string
 export function summarizeUnmetDependency({ result, unmet }: UnmetResult): string {
   if (isReadRepair(unmet!.dependency)) return 'read repair may fail'
   if (unmet!.dependency.kind === 'views') return result === 'fails' ? 'view updates fail' : 'view updates may fail'
-  if (result !== 'fails') return 'ok if logins work'
+  if (result !== 'fails') return 'works if logins do'
   return `${unmet!.verdict === 'partial' ? 'some ' : ''}roles cannot be read`
 }
 
@@ -77,10 +77,11 @@ export function describeUnknownRoles({ logins }: Scenario, results: readonly Req
   const failing = results.filter(
     ({ source, result, hasNoCoordinator }) => source === 'login' && result !== 'ok' && !hasNoCoordinator,
   )
-  const verb = failing.some(({ isDoubted }) => isDoubted) ? 'is not' : 'may not be'
+  const verb = failing.some(({ isDoubted }) => isDoubted) ? 'are' : 'may be'
   return joinSentences(
-    'No file shows the replication of system_auth.',
-    failing.length > 0 && `Its default (${formatReplication(logins!.replication)}) ${verb} enough.`,
+    'Cassandra keeps passwords in keyspace system_auth, and your files do not say how that is replicated.',
+    failing.length > 0 &&
+      `If it still has the default (${formatReplication(logins!.replication)}), some users ${verb} unable to log in during such an outage.`,
   )
 }
 
@@ -98,4 +99,6 @@ export function describeIndexQueries(results: readonly RequestResult[]): string 
   )
 }
 
-export const ordinaryRoleAssumption = 'that no client logs in as the superuser `cassandra`'
+export const ordinaryRoleClause = 'no client logs in as the superuser `cassandra`'
+
+export const ordinaryRoleAssumption = `that ${ordinaryRoleClause}`

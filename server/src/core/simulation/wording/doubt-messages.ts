@@ -53,24 +53,29 @@ export function describeSplit(doubts: readonly Doubt[]): DoubtText | undefined {
   return split && { ...split, help: '' }
 }
 
-const seeFinding = 'Replicas diverge while they are apart. `foretell check` shows what to change.'
+/** Checks whether a finding says what to change. Each front end has its own way to lead there. */
+export const hasFinding = (doubt: Doubt): boolean =>
+  isSplitDoubt(doubt) || ['contradicted', 'no-replicas', 'missing-keys', 'unresolved-name'].includes(doubt.reason)
+
+const splitHelp = 'Replicas that cannot reach each other miss writes, so fix that first.'
 const addKeyspaces = 'Add the output of `nodetool describecluster` or `SELECT * FROM system_schema.keyspaces`.'
 
 const fixedTexts = {
   contradicted: {
     cause: 'some of the files contradict each other',
-    help: 'Compare them with foretell.yaml, and see `foretell check`.',
+    help: 'Compare them with foretell.yaml.',
   },
   'unconfirmed-members': {
-    cause: 'the files do not prove who is in the cluster',
+    cause: 'the cluster may have nodes that are not in your files',
     help: 'Add the output of `nodetool status`.',
   },
   'unknown-strategy': { cause: 'the `Owns` column also fits SimpleStrategy, which ignores racks', help: addKeyspaces },
-  'no-replicas': { cause: 'every node owns 0 %, so the keyspace has no replicas', help: 'Run `foretell check`.' },
+  'no-replicas': { cause: 'every node owns 0 %, so the keyspace has no replicas' },
   'no-request': { cause: 'no request matches these options' },
 }
 
 function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
+  if (doubt.reason === 'outside-ring') return describeOutsiders(doubt)
   if ('nodes' in doubt) return describeNodeDoubt[doubt.reason](doubt.nodes)
 
   switch (doubt.reason) {
@@ -78,12 +83,12 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
       return {
         cause: renderText(describeRouteFault(doubt.cluster, doubt.fault)),
         startsWithName: true,
-        help: seeFinding,
+        help: splitHelp,
       }
     case 'split-datacenters':
       return {
         cause: `datacenter ${doubt.names[0]} ${doubt.isProven ? 'cannot' : 'may not'} reach ${doubt.names[1]} through WireGuard`,
-        help: seeFinding,
+        help: splitHelp,
       }
     case 'assumed-network':
       return { cause: 'the network is only partly known', help: doubt.assumption }
@@ -152,19 +157,15 @@ export function describeWorkingLevels(levels: WorkingLevels | undefined, keyspac
 const describeNodeDoubt = {
   'loopback-nodes': (nodes: readonly string[]): DoubtText => ({
     cause: msg`a loopback address cuts ${nodes} off from the other nodes`,
-    help: seeFinding,
+    help: splitHelp,
   }),
   'uncovered-seeds': (nodes: readonly string[]): DoubtText => ({
     cause: msg`[node|nodes] ${nodes} [has|have] a seed that no WireGuard peer allows`,
-    help: seeFinding,
+    help: splitHelp,
   }),
   'faulty-tunnels': (nodes: readonly string[]): DoubtText => ({
     cause: msg`an error in the WireGuard file of ${nodes} cuts [that host|those hosts] off from other nodes`,
-    help: seeFinding,
-  }),
-  'outside-ring': (nodes: readonly string[]): DoubtText => ({
-    cause: msg`[node|nodes] ${nodes} may be outside the ring, given [its|their] cluster name, partitioner or seeds`,
-    help: seeFinding,
+    help: splitHelp,
   }),
   'stalled-join': (nodes: readonly string[]): DoubtText => ({
     cause: msg`writes wait for the joining [node|nodes] ${nodes}, which [is|are] down`,
@@ -175,10 +176,10 @@ const describeNodeDoubt = {
     help: 'Coordinators still wait for such a node, and writes may not reach it. Check the MTU between the nodes.',
   }),
   'unknown-place': (nodes: readonly string[]): DoubtText => ({
-    cause: msg`no file states the datacenter of [node|nodes] ${nodes}`,
+    cause: msg`no file gives the datacenter of [node|nodes] ${nodes}`,
   }),
   'unknown-racks': (nodes: readonly string[]): DoubtText => ({
-    cause: msg`no file states the rack of [node|nodes] ${nodes}`,
+    cause: msg`no file gives the rack of [node|nodes] ${nodes}`,
   }),
   'possible-gateway': (nodes: readonly string[]): DoubtText => ({
     cause: msg`[node|nodes] ${nodes} may forward the WireGuard traffic of other nodes`,
@@ -190,12 +191,20 @@ const describeNodeDoubt = {
   }),
   'missing-keys': (nodes: readonly string[]): DoubtText => ({
     cause: msg`the WireGuard [file|files] of ${nodes} [has|have] no private key`,
-    help: '`foretell check` shows how to load the keys with a PostUp hook.',
+    help: 'Load the keys with a PostUp hook.',
   }),
   'unknown-zones': (nodes: readonly string[]): DoubtText => ({
-    cause: msg`no file states the zone of [node|nodes] ${nodes}`,
+    cause: msg`no file gives the zone of [node|nodes] ${nodes}`,
     help: 'Set `nodes.NAME.zone` in foretell.yaml.',
   }),
+}
+
+function describeOutsiders({ nodes, differences }: Extract<Doubt, { reason: 'outside-ring' }>): DoubtText {
+  const differ = differences.length > 1 || differences[0] === 'seeds' ? 'differ' : 'differs'
+  return {
+    cause: msg`[node|nodes] ${nodes} may be outside the ring, because [its|their] ${formatList(differences)} ${differ} from the rest of the cluster`,
+    help: splitHelp,
+  }
 }
 
 function describeUnmatchedDatacenters(entries: readonly UnmatchedDatacenter[]): DoubtText {
@@ -228,7 +237,7 @@ function describeUnresolvedName({ kind, name, keyspace }: UnresolvedName): Doubt
     datacenter: `${clients} use datacenter ${name}, which has no known node`,
     level: `${clients} use ${name} where Cassandra rejects it`,
   }[kind]
-  return { cause, help: 'Run `foretell check`.' }
+  return { cause }
 }
 
 export const describeUnknownSeeds = (seeds: readonly string[]): string =>
@@ -246,10 +255,10 @@ function describeMissingNodes({
   }
 }
 
-/** Returns a phrase that can follow "Assumed:". */
+/** Returns a clause that can follow "assumed that". */
 export function describeUnreadSetups(doubts: readonly Doubt[]): string | false {
   const files = unique(
     doubts.flatMap(doubt => ('isAssumption' in doubt ? doubt.entries.map(({ file }) => baseName(file)) : [])),
   )
-  return files.length > 0 && msg`that ${files} [starts|start] ordinary nodes`
+  return files.length > 0 && msg`${files} [starts|start] ordinary nodes`
 }

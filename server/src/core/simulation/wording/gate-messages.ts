@@ -162,7 +162,7 @@ export function listPassNotes({ subject, assessment, failure }: GateInput, { all
 export function describeDriverFailover({ subject, assessment, failure }: GateInput): string | false {
   const { topology } = getClusterAnalysisInput(subject.scenario.cluster)
   const sites = listSitesLeftByDrivers(assessment.results).filter(name => isDatacenterDown(topology, failure, name))
-  return sites.length > 0 && msg`The driver fails over, so the application in ${sites} must outlive its site.`
+  return sites.length > 0 && msg`The driver fails over, which helps only if the application in ${sites} keeps running.`
 }
 
 /** Lists the ways to get a more exact or a narrower check. */

@@ -10,26 +10,19 @@ import { baseName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 
-/** Returns text such as `assumed`, or `ONE from application.conf:6; LOCAL_QUORUM assumed` if the sources differ. */
+/** Returns a sentence such as `Your clients use this level (application.conf:6).` None of the requests is assumed. */
 export function describeLevelSources(requests: readonly ExpectedRequest[]): string {
-  const byLevel = [...groupBy(requests, ({ level }) => level)].map(([level, own]) => ({
-    level,
-    text: describeSources(own),
-  }))
-  const groups = [...groupBy(byLevel, ({ text }) => text)]
-  if (groups.length === 1) return groups[0]![0]
-  return groups.map(([text, group]) => msg`${group.map(({ level }) => level)} ${text}`).join('; ')
+  const byLevel = [...groupBy(requests, ({ level }) => level)]
+  const noun = byLevel.length > 1 ? 'these levels' : 'this level'
+  if (requests.every(({ source }) => source === 'option')) return `You chose ${noun} with \`--level\`.`
+
+  const groups = [...groupBy(byLevel, ([, own]) => formatList(unique(own.map(findSource))))]
+  if (groups.length === 1) return `Your clients use ${noun} (${groups[0]![0]}).`
+  const uses = groups.map(([source, group]) => msg`${group.map(([level]) => level)} (${source})`)
+  return `Your clients use ${formatList(uses, uses.length)}.`
 }
 
-function describeSources(requests: readonly ExpectedRequest[]): string {
-  const sources = unique(requests.flatMap(request => findSource(request) ?? []))
-  if (sources.length === 0) return 'assumed'
-  const isAlsoAssumed = requests.some(({ source }) => source === 'default')
-  return msg`from ${formatList(sources)}${isAlsoAssumed && ', and assumed for other clients'}`
-}
-
-function findSource({ source, level, workload, statements = [] }: ExpectedRequest): string | undefined {
-  if (source === 'default') return undefined
+function findSource({ source, level, workload, statements = [] }: ExpectedRequest): string {
   if (source === 'option') return '`--level`'
 
   // A statement may set its own level, and a driver has a default.

@@ -15,7 +15,7 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
     case 'several-gateways':
       return msg`Several gateways lead to ${names}, so [it is|they are] assumed to be reachable.`
     case 'likely-gateways':
-      return msg`No route confirms which nodes are behind ${names}. They are inferred.`
+      return msg`No AllowedIPs line says which nodes are behind ${names}, so Foretell had to guess.`
     case 'standby-gateways':
       return msg`${names} [has|have] a standby. The files do not show whether it takes over.`
     case 'beside-tunnels':
@@ -40,7 +40,8 @@ export function describeNetworkNote({ kind, names }: NetworkNote): string {
   }
 }
 
-export const oversizedMtuEffect = 'If the network drops the large packets, replication stops while every node is up.'
+export const oversizedMtuEffect =
+  'If the network drops oversized packets, replication will stall, although every node still shows as up.'
 
 /** What is said of the requests that a doubt makes unknown. */
 export const routeDoubtCauses: { readonly [K in RouteDoubt['kind']]: string } = {
@@ -54,7 +55,7 @@ export function describeOversizedTunnels(network: NetworkModel | undefined): str
   return (
     doubt &&
     joinSentences(
-      msg`The WireGuard MTU of ${doubt.hosts} is too large: ${String(doubt.mtu)}, where ${String(doubt.maxMtu)} fits.`,
+      msg`[Host|Hosts] ${doubt.hosts} [has|have] a WireGuard MTU of ${String(doubt.mtu)}, but at most ${String(doubt.maxMtu)} fits.`,
       oversizedMtuEffect,
     )
   )

@@ -1,10 +1,10 @@
-/** The lines of a scorecard, each of the form "if this fails, then that". Every front end shows these. */
+/** The lines of a scorecard, which say what each kind of failure would do, and why. Every front end shows these. */
 
 import { type FailureKind, isMeshKind } from '../../analysis/network/failure-kinds.ts'
 import { type FailureUnit, resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import { msg } from '../../format/message-template.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatAlternatives } from '../../format/text-format.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
@@ -21,8 +21,8 @@ import { findWorkingLevels } from '../verdict/working-levels.ts'
 import { describeFailingDefaults, describeReplacedRequests } from './default-level-messages.ts'
 import { describeUnknownRoles } from './dependency-messages.ts'
 import {
+  type DoubtText,
   describeDoubts,
-  describeSplit,
   describeWorkingLevels,
   formatDoubt,
   listStatedDoubts,
@@ -37,6 +37,7 @@ import {
   describeChronicFailures,
   describeIgnoredKeyspaces,
   describeWorstProblem,
+  explainProblem,
   formatProblem,
   identifyWorstProblem,
   selectWorstResults,
@@ -45,10 +46,16 @@ import { describeWeakestPoint } from './weakest-point.ts'
 
 export interface ScorecardLine extends MovedTraffic {
   readonly result: Verdict
-  /** Such as `If any node fails` or `Now, with db2 down`. */
+  /** Such as `If any node is lost` or `Now, with db2 down`. */
   readonly condition: string
   /** What becomes of the requests. */
   readonly effect: string
+  /** Replaces the condition and the effect where there is room for a sentence. */
+  readonly sentence?: string
+  /** Sentences on why requests fail, or on what to do about the doubt that the effect names. */
+  readonly reason?: string
+  /** The result holds only if the clients of a lost datacenter connect to another. */
+  readonly needsSwitch?: true
   /** The argument of `simulate --lose` that shows the problem. */
   readonly target?: string
   /** The failure that decides the line, even if it is tolerated. */
@@ -69,66 +76,60 @@ export interface ScorecardText {
   readonly lines: readonly ScorecardLine[]
   /** A warning that a line is OK only because no client uses LOCAL_QUORUM. */
   readonly caveat: string | undefined
-  /** Why the smallest failure that breaks a request does so, such as `RF 2 of keyspace sessions`. */
+  /** For a place without the lines, such as `The weakest point is RF 2 of keyspace sessions.` */
   readonly weakestPoint: string | undefined
+  /** The doubts that `lines` name, for a place without those. */
+  readonly lineDoubts: readonly string[]
   /** Full sentences about what the lines leave undecided or leave out. */
   readonly notes: readonly string[]
 }
 
 export function describeScorecard(subject: AssessedCluster, { current, rows }: Scorecard): ScorecardText {
-  const { cluster, savedState } = subject.scenario
+  const { cluster } = subject.scenario
   const { leftOut } = subject.expected
-  const down = savedState?.down ?? []
-
-  // The present state gets a line only if something is already wrong or down.
-  const split = describeSplit(current.doubts)?.cause
-  const problems = [split, describePresentProblem(subject, current)].filter(Boolean)
-  if (current.trafficMovesTo) problems.push(`the application ${describeTrafficMove(current.trafficMovesTo)}`)
-  const condition = down.length > 0 ? msg`Now, with ${down} down` : 'Now, with all nodes up'
 
   const weakest = findWeakestRow({ current, rows })
   const assessments = [current, ...rows.map(({ assessment }) => assessment)]
+  const now = describePresent(subject, current, rows.length > 0)
 
-  // The line about the present names the split, so only its help is left to say.
-  const doubts = describeDoubts(listScorecardDoubts({ current, rows })).map(text =>
-    text.doubt === current.doubts.find(isSplitDoubt) && text.help ? text.help : formatDoubt(text),
-  )
+  // Each doubt is stated once: by the line about the present, by the first row that it leaves unknown, or by a note.
+  const doubts = describeDoubts(listScorecardDoubts({ current, rows }))
+  const split = doubts.find(({ doubt }) => doubt === current.doubts.find(isSplitDoubt))
+  const stated = new Set(split ? [split.cause] : [])
+  const lines = describeRows(subject, rows, current, stated)
+  const others = doubts.filter(text => text !== split)
+  const listDoubts = (isStated: boolean): readonly string[] =>
+    unique(others.filter(({ cause }) => stated.has(cause) === isStated).map(formatDoubt))
+
   const results = assessments.flatMap(assessment => assessment.results)
   const keyspaces = unique(leftOut.map(({ keyspace }) => keyspace))
   const { kind, failingDefaults = [] } = rows.find(row => row.failingDefaults?.length) ?? {}
-  const showsCurrent = problems.length > 0 || down.length > 0
 
   return {
     size: msg`${cluster.nodes.length} [node|nodes]${cluster.datacenters.length > 1 && ` in ${cluster.datacenters.length} datacenters`}`,
     assumptions: listVerdictAssumptions(subject, assessments),
-    now: showsCurrent
-      ? {
-          result: current.result,
-          ...combineMovedTraffic([current]),
-          condition,
-          effect: problems.join('; ') || effectByVerdict[current.result],
-        }
-      : undefined,
+    now,
     warning: describeOversizedTunnels(getClusterAnalysisInput(cluster).network),
-    lines: describeRows(subject, rows, current),
+    lines,
+    lineDoubts: listDoubts(true),
     caveat: describeFailingDefaults(cluster, failingDefaults, `with one ${kind} down`),
     weakestPoint:
       weakest?.unit &&
       (weakest.assessment.result === 'fails'
-        ? describeWeakestPoint(subject.scenario, weakest.unit, weakest.assessment).text
-        : `a ${weakest.kind} that the tokens decide`),
+        ? `The weakest point is ${describeWeakestPoint(subject.scenario, weakest.unit, weakest.assessment).text}.`
+        : `The tokens decide which ${weakest.kind} is the weakest point.`),
     notes: [
       ...[
         describeChronicFailures(current),
         describeIgnoredKeyspaces(subject),
         describeReplacedRequests(subject),
       ].filter(text => text !== false),
-      ...new Set(doubts),
+      ...listDoubts(false),
       ...(rows.some(row => row.needsDriver && canWork(row))
-        ? ['A driver fails over when its datacenter is lost, so its application must outlive its site.']
+        ? ['A driver fails over when its datacenter is lost. That helps only if the application itself keeps running.']
         : []),
       ...(subject.scenario.logins?.isAssumed && results.some(awaitsLogin)
-        ? [`Logins may fail. ${describeUnknownRoles(subject.scenario, results)}`]
+        ? [describeUnknownRoles(subject.scenario, results)]
         : []),
       ...(keyspaces.length > 0
         ? [msg`[Keyspace|Keyspaces] ${keyspaces} [has|have] no workload and [is|are] not counted.`]
@@ -137,11 +138,36 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   }
 }
 
-function describePresentProblem(subject: AssessedCluster, current: Assessment): string | undefined {
+/** The present gets a line only if something is already wrong or down. A doubt about logins is left to the rows. */
+function describePresent(subject: AssessedCluster, current: Assessment, hasRows: boolean): ScorecardLine | undefined {
+  const { scenario } = subject
+  const down = scenario.savedState?.down ?? []
+  if (lacksOnlyLogins(current) && hasRows && down.length === 0) return undefined
+
+  const [split] = describeDoubts(current.doubts.filter(isSplitDoubt).slice(0, 1))
   const problem = describeWorstProblem(subject, current)
-  if (!problem) return undefined
-  return lacksOnlyLogins(current) ? describeEnoughReplicas(subject, current, false).text : formatProblem(problem)
+  const effects = [
+    split?.cause,
+    problem && (lacksOnlyLogins(current) ? describeLoginDoubt(subject, current) : formatProblem(problem)),
+    current.trafficMovesTo && `the application ${describeTrafficMove(current.trafficMovesTo)}`,
+  ].filter(Boolean)
+  if (effects.length === 0 && down.length === 0) return undefined
+
+  const reason = joinSentences(
+    problem && explainProblem(problem, current, { scenario, state: split ? 'reachable' : 'up' }),
+    split?.help,
+  )
+  return {
+    result: current.result,
+    ...combineMovedTraffic([current]),
+    condition: down.length > 0 ? msg`Now, with ${down} down` : 'Now, with all nodes up',
+    effect: effects.join('; ') || effectByVerdict[current.result],
+    ...(reason && { reason }),
+  }
 }
+
+const describeLoginDoubt = (subject: AssessedCluster, assessment: Assessment): string =>
+  `${describeEnoughReplicas(subject, assessment, false).text}, but logins may fail`
 
 /** Lists the doubts that the notes of a scorecard state. The present counts only if it gets a line, or no row does. */
 export function listScorecardDoubts({ current, rows }: Scorecard): readonly Doubt[] {
@@ -158,33 +184,83 @@ const effectByVerdict: { readonly [V in Verdict]: string } = {
   unknown: 'the result is unknown',
 }
 
-/** Joins the parts of the network that have the same effect, and the failures that add nothing to a present problem. */
+/** Joins the rows that would say the same. `stated` has the causes of the doubts that were named, and gets the new ones. */
 function describeRows(
   subject: AssessedCluster,
   rows: readonly ScorecardRow[],
   current: Assessment,
+  stated: Set<string>,
 ): readonly ScorecardLine[] {
   const isMore = (subject.scenario.savedState?.down.length ?? 0) > 0
   const groups = groupBy(
-    rows.map(row => ({ ...row, ...describeRowParts(subject, row, current) })),
-    ({ kind, result, effectKey, isUnchanged }) =>
-      effectKey !== undefined && (isUnchanged || kind === 'link' || isMeshKind(kind)) ? `${result} ${effectKey}` : kind,
+    rows.map(row => ({ ...row, ...describeRowParts(subject, row, current), doubt: findRowDoubt(row) })),
+    identifyLine,
   )
+
   return [...groups.values()].map(group => {
-    const { result, effect, target, unit, trafficMovesTo } = group[0]!
-    const units = group.map(({ article, units }, index) =>
-      article === undefined || article === group[index - 1]?.article ? units : `${article} ${units}`,
+    const { result, target, unit, trafficMovesTo, place = '', doubt } = group[0]!
+    const units = formatAlternatives(
+      group.map(({ isAny, units }, index) => (isAny && !group[index - 1]?.isAny ? `any ${units}` : units)),
     )
-    const condition = `If ${formatAlternatives(units)} ${isMore ? 'also ' : ''}fails`
-    const line = { result, condition, effect, unit, kinds: group.map(({ kind }) => kind) }
-    return { ...line, ...(target && { target }), ...(trafficMovesTo && { trafficMovesTo }) }
+    const condition = `If ${units}${place} is ${isMore ? 'also ' : ''}lost`
+
+    const isNew = doubt !== undefined && !stated.has(doubt.cause)
+    const cause = isNew ? `, because ${doubt.cause}` : doubt && ', for the reason above'
+    const effect = msg`${group[0]!.effect}${cause}`
+    if (isNew) stated.add(doubt.cause)
+
+    const reason = joinSentences(group.find(row => row.reason)?.reason, isNew && doubt.help)
+    const sentence = result === 'ok' && describeSurvival(subject, group, isMore)
+    return {
+      ...{ result, condition, effect, unit, kinds: group.map(({ kind }) => kind) },
+      ...(sentence && { sentence }),
+      ...(group.some(({ needsSwitch }) => needsSwitch) && { needsSwitch: true as const }),
+      ...(reason && { reason }),
+      ...(target && { target }),
+      ...(trafficMovesTo && { trafficMovesTo }),
+    }
   })
 }
 
+type DescribedRow = ScorecardRow & RowParts & { readonly doubt: DoubtText | undefined }
+
+/** A success keeps its own line, except among the parts of the network. Other failures must share their reason too. */
+function identifyLine({ kind, result, effectKey, place, reason, doubt, isUnchanged }: DescribedRow): string {
+  if (effectKey === undefined) return kind
+  if (result === 'unknown') return JSON.stringify([result, effectKey, place, doubt?.cause])
+  if (isUnchanged || kind === 'link' || isMeshKind(kind)) return `${result} ${effectKey}`
+  return result === 'ok' ? kind : JSON.stringify([effectKey, place, reason])
+}
+
+/** Finds the doubt about the input that leaves a row unknown, although none of its requests has a problem. */
+function findRowDoubt({ result, isTruncated, assessment }: ScorecardRow): DoubtText | undefined {
+  if (result !== 'unknown' || isTruncated || !hasOnlyLoginProblems(assessment) || lacksOnlyLogins(assessment))
+    return undefined
+  const doubts = listStatedDoubts(assessment)
+  return describeDoubts([...doubts.filter(isSplitDoubt), ...doubts])[0]
+}
+
+function describeSurvival({ scenario }: AssessedCluster, rows: readonly ScorecardRow[], isMore: boolean): string {
+  const { kind, needsSwitch } = rows[0]!
+  const isPair = scenario.cluster.datacenters.length === 2
+  const loss =
+    rows.length === 1 && kind === 'link'
+      ? `a cut link between ${isPair ? 'the' : 'two'} datacenters`
+      : `the loss of any one ${formatAlternatives(rows.map(row => row.kind))}`
+  const target = isPair ? 'the other' : 'another'
+  const condition =
+    needsSwitch && `, if its clients connect to ${target} ${kind === 'datacenter' ? 'one' : 'datacenter'}`
+  return msg`Requests ${isMore && 'also '}survive ${loss}${condition}.`
+}
+
 interface RowParts extends Pick<ScorecardLine, 'effect' | 'target'> {
-  /** With `units`, the subject of the condition, such as `any node`. A list does not repeat it. */
-  readonly article?: 'a' | 'any'
+  /** The subject of the condition, such as `a node`. */
   readonly units: string
+  /** `any` comes before the units. A list does not repeat it. */
+  readonly isAny?: true
+  /** Such as ` in east`. It follows the units of all rows that share the line. */
+  readonly place?: string
+  readonly reason?: string | false
   readonly isUnchanged?: true
   /** Is equal for rows with the same effect. An effect that names the kind of its row has none. */
   readonly effectKey?: string | undefined
@@ -203,7 +279,7 @@ function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: 
 
   if (row.trafficMovesTo) {
     const effect = `the application ${describeTrafficMove(row.trafficMovesTo)}`
-    return { article: 'a', units: kind, effect, target: formatFailureTarget(unit) }
+    return { units: `a ${kind}`, effect, target: formatFailureTarget(unit) }
   }
 
   if (result === 'fails' && assessment.result !== 'fails')
@@ -214,24 +290,34 @@ function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: 
   const addsFailure = isChronic && affected.some(isNewFailure)
   const isCertain = assessment.doubts.length === 0 && !row.isTruncated && !row.needsSwitch
   const addsNothing = result === 'fails' && isChronic && isCertain && !assessment.results.some(mayBeNewFailure)
-  const failing = addsNothing ? 'those requests still fail, and no others' : 'requests still fail'
+  const failing = addsNothing ? 'nothing else breaks, but the requests above still fail' : 'requests still fail'
   if (current.result === result && selectWorstResults(current).length > 0 && !addsFailure)
     return {
-      article: 'a',
-      units: kind,
-      effect: result === 'fails' ? failing : 'the result is still unknown',
+      units: `a ${kind}`,
+      effect: result === 'fails' ? failing : 'the result is still unknown, for the reason above',
       effectKey: `unchanged ${addsNothing}`,
       isUnchanged: true,
     }
 
-  // The row names one unit only if the others differ from it. Otherwise it speaks of any unit of the kind.
-  const spread = findFailureSpread(subject.scenario, { ...row, unit }, affected)
+  return describeFailingRow(subject, { ...row, unit })
+}
+
+/** The row names one unit only if the others differ from it. Otherwise it speaks of any unit of the kind. */
+function describeFailingRow(subject: AssessedCluster, row: ScorecardRow & { readonly unit: FailureUnit }): RowParts {
+  const { scenario } = subject
+  const { kind, unit, assessment } = row
+  const spread = findFailureSpread(scenario, row, selectWorstResults(assessment))
   const place = kind === 'datacenter' ? 'that datacenter' : 'its datacenter'
   const isGeneral = spread.units === 'all' || spread.units === 'datacenter'
   const general = isGeneral ? { place: spread.units === 'all' && spread.isLocal ? place : undefined } : undefined
+
+  const problem = describeWorstProblem(subject, assessment, general)!
+  const state = kind === 'link' || isMeshKind(kind) ? 'reachable' : 'left'
+  const counts = explainProblem(problem, assessment, { scenario, state, isGeneral })
   return {
-    ...describeUnits(toShownUnit(subject.scenario.cluster, unit), spread),
-    effect: formatProblem(describeWorstProblem(subject, assessment, general)!),
+    ...describeUnits(toShownUnit(scenario.cluster, unit), spread),
+    effect: formatProblem(problem),
+    reason: counts && (describeWeakestPoint(scenario, unit, assessment).reason ?? counts),
     effectKey: identifyWorstProblem(assessment, general),
     target: formatFailureTarget(unit),
   }
@@ -248,40 +334,31 @@ function describeKnownPart(subject: AssessedCluster, { distinctUnits, assessment
 
 function describeRowWithoutProblem(subject: AssessedCluster, row: ScorecardRow): RowParts {
   const { kind, result, isTruncated, needsSwitch } = row
-  if (result === 'unknown' && !isTruncated && lacksOnlyLogins(row.assessment)) {
-    const replicas = describeEnoughReplicas(subject, row.assessment, false).text + describeSwitchingClients(row)
-    return { article: 'any', units: kind, effect: replicas, effectKey: replicas }
+  const units = `a ${kind}`
+  if (result === 'ok') {
+    const effect = msg`${effectByVerdict.ok}${needsSwitch && ' if its clients connect to another datacenter'}`
+    return { units: kind, isAny: true, effect, effectKey: `no problem ${needsSwitch}` }
   }
 
-  const effect = effectByVerdict[result]
-  const known = result === 'unknown' && !isTruncated && describeKnownPart(subject, row)
-  if (known) return { article: 'a', units: kind, effect: known, effectKey: known }
-  if (result !== 'ok')
-    return {
-      article: 'a',
-      units: kind,
-      effect: msg`${effect}${isTruncated && `: there are too many ${kind}s to simulate each`}`,
-      effectKey: isTruncated ? undefined : 'no problem',
-    }
-  return {
-    article: 'any',
-    units: kind,
-    effect: effect + describeSwitchingClients(row),
-    effectKey: `no problem ${needsSwitch}`,
+  if (isTruncated)
+    return { units, effect: `${effectByVerdict[result]}, because there are too many ${kind}s to try each` }
+  if (lacksOnlyLogins(row.assessment)) {
+    const effect = describeLoginDoubt(subject, row.assessment)
+    const reason = needsSwitch && 'Clients whose own datacenter is down must connect to another one.'
+    return { units, effect, reason, effectKey: effect }
   }
+
+  const known = result === 'unknown' && describeKnownPart(subject, row)
+  const effect = msg`${known && `${known}, but `}${effectByVerdict[result]}`
+  return { units, effect, effectKey: effect }
 }
 
-function describeSwitchingClients({ kind, needsSwitch }: ScorecardRow): string {
-  if (!needsSwitch) return ''
-  return kind === 'datacenter' ? ' once its clients switch' : ' once its clients switch to another datacenter'
-}
-
-function describeUnits(unit: FailureUnit, spread: FailureSpread): Pick<RowParts, 'article' | 'units'> {
+function describeUnits(unit: FailureUnit, spread: FailureSpread): Pick<RowParts, 'units' | 'isAny' | 'place'> {
   switch (spread.units) {
     case 'all':
-      return { article: 'any', units: unit.kind }
+      return { units: unit.kind, isAny: true }
     case 'datacenter':
-      return { units: `any ${unit.kind} in ${spread.datacenter}` }
+      return { units: unit.kind, isAny: true, place: ` in ${spread.datacenter}` }
     case 'some':
       return { units: `a ${unit.kind} such as ${formatUnitName(unit)}` }
     case 'one':
@@ -289,7 +366,13 @@ function describeUnits(unit: FailureUnit, spread: FailureSpread): Pick<RowParts,
   }
 }
 
-export const formatScorecardLine = ({ condition, effect }: ScorecardLine): string => `${condition}, ${effect}`
+/** Returns the sentence of a line, without its reason. */
+export const formatScorecardLine = ({ sentence, condition, effect }: ScorecardLine): string =>
+  sentence ?? `${condition}, ${effect}.`
+
+/** Returns the sentence of a line, followed by its reason. */
+export const explainScorecardLine = (line: ScorecardLine): string =>
+  joinSentences(formatScorecardLine(line), line.reason)
 
 /** Lists the line about the present, if there is one, and then the others. */
 export const listScorecardLines = ({ now, lines }: ScorecardText): readonly ScorecardLine[] =>

@@ -13,27 +13,23 @@ import { areRequestsAlike, nameKeyspaces, nameRequests } from './request-names.t
 
 export interface SuccessClause {
   readonly text: string
-  readonly namesLevels: boolean
 }
 
 /** TRUNCATE has no level. */
 export const listLeveledRequests = ({ results }: Assessment): readonly RequestResult[] =>
   results.filter(({ source, operation }) => source !== 'login' && operation !== 'truncate')
 
-/** Returns a clause such as `LOCAL_QUORUM on keyspace shop works in london`. */
+/** Returns a clause such as `LOCAL_QUORUM on keyspace shop works for clients in london`. */
 export function describeSuccess(subject: AssessedCluster, assessment: Assessment): SuccessClause {
   const requests = listLeveledRequests(assessment)
-  if (requests.length === 0) return { text: 'requests succeed', namesLevels: false }
+  if (requests.length === 0) return { text: 'requests succeed' }
 
   const named = areRequestsAlike(requests) && nameRequests(requests)
   const end = nameWorkingClients(subject, requests) + nameOmittedKeyspaces(subject)
-  if (named) return { text: `${named.text} ${named.isPlural ? 'work' : 'works'}${end}`, namesLevels: true }
+  if (named) return { text: `${named.text} ${named.isPlural ? 'work' : 'works'}${end}` }
 
   const level = findCommonLevels(subject, requests)
-  return {
-    text: msg`${level && `${level} `}requests to ${nameKeyspaces(requests)} succeed${end}`,
-    namesLevels: !!level,
-  }
+  return { text: msg`${level && `${level} `}requests to ${nameKeyspaces(requests)} succeed${end}` }
 }
 
 /** Returns a clause such as `keyspace shop has enough replicas for LOCAL_QUORUM`. A scorecard names no place. */
@@ -50,7 +46,7 @@ export function describeEnoughReplicas(
 
   const start = `${nameKeyspaces(keyspaces.map(keyspace => ({ keyspace })))} ${keyspaces.length > 1 ? 'have' : 'has'} enough replicas`
   const end = hasPlace && nameWorkingClients(subject, requests) + nameOmittedKeyspaces(subject)
-  return { text: msg`${start}${level && ` for ${level}`}${end}`, namesLevels: !!level }
+  return { text: msg`${start}${level && ` for ${level}`}${end}` }
 }
 
 /** Returns the levels that an option chose, or else the one that all requests have. */
@@ -69,7 +65,7 @@ export function nameWorkingClients(
   if (selection.clientDatacenters) return msg` for clients in ${selection.clientDatacenters}`
 
   const listSites = (some: readonly RequestResult[]) => unique(some.map(({ outcome }) => outcome.clientDatacenter))
-  if (requests.some(isAssumedToSwitch) && areRequestsAlike(requests)) return msg` in ${listSites(requests)}`
+  if (requests.some(isAssumedToSwitch) && areRequestsAlike(requests)) return msg` for clients in ${listSites(requests)}`
 
   const clients = unique(requests.map(({ client }) => client))
   const isForSome = clients.length > 0 && clients.length < scenario.cluster.datacenters.length
@@ -90,7 +86,7 @@ export function describeSwitch(assessment: Assessment): string | false {
   const targets = unique(switching.map(({ outcome }) => outcome.clientDatacenter))
   const target = targets.length === 1 ? targets[0]! : 'a datacenter with their keyspace'
   return (
-    switching.length > 0 && msg`Clients in ${unique(switching.map(({ client }) => client))} must switch to ${target}.`
+    switching.length > 0 && msg`Clients in ${unique(switching.map(({ client }) => client))} must connect to ${target}.`
   )
 }
 
@@ -98,7 +94,7 @@ export function describeSwitch(assessment: Assessment): string | false {
 export function describeScope({ scenario, selection }: AssessedCluster): string | false {
   const { levels, clientDatacenters } = selection
   const omitted = [
-    ...(levels ? ['levels'] : []),
+    ...(levels ? ['consistency levels'] : []),
     ...(clientDatacenters && clientDatacenters.length < scenario.cluster.datacenters.length ? ['datacenters'] : []),
   ]
   return omitted.length > 0 && `Other ${formatList(omitted)} were not checked.`

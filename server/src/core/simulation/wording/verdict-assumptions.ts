@@ -4,7 +4,7 @@ import { isDatacenterDown } from '../../analysis/failure/failure-summary.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import { msg } from '../../format/message-template.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
@@ -18,8 +18,9 @@ import { type AssessedCluster, type Assessment, canWork, type RequestResult } fr
 import { listHostsWithAssumedKeys } from '../verdict/assumed-keys.ts'
 import { awaitsLogin, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
 import { describeNeededNodes } from './assumed-node-messages.ts'
-import { ordinaryRoleAssumption } from './dependency-messages.ts'
+import { ordinaryRoleClause } from './dependency-messages.ts'
 import { describeUnreadSetups } from './doubt-messages.ts'
+import { nameKeyspaces } from './request-names.ts'
 import { selectWorstResults } from './verdict-messages.ts'
 
 export interface VerdictAssumption {
@@ -36,15 +37,68 @@ export interface VerdictAssumption {
     | 'ordinary-role'
     | 'state'
     | 'network'
-  /** A few words that can follow "Assumed:". */
+  /** A clause that can follow "assumed that", such as `clients use LOCAL_QUORUM`. */
   readonly text: string
+  /** What the files do not show, if its kind does not say that exactly enough. */
+  readonly gap?: string
 }
 
-type Candidate = readonly [VerdictAssumption['kind'], string | false]
+type Candidate = readonly [kind: VerdictAssumption['kind'], text: string | false, gap?: string]
+
+/** Why each kind is assumed. Each can follow "Your files do not show". */
+const gapsByKind: { readonly [K in Exclude<VerdictAssumption['kind'], 'ordinary-role' | 'replication'>]: string } = {
+  level: 'the consistency level',
+  client: 'all settings of the clients',
+  nodes: 'the number of nodes',
+  datacenters: 'the datacenters',
+  racks: 'the racks',
+  'keyspace-name': 'the name of every keyspace',
+  logins: 'how clients log in',
+  state: 'the whole state of the cluster',
+  network: 'every tunnel',
+}
+
+/** The assumptions of a verdict, with the reason for them. */
+export interface AssumptionText {
+  /** What the files leave open: a whole sentence, the start of one that `items` complete, or nothing. */
+  readonly lead: string
+  readonly items: readonly string[]
+  /** The sentences about the superuser, whom no file can rule out, and a replication, which may have been entered. */
+  readonly rest: string
+}
 
 /** No assumption is ever left out, however many there are. */
-export const formatAssumptions = (assumptions: readonly VerdictAssumption[]): string | false =>
-  assumptions.length > 0 && `Assumed: ${assumptions.map(({ text }) => text).join('; ')}.`
+export function describeAssumptions(assumptions: readonly VerdictAssumption[]): AssumptionText {
+  const open = assumptions.flatMap(({ kind, text, gap }) =>
+    kind === 'ordinary-role' || kind === 'replication' ? [] : { text, gap: gap ?? gapsByKind[kind] },
+  )
+  const others = assumptions.flatMap(({ kind, text }) => {
+    if (kind === 'ordinary-role') return `${text}, whose login needs QUORUM and can fail`
+    return kind === 'replication' ? text : []
+  })
+  const rest = joinSentences(
+    ...others.map((text, index) => msg`Foretell ${open.length + index > 0 && 'also '}assumed that ${text}.`),
+  )
+  if (open.length === 0) return { lead: '', items: [], rest }
+
+  const gaps = unique(open.map(({ gap }) => gap))
+  const reason =
+    gaps.length === 1 && gaps[0] === gapsByKind.level
+      ? 'Your files name no consistency level'
+      : `Your files do not show ${formatList(gaps, gaps.length, 'or')}`
+  const start = `${reason}, so Foretell assumed that`
+  return open.length === 1
+    ? { lead: `${start} ${open[0]!.text}.`, items: [], rest }
+    : { lead: `${start}:`, items: open.map(({ text }) => text), rest }
+}
+
+/** For a place that has no room for a list. */
+export function formatAssumptions(assumptions: readonly VerdictAssumption[]): string | false {
+  const { lead, items, rest } = describeAssumptions(assumptions)
+  const listed =
+    items.length > 0 && `${lead.slice(0, -1)} ${items.slice(0, -1).join(', that ')}, and that ${items.at(-1)}.`
+  return joinSentences(listed || lead, rest) || false
+}
 
 /** Enough replicas rest on the same assumptions as an OK. */
 const promisesReplicas = (assessment: Assessment): boolean => canWork(assessment) || lacksOnlyLogins(assessment)
@@ -52,14 +106,12 @@ const promisesReplicas = (assessment: Assessment): boolean => canWork(assessment
 interface Question {
   /** Not set for a scorecard, which is about many failures. */
   readonly failure?: Failure
-  /** The headline has the level. */
-  readonly namesLevels?: boolean
 }
 
 export function listVerdictAssumptions(
   subject: AssessedCluster,
   assessments: readonly Assessment[],
-  { failure, namesLevels = false }: Question = {},
+  { failure }: Question = {},
 ): readonly VerdictAssumption[] {
   const { cluster, logins } = subject.scenario
   const requests = assessments.flatMap(assessment => {
@@ -74,42 +126,59 @@ export function listVerdictAssumptions(
     !assessments.some(({ results }) => results.some(awaitsLogin))
 
   const candidates: readonly Candidate[] = [
-    ['level', describeAssumedLevels(requests, namesLevels)],
+    describeAssumedLevels(subject, requests),
     ...listScenarioAssumptions(subject),
     ...listAssumedPlaces(requests),
     ...(assessments.some(promisesReplicas) ? listSuccessAssumptions(subject, failure) : []),
     ['racks', describeAssumedRacks(cluster)],
-    ['logins', restsOnDefaultRoles && 'the default replication of system_auth'],
-    ['logins', assessments.some(assessment => canWork(assessment) && assessment.mayBlockLogins) && 'no authentication'],
-    ['ordinary-role', assessments.some(({ assumesOrdinaryRole }) => assumesOrdinaryRole) && ordinaryRoleAssumption],
+    ['logins', restsOnDefaultRoles && 'system_auth has its default replication', 'the replication of system_auth'],
+    [
+      'logins',
+      assessments.some(assessment => canWork(assessment) && assessment.mayBlockLogins) && 'authentication is off',
+    ],
+    ['ordinary-role', assessments.some(({ assumesOrdinaryRole }) => assumesOrdinaryRole) && ordinaryRoleClause],
   ]
-  const found = candidates.flatMap(([kind, text]) => (text ? { kind, text } : []))
+  const found = candidates.flatMap(([kind, text, gap]) => (text ? { kind, text, ...(gap && { gap }) } : []))
   return [...groupBy(found, ({ text }) => text).values()].map(([first]) => first!)
 }
 
-function describeAssumedLevels(requests: readonly RequestResult[], namesLevels: boolean): string | false {
+function describeAssumedLevels(
+  { expected, selection }: AssessedCluster,
+  requests: readonly RequestResult[],
+): Candidate {
   // A role that cannot be read fails a request at any level.
   const assumed = requests.filter(
     request => request.source === 'default' && (request.unmet?.dependency.kind !== 'role' || awaitsLogin(request)),
   )
   const levels = unique(assumed.map(({ level }) => level))
-  if (levels.length === 0) return false
+  if (levels.length === 0) return ['level', false]
 
-  const hasStatedLevel = requests.some(({ source }) => source !== 'default' && source !== 'login')
-  if (hasStatedLevel) return msg`${levels} for other clients`
-  return namesLevels && levels.length === 1 ? 'that consistency level' : msg`${levels}`
+  const known = expected.requests.filter(({ source }) => source !== 'default' && source !== 'login')
+  if (known.length === 0 && !selection.keyspaces) return ['level', msg`clients use ${levels}`]
+
+  // The clients are named by their keyspace or their datacenter, if none of those has a known level.
+  const listOwn = (key: 'keyspace' | 'client'): readonly string[] =>
+    assumed.some(request => known.some(other => other[key] === request[key]))
+      ? []
+      : unique(assumed.map(request => request[key]))
+  const [keyspaces, sites] = [listOwn('keyspace'), listOwn('client')]
+  const clients =
+    (keyspaces.length > 0 && `clients of ${nameKeyspaces(assumed)}`) ||
+    (sites.length > 0 && msg`clients in ${sites}`) ||
+    'other clients'
+  return ['level', msg`${clients} use ${levels}`, 'the consistency level of every client']
 }
 
 function listScenarioAssumptions({ scenario, expected }: AssessedCluster): readonly Candidate[] {
   const { cluster, substitute, derived } = scenario
   const replication = derived?.total === 0 ? 'no replicas' : substitute !== undefined && formatReplication(substitute)
   return [
-    ['replication', replication && `${replication}${derived ? ' (derived from `Owns`)' : ''}`],
-    ['datacenters', hasAssumedDatacenter(scenario) && 'a single datacenter'],
+    ['replication', replication && `the keyspace has ${replication}${derived ? ' (derived from `Owns`)' : ''}`],
+    ['datacenters', hasAssumedDatacenter(scenario) && 'there is a single datacenter'],
     ...cluster.keyspaces.map(
       ({ name, writtenName }): Candidate => [
         'keyspace-name',
-        writtenName !== undefined && expected.coversKeyspace(name) && `that ${writtenName} is ${name}`,
+        writtenName !== undefined && expected.coversKeyspace(name) && `${writtenName} is ${name}`,
       ],
     ),
   ]
@@ -124,7 +193,7 @@ function describeAssumedRacks(cluster: Cluster): string | false {
   const sites = [...getKnowledge(cluster).sites].flatMap(([name, { racks }]) => (racks === 'none' ? name : []))
   const place =
     cluster.datacenters.length > 1 && ` in ${sites.length > 1 ? 'each of ' : ''}${formatList(sites, sites.length)}`
-  return sites.length > 0 && msg`one rack${place}`
+  return sites.length > 0 && msg`there is one rack${place}`
 }
 
 /** Lists what only a success rests on. A failure stays one without these. */
@@ -140,21 +209,22 @@ function listSuccessAssumptions(
     .filter(({ keyspace }) => expected.coversKeyspace(keyspace))
     .map(({ noun, variable }) =>
       noun === 'consistency level' && variable
-        ? `that ${variable.name} is ${variable.value}`
-        : `the default ${noun} of a client`,
+        ? `${variable.name} is ${variable.value}`
+        : `a client keeps its default ${noun}`,
     )
 
   return [
     ...settings.map((text): Candidate => ['client', text]),
     ['nodes', describeNeededNodes(cluster, lostSites)],
-    ['nodes', describeUnreadSetups(doubts)],
-    ['state', assumedUp.length > 0 && msg`that ${assumedUp} [is|are] up`],
-    ['state', !!errorFiles && msg`that the error in ${errorFiles.map(nameSavedFile)} does not affect these requests`],
+    ['nodes', describeUnreadSetups(doubts), 'how the nodes are started'],
+    ['state', assumedUp.length > 0 && msg`${assumedUp} [is|are] up`],
+    ['state', !!errorFiles && msg`the error in ${errorFiles.map(nameSavedFile)} does not affect these requests`],
     [
       'network',
-      listHostsWithAssumedKeys(cluster).length > 0 && 'that the hosts have the WireGuard keys that their files lack',
+      listHostsWithAssumedKeys(cluster).length > 0 && 'the hosts have their WireGuard keys',
+      'the private keys',
     ],
-    ['network', network !== undefined && !isNetworkKnown && 'working tunnels'],
+    ['network', network !== undefined && !isNetworkKnown && 'the WireGuard tunnels work'],
   ]
 }
 
@@ -166,7 +236,7 @@ function listAssumedPlaces(requests: readonly RequestResult[]): readonly Candida
   const tied = unique(sources.flatMap(({ client }) => (isGuessed(client) ? client.name : [])))
   const tried = unique(sources.flatMap(({ client, isLocationAssumed }) => (isLocationAssumed ? client.name : [])))
   return [
-    ['client', tied.length > 0 && msg`that ${tied} [uses|use] this cluster`],
-    ['client', tried.length > 0 && msg`that ${tried} [runs|run] in each datacenter`],
+    ['client', tied.length > 0 && msg`${tied} [uses|use] this cluster`],
+    ['client', tried.length > 0 && msg`${tried} [runs|run] in each datacenter`],
   ]
 }

@@ -27,6 +27,8 @@ import {
   isReadRepair,
   nameDependentRequests,
 } from './dependency-messages.ts'
+import { explainShortage, explainStranding, type ReasonContext } from './failure-reason.ts'
+import { routeDoubtCauses } from './network-messages.ts'
 import { nameKeyspaces, nameRequests } from './request-names.ts'
 import { describeOperations, describeTrafficMove, type SimulationSummaryLine } from './summary-lines.ts'
 import { describeTimeouts } from './timeout-messages.ts'
@@ -44,7 +46,7 @@ export function describeOwnSiteClients(
   const sites = distinct(stranded.map(({ client }) => client))
   if (sites.length === 0 || selectWorstResults(assessment).some(losesOnlyOwnSite)) return undefined
   const { trafficMovesTo } = combineMovedTraffic(stranded)
-  const lost = msg`Clients in ${sites} that do not fail over have no node left for ${nameKeyspaces(stranded)}`
+  const lost = msg`Clients in ${sites} that do not fail over cannot reach ${nameKeyspaces(stranded)}`
   return trafficMovesTo
     ? { status: 'WARN', says: `${lost}, but their application ${describeTrafficMove(trafficMovesTo)}.` }
     : { status: 'FAIL', says: `${lost}.` }
@@ -78,7 +80,7 @@ export function describeChronicFailures({ results }: Assessment): string | false
     ({ chronic: kind, outcome, unmet }) => kind === 'same' && (unmet ?? outcome).verdict === 'fails',
   )
   const clients = distinct(chronic.map(({ client }) => client))
-  const where = results.some(({ client }) => !clients.includes(client)) && msg` in ${clients}`
+  const where = results.some(({ client }) => !clients.includes(client)) && msg` from ${clients}`
   return (
     parts.length > 0 &&
     capitalize(msg`${!isTotal && 'some '}${parts.join(' and ')}${where} fail even with all nodes up.`)
@@ -86,7 +88,7 @@ export function describeChronicFailures({ results }: Assessment): string | false
 }
 
 export const describeIgnoredKeyspaces = ({ selection: { ignoredKeyspaces: names } }: AssessedCluster): string | false =>
-  names !== undefined && `Not checked, because of \`--ignore-keyspace\`: ${formatList(names, names.length)}.`
+  names !== undefined && `Foretell did not check ${formatList(names, names.length)}, because of \`--ignore-keyspace\`.`
 
 /**
  * Selects the requests with the worst result among those that the outage adds. Those of clients that keep their
@@ -176,11 +178,12 @@ export interface Generalization {
 }
 
 export interface Problem {
-  /** A clause such as `QUORUM on keyspace shop fails in east`. */
+  /** A clause such as `QUORUM on keyspace shop fails for clients in east`. */
   readonly effect: string
   /** A clause that can follow "because". Missing if too few replicas are up. */
   readonly cause?: string | undefined
-  readonly namesLevels: boolean
+  /** Set if the effect says how much of the data is affected. */
+  readonly hasShare?: boolean
   /** Set if the effect is only that the requests lack replicas, so that a front end can word it more briefly. */
   readonly shortage?: {
     /** Such as `about 67 %` or `part`. Not set if all of the data is affected, or if the result is unknown. */
@@ -190,6 +193,18 @@ export interface Problem {
 }
 
 export const formatProblem = ({ effect, cause }: Problem): string => (cause ? `${effect}, because ${cause}` : effect)
+
+/** Says why the worst requests fail. Returns false if the problem has its own `cause`, or if they may also work. */
+export function explainProblem(problem: Problem, assessment: Assessment, context: ReasonContext): string | false {
+  const results = selectWorstResults(assessment)
+  const first = results[0]!
+  if (problem.cause !== undefined || first.result !== 'fails') return false
+  if (first.hasNoCoordinator)
+    return context.scenario.cluster.datacenters.length > 1 ? explainStranding(results) : 'No node is up.'
+  if (hasHiddenTimeouts(first.outcome))
+    return 'Those coordinators count on a replica that the requests do not reach, so they wait until the timeout.'
+  return explainShortage(results, { ...context, hasShare: problem.hasShare === true })
+}
 
 /** Describes the worst effect. Returns undefined if all requests succeed. */
 export function describeWorstProblem(
@@ -204,36 +219,40 @@ export function describeWorstProblem(
   const { outcome, result, source } = first
   const clients = general?.place ?? distinct(results.map(({ client }) => client))
   const namesClients = scenario.cluster.datacenters.length > 1 || selection.clientDatacenters !== undefined
-  const where = namesClients ? msg` in ${clients}` : ''
+  const place = namesClients ? msg` in ${clients}` : ''
   const may = result === 'unknown' ? 'may ' : ''
   const keyspaces = nameKeyspaces(results)
 
   // These fail at any level.
-  const describe = (effect: string, cause?: string): Problem => ({ effect, cause, namesLevels: false })
-  if (source === 'login') return describe(`${outcome.verdict === 'fails' ? '' : 'some '}logins${where} ${may}fail`)
+  const describe = (effect: string, cause?: string): Problem => ({ effect, cause })
+  if (source === 'login') return describe(`${outcome.verdict === 'fails' ? '' : 'some '}logins${place} ${may}fail`)
   if (first.hasNoCoordinator)
-    return describe(`clients${where} ${may}have no node left for ${keyspaces}`, explainNoCoordinator(scenario, first))
+    return describe(
+      `clients${place} ${may ? 'may not' : 'cannot'} reach ${keyspaces}`,
+      explainNoCoordinator(scenario, first),
+    )
   if (first.unmet) {
-    const target = msg`${keyspaces}${selection.levels && ` at ${first.level}`}${where && msg` from ${clients}`}`
+    const target = msg`${keyspaces}${selection.levels && ` at ${first.level}`}${place && msg` from ${clients}`}`
     return describe(describeBlockedRequests(first, target), explainDependency(first.unmet.dependency))
   }
   if (first.operation === 'truncate')
     return describe(`TRUNCATE in ${keyspaces} ${may ? 'may fail' : 'fails'}`, 'it needs every node')
 
-  return { ...describeFailingLevel(results, where, general), namesLevels: true }
+  return describeFailingLevel(results, place, general)
 }
 
 /** The results have one level, and fail in the same way. */
 function describeFailingLevel(
   results: readonly RequestResult[],
-  where: string,
+  place: string,
   general: Generalization | undefined,
-): Omit<Problem, 'namesLevels'> {
+): Problem {
   const first = results[0]!
+  const where = place && ` for clients${place}`
   const { outcome, result, level, driverDoubt } = first
   const operations = distinct(results.map(({ operation }) => operation))
   const requests = `${describeOperations({ operations, levels: [level] })} of ${nameKeyspaces(results)}`
-  if (outcome.freshness === 'empty') return { effect: `${requests}${where} can succeed with no rows` }
+  if (outcome.freshness === 'empty') return { effect: `${requests}${place} can succeed with no rows` }
   if (hasHiddenTimeouts(outcome) && !driverDoubt && !outcome.routeDoubt)
     return {
       effect: describeTimeouts(
@@ -246,7 +265,7 @@ function describeFailingLevel(
   const mayFail = `${text} may fail${where}`
   if (driverDoubt)
     return { effect: mayFail, cause: describeDriverDoubt(driverDoubt, outcome.clientDatacenter, first.loadBalancing) }
-  if (outcome.routeDoubt) return { effect: mayFail, cause: outcome.because }
+  if (outcome.routeDoubt) return { effect: mayFail, cause: `requests ${routeDoubtCauses[outcome.routeDoubt]}` }
 
   const pending = explainPendingReplicas(outcome)
   if (outcome.verdict === 'unknown' && outcome.ring.basis !== 'bounds')
@@ -260,8 +279,12 @@ function describeFailingLevel(
   // The share differs from unit to unit.
   const isPartial = result !== 'unknown' && outcome.verdict !== 'fails' && !general
   const share = isPartial && (formatUnavailableShare(outcome.ring) ?? 'part')
+
+  // Beside the clients, the share would make the headline too long, so the reason has it.
+  const hasShare = !!share && where === ''
   return {
-    effect: msg`${text} ${verb}${where}${share && ` for ${share} of the data`}${pending}`,
+    effect: msg`${text} ${verb}${where}${hasShare && ` for ${share} of the data`}${pending}`,
+    hasShare,
     ...(!pending && { shortage: { share } }),
   }
 }
@@ -275,7 +298,7 @@ export function conjugateFailure({ outcome, result }: RequestResult, isPlural: b
 
 function explainNoCoordinator(scenario: AssessedCluster['scenario'], request: RequestResult): string | undefined {
   const { client, loadBalancing, failover, level, commitLevel = level } = request
-  if (refusesClients(scenario, client)) return 'the native transport of the others is off'
+  if (refusesClients(scenario, client)) return 'the nodes that are up have their native transport off'
   const isHeldBack = hasRemoteNodes(loadBalancing) && failover.length === 0 && isLocalLevel(commitLevel)
   return isHeldBack && scenario.cluster.datacenters.length > 1
     ? `their driver does not fail over at ${commitLevel}`

@@ -1,13 +1,15 @@
 /**
  * The parts of a verdict. Each says one thing, and the terminal, Markdown, JSON and the panel only arrange them.
  *
- *     OK  With datacenter dublin down, LOCAL_QUORUM on keyspace shop works in london.     headline
- *         Clients in dublin must switch to london.                                        conditions
- *         Assumed: that consistency level; at least 3 nodes in london.                    assumptions
+ *     FAIL  With node db1 down, LOCAL_QUORUM on keyspace carts fails for clients in east.          headline
+ *           LOCAL_QUORUM needs both replicas in east, and about 67 % of the data has one on db1.   reason
+ *     Your files name no consistency level, so Foretell assumed LOCAL_QUORUM.                      assumptions
  */
 
+import { hasPartition } from '../../analysis/failure/gossip-views.ts'
 import { unique } from '../../collections/lists.ts'
-import { joinSentences, msg } from '../../format/message-template.ts'
+import { getShownName, joinSentences, msg } from '../../format/message-template.ts'
+import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { type AssessedCluster, type Assessment, canWork, countsForVerdict } from '../verdict/assess-failure.ts'
 import { losesOnlyOwnSite } from '../verdict/lost-sites.ts'
 import type { GateInput } from '../verdict/outage-gate.ts'
@@ -15,17 +17,18 @@ import { awaitsLogin, hasOnlyLoginProblems, lacksOnlyLogins } from '../verdict/u
 import { findWorkingLevels } from '../verdict/working-levels.ts'
 import { describeIndexQueries, describeUnknownRoles } from './dependency-messages.ts'
 import { describeDoubts, describeSplit, describeWorkingLevels, formatDoubt } from './doubt-messages.ts'
+import { explainStranding, type ReasonContext } from './failure-reason.ts'
 import { describeDriverFailover } from './gate-messages.ts'
 import { nameKeyspaces } from './request-names.ts'
 import { describeEnoughReplicas, describeScope, describeSuccess, describeSwitch } from './success-messages.ts'
 import { describeTrafficMove } from './summary-lines.ts'
 import { formatAssumptions, listVerdictAssumptions, type VerdictAssumption } from './verdict-assumptions.ts'
-import { describeWorstProblem, isOtherwiseCertain, selectWorstResults } from './verdict-messages.ts'
+import { describeWorstProblem, explainProblem, isOtherwiseCertain, selectWorstResults } from './verdict-messages.ts'
 
 export interface VerdictText {
   /** The failure, the requests and the result. */
   readonly headline: string
-  /** Why requests fail, if the replicas do not show it, and what else follows. */
+  /** Why requests fail, and what else follows. */
   readonly reason?: string
   /** What leaves the result unknown, and how to supply it. */
   readonly doubt?: string
@@ -49,7 +52,7 @@ export function listVerdictDetails({ reason, doubt, conditions, decidingAssumpti
 /** `situation` is a phrase such as `With node db1 down`. */
 export function describeVerdict(situation: string, input: GateInput): VerdictText {
   const { subject, assessment, failure } = input
-  const { text, reason, namesLevels = false } = describeResult(input)
+  const { text, reason } = describeResult(input)
   const split = describeSplit(assessment.doubts)
   const reasons = joinSentences(
     reason,
@@ -63,7 +66,7 @@ export function describeVerdict(situation: string, input: GateInput): VerdictTex
     ...(reasons !== '' && { reason: reasons }),
     ...(doubt && { doubt }),
     conditions: canWork(assessment) || lacksOnlyLogins(assessment) ? listConditions(input) : [],
-    decidingAssumptions: listVerdictAssumptions(subject, [assessment], { failure, namesLevels }),
+    decidingAssumptions: listVerdictAssumptions(subject, [assessment], { failure }),
   }
 }
 
@@ -92,7 +95,6 @@ export function findVerdictTopic(assessment: Assessment): VerdictTopic {
 interface ResultClause {
   readonly text: string
   readonly reason?: string | false
-  readonly namesLevels?: boolean
 }
 
 /** Returns what follows the situation in the headline. */
@@ -101,28 +103,39 @@ export function describeResult(input: GateInput): ResultClause {
   switch (findVerdictTopic(assessment)) {
     case 'success':
       return describeSuccess(subject, assessment)
-    case 'logins': {
-      const replicas = describeEnoughReplicas(subject, assessment)
-      return { ...replicas, text: `${replicas.text}, but logins may fail` }
-    }
+    case 'logins':
+      return { text: `${describeEnoughReplicas(subject, assessment).text}, but logins may fail` }
     case 'doubt':
       return describeKnownPart(input)
     case 'own-site':
       return describeOnlyOwnSite(subject, assessment)
     case 'problem':
-      return describeProblem(subject, assessment)
+      return describeProblem(input)
   }
 }
 
-function describeProblem(subject: AssessedCluster, assessment: Assessment): ResultClause {
+function describeProblem(input: GateInput): ResultClause {
+  const { subject, assessment } = input
   const first = selectWorstResults(assessment)[0]!
-  const { effect, cause, namesLevels } = describeWorstProblem(subject, assessment)!
+  const problem = describeWorstProblem(subject, assessment)!
+  const { effect, cause } = problem
+  const isChronic = first.chronic === 'same'
+
   const reason = joinSentences(
+    explainProblem(problem, assessment, getReasonContext(input)),
     cause !== undefined && !(awaitsLogin(first) && assessment.result === 'unknown') && `That is because ${cause}.`,
     assessment.result === 'fails' && first.result === 'unknown' && 'Other requests fail in any case.',
+    isChronic && 'The outage breaks nothing else.',
   )
-  const text = first.chronic === 'same' ? `nothing fails that works with all nodes up. As before, ${effect}` : effect
-  return { text, reason, namesLevels }
+  return { text: isChronic ? `${effect}, just as with all nodes up` : effect, reason }
+}
+
+function getReasonContext({ subject: { scenario }, failure }: GateInput): ReasonContext {
+  const { simulated, nodes } = getClusterAnalysisInput(scenario.cluster)
+  if (hasPartition(simulated, failure)) return { scenario, state: 'reachable' }
+
+  const lost = nodes.filter((_, index) => failure.hosts.has(index))
+  return { scenario, state: 'up', lostNode: lost.length === 1 ? getShownName(lost[0]!) : undefined }
 }
 
 function describeKnownPart({ subject, assessment, failure }: GateInput): ResultClause {
@@ -132,7 +145,7 @@ function describeKnownPart({ subject, assessment, failure }: GateInput): ResultC
 
   const working = findWorkingLevels(subject, assessment, [failure])
   const known = describeWorkingLevels(working, nameKeyspaces(subject.expected.requests))
-  return { text: `${known ? `${known}. But the` : 'the'} result is unknown${chosen}` }
+  return { text: `${known ? `${known}, but the` : 'the'} result is unknown${chosen}` }
 }
 
 function describeOnlyOwnSite({ selection: { levels } }: AssessedCluster, assessment: Assessment): ResultClause {
@@ -142,14 +155,14 @@ function describeOnlyOwnSite({ selection: { levels } }: AssessedCluster, assessm
   if (assessment.trafficMovesTo)
     return {
       text: msg`the application in ${sites} ${describeTrafficMove(assessment.trafficMovesTo)}${level && `,${level}`}`,
-      reason: `Until then, it has no node left for ${nameKeyspaces(stranded)}.`,
+      reason: `Until then, it cannot reach ${nameKeyspaces(stranded)}, because it connects only to its own datacenter.`,
     }
 
   const isAdded = assessment.results.some(request => request.chronic && countsForVerdict(request))
   const fail = `${isOtherwiseCertain(assessment) ? '' : 'are known to '}${isAdded ? 'start to ' : ''}fail`
   return {
     text: msg`only the clients in ${sites} ${fail}${level}`,
-    reason: `They have no node left for ${nameKeyspaces(stranded)}.`,
+    reason: `They cannot reach ${nameKeyspaces(stranded)}. ${explainStranding(stranded)}`,
   }
 }
 

@@ -4,6 +4,7 @@ import { type FailureUnit, resolveFailureUnits } from '../../analysis/network/re
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf, unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { msg } from '../../format/message-template.ts'
+import { capitalize, pluralize } from '../../format/text-format.ts'
 import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { assessRequest, type RequestAssessment } from '../assessment/assess-request.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
@@ -11,6 +12,7 @@ import { findTightestReplicaRequirement } from '../assessment/tightest-requireme
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario } from '../scenario/scenario.ts'
 import type { Assessment, RequestResult } from '../verdict/assess-failure.ts'
+import { nameDemand, namePlace } from './failure-reason.ts'
 import { nameTruncation } from './operation-nouns.ts'
 import { nameKeyspaces } from './request-names.ts'
 import { describeTopologyChanges } from './topology-changes.ts'
@@ -20,6 +22,8 @@ import { selectWorstResults } from './verdict-messages.ts'
 export interface WeakestPoint {
   /** A noun phrase such as `RF 2 of keyspace sessions`. */
   readonly text: string
+  /** The same as a sentence. Not set if the counts of the replicas are reason enough. */
+  readonly reason?: string | undefined
   /** Set if the level needs every replica of this RF. `datacenter` is null if it counts the whole cluster. */
   readonly lowFactor?: { readonly rf: number; readonly datacenter: string | null }
   /** Set if the unit holds too many of the replicas of some range. */
@@ -31,11 +35,19 @@ export function describeWeakestPoint(scenario: Scenario, unit: FailureUnit, asse
   const results = selectWorstResults(assessment)
   const down = scenario.savedState?.down ?? []
   return down.length > 0 && assessAlone(scenario, unit, results[0]!)?.result === 'ok'
-    ? { text: msg`[node|nodes] ${down}, which [is|are] down now` }
+    ? {
+        text: msg`[node|nodes] ${down}, which [is|are] down now`,
+        reason: msg`[Node|Nodes] ${down} [is|are] already down, so some of the data has no replica to spare.`,
+      }
     : describeCause(scenario, unit, results)
 }
 
 function describeCause(scenario: Scenario, unit: FailureUnit, results: readonly RequestResult[]): WeakestPoint {
+  if (unit.kind === 'gateway' || unit.kind === 'tunnel') {
+    const name = describeFailureUnit(unit)
+    return { text: `${name}, which has no backup`, reason: `Some replicas can only be reached through ${name}.` }
+  }
+
   const text = describeOtherCause(scenario, unit, results)
   return text === undefined ? describeReplicaCause(scenario, unit, results) : { text }
 }
@@ -51,7 +63,6 @@ function describeOtherCause(
 
   // The phrase names what the user can change. If a login fails because one node is down, for example, the cause is the
   // replication of system_auth and not that node.
-  if (unit.kind === 'gateway' || unit.kind === 'tunnel') return `${describeFailureUnit(unit)}, which has no backup`
   if (request.operation === 'truncate') return nameTruncation(request)
   if (outcome.changingNodes) return `the pending replicas while ${describeTopologyChanges(outcome.changingNodes)}`
   if (unmet?.dependency.kind === 'role' && unmet.dependency.isSuperuser && spansDatacenters(unit))
@@ -92,17 +103,29 @@ function describeStrandedClients(scenario: Scenario, unit: FailureUnit, request:
   return `${describeCause(scenario, unit, [first]).text}, and ${stranded}`
 }
 
+/** The numbers of the first request, in the datacenter that lacks replicas. */
+interface ReplicaFacts {
+  readonly request: RequestResult
+  readonly rf: number
+  readonly needed: number
+  /** Such as ` in east`. Empty if all datacenters count. */
+  readonly place: string
+}
+
 function describeReplicaCause(
   { cluster }: Scenario,
   unit: FailureUnit,
   results: readonly RequestResult[],
 ): WeakestPoint {
-  const { level, replication, outcome } = results[0]!
+  const request = results[0]!
+  const { level, replication, outcome } = request
   const keyspaces = nameKeyspaces(results)
   const { datacenter, needed, alive, batchlog } = findTightestReplicaRequirement(outcome.required)
   const isSimple = replication.kind === 'simple'
   const rf = datacenter === null || isSimple ? getTotalRf(replication) : getDatacenterRf(replication, datacenter)
-  const nodes = cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? cluster.nodes
+  const { nodes, racks = [] } = cluster.datacenters.find(({ name }) => name === datacenter) ?? { nodes: cluster.nodes }
+  const place = namePlace(cluster, datacenter)
+  const facts = { request, rf, needed, place }
 
   if (outcome.freshness === 'empty')
     return { text: `the empty replicas of ${keyspaces} in ${outcome.clientDatacenter}` }
@@ -113,10 +136,13 @@ function describeReplicaCause(
     // A higher RF alone repairs nothing where no node is left to hold the new replica.
     const isFull = !cluster.hasAssumedNodes && nodes.length <= rf
     const text = msg`RF ${rf} of ${keyspaces}${isFull && msg` on only ${nodes.length} [node|nodes]`}`
-    return { text, lowFactor: { rf, datacenter } }
+    return { text, reason: explainLowFactor(facts), lowFactor: { rf, datacenter } }
   }
 
-  const shortage = { text: msg`only ${nodes.length} [node|nodes] for RF ${rf} of ${keyspaces}` }
+  const shortage = {
+    text: msg`only ${nodes.length} [node|nodes] for RF ${rf} of ${keyspaces}`,
+    reason: msg`${capitalize(nameKeyspaces([request]))} has RF ${rf}${place}, but only ${nodes.length} [node|nodes] can hold its replicas, and ${nameDemand(request)} needs ${needed}.`,
+  }
   if (unit.kind === 'node' && needed >= cluster.nodes.length) return shortage
   if (spansDatacenters(unit)) return { text: describeDatacenterCause(cluster, unit, results) }
   if (isSimple && (unit.kind !== 'node' || datacenter !== null)) return { text: `SimpleStrategy in ${keyspaces}` }
@@ -124,7 +150,33 @@ function describeReplicaCause(
   if (unit.kind === 'node' || alive >= needed) return { text: describeFailureUnit(toShownUnit(cluster, unit)) }
 
   const count = rf - alive
-  return { text: `${count} of the ${rf} replicas of ${keyspaces} in one ${unit.kind}`, sharedReplicas: { count, rf } }
+  return {
+    text: `${count} of the ${rf} replicas of ${keyspaces} in one ${unit.kind}`,
+    reason: explainSharedReplicas(facts, unit, { count, racks: racks.length }),
+    sharedReplicas: { count, rf },
+  }
+}
+
+/** Returns undefined where the RF alone would mislead: after a failover, or if it is not that of the datacenter. */
+function explainLowFactor({ request, rf, needed, place }: ReplicaFacts): string | undefined {
+  if (request.outcome.clientDatacenter !== request.client || (request.replication.kind === 'simple' && place))
+    return undefined
+  const amount = needed > rf ? needed : (['it', 'both'][rf - 1] ?? 'all of them')
+  return `${capitalize(nameKeyspaces([request]))} has ${pluralize(rf, 'replica')}${place}, and ${nameDemand(request)} needs ${amount}.`
+}
+
+function explainSharedReplicas(
+  { request, rf, needed, place }: ReplicaFacts,
+  { kind }: FailureUnit,
+  { count, racks }: { readonly count: number; readonly racks: number },
+): string | undefined {
+  // With enough racks, each has one replica, and the others are missing for another reason.
+  const hasFewRacks = kind === 'rack' && racks > 1 && racks < rf
+  if (kind === 'rack' && !hasFewRacks) return undefined
+
+  const holder = hasFewRacks ? `There are only ${racks} racks${place}, so one of them` : `One ${kind}${place}`
+  const held = count === rf ? `all ${rf}` : `${count} of the ${rf}`
+  return `${holder} can hold ${held} replicas of a row, and ${nameDemand(request)} needs ${needed}.`
 }
 
 function describeDatacenterCause(

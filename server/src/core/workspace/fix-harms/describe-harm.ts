@@ -85,13 +85,13 @@ function describeMove({ keyspace, changesStrategy, hasPlan, datacenter, rf }: Ha
     changesStrategy || staysSimple
       ? namePlan('change-strategy', { keyspace, ...(staysSimple && factor) })
       : namePlan('change-factor', { keyspace, ...factor })
-  const caution = 'Editing the map moves replicas, so do that only if it is not deployed yet, and otherwise'
+  const caution = 'A new replication moves replicas, so edit this statement only if it is not deployed yet. Otherwise,'
   return {
     effect: 'moves replicas',
     condition: 'not deployed yet',
     otherwise: () =>
       hasPlan
-        ? text`${caution} use ${plan}`
+        ? text`${caution} follow the steps of ${plan}`
         : text`${caution} expect reads to miss rows until a full repair has run on every node`,
     standsAlone: true,
   }

@@ -4,6 +4,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
 import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
 import { sanitizeMessage } from '../../findings/sanitize-message.ts'
+import { joinSentences } from '../../format/message-template.ts'
 import { findPlanLink, renderText } from '../../format/text.ts'
 import { type FixHarm, isCertainHarm } from '../../rules/fix-harm.ts'
 import type { Fix, FixCaveat } from '../../rules/rule.ts'
@@ -42,7 +43,17 @@ function toCaveat(action: string, wordings: readonly HarmWording[]): FixCaveat {
   return { action, effects, conditions: wordings.flatMap(({ condition }) => condition ?? []) }
 }
 
-/** A title and a help get the same words in parentheses. */
+/** A help has room for sentences. */
+function explainCaveat({ action, effects, conditions }: FixCaveat): string {
+  const sentences = [
+    action.endsWith('?') ? action : `${action}.`,
+    effects.length > 0 && `That ${effects.join(' and ')}.`,
+    conditions.length > 0 && `Make that change only if ${conditions.join(', and only if ')}.`,
+  ]
+  return effects.length + conditions.length === 0 ? action : joinSentences(...sentences).slice(0, -1)
+}
+
+/** A title has the same words in parentheses. */
 function formatCaveat({ action, effects, conditions }: FixCaveat): string {
   const parts = [...effects, ...conditions.map(condition => `only if ${condition}`)]
   return parts.length === 0 ? action : `${action} (${parts.join('; ')})`
@@ -84,7 +95,7 @@ function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Part
     ...(certain.length > 0 && otherwise
       ? []
       : [
-          formatCaveat(
+          explainCaveat(
             toCaveat(
               action,
               wordings.filter((wording, index) => index !== first || !wording.standsAlone),
