@@ -90,7 +90,7 @@ test.each<readonly [string, string, (text: string, path: string) => string]>([
   ['a missing comma on both', 'fails', text => text.replace('/32, ', '/32 ')],
   ['both endpoints inside the tunnel', 'fails', text => text.replace('192.0.2.', '10.99.0.')],
   ['one endpoint inside the tunnel', 'unknown', text => text.replace('192.0.2.3', '10.99.0.3')],
-  ['empty keys', 'unknown', text => text.replace(/PostUp.*/, 'PrivateKey =')],
+  ['keys that were emptied on every host', 'ok', text => text.replace(/PostUp.*/, 'PrivateKey =')],
   ['keys that were left out', 'ok', text => text.replace(/PostUp.*/, 'PrivateKey = REDACTED')],
   [
     'Table = off and routes in hooks',

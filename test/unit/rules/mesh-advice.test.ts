@@ -54,8 +54,9 @@ describe('two spokes that cannot call each other', () => {
   ])('%s are told to use the hub', async (_, text, expected) => {
     const files = parse(text)
     expect(new Set(summarize(files))).toContain(expected)
-    for (const { help } of listProblems(files))
-      expect(help).toMatch(/^Delete the .* depends on db1, which must forward/)
+    const causes = listProblems(files).filter(({ causedBy }) => !causedBy)
+    expect(causes).not.toEqual([])
+    for (const { help } of causes) expect(help).toMatch(/^Delete the .* depends on db1, which must forward/)
 
     const fixed = applyFirstFix(files)
     expect(fixed).toEqual(parse(star()))

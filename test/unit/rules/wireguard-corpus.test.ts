@@ -62,14 +62,15 @@ describeCorpus('unrelated files in one folder', corpus => {
 
   test('reports misread values and files that are rewritten on shutdown', () => {
     expect(findings.filter(isWarningOrMisread).map(formatFinding)).toEqual([
-      'DanWin__mail-hosting__etc_clearnet_proxy__wireguard__wg0.conf wireguard/rewritten-at-down',
       'JoelHutton__setup__wg0.conf wireguard/misread-value',
       'Steccas__wireguard-bridge__wg0.conf wireguard/misread-value',
-      'hyangrunning__wg__wg0.conf wireguard/rewritten-at-down',
       'joshua-holmes__wireguard-config__server__wg0.conf wireguard/misread-value',
       'mneller__my-wireguard__etc__wireguard__wg0.conf wireguard/misread-value',
       'robertotics4__my-configurations__wg1.conf wireguard/misread-value',
     ])
+    expect(findings.filter(({ severity }) => severity === 'info').map(formatFinding)).toContain(
+      'hyangrunning__wg__wg0.conf wireguard/rewritten-at-down',
+    )
   })
 
   test('reports nothing about meshes, MTUs or reachability', () => {
@@ -84,7 +85,7 @@ describeCorpus('unrelated files in one folder', corpus => {
 const expected: Readonly<Record<string, readonly string[]>> = {
   'wireguard-shared-prefix': ['wireguard/rewritten-at-down', 'wireguard/stolen-prefix'],
   'erebe__personal-server': ['wireguard/misread-value'],
-  hyangrunning__wg: ['wireguard/rewritten-at-down', 'wireguard/stolen-prefix'],
+  hyangrunning__wg: ['wireguard/stolen-prefix'],
 }
 
 describeFixturesAndCorpus('repositories', collection => {
