@@ -115,7 +115,7 @@ async function restartInOrder(order: readonly LabNode[], afterEach?: () => Promi
     await capture(node)
     const { passed, text } = await askGate(node)
     console.log(`${node.name}: ${text.slice(0, 200)}`)
-    assert.match(text, /--ignore-keyspace`?: keyspace1/)
+    assert.match(text, /did\s+not\s+check\s+keyspace1,\s+because\s+of\s+`--ignore-keyspace`/)
     if (!passed) break
     assert.doesNotMatch(text, /stopped gossiping/)
     await stopNode(processes.get(node)!)

@@ -109,7 +109,7 @@ function printStep(
   )
   const text =
     items.length > 0
-      ? [...wrapText(action, width), ...numbered, ...(lead ? wrapText(lead, width) : [])]
+      ? [...wrapText(action, width), ...numbered, ...(lead ? ['', ...wrapText(lead, width)] : [])]
       : wrapText(joinSentences(action, lead), width)
   return [...text, ...commands.map(command => indent + sanitizeLine(command)), ...printItems(notes, width)]
 }

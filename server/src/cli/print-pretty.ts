@@ -1,6 +1,7 @@
 /**
  * Terminal output of `foretell check`. An error or warning has its headline, its source line and its help. An info
- * has no source line, and a hint takes one line. `--verbose` adds the detail, the rule's background and the related locations.
+ * has no source line, and a hint takes one line. `--verbose` adds the detail, the rule's background and the related
+ * locations.
  */
 
 import { addToGroup, groupBy } from '../core/collections/group-by.ts'

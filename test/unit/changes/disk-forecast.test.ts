@@ -118,7 +118,7 @@ describe('plans', () => {
   test('a keyspace that may be small does not fail the step, and gets no all-clear', () => {
     const fixture = `#- cluster: 1x3\n${schema(keyspace('shop', "'dc1': 3"), keyspace('logs', "'dc1': 1"))}${sizes(300)}`
     const { first } = plan(fixture, 'change-factor', { keyspace: 'logs', to: '2' })
-    expect(first).toEqual({ kind: 'unknown', text: expect.stringContaining('between 300 GiB and 600 GiB') })
+    expect(first).toEqual({ kind: 'unknown', text: expect.stringContaining('from 300 GiB to as much as 600 GiB') })
   })
 
   test('the first replicas in a datacenter are as large as in their source', () => {

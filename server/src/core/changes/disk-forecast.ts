@@ -269,6 +269,7 @@ export function listDiskUseSentences({ verdict }: DiskForecast, use: DiskUse, su
   const { load, low, high, disk } = use
   const formatRange = (format: (bytes: number) => string) => {
     if (format(low) === format(high)) return `about ${format(low)}`
+    if (load > 0 && format(low) === format(load)) return `as much as ${format(high)}`
     return low === 0 ? `up to ${format(high)}` : `between ${format(low)} and ${format(high)}`
   }
   const growth = `${subject} will ${load === 0 ? 'get' : `grow from ${formatBytes(Math.round(load))} to`} ${formatRange(formatBytes)}`

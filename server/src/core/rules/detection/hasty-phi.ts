@@ -56,7 +56,7 @@ export default defineRule({
 #- cluster: 2x1
 #- */*/cassandra.yaml (patch)
 phi_convict_threshold: 6
-#                      ^ 💡 warning[detection/hasty-phi]: 13.8 s
+#                      ^ 💡 warning[detection/hasty-phi]: 14 seconds
 `,
   moreInvalid: [
     `

@@ -36,6 +36,7 @@ import {
   type PartitionState,
   restartAdvice,
 } from './partition-state.ts'
+import { describeRepairNeed } from './repair-need.ts'
 
 type RecoverySubject = Pick<AssessedCluster, 'scenario' | 'selection' | 'expected'>
 
@@ -95,7 +96,8 @@ export function summarizeRecovery(
   return joinSentences(
     partition.silentNodes.length > 0 && `${describeSilentNodes(partition)}.`,
     partition.splitsDatacenters && describeConflicts([...expected.requests, ...expected.leftOut]),
-    describeRepairNeed(outage),
+    describeRepairNeed(outage, describeCrash(outage.downNodes) !== false),
+    outage.hintSeconds > 0 && describeTablesWithoutGrace(outage.settings),
   )
 }
 
@@ -104,36 +106,6 @@ export function omitJoiningNodes({ cluster }: Scenario, failure: Failure): Failu
   const { nodes } = getClusterAnalysisInput(cluster)
   const hosts = [...failure.hosts].filter(host => !findJoiningNodes(cluster).nodes.has(nodes[host]!))
   return hosts.length === failure.hosts.size ? failure : { ...failure, hosts: new Set(hosts) }
-}
-
-function describeRepairNeed({ down, downNodes, hintSeconds, settings }: Outage): string {
-  const repair = describeReturn(down, downNodes)
-  if (hintSeconds === 0)
-    return `Some writes get no hints, so ${repair.subject} can miss writes in an outage of any length. ${repair.action}`
-
-  const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
-  const mayCrash = describeCrash(downNodes) !== false
-  const condition = repair.pronoun
-    ? msg`${down.names} ${mayCrash && 'crashed, or '}[is|are] down for more than ${window}, ${repair.pronoun}`
-    : msg`${mayCrash && 'a node crashed, or '}the outage lasts more than ${window}, ${repair.subject}`
-  return joinSentences(`If ${condition} can miss writes.`, repair.action, describeTablesWithoutGrace(settings))
-}
-
-/** Says who misses writes, and when to repair them. There is a `pronoun` if the failure consists of nodes only. */
-function describeReturn(
-  { kind, names }: FailureSummary,
-  nodes: readonly Node[],
-): { readonly subject: string; readonly pronoun?: string; readonly action: string } {
-  if (kind === 'way') return { subject: 'both sides', action: 'Repair them when the connection is back.' }
-
-  const [subject, action] = [formatList(names), 'Repair them when they are back.']
-  if (names.length > 1)
-    return names.every(name => nodes.some(node => getShownName(node) === name))
-      ? { subject, pronoun: 'they', action }
-      : { subject: 'the affected nodes', action }
-  return nodes.length > 1
-    ? { subject, pronoun: 'its nodes', action }
-    : { subject, pronoun: 'it', action: 'Repair it when it is back.' }
 }
 
 export const clusterDownText = 'Nothing is written while every node is down, so a clean restart needs no repair.'

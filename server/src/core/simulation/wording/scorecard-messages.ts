@@ -184,7 +184,7 @@ const effectByVerdict: { readonly [V in Verdict]: string } = {
   unknown: 'the result is unknown',
 }
 
-/** Joins the rows that would say the same. `stated` has the causes of the doubts that were named, and gets the new ones. */
+/** Joins the rows that would say the same. `stated` has the causes of the named doubts, and gets the new ones. */
 function describeRows(
   subject: AssessedCluster,
   rows: readonly ScorecardRow[],

@@ -1,0 +1,44 @@
+/** The two sentences below a verdict on when an outage makes nodes miss writes, and when to repair them. */
+
+import type { FailureSummary } from '../../analysis/failure/failure-summary.ts'
+import { formatDuration } from '../../format/duration.ts'
+import { getShownName, msg } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { Node } from '../../model/node/node.ts'
+
+interface HintedOutage {
+  readonly down: FailureSummary
+  readonly downNodes: readonly Node[]
+  /** Seconds for which hints cover every write; 0 if some writes get none. */
+  readonly hintSeconds: number
+}
+
+/** With `mayCrash`, a crash loses writes for which no coordinator has a hint. */
+export function describeRepairNeed({ down, downNodes, hintSeconds }: HintedOutage, mayCrash: boolean): string {
+  const { subject, pronoun, action } = describeReturn(down, downNodes)
+  if (hintSeconds === 0)
+    return `Some writes get no hints, so ${subject} can miss writes in an outage of any length. ${action}`
+
+  const window = formatDuration(Math.round(hintSeconds) * 1000, 'rounded')
+  const condition = pronoun
+    ? msg`${down.names} ${mayCrash && 'crashed, or '}[is|are] down for more than ${window}, ${pronoun}`
+    : msg`${mayCrash && 'a node crashed, or '}the outage lasts more than ${window}, ${subject}`
+  return `If ${condition} can miss writes. ${action}`
+}
+
+/** Says who misses writes, and when to repair them. There is a `pronoun` if the failure consists of nodes only. */
+function describeReturn(
+  { kind, names }: FailureSummary,
+  nodes: readonly Node[],
+): { readonly subject: string; readonly pronoun?: string; readonly action: string } {
+  if (kind === 'way') return { subject: 'both sides', action: 'Repair them when the connection is back.' }
+
+  const [subject, action] = [formatList(names), 'Repair them when they are back.']
+  if (names.length > 1)
+    return names.every(name => nodes.some(node => getShownName(node) === name))
+      ? { subject, pronoun: 'they', action }
+      : { subject: 'the affected nodes', action }
+  return nodes.length > 1
+    ? { subject, pronoun: 'its nodes', action }
+    : { subject, pronoun: 'it', action: 'Repair it when it is back.' }
+}
