@@ -165,7 +165,7 @@ phi_convict_threshold: 5
 `,
   )
   expect(finding?.message).toContain('is as low as 5 on all nodes, so a node is marked down after that long')
-  expect(finding?.headline).toContain('marked down after 11.5 s')
+  expect(finding?.headline).toContain('stalls for 12 seconds')
 })
 
 test('change/immutable-setting does not write a datacenter name into the snitch setting', () => {
