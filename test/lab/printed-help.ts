@@ -39,7 +39,7 @@ export async function readDuring(
   help: string,
   change: () => Promise<void>,
 ): Promise<void> {
-  const level = /Until then, read at LOCAL_QUORUM|reads below a quorum can miss/.test(help)
+  const level = /Read at LOCAL_QUORUM until the new replicas have their data|reads below a quorum can miss/.test(help)
     ? 'LOCAL_QUORUM'
     : 'LOCAL_ONE'
   // A quorum read repairs its row. The other half of the rows is left to the steps of the help.

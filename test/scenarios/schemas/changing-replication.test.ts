@@ -21,7 +21,9 @@ test.each([
   [`${containers(1).replace(/ {2}db[23]:.*\n/g, '')}#- prod/shop.cql\nCREATE ${map("'oslo': 2")}`, "'oslo': 3"],
 ])('the help has its conditions, and a plan that has the operator count the nodes: %#', async (text, factors) => {
   const output = await print('check --verbose', text)
-  expect(output).toMatch(/Make sure that [\w ]+ at least 3 nodes\. New replicas .* Until then, read at LOCAL_QUORUM/)
+  expect(output).toMatch(
+    /Make sure that [\w ]+ at least 3 nodes\. New replicas .* Read at LOCAL_QUORUM until the new replicas have their data/,
+  )
   const plan = await print(
     /`foretell (plan change-factor [^`]+)`/.exec(output)![1]!.replace('DATACENTER', 'oslo'),
     text,

@@ -16,7 +16,8 @@ test('with nothing down, the weakest point has a remedy with its condition, its 
   expect(ask(weak, {}).remedies).toMatchObject([
     {
       title: 'Raise shop to RF 3 in west',
-      condition: 'New replicas are empty, so run a full repair after the change. Until then, read at LOCAL_QUORUM.',
+      condition:
+        'New replicas are empty, so run a full repair after the change. Read at LOCAL_QUORUM until the new replicas have their data.',
       effort: 'The keyspace has 50 % more data per node in west.',
       plan: { command: 'foretell plan change-factor --keyspace shop --dc west --to 3' },
     },

@@ -18,15 +18,17 @@ export function listSafetyConditions(
   const has = (select: (safety: ReplicationSafety) => boolean): boolean => safeties.some(select)
   const needs = safeties.flatMap(({ nodes }) => nodes).filter(need => !newDatacenters.includes(need.datacenter!))
   const isRepaired = has(({ raises, movesReplicas }) => movesReplicas || raises.some(({ isFirst }) => !isFirst))
+  const gaining = safeties.filter(({ raises, movesReplicas }) => movesReplicas || raises.length > 0)
 
   return [
     needs.length > 0 && describeNodeNeeds(needs),
     has(safety => safety.mayOmitDatacenters) && 'Name every datacenter, because one that you leave out loses its data',
+    ...describeReads(gaining, 'before'),
     has(safety => safety.repairsFirst) && 'Run a full repair before the change',
     isRepaired && describeRepair(safeties),
     describeRebuild(safeties, newDatacenters),
     !isRepaired && has(safety => safety.needsOneDatacenterAtATime) && 'Finish one datacenter before you start the next',
-    ...describeReads(safeties.filter(({ raises, movesReplicas }) => movesReplicas || raises.length > 0)),
+    ...describeReads(gaining, 'during'),
     has(safety => safety.needsCleanup) && 'Run `nodetool cleanup` last',
   ].filter(sentence => sentence !== false)
 }
@@ -68,11 +70,14 @@ function describeRebuild(safeties: readonly ReplicationSafety[], newDatacenters:
   return `The replicas in ${place} start empty, so run ${formatList(commands, commands.length)} on each node there, and keep clients off ${place} until that has finished`
 }
 
-/** Keyspaces are named only if they need different things. */
-function describeReads(safeties: readonly ReplicationSafety[]): readonly string[] {
+/** Clients must switch their level `before` the change. Keyspaces are named only if they need different things. */
+function describeReads(safeties: readonly ReplicationSafety[], moment: 'before' | 'during'): readonly string[] {
   const groups = [...groupBy(safeties, safety => describeRestriction(safety))]
   const hasSeveralKinds = groups.filter(([, [first]]) => !first!.holdsRoles).length > 1
   return groups.flatMap(([, group]) => {
+    const { reads, holdsRoles } = group[0]!
+    if ((reads.restriction !== 'normal' && !holdsRoles) !== (moment === 'before')) return []
+
     const names = hasSeveralKinds ? group.map(({ keyspace }) => keyspace) : []
     return describeRestriction(group[0]!, names) ?? []
   })
@@ -98,6 +103,6 @@ function describeRestriction(
   }
 
   if (unknownReaders === 'none') return undefined
-  const read = unknownReaders === 'all' ? 'read' : 'clients that your files do not show must read'
-  return msg`Until then, ${read}${names.length > 0 && msg` ${names}`} at LOCAL_QUORUM`
+  const read = unknownReaders === 'all' ? 'Read' : 'Clients that your files do not show must read'
+  return msg`${read}${names.length > 0 && msg` ${names}`} at LOCAL_QUORUM ${until}`
 }

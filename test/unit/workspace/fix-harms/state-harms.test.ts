@@ -46,7 +46,7 @@ const goal = {} as MissedGoal
 
 test.each<[string, FixHarm[], RegExp, Partial<Finding>?]>([
   ['no harm', [], /^Edit it$/],
-  ['a deletion', [deletion], /^Edit it\. That lets the script delete table a$/],
+  ['a deletion', [deletion], /^Edit it\. Take care, because that lets the script delete table a$/],
   [
     'a skipped bootstrap',
     [{ kind: 'skips-bootstrap' }],
@@ -67,7 +67,7 @@ test.each<[string, FixHarm[], RegExp, Partial<Finding>?]>([
   [
     'a move after another harm',
     [migration, move],
-    /^Edit it\. That moves replicas\. Make that change only if the script .*, and only if not deployed yet/,
+    /^Edit it\. Take care, because that moves replicas\. Make that change only if the script .*, and only if not deployed yet/,
   ],
   ['a certain harm among others', [migration, copy], /^Correct the error on the other nodes first/],
   [
@@ -94,7 +94,7 @@ test('a help that names a plan needs no condition', () => {
 
 test('a title states each harm that is still possible, and a certain harm withdraws the fix', () => {
   const restated = stateHarms(state([deletion, migration]), harm => harm === deletion)
-  expect(restated.help).toBe('Edit it. That lets the script delete table a')
+  expect(restated.help).toBe('Edit it. Take care, because that lets the script delete table a')
   expect(restated.fixes().map(({ title }) => title)).toEqual(['Edit (lets the script delete table a)'])
   expect(state([deletion, copy]).fixes()).toEqual([])
 })

@@ -110,7 +110,7 @@ export function omitJoiningNodes({ cluster }: Scenario, failure: Failure): Failu
 
 export const clusterDownText = 'Nothing is written while every node is down, so a clean restart needs no repair.'
 
-export const noRepairText = 'With RF 1, there is nothing to repair.'
+export const noRepairText = 'With RF 1, no other node has a copy, so there is nothing to repair after an outage.'
 
 export const needsNoRepair = ({ scenario, failure, down }: Outage): boolean =>
   down.kind !== 'way' && hasOnlySingleReplicas(scenario) && adviseOnDownNodes(scenario, failure).copies === 'only-here'

@@ -169,7 +169,7 @@ const describeNodeDoubt = {
   }),
   'stalled-join': (nodes: readonly string[]): DoubtText => ({
     cause: msg`writes wait for the joining [node|nodes] ${nodes}, which [is|are] down`,
-    help: 'Each counts as a replica that is down, until it is up again or has left the ring.',
+    help: 'Such a node counts as a further replica that is down, until it is up again or has left the ring.',
   }),
   unanswered: (nodes: readonly string[]): DoubtText => ({
     cause: msg`[node|nodes] ${nodes} [is|are] up in \`nodetool status\` but [answers|answer] no request`,

@@ -47,7 +47,7 @@ function toCaveat(action: string, wordings: readonly HarmWording[]): FixCaveat {
 function explainCaveat({ action, effects, conditions }: FixCaveat): string {
   const sentences = [
     action.endsWith('?') ? action : `${action}.`,
-    effects.length > 0 && `That ${effects.join(' and ')}.`,
+    effects.length > 0 && `Take care, because that ${effects.join(' and ')}.`,
     conditions.length > 0 && `Make that change only if ${conditions.join(', and only if ')}.`,
   ]
   return effects.length + conditions.length === 0 ? action : joinSentences(...sentences).slice(0, -1)
