@@ -31,7 +31,7 @@ describe('settings', () => {
   test.each([
     [
       python("c = Cluster(['a', 'B'], 9043)\nc.connect('Shop')"),
-      'a:9043,b:9043 | shop | absent | inferring | LOCAL_ONE',
+      'a:9043,b:9043 | Shop | absent | inferring | LOCAL_ONE',
     ],
     [python("Cluster([('a', 1), host]).connect(keyspace=name)"), 'a:1,? | unknown | absent | inferring | LOCAL_ONE'],
     [python("cluster = Cluster(['a'])\nsqlite3.connect('file')"), 'a:9042 | absent | absent | inferring | LOCAL_ONE'],
