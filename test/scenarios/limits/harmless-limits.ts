@@ -5,7 +5,6 @@
 export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
   'The size of a cache or a batch, or the threshold of an optimization. The result is the same beyond it.': [
     'deployments/ansible/inventory/fact-store maxChainLength',
-    'deployments/compose/dockerfile 1000',
     'deployments/embedded-cql/keyspace-statement usualLength',
     'model/keyspace/script-queries maxCachedLength',
     'source/file-interner minTextLength maxCountedLength maxInternedCharacters',
