@@ -49,6 +49,8 @@ export type MessageFromWhatIfPage =
   | { readonly kind: 'open'; readonly index: number }
   /** `index` is a position in the `brokenTunnels` of the map. */
   | { readonly kind: 'open-tunnel'; readonly index: number }
+  /** Opens the line of a fault of the answer, or applies its fix. */
+  | { readonly kind: 'open-fault' | 'fix'; readonly id: string }
   /** Without the id of a remedy, it opens the plan of the trial. */
   | { readonly kind: 'plan'; readonly remedy?: string }
   | { readonly kind: 'replace'; readonly node: string }

@@ -7,7 +7,7 @@ import { ClusterPicture } from './map/cluster-picture.tsx'
 import { MeshPicture } from './map/mesh-picture.tsx'
 import type { WhatIfHost, WhatIfState } from './messages.ts'
 import { Button, joinClasses, Prose } from './parts/basics.tsx'
-import { selectResult } from './result-selection.ts'
+import { isSure, selectResult } from './result-selection.ts'
 import { Scorecard } from './scorecard.tsx'
 import type { Session } from './session.ts'
 import { NextSteps } from './steps/next-steps.tsx'
@@ -51,7 +51,7 @@ export function Panel({ session, state, width }: PanelProps): JSX.Element {
 
   return (
     <ViewContext.Provider value={view}>
-      <div class={joinClasses('panel', view.isNarrow ? 'narrow' : 'wide')}>
+      <div class={joinClasses('panel', view.isNarrow ? 'narrow' : 'wide', !isSure(state) && 'doubted')}>
         <div class="top">
           <Toolbar />
           <Verdict />

@@ -59,6 +59,10 @@ export const isLeftOver = ({ phase }: ShownAnswer): boolean => phase === 'cancel
 export const isInDoubt = (state: ShownAnswer): boolean =>
   isLeftOver(state) || (state.answer?.result === 'unknown' && !hasUnknownKeyspace(state.answer))
 
+/** Checks whether a tick or a dot may be green. Enough replicas are no all-clear while the verdict is in doubt. */
+export const isSure = (state: ShownAnswer): boolean =>
+  !isLeftOver(state) && state.answer?.result !== 'unknown' && state.answer?.banner.status !== 'UNKNOWN'
+
 /** With nothing down, the verdict is about the weakest point. It may be unknown although every request succeeds now. */
 export function followVerdict<S extends string>(state: ShownAnswer, sign: S | undefined): S | 'UNKNOWN' | undefined {
   const isUnexplained = state.answer?.banner.status === 'UNKNOWN' && !hasUnknownKeyspace(state.answer)

@@ -26,7 +26,8 @@ const withdrawTick = (row: Row): Row =>
 export function Scorecard(): JSX.Element {
   const { answer, state, ask, width, isNarrow } = useView()
   const region = useArrowKeys()
-  const rows = (answer?.scorecard?.rows ?? []).map(row => (isLeftOver(state) ? withdrawTick(row) : row))
+  const { rows: all = [], blocked } = answer?.scorecard ?? {}
+  const rows = (blocked ? [] : all).map(row => (isLeftOver(state) ? withdrawTick(row) : row))
   const isShort = isNarrow || rows.length > maxWideKinds || sumBy(rows, estimateWidth) > width - 40
 
   // The results are for one failure at a time, and promise nothing about several.
@@ -46,6 +47,7 @@ export function Scorecard(): JSX.Element {
       aria-label="What this cluster survives"
       ref={region}
     >
+      {blocked && <p class="blocked quiet">{blocked}</p>}
       {isShort && rows.length > 0 && <span class="quiet">Lose one</span>}
       {rows.map(row => (
         <button

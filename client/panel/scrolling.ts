@@ -1,4 +1,7 @@
-/** Scrolls the page so that the control in use stays under the pointer, and so that a new failure is in view. */
+/** Scrolls the page so that the control in use stays under the pointer, and so that what is new is in view. */
+
+import type { RefObject } from 'preact'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 
 export interface ScrollKeeper {
   keepControlInPlace(): void
@@ -35,7 +38,22 @@ export function createScrollKeeper(page: HTMLElement): ScrollKeeper {
     revealFailure() {
       held = undefined
       page.style.minHeight = ''
-      page.querySelector('.map :is(.node.down, .tunnel-mark)')?.scrollIntoView({ block: 'nearest' })
+      page.querySelector('.map :is(.node.down, .tunnel-mark, .fault-mark)')?.scrollIntoView({ block: 'nearest' })
     },
+  }
+}
+
+/**
+ * Returns a function that brings a region into view once it has been drawn again. Until it `isComplete`, each further
+ * drawing does so too.
+ */
+export function useReveal(region: RefObject<HTMLElement | null>, isComplete = true): () => void {
+  const isDue = useRef(false)
+  useLayoutEffect(() => {
+    if (isDue.current) region.current?.scrollIntoView({ block: 'nearest' })
+    if (isComplete) isDue.current = false
+  })
+  return () => {
+    isDue.current = true
   }
 }

@@ -28,7 +28,7 @@ export function Verdict(): JSX.Element {
   const isCurrent = phase === 'ready' || (phase === 'asking' && !isSlow)
   const banner = isCurrent ? answer?.banner : undefined
 
-  // Requests may work around a broken tunnel, and its mark may be out of view.
+  // A broken tunnel whose finding is suppressed has no mark, and requests may work around it.
   const brokenCount = banner?.status === 'OK' ? (map.brokenTunnels?.length ?? 0) : 0
   const sentences = [
     ...(problem ? [[{ text: problem, style: 'stressed' } as const]] : []),

@@ -27,7 +27,11 @@ export async function saveWhatIfPage(
     .filter(({ cluster }) => cluster === now.cluster)
     .map(map => ({ ...map, brokenTunnels: (map.brokenTunnels ?? []).map(({ uri: _, ...tunnel }) => tunnel) }))
   const statements = now.answer?.statements?.map(({ uri: _, ...statement }) => statement)
-  const answer = now.answer && { ...now.answer, ...(statements && { statements }) }
+  const faults = now.answer?.faults?.map(fault => ({
+    ...fault,
+    places: fault.places.map(({ uri: _, ...place }) => place),
+  }))
+  const answer = now.answer && { ...now.answer, ...(statements && { statements }), ...(faults && { faults }) }
   const shown = { ...now, answer, document: undefined, savedOn: today }
   const saved: SavedWhatIfPage = { clusters, now: shown, answers: answer ? [answer] : [] }
 

@@ -2,7 +2,6 @@
 
 import type { CancellationToken } from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import type { WhatIfResponse } from '../../server/src/core/reports/what-if/ask-what-if.ts'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type * as requests from '../../server/src/lsp/custom-requests.ts'
 import type { MendParams, MendResponse, mendRequest } from '../../server/src/lsp/mend-requests.ts'
@@ -12,6 +11,7 @@ import type {
   newClusterRequest,
   SketchParams,
 } from '../../server/src/lsp/new-cluster-requests.ts'
+import type { WhatIfEditorResponse } from '../../server/src/lsp/what-if-handler.ts'
 
 export type {
   ChangeGroupItem,
@@ -67,7 +67,7 @@ export function requestWhatIf(
   client: BaseLanguageClient,
   params: requests.WhatIfParams & SketchParams,
   token: CancellationToken,
-): Promise<WhatIfResponse> {
+): Promise<WhatIfEditorResponse> {
   return client.sendRequest(whatIfMethod, params, token)
 }
 

@@ -6,7 +6,9 @@ import { listMapNodes } from '../../server/src/core/reports/map-nodes.ts'
 import { carryFailure, keepExistingTargets } from '../../server/src/core/reports/what-if/carry-failure.ts'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type { SmallestFailureParams, WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
+import type { FaultFix } from '../../server/src/lsp/what-if-handler.ts'
 import type { MessageFromWhatIfPage, MessageToWhatIfPage, WhatIfState } from '../panel/messages.ts'
+import { applyFaultFix } from './apply-fault-fix.ts'
 import { askForNames, editFacts } from './edit-facts.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import { saveWhatIfPage } from './saved-page.ts'
@@ -51,6 +53,8 @@ interface PanelState {
   /** The map on which the failure was selected. */
   shownMap?: ClusterMap | undefined
   answer: WhatIfState['answer']
+  /** The fix of the answer's first fault. */
+  fix?: FaultFix | undefined
   smallestFailure: WhatIfState['smallest']
   /** The result as Markdown. */
   markdown: string
@@ -190,9 +194,15 @@ async function handlePageMessage(
     case 'save':
       return savePage(extensionUri, state)
     case 'open':
-      return openLine(state.answer?.statements?.[message.index])
+      return openLine(state, state.answer?.statements?.[message.index])
     case 'open-tunnel':
-      return openLine(state.shownMap?.brokenTunnels?.[message.index])
+      return openLine(state, state.shownMap?.brokenTunnels?.[message.index])
+    case 'open-fault':
+      return openLine(state, state.answer?.faults?.find(({ id }) => id === message.id)?.places[0])
+    case 'fix': {
+      const isShown = state.answer?.faults?.[0]?.id === message.id
+      return applyFaultFix(server.client, isShown ? state.fix : undefined, chooseFileColumn(state))
+    }
     case 'plan':
       return vscode.commands.executeCommand('foretell.openPlan', {
         ...(state.answer?.remedies?.find(({ id }) => id === message.remedy)?.plan ?? state.answer?.trialPlan),
@@ -213,12 +223,17 @@ async function handlePageMessage(
   }
 }
 
+/** A file opens beside the panel, so that the map shows what an edit changes. */
+const chooseFileColumn = ({ panel }: PanelState): vscode.ViewColumn =>
+  panel?.viewColumn === vscode.ViewColumn.One ? vscode.ViewColumn.Two : vscode.ViewColumn.One
+
 async function openLine(
+  state: PanelState,
   place: { readonly uri?: string | undefined; readonly line: number } | undefined,
 ): Promise<void> {
   if (!place?.uri) return
   const selection = new vscode.Range(place.line - 1, 0, place.line - 1, 0)
-  await vscode.window.showTextDocument(vscode.Uri.parse(place.uri), { selection, viewColumn: vscode.ViewColumn.One })
+  await vscode.window.showTextDocument(vscode.Uri.parse(place.uri), { selection, viewColumn: chooseFileColumn(state) })
 }
 
 async function showSmallestFailure(
@@ -239,11 +254,10 @@ async function stateFromPanel(
   state: PanelState,
   { subject, keyspace }: Pick<StateRequest, 'subject' | 'keyspace'>,
 ): Promise<void> {
-  const { selection, answer, panel } = state
+  const { selection, answer } = state
   const asked = { ...selection, cluster: selection.cluster!, subject, keyspace }
   const request = subject === 'values' ? await askForNames(asked, answer?.tried?.needsKeyspaceName === true) : asked
-  const column = panel?.viewColumn === vscode.ViewColumn.One ? vscode.ViewColumn.Two : vscode.ViewColumn.One
-  const rest = request && (await editFacts(server.client, request, column))
+  const rest = request && (await editFacts(server.client, request, chooseFileColumn(state)))
   if (!rest) return
   state.selection = { ...state.selection, cluster: rest.cluster, values: rest.values, replication: rest.replication }
   return refreshPanel(server, state, true)
@@ -299,6 +313,7 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
     if (weakest && response.answer) state.selection = { ...state.selection, lose: response.answer.lose }
     // The previous answer must not stand in for that of a request that was rejected.
     state.answer = response.answer
+    state.fix = response.fix
     state.markdown = response.markdown
     postState(response.answer ? 'ready' : 'failed', false, response.problem ?? response.notice)
   } catch (error) {

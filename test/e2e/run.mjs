@@ -34,7 +34,7 @@ const documentationPictures = {
   warning: 'rf-warning',
   'lost-site': 'without-dublin',
   simulate: 'panel-with-remedy',
-  'panel-narrow': 'panel-narrow',
+  'panel-faults': 'panel-faults',
   'panel-timeline': 'panel-timeline',
   'panel-ring': 'panel-ring',
   'panel-forty': 'panel-forty',
@@ -102,6 +102,7 @@ const atBothWidths = (run, nodes) => async stage => {
 }
 const panel = await loadSources('test/e2e/scenarios/panel.ts')
 const panelMap = await loadSources('test/e2e/scenarios/panel-map.ts')
+const panelFaults = await loadSources('test/e2e/scenarios/panel-faults.ts')
 const deployments = await loadSources('test/e2e/scenarios/deployments.ts')
 const fixtures = await loadSources('test/e2e/scenarios/deployment-workspaces.ts')
 const firstLook = await loadSources('test/e2e/scenarios/first-look.ts')
@@ -143,6 +144,13 @@ const scenarios = {
     write: panelMap.writeMesh,
     run: stage =>
       panelMap.useMap(stage, () =>
+        inThemes(stage, { modules: tools.modules, nodes: 6, in: ['light', 'contrast', 'dark'] }),
+      ),
+  },
+  'panel-faults': {
+    write: panelFaults.write,
+    run: stage =>
+      panelFaults.mendWithButtons(stage, () =>
         inThemes(stage, { modules: tools.modules, nodes: 6, in: ['light', 'contrast', 'dark'] }),
       ),
   },

@@ -66,6 +66,73 @@ function connectInColumn(a: Box, b: Box, side: number): Curve {
   return [from, { x: from.x + reach, y: from.y }, { x: to.x + reach, y: to.y }, to]
 }
 
+export const isNear = ({ x, y }: Point, box: Box, margin: number): boolean =>
+  Math.abs(x - box.x) < box.width / 2 + margin && Math.abs(y - box.y) < box.height / 2 + margin
+
+interface Surroundings {
+  readonly width: number
+  readonly obstacles: readonly Box[]
+}
+
+const sampleCount = 40
+
+/** The directions in which a line can leave a host: right, left, down and up. */
+const sides: readonly Point[] = [
+  { x: 1, y: 0 },
+  { x: -1, y: 0 },
+  { x: 0, y: 1 },
+  { x: 0, y: -1 },
+]
+
+/** How far a line goes straight out of a host, as shares of the distance between its hosts. */
+const reaches = [0.1, 0.3, 0.7, 1]
+
+/** The room that a mark wants around its center. */
+const markRoom = 30
+
+/** Keeps a curve that crosses nothing. Otherwise it tries the other sides of both hosts, and takes the clearest way. */
+export function avoidObstacles(curve: Curve, [a, b]: readonly [Box, Box], surroundings: Surroundings): Curve {
+  const { length, hidden } = measureCurve(curve, surroundings)
+  if (hidden === 0) return curve
+
+  const distance = Math.hypot(b.x - a.x, b.y - a.y)
+  const leave = ({ x, y, width, height }: Box, side: Point, reach: number): Point => ({
+    x: x + side.x * (width / 2 + reach * distance),
+    y: y + side.y * (height / 2 + reach * distance),
+  })
+  const candidates = sides.flatMap(from =>
+    sides.flatMap(to =>
+      reaches.map((reach): Curve => [leave(a, from, 0), leave(a, from, reach), leave(b, to, reach), leave(b, to, 0)]),
+    ),
+  )
+
+  // A pixel behind a label is as bad as a detour of twenty, and a line without room for its mark as one of a hundred.
+  let best = { curve, cost: 20 * hidden + length + 100 }
+  for (const candidate of candidates) {
+    const measured = measureCurve(candidate, surroundings)
+    const middle = splitCurve(candidate, 0.5)[1][0]
+    const isTight = surroundings.obstacles.some(box => isNear(middle, box, markRoom))
+    const cost = 20 * measured.hidden + measured.length + (isTight ? 100 : 0)
+    if (cost < best.cost) best = { curve: candidate, cost }
+  }
+  return best.curve
+}
+
+/** `hidden` is the length that lies behind an obstacle or outside the map. A line may touch its own hosts. */
+function measureCurve(curve: Curve, { width, obstacles }: Surroundings): { length: number; hidden: number } {
+  const sums = { length: 0, hidden: 0 }
+  let previous = curve[0]
+  for (let step = 1; step <= sampleCount; step++) {
+    const point = splitCurve(curve, step / sampleCount)[1][0]
+    const length = Math.hypot(point.x - previous.x, point.y - previous.y)
+    const isOutside = point.x < 0 || point.x > width || point.y < 0
+    sums.length += length
+    if (isOutside || obstacles.some(box => isNear(point, box, -1))) sums.hidden += length
+    previous = point
+  }
+  return sums
+}
+
 /** Splits a curve at a share of its parameter, by de Casteljau's algorithm. */
 export function splitCurve([p0, p1, p2, p3]: Curve, share: number): readonly [Curve, Curve] {
   const [a, b, c] = [mix(p0, p1, share), mix(p1, p2, share), mix(p2, p3, share)]

@@ -13,6 +13,8 @@ export interface NodeMarks {
   readonly replicas: ReadonlySet<string>
   /** While the ring is open, the position of each replica of its selected range. */
   readonly numbers: ReadonlyMap<string, number>
+  /** The headline of the first fault in the files of each host. */
+  readonly faults: ReadonlyMap<string, string>
   readonly loads: ReadonlyMap<string, string>
 }
 
@@ -39,6 +41,9 @@ export function collectNodeMarks(view: PanelView): NodeMarks {
     isolated: new Set(answer?.isolated),
     replicas: new Set(numbers.size > 0 ? [] : replicas),
     numbers,
+    faults: new Map(
+      (answer?.faults ?? []).toReversed().flatMap(({ hosts, headline }) => hosts.map(name => [name, headline])),
+    ),
     loads: new Map(loads.flatMap(({ nodes, title, told }) => nodes!.map(name => [name, `${title}: ${told}`]))),
   }
 }

@@ -4,7 +4,7 @@ import type { JSX } from 'preact'
 import type { ClusterMapNode } from '../../../server/src/core/reports/cluster-map.ts'
 import { isTargetDown } from '../failure-targets.ts'
 import { joinClasses } from '../parts/basics.tsx'
-import { Icon, type IconName } from '../parts/icons.tsx'
+import { FaultMark, Icon, type IconName } from '../parts/icons.tsx'
 import { type PanelView, useView } from '../view.ts'
 import type { NodeStyle } from './map-layout.ts'
 import type { NodeMarks } from './node-marks.ts'
@@ -22,6 +22,7 @@ function listStates(node: ClusterMapNode, marks: NodeMarks, view: PanelView): Re
     ['forwards', node.isGateway, 'a gateway'],
     ['dead', isDead, 'already down in the saved output'],
     ['down', !isDead && (marks.down.has(name) || isTargetDown(view.state.lose, `node:${name}`)), 'down'],
+    ['faulty', marks.faults.has(name), `with a mistake: ${marks.faults.get(name)}`],
     ['isolated', marks.isolated.has(name), 'without contact'],
     ['replica', marks.replicas.has(name), 'a replica of the worst range'],
     ['numbered', marks.numbers.has(name), `replica ${marks.numbers.get(name)} of the selected range`],
@@ -84,6 +85,7 @@ export function NodeButton({ node, style, label, marks }: NodeProps): JSX.Elemen
         </span>
       )}
       {states.has('unproven') && <span class="restart-mark sign unknown" />}
+      {states.has('faulty') && <FaultMark />}
     </button>
   )
 }
@@ -97,13 +99,14 @@ function chooseIcon(states: ReadonlyMap<string, string>, isMesh: boolean): IconN
 
 /** A host that routes between sites, and does not run Cassandra. */
 export function Gateway({ name }: { readonly name: string }): JSX.Element {
-  const { state, toggle } = useView()
+  const { state, answer, toggle } = useView()
   const isDown = isTargetDown(state.lose, `gateway:${name}`)
-  const title = `gateway ${name}${isDown ? ', down' : ''}`
+  const fault = answer?.faults?.find(({ hosts }) => hosts.includes(name))
+  const title = `gateway ${name}${isDown ? ', down' : ''}${fault ? `, with a mistake: ${fault.headline}` : ''}`
   return (
     <button
       type="button"
-      class={joinClasses('node', 'gateway', isDown && 'down')}
+      class={joinClasses('node', 'gateway', fault && 'faulty', isDown && 'down')}
       aria-label={title}
       aria-pressed={isDown}
       data-tip={title}
@@ -112,6 +115,7 @@ export function Gateway({ name }: { readonly name: string }): JSX.Element {
     >
       <Icon name={isDown ? 'close' : 'gateway'} />
       <span class="name">{name}</span>
+      {fault && <FaultMark />}
     </button>
   )
 }

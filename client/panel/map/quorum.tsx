@@ -8,7 +8,7 @@ import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import type { ReplicaCount } from '../../../server/src/core/reports/what-if/keyspace-answers.ts'
 import { joinClasses } from '../parts/basics.tsx'
 import { findWorstSign, Sign, type SignName } from '../parts/icons.tsx'
-import { findSiteCell, followVerdict, isInDoubt } from '../result-selection.ts'
+import { findSiteCell, followVerdict } from '../result-selection.ts'
 import { type PanelView, useView } from '../view.ts'
 
 /** More replicas than this are only counted, because nobody can read the number from a row of dots. */
@@ -23,11 +23,16 @@ export interface SiteClients {
   /** Not set if the datacenter has no clients worth a sign. */
   readonly sign: SignName | undefined
   readonly lines: readonly string[]
+  /** A keyspace whose requests fail here, the selected one if it does. */
+  readonly failing?: string | undefined
 }
 
 function isWeakest({ answer }: PanelView, site: string): boolean {
-  return answer?.banner.status === 'AT RISK' && !!answer.scorecard?.weakest?.datacenters.includes(site)
+  return showsRisk(answer) && !!answer!.scorecard?.weakest?.datacenters.includes(site)
 }
+
+const showsRisk = (answer: PanelView['answer']): boolean =>
+  answer?.banner.status === 'AT RISK' && answer.lose.length === 0
 
 /** The sign follows the verdict, so a problem with another keyspace than the selected one counts too. */
 export function describeClients(view: PanelView, site: ClusterMapDatacenter): SiteClients {
@@ -38,7 +43,7 @@ export function describeClients(view: PanelView, site: ClusterMapDatacenter): Si
       .filter(
         ({ datacenter, status }) => datacenter === site.name && (status !== 'OK' || names.includes(selected!.name)),
       )
-      .map(client => ({ ...client, keyspace: names.length > 1 ? formatList(names, 3) : label })),
+      .map(client => ({ ...client, names, keyspace: names.length > 1 ? formatList(names, 3) : label })),
   )
 
   const simulated = new Set(keyspaces.flatMap(keyspace => keyspace.clients.flatMap(client => client.applications)))
@@ -48,13 +53,20 @@ export function describeClients(view: PanelView, site: ClusterMapDatacenter): Si
       .map(({ keyspace, label, text }) => `${label}, on ${keyspace}: ${text}`),
     ...(site.clients ?? []).flatMap(({ name }) => (simulated.has(name) ? [] : `Client ${name}: not simulated`)),
   ]
-  const signs = [...clients.map(({ status }) => status), isWeakest(view, site.name) ? ('AT RISK' as const) : undefined]
+
+  // A certain risk comes before the doubt about logins.
+  const isEndangered = showsRisk(answer) && answer!.scorecard?.endangered?.datacenters.includes(site.name)
+  const risks: readonly SignName[] = isEndangered || isWeakest(view, site.name) ? ['AT RISK'] : []
+  const signs =
+    risks.length > 0 && answer!.doubtsOnlyLogins ? risks : [...clients.map(({ status }) => status), ...risks]
+  const failing = clients.flatMap(({ status, names }) => (status === 'FAIL' ? names : []))
   const omitted = lines.length - maxListedClients
 
   // The clients of a datacenter that is down only work if they go elsewhere, which a tick would not say.
   const sign = followVerdict(view.state, findWorstSign(signs))
   const mustLeave = sign === 'OK' && listSiteNodes(site).every(({ name }) => answer!.down.includes(name))
   return {
+    failing: failing.find(name => name === selected?.name) ?? failing[0],
     sign: mustLeave || (!sign && lines.length > 0) ? 'NOTE' : sign,
     lines: omitted > 1 ? [...lines.slice(0, maxListedClients), `and ${omitted} more`] : lines,
   }
@@ -84,11 +96,15 @@ export function Quorum({ site, clients, isRoomy }: QuorumProps): JSX.Element {
   const letters = (text?.length ?? 0) + lettersPerDot * sumBy(dotted, ({ total }) => total)
   const hasDots = isRoomy || letters <= maxTightLetters
 
+  // Enough replicas must not stand beside a cross without a reason.
+  const exception = deciding?.isMet && clients.failing !== undefined && describeException(view, clients.failing)
+
   return (
-    <div class={joinClasses('quorum', deciding && chooseTone(deciding, isAtRisk), isInDoubt(view.state) && 'doubted')}>
+    <div class={joinClasses('quorum', deciding && chooseTone(deciding, isAtRisk), exception && 'doubted')}>
       {hasDots && dotted.map(count => <Dots key={count.text} count={count} isAtRisk={isAtRisk} />)}
       <span class={absent ? 'count name' : 'count'} data-tip={deciding?.longText}>
         {absent ? `No replicas of ${selected!.name}` : text}
+        {exception && <b class="exception"> {exception}</b>}
       </span>
       {clients.sign && (
         <button type="button" class="clients" aria-label={`clients in ${site.name}: ${tip}`} data-tip={tip}>
@@ -98,6 +114,11 @@ export function Quorum({ site, clients, isRoomy }: QuorumProps): JSX.Element {
       )}
     </div>
   )
+}
+
+function describeException({ selected }: PanelView, failing: string): string {
+  if (failing === 'system_auth') return 'but logins fail'
+  return failing === selected?.name ? 'but requests fail' : `but ${failing} fails`
 }
 
 /** The counts are for the worst range, unless the user has selected one on the ring. */

@@ -9,7 +9,7 @@ import type {
 } from '../../../server/src/core/reports/cluster-map.ts'
 import { isTargetDown } from '../failure-targets.ts'
 import { joinClasses } from '../parts/basics.tsx'
-import { Icon } from '../parts/icons.tsx'
+import { FaultMark, Icon } from '../parts/icons.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { useView } from '../view.ts'
 import { labelNodes, type MapLayout } from './map-layout.ts'
@@ -97,6 +97,7 @@ function RackName(props: { readonly site: ClusterMapDatacenter; readonly rack: C
 
 /** More would push the bar out of its row. */
 const maxCellsBesideBar = 5
+const maxFaultyCells = 3
 
 interface RackBarProps {
   readonly rack: ClusterMapRack
@@ -104,7 +105,7 @@ interface RackBarProps {
   readonly marks: NodeMarks
 }
 
-/** The nodes that are down, found or numbered get a cell beside the bar. A click on the bar opens all cells. */
+/** The nodes that are down, faulty, found or numbered get a cell beside the bar. A click on the bar opens all cells. */
 function RackBar({ rack, site, marks }: RackBarProps): JSX.Element {
   const { query } = useView()
   const isDown = ({ name }: ClusterMapNode): boolean => marks.down.has(name) || marks.dead.has(name)
@@ -112,7 +113,10 @@ function RackBar({ rack, site, marks }: RackBarProps): JSX.Element {
   const upCount = rack.nodes.length - down.length
 
   const notable = rack.nodes.filter(node => matchesQuery(node, query) || marks.numbers.has(node.name))
-  const cells = unique([...notable, ...(upCount > 0 ? down : [])]).slice(0, maxCellsBesideBar)
+  const faulty = rack.nodes.filter(({ name }) => marks.faults.has(name))
+  const singled = [...notable, ...(upCount > 0 ? down : []), ...(faulty.length > maxFaultyCells ? [] : faulty)]
+  const cells = unique(singled).slice(0, maxCellsBesideBar)
+  const isFaulty = faulty.some(node => !cells.includes(node))
   const showsDownCount = down.some(node => !cells.includes(node))
   const text = [upCount > 0 && `${upCount} up`, showsDownCount && `${down.length} down`].filter(Boolean).join(', ')
   const renderCell = (node: ClusterMapNode): JSX.Element => (
@@ -124,9 +128,9 @@ function RackBar({ rack, site, marks }: RackBarProps): JSX.Element {
       {cells.map(renderCell)}
       <Menu
         key="bar"
-        name={`Nodes of ${rack.name} in ${site}`}
-        class={joinClasses('bar', showsDownCount && 'down')}
-        label={[showsDownCount && <Icon key="icon" name="close" />, text]}
+        name={`Nodes of ${rack.name} in ${site}${isFaulty ? `, ${faulty.length} with a mistake` : ''}`}
+        class={joinClasses('bar', isFaulty && 'faulty', showsDownCount && 'down')}
+        label={[showsDownCount && <Icon key="icon" name="close" />, text, isFaulty && <FaultMark key="mark" />]}
       >
         {() => <div class="all-cells">{rack.nodes.map(renderCell)}</div>}
       </Menu>

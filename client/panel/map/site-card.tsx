@@ -44,7 +44,7 @@ export function SiteCard({ site, index, layout, marks }: SiteCardProps): JSX.Ele
   const label = `datacenter ${name}, ${pluralize(listSiteNodes(site).length, 'node')}`
   const classes = joinClasses(
     'site',
-    clients.sign && toneBySign[clients.sign],
+    clients.sign && view.answer?.banner.status !== 'AT RISK' && toneBySign[clients.sign],
     arrangement === 'pair' && index === 1 && 'mirrored',
     isCompact && 'compact',
     site.gateways.length > 0 && 'has-gateways',

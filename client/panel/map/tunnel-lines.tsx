@@ -5,9 +5,19 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { Icon } from '../parts/icons.tsx'
 import { type PanelView, useView } from '../view.ts'
-import { type Box, type Curve, type CurveShape, connectBoxes, formatPath, type Point, splitCurve } from './curves.ts'
+import {
+  avoidObstacles,
+  type Box,
+  type Curve,
+  type CurveShape,
+  connectBoxes,
+  formatPath,
+  isNear,
+  type Point,
+  splitCurve,
+} from './curves.ts'
 import { maxNamedNodes } from './map-layout.ts'
-import { activateTunnel, compareByUrgency, describeTunnel, getPairKey, listTunnels, type Tunnel } from './tunnels.ts'
+import { activateTunnel, describeTunnel, getPairKey, listTunnels, type Tunnel } from './tunnels.ts'
 
 /** For a map that has no room for all lines. */
 const maxMarkedTunnels = 12
@@ -19,9 +29,16 @@ interface Line extends Tunnel {
 interface Places {
   readonly width: number
   readonly boxes: Readonly<Record<string, Box>>
+  /** The hosts, labels and controls, which no line should cross and no mark should cover. */
+  readonly obstacles: readonly Box[]
 }
 
-const isMarked = ({ state }: Tunnel): boolean => state === 'broken' || state === 'cut'
+const noPlaces: Places = { width: 0, boxes: {}, obstacles: [] }
+
+const isMarked = ({ state, fault }: Tunnel): boolean => fault !== undefined || state === 'cut'
+const isNotable = ({ state }: Tunnel): boolean => state === 'broken' || state === 'cut'
+
+const compareByMark = (a: Tunnel, b: Tunnel): number => Number(isMarked(b)) - Number(isMarked(a))
 
 interface TunnelLinesProps {
   readonly drawsAll: boolean
@@ -33,12 +50,12 @@ interface TunnelLinesProps {
 export function TunnelLines({ drawsAll, drawsRoutes, shape }: TunnelLinesProps): JSX.Element {
   const view = useView()
   const all = listTunnels(view)
-  const tunnels = drawsAll ? all : all.filter(isMarked).sort(compareByUrgency).slice(0, maxMarkedTunnels)
+  const tunnels = drawsAll ? all : all.filter(isNotable).sort(compareByMark).slice(0, maxMarkedTunnels)
   const routes = drawsAll && drawsRoutes ? listLocalRoutes(view, all) : []
 
   // Lines need the places of their hosts, which are only known once the browser has laid out the map.
   const layer = useRef<SVGSVGElement>(null)
-  const [places, setPlaces] = useState<Places>({ width: 0, boxes: {} })
+  const [places, setPlaces] = useState(noPlaces)
   useLayoutEffect(() => {
     const hosts = new Set([...tunnels.flatMap(({ ends }) => ends), ...routes.flat()])
     const measured = measureHosts(layer.current!.parentElement!, hosts)
@@ -46,7 +63,7 @@ export function TunnelLines({ drawsAll, drawsRoutes, shape }: TunnelLinesProps):
   })
   const connect = (ends: readonly string[]): Curve | undefined => {
     const [a, b] = ends.map(host => (Object.hasOwn(places.boxes, host) ? places.boxes[host] : undefined))
-    return a && b && connectBoxes(a, b, shape, places.width)
+    return a && b && avoidObstacles(connectBoxes(a, b, shape, places.width), [a, b], places)
   }
   const lines = tunnels.flatMap(tunnel => {
     const curve = connect(tunnel.ends)
@@ -72,7 +89,7 @@ export function TunnelLines({ drawsAll, drawsRoutes, shape }: TunnelLinesProps):
           </g>
         ))}
       </svg>
-      {placeMarks(lines, drawsAll && lines.length > 3).map(({ line, share }) => (
+      {placeMarks(lines, places.obstacles, drawsAll && lines.length > 3).map(({ line, share }) => (
         <MarkedLine key={getPairKey(line.ends)} line={line} share={share} />
       ))}
     </>
@@ -85,10 +102,10 @@ interface MarkPlace {
   readonly share: number
 }
 
-const [markShares, markSize] = [[0.5, 0.66, 0.34, 0.82, 0.18], 24]
+const [markShares, markSize] = [[0.5, 0.66, 0.34, 0.58, 0.42, 0.74, 0.26, 0.82, 0.18, 0.9, 0.1], 24]
 
-/** Gives each mark the first place on its line that covers no other mark. Broken tunnels choose first. */
-function placeMarks(lines: readonly Line[], isCrowded: boolean): readonly MarkPlace[] {
+/** Gives each mark the first place on its line that covers no label or other mark. Broken tunnels choose first. */
+function placeMarks(lines: readonly Line[], obstacles: readonly Box[], isCrowded: boolean): readonly MarkPlace[] {
   const taken: Point[] = []
   const isFree = ({ x, y }: Point): boolean => taken.every(other => Math.hypot(x - other.x, y - other.y) > markSize)
 
@@ -99,7 +116,9 @@ function placeMarks(lines: readonly Line[], isCrowded: boolean): readonly MarkPl
     const [from, , , to] = line.curve
     const isSlanted = Math.abs(from.x - to.x) > 4 && Math.abs(from.y - to.y) > 4
     const shares = markShares.slice(isCrowded && isSlanted ? 1 : 0)
-    const share = shares.find(other => isFree(locate(other))) ?? shares[0]!
+    const free = shares.filter(other => isFree(locate(other)))
+    const isClear = (margin: number) => (other: number) => !obstacles.some(box => isNear(locate(other), box, margin))
+    const share = free.find(isClear(markSize / 2)) ?? free.find(isClear(4)) ?? free[0] ?? shares[0]!
     taken.push(locate(share))
     return { line, share }
   })
@@ -111,9 +130,15 @@ function MarkedLine({ line, share }: MarkPlace): JSX.Element {
   const title = describeTunnel(view, line)
   return (
     <>
-      <svg class={`lines above ${line.state}`} aria-hidden="true">
+      <svg class={`lines ${line.state}`} aria-hidden="true">
         <path class="faulty-half" d={formatPath(first)} />
         <path d={formatPath(second)} />
+      </svg>
+      {/* Among cells, a line may pass behind another one, and seem to end there. */}
+      <svg class={`lines ends ${line.state}`} aria-hidden="true">
+        {[first[0], second[3]].map(({ x, y }, index) => (
+          <circle key={index} cx={x} cy={y} r={3.5} />
+        ))}
       </svg>
       <button
         type="button"
@@ -140,13 +165,24 @@ function listLocalRoutes({ map }: PanelView, tunnels: readonly Tunnel[]): readon
 }
 
 function measureHosts(map: HTMLElement, hosts: ReadonlySet<string>): Places {
-  if (hosts.size === 0) return { width: 0, boxes: {} }
+  if (hosts.size === 0) return noPlaces
   const origin = map.getBoundingClientRect()
-  const entries = [...map.querySelectorAll<HTMLElement>('[data-host]')].flatMap(element => {
-    if (!hosts.has(element.dataset.host!) || element.closest('.popup')) return []
+  const listElements = (selector: string): readonly HTMLElement[] =>
+    [...map.querySelectorAll<HTMLElement>(selector)].filter(element => !element.closest('.popup'))
+  const measure = (element: HTMLElement): Box => {
     const { x, y, width, height } = element.getBoundingClientRect()
     const center = { x: Math.round(x + width / 2 - origin.x), y: Math.round(y + height / 2 - origin.y) }
-    return [[element.dataset.host!, { ...center, width: Math.round(width), height: Math.round(height) }] as const]
-  })
-  return { width: Math.round(origin.width), boxes: Object.fromEntries(entries) }
+    return { ...center, width: Math.round(width), height: Math.round(height) }
+  }
+
+  const ends = listElements('[data-host]').filter(({ dataset }) => hosts.has(dataset.host!))
+  return {
+    width: Math.round(origin.width),
+    boxes: Object.fromEntries(ends.map(element => [element.dataset.host!, measure(element)])),
+    obstacles: listElements(labelSelector).map(measure),
+  }
 }
+
+/** A plain cell has no label. */
+const labelSelector =
+  '.node:not(.cell), .target, .rack-name, .count, .dots, .clients, .field, :is(.link, .tunnel-menu, .size-menu) > button'

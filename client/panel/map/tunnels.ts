@@ -1,5 +1,6 @@
 /** The tunnels of the map with their state, for its lines and its menu. */
 
+import type { FaultAnswer } from '../../../server/src/core/reports/what-if/fault-answers.ts'
 import { isTargetDown } from '../failure-targets.ts'
 import type { PanelView } from '../view.ts'
 
@@ -12,6 +13,8 @@ export interface Tunnel {
   readonly state: 'broken' | 'cut' | 'idle' | 'up'
   /** Its position in the broken tunnels of the map. */
   readonly brokenIndex?: number
+  /** Set if it is broken by a fault of its own, and not as a consequence of one on a host. */
+  readonly fault?: FaultAnswer | undefined
 }
 
 const stateOrder: readonly Tunnel['state'][] = ['broken', 'cut', 'idle', 'up']
@@ -20,8 +23,11 @@ export const getPairKey = (ends: readonly string[]): string => ends.toSorted().j
 
 /** The broken ones come first, and the others keep their order whatever is down. */
 export function listTunnels({ map, state: { lose }, answer }: PanelView): readonly Tunnel[] {
+  const faults = new Map(
+    (answer?.faults ?? []).toReversed().flatMap(fault => fault.tunnels.map(ends => [getPairKey(ends), fault] as const)),
+  )
   const broken = (map.brokenTunnels ?? []).map(
-    ({ ends }, brokenIndex): Tunnel => ({ ends, state: 'broken', brokenIndex }),
+    ({ ends }, brokenIndex): Tunnel => ({ ends, state: 'broken', brokenIndex, fault: faults.get(getPairKey(ends)) }),
   )
   const brokenPairs = new Set(broken.map(({ ends }) => getPairKey(ends)))
   const lost = new Set(lose)
@@ -41,19 +47,27 @@ export function listTunnels({ map, state: { lose }, answer }: PanelView): readon
 }
 
 export const compareByUrgency = (a: Tunnel, b: Tunnel): number =>
-  stateOrder.indexOf(a.state) - stateOrder.indexOf(b.state)
+  Number(!a.fault) - Number(!b.fault) || stateOrder.indexOf(a.state) - stateOrder.indexOf(b.state)
 
-/** A click on a broken tunnel opens its file. Without an editor, it leads to the step that names the file. */
-export function activateTunnel({ host, isEditor, toggle }: PanelView, { id, brokenIndex }: Tunnel): void {
-  if (id !== undefined) toggle(id)
-  else if (isEditor) host.send({ kind: 'open-tunnel', index: brokenIndex! })
-  else document.querySelector('.steps')?.scrollIntoView({ block: 'nearest' })
+/** Finds the fault that breaks a tunnel: its own, or else one on a host at its ends. */
+const findCause = ({ answer }: PanelView, { fault, ends }: Tunnel): FaultAnswer | undefined =>
+  fault ?? answer?.faults?.find(({ hosts }) => ends.some(end => hosts.includes(end)))
+
+/** A click on a broken tunnel opens the file of its cause. Without an editor, it leads to the steps. */
+export function activateTunnel(view: PanelView, tunnel: Tunnel): void {
+  const { host, isEditor, toggle } = view
+  const cause = findCause(view, tunnel)
+  if (tunnel.id !== undefined) toggle(tunnel.id)
+  else if (!isEditor) document.querySelector('.steps')?.scrollIntoView({ block: 'nearest' })
+  else host.send(cause ? { kind: 'open-fault', id: cause.id } : { kind: 'open-tunnel', index: tunnel.brokenIndex! })
 }
 
-export function describeTunnel({ map }: PanelView, { ends, state, brokenIndex = -1 }: Tunnel): string {
-  const broken = map.brokenTunnels?.[brokenIndex]
+export function describeTunnel(view: PanelView, tunnel: Tunnel): string {
+  const { ends, state, brokenIndex = -1 } = tunnel
+  const broken = view.map.brokenTunnels?.[brokenIndex]
+  const cause = broken && findCause(view, tunnel)
   const suffix = {
-    broken: `, broken: ${broken?.title} (${broken?.shortFile})`,
+    broken: `, broken: ${cause?.headline ?? broken?.title} (${(cause?.places[0] ?? broken)?.shortFile})`,
     cut: ', cut',
     idle: ', no contact',
     up: '',

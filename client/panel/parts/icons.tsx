@@ -100,3 +100,7 @@ export function Sign({ name, label }: { readonly name: SignName; readonly label?
     </span>
   )
 }
+
+/** Marks the node, tunnel or keyspace whose file is wrong. Without `label`, its control names the fault. */
+export const FaultMark = ({ label }: { readonly label?: string }): JSX.Element =>
+  label ? <span class="fault-mark" role="img" aria-label={label} /> : <span class="fault-mark" aria-hidden="true" />

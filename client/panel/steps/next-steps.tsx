@@ -1,4 +1,4 @@
-/** The rows below the map: broken tunnels, missing facts, remedies and warnings, in this order. */
+/** The rows below the map: faults in the files, remedies, warnings and doubts, in this order. */
 
 import type { JSX } from 'preact'
 import { pluralize } from '../../../server/src/core/format/text-format.ts'
@@ -10,10 +10,11 @@ import { useArrowKeys } from '../parts/arrow-keys.ts'
 import { Button } from '../parts/basics.tsx'
 import { isAskedValue, toTriedSite } from '../value-steppers.tsx'
 import { type PanelView, useView } from '../view.ts'
+import { listFaultSteps } from './fault-steps.tsx'
 import { listRemedySteps, PlanButton } from './remedy-steps.tsx'
 import { Step } from './step.tsx'
 
-/** The tunnel menu has the others, and the map has every node that is down. */
+/** The map has every node that is down. */
 const maxStepsOfAKind = 3
 
 export function NextSteps(): JSX.Element | null {
@@ -26,13 +27,13 @@ export function NextSteps(): JSX.Element | null {
   const takeRemarks = (test: (remark: Remark) => boolean): readonly JSX.Element[] =>
     remarks.flatMap(({ remark, step }) => (test(remark) ? step : []))
   const steps = [
-    ...listBrokenTunnels(view),
-    ...takeRemarks(({ kind }) => kind === 'question'),
+    ...listFaultSteps(answer.faults),
     ...listRemedySteps(answer),
     ...listTrialPlan(answer),
     ...listDeadNodes(view),
     ...listOtherProblems(view, answer),
     ...takeRemarks(({ kind, hasEstimates }) => kind !== 'question' && !hasEstimates),
+    ...takeRemarks(({ kind }) => kind === 'question'),
   ]
 
   // An estimate has its own tab, and only gets a row if nothing else needs one.
@@ -42,26 +43,6 @@ export function NextSteps(): JSX.Element | null {
       {shown}
     </section>
   )
-}
-
-function listBrokenTunnels({ map, host, isEditor }: PanelView): readonly JSX.Element[] {
-  const all = map.brokenTunnels ?? []
-  const steps = all.slice(0, maxStepsOfAKind).map(({ title, note, file, shortFile, line }, index) => (
-    <Step key={`tunnel ${index}`} sign="WARN" title={title} note={note}>
-      {isEditor ? (
-        <Button look="primary" tip={`${file}:${line}`} onClick={() => host.send({ kind: 'open-tunnel', index })}>
-          Open {shortFile}
-        </Button>
-      ) : (
-        <code>
-          {file}:{line}
-        </code>
-      )}
-    </Step>
-  ))
-  const rest = all.length - steps.length
-  const text = `The list of tunnels has ${pluralize(rest, 'more broken one')}.`
-  return rest > 0 ? [...steps, <Step key="more tunnels" sign="WARN" text={text} />] : steps
 }
 
 /** An RF that was set with a stepper has a plan too. */

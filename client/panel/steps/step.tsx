@@ -3,15 +3,15 @@
 import type { ComponentChildren, JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { Button, Prose } from '../parts/basics.tsx'
-import { Icon, Sign, type SignName } from '../parts/icons.tsx'
+import { FaultMark, Icon, Sign, type SignName } from '../parts/icons.tsx'
 import { useView } from '../view.ts'
 
 interface StepProps {
-  readonly sign: SignName | 'remedy'
+  readonly sign: SignName | 'remedy' | 'fault'
   readonly title?: string | undefined
   /** Goes on after the title, on the same line. */
   readonly text?: string | undefined
-  readonly note?: string | undefined
+  readonly note?: string | JSX.Element | undefined
   /** Opens on request. */
   readonly details?: ComponentChildren
   /** The buttons. */
@@ -24,8 +24,8 @@ export function Step({ sign, title, text, note, details, children }: StepProps):
   const word = isOpen ? 'Hide' : 'Details'
 
   return (
-    <div class={sign === 'remedy' ? 'step remedy' : 'step'}>
-      {sign === 'remedy' ? <Icon name="lightbulb" /> : <Sign name={sign} />}
+    <div class={sign === 'remedy' || sign === 'fault' ? `step ${sign}` : 'step'}>
+      <StepSign sign={sign} />
       <div class="step-text">
         <p class="title">
           {title && (
@@ -35,11 +35,7 @@ export function Step({ sign, title, text, note, details, children }: StepProps):
           )}{' '}
           {text && <Prose text={text} />}
         </p>
-        {note && (
-          <p class="note">
-            <Prose text={note} />
-          </p>
-        )}
+        {note && <p class="note">{typeof note === 'string' ? <Prose text={note} /> : note}</p>}
       </div>
       <div class="actions">
         {details && (
@@ -52,4 +48,9 @@ export function Step({ sign, title, text, note, details, children }: StepProps):
       {isOpen && details && <div class="details">{details}</div>}
     </div>
   )
+}
+
+function StepSign({ sign }: Pick<StepProps, 'sign'>): JSX.Element {
+  if (sign === 'fault') return <FaultMark label="Mistake:" />
+  return sign === 'remedy' ? <Icon name="lightbulb" /> : <Sign name={sign} />
 }

@@ -5,6 +5,7 @@ import { useLayoutEffect } from 'preact/hooks'
 import { TunnelList } from '../map/tunnel-menu.tsx'
 import { useArrowKeys } from '../parts/arrow-keys.ts'
 import { Prose } from '../parts/basics.tsx'
+import { useReveal } from '../scrolling.ts'
 import type { TabName } from '../session.ts'
 import { type PanelView, useView } from '../view.ts'
 import { Estimates } from './estimates.tsx'
@@ -42,18 +43,18 @@ export function Tabs(): JSX.Element {
       ask({ ring: ringKeyspace === undefined ? undefined : { keyspace: ringKeyspace } })
   }, [ringKeyspace, state])
 
+  const reveal = useReveal(region, tab !== 'Ring' || !canTry || answer?.ring !== undefined)
+  const open = (name: TabName): void => {
+    reveal()
+    select({ tab: name })
+  }
+
   const Content = tab && contents[tab]
   return (
     <section class="tabs" aria-label="Details" ref={region}>
       <div role="tablist">
         {names.map(name => (
-          <button
-            key={name}
-            type="button"
-            role="tab"
-            aria-selected={name === tab}
-            onClick={() => select({ tab: name })}
-          >
+          <button key={name} type="button" role="tab" aria-selected={name === tab} onClick={() => open(name)}>
             {name}
           </button>
         ))}

@@ -1,28 +1,31 @@
 /** The phases of an outage as one bar. A click on a phase gives its advice and its events. */
 
 import type { JSX } from 'preact'
-import { useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import type { TimelinePhase } from '../../../server/src/core/reports/what-if/timeline-phases.ts'
 import { Button, Prose } from '../parts/basics.tsx'
+import { useReveal } from '../scrolling.ts'
 import { useView } from '../view.ts'
 
 export function Timeline(): JSX.Element {
   const { phases, phasesNote } = useView().answer!
   const [chosen, choose] = useState<TimelinePhase['kind']>()
   const selected = phases.find(({ kind }) => kind === chosen)
+  const region = useRef<HTMLDivElement>(null)
+  const reveal = useReveal(region)
+  const toggle = (phase: TimelinePhase): void => {
+    reveal()
+    choose(phase === selected ? undefined : phase.kind)
+  }
   if (phases.length === 0) return <p class="quiet">{phasesNote ?? 'Time does not change this result.'}</p>
 
   // The phases last from seconds to weeks, so their widths follow their labels and not their durations.
   return (
-    <div class="timeline">
+    <div class="timeline" ref={region}>
       <div class="phases">
         {phases.map(phase => (
           <div key={phase.kind} class={`phase ${phase.tone}-phase`} style={{ flexGrow: 14 + phase.label.length }}>
-            <button
-              type="button"
-              aria-pressed={phase === selected}
-              onClick={() => choose(phase === selected ? undefined : phase.kind)}
-            >
+            <button type="button" aria-pressed={phase === selected} onClick={() => toggle(phase)}>
               {phase.label}
             </button>
             <p class="start" data-tip={phase.start?.setting}>

@@ -7,7 +7,7 @@ import type { KeyspaceAnswer } from '../../../server/src/core/reports/what-if/ke
 import type { WhatIfAnswer } from '../../../server/src/core/reports/what-if/what-if-answer.ts'
 import { compareNaturally } from '../../../server/src/core/strings/compare-strings.ts'
 import { Button, joinClasses } from '../parts/basics.tsx'
-import { findWorstSign, Icon, Sign, type SignName } from '../parts/icons.tsx'
+import { FaultMark, findWorstSign, Icon, Sign, type SignName } from '../parts/icons.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { followVerdict } from '../result-selection.ts'
 import { type PanelView, useView } from '../view.ts'
@@ -17,11 +17,14 @@ interface KeyspaceTab {
   readonly label: string
   readonly replication: string
   readonly sign: SignName | undefined
+  /** The headline of a fault in its replication. */
+  readonly fault: string | undefined
 }
 
 /** In pixels. The style sheet cuts a longer name. */
 const [maxTabWidth, menuWidth] = [190, 110]
-const estimateWidth = ({ label }: KeyspaceTab): number => Math.min(maxTabWidth, 38 + 6.8 * label.length)
+const estimateWidth = ({ label, fault }: KeyspaceTab): number =>
+  Math.min(maxTabWidth, 38 + 6.8 * label.length + (fault ? 20 : 0))
 
 export function KeyspaceTabs(): JSX.Element {
   const view = useView()
@@ -45,6 +48,7 @@ export function KeyspaceTabs(): JSX.Element {
     <>
       {worst && <Sign name={worst} />}
       <span class="name">{chosen ? `${others.length} more: ${chosen.label}` : `${others.length} more`}</span>
+      {others.some(({ fault }) => fault) && <FaultMark label="with a mistake" />}
       <Icon name="down" />
     </>
   )
@@ -57,7 +61,7 @@ export function KeyspaceTabs(): JSX.Element {
           type="button"
           class="keyspace"
           aria-pressed={tab.name === selected?.name}
-          data-tip={`${tab.label}: ${tab.replication}`}
+          data-tip={[`${tab.label}: ${tab.replication}`, tab.fault].filter(Boolean).join('\n')}
           onClick={() => choose(tab)}
         >
           <TabLabel {...tab} />
@@ -72,10 +76,11 @@ export function KeyspaceTabs(): JSX.Element {
   )
 }
 
-const TabLabel = ({ sign, label }: KeyspaceTab): JSX.Element => (
+const TabLabel = ({ sign, label, fault }: KeyspaceTab): JSX.Element => (
   <>
     {sign && <Sign name={sign} />}
     <span class="name">{label}</span>
+    {fault && <FaultMark label={`with a mistake: ${fault}`} />}
   </>
 )
 
@@ -105,13 +110,14 @@ function listTabs({ state, answer, selected, showsSystemKeyspaces }: PanelView):
       label: keyspace.names.length === 1 ? keyspace.label : name,
       replication: keyspace.replication,
       sign: chooseSign(answer!, keyspace, name),
+      fault: answer!.faults?.find(({ keyspaces }) => keyspaces.includes(name))?.headline,
       isSystem: keyspace.isSystem,
     })),
   )
   return tabs
     .filter(
-      ({ name, sign = 'OK', isSystem }) =>
-        !isSystem || showsSystemKeyspaces || sign !== 'OK' || name === selected?.name,
+      ({ name, sign = 'OK', fault, isSystem }) =>
+        !isSystem || fault || showsSystemKeyspaces || sign !== 'OK' || name === selected?.name,
     )
     .map(tab => ({ ...tab, sign: followVerdict(state, tab.sign) }))
     .sort((a, b) => Number(a.isSystem) - Number(b.isSystem) || compareNaturally(a.name, b.name))
@@ -119,9 +125,14 @@ function listTabs({ state, answer, selected, showsSystemKeyspaces }: PanelView):
 
 const signByResult = { ok: 'OK', unknown: 'UNKNOWN', fails: 'FAIL' } as const
 
-function chooseSign({ lose, scorecard }: WhatIfAnswer, keyspace: KeyspaceAnswer, name: string): SignName | undefined {
-  const { result, failsFor, clients } = keyspace
-  if (result === 'ok' && lose.length === 0 && scorecard?.weakKeyspaces.includes(name)) return 'AT RISK'
+function chooseSign(answer: WhatIfAnswer, keyspace: KeyspaceAnswer, name: string): SignName | undefined {
+  const { lose, scorecard, banner, doubtsOnlyLogins } = answer
+  const { failsFor, clients } = keyspace
+
+  // Below a certain risk, the doubt about logins only turns the ticks gray.
+  const result = keyspace.result && doubtsOnlyLogins && banner.status === 'AT RISK' ? 'ok' : keyspace.result
+  const weak = [...(scorecard?.weakKeyspaces ?? []), ...(scorecard?.endangered?.keyspaces ?? [])]
+  if (result === 'ok' && lose.length === 0 && weak.includes(name)) return 'AT RISK'
   if (failsFor !== 'own-site') return result && signByResult[result]
 
   // The clients in the lost datacenter stop with it. That must not hide what is unknown about the others.

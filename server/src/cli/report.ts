@@ -3,6 +3,7 @@
  * single failures, findings, assertions, the changes since a base, and the same data as JSON for programs.
  */
 
+import type { ReportStep } from '../core/reports/document.ts'
 import { createHash } from 'node:crypto'
 import { groupChanges, summarizeChangeReport } from '../core/change-review/change-groups.ts'
 import { packJson } from '../core/collections/pack-json.ts'
@@ -16,13 +17,13 @@ import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import { formatAllClear, listNotAnalyzed, notAnalyzedHeading } from '../core/reports/coverage-text.ts'
 import { listScorecardSteps } from '../core/reports/next-steps.ts'
 import { precomputeSimulations } from '../core/reports/precomputed-simulations.ts'
-import { buildResilienceReportTask, limitResilienceRows } from '../core/reports/resilience-report.ts'
+import { buildResilienceReportTask, limitResilienceRows, type ResilienceTextReportData } from '../core/reports/resilience-report.ts'
 import { sortLargestClusterFirst } from '../core/reports/scenario-lines.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
-import { buildWhatIfScorecard, type WhatIfScorecard } from '../core/reports/what-if/scorecard-answer.ts'
+import { buildStanding } from '../core/reports/what-if/scorecard-answer.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
-import { summarizeCheckScope } from '../core/workspace/snapshot.ts'
+import { type Snapshot, summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { parseCliArguments } from './arguments.ts'
 import { severityThresholds } from './command-table.ts'
 import { getCoverageStatus } from './coverage.ts'
@@ -67,11 +68,11 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
   const resilience = requireOk(runWithProgress(resilienceTask, 'Finding the smallest failing sets', host))
   const pages = sortLargestClusterFirst(resilience.pages, ({ scenario }) => scenario)
   const remedies = pages.map(page => listScorecardSteps(page, page.scorecard, false))
-  const scorecards = new Map<string, WhatIfScorecard>(
-    pages.map((page, i) => [page.scenario.cluster.name, buildWhatIfScorecard(page, page.scorecard, remedies[i])]),
+  const standings = new Map(
+    pages.map((page, i) => [page.scenario.cluster.name, buildReportStanding(snapshot, page, remedies[i])]),
   )
 
-  const simulationTask = precomputeSimulations(snapshot, maxFailureTargets, scorecards)
+  const simulationTask = precomputeSimulations(snapshot, maxFailureTargets, standings)
   const { answers, overviews } = runWithProgress(simulationTask, 'Simulating failures', host)
   const maps = buildClusterMaps(snapshot)
   const savedOn = host.today()
@@ -111,6 +112,9 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
   const coverages = comparison ? [snapshot.coverage, comparison.report.coverage] : [snapshot.coverage]
   return Math.max(...coverages.map(coverage => getCoverageStatus(coverage, values['require-complete'])))
 }
+
+const buildReportStanding = (snapshot: Snapshot, page: ResilienceTextReportData, steps?: readonly ReportStep[]) =>
+  buildStanding(snapshot, page.original, { subject: page, computed: page.scorecard }, steps)
 
 function renderFindingsSection({ summary, findings, coverage }: CheckReport, date: string): string {
   const counts = [

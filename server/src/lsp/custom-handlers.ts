@@ -68,7 +68,9 @@ import type { LanguageServerSession } from './session-state.ts'
 import { handleSimulate, listFailureTargetItems } from './simulate-handler.ts'
 import { shiftLspPositions, withStaleNotice } from './stale-files.ts'
 import { handleStateFacts } from './state-facts-handler.ts'
+import type { UriResolver } from './to-lsp.ts'
 import { pathToUri } from './uri-paths.ts'
+import { toWhatIfResponse } from './what-if-handler.ts'
 
 const failedSimulateResponse: SimulateResponse = {
   problem: 'The simulation failed. See the Foretell log for details.',
@@ -134,21 +136,16 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
 }
 
 /** Registers the requests of the what-if panel, which may carry pasted output. */
-function addStatementUris(
-  response: SimulateResponse | WhatIfResponse,
-  toUri: (path: string) => string | undefined,
-): SimulateResponse | WhatIfResponse {
-  if (!('answer' in response) || !response.answer?.statements) return response
-  const statements = response.answer.statements.map(statement => ({ ...statement, uri: toUri(statement.file) }))
-  return { ...response, answer: { ...response.answer, statements } }
-}
-
 function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner): void {
   const { withWorkspace } = runner
   const simulate = (
     params: unknown,
     token: CancellationToken,
-    run: (snapshot: Snapshot, base: NamedRevision | undefined) => Task<SimulateResponse | WhatIfResponse>,
+    run: (
+      snapshot: Snapshot,
+      base: NamedRevision | undefined,
+      toUri: UriResolver,
+    ) => Task<SimulateResponse | WhatIfResponse>,
   ) =>
     runner.withProgress<SimulateResponse | WhatIfResponse>('simulate', failedSimulateResponse, {
       params,
@@ -157,15 +154,13 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
         const session = viewWorkspace(whole, params)
         const snapshot = getRequestedSnapshot(session, params)
         if (!snapshot.ok) return { problem: snapshot.error, markdown: '' }
-        if (findJsonStringProperty(params, 'sketch') !== undefined) return yield* run(snapshot.value, undefined)
+        if (findJsonStringProperty(params, 'sketch') !== undefined)
+          return yield* run(snapshot.value, undefined, () => undefined)
 
         // The base revision lacks the pasted output, so a comparison would blame the edits for the down nodes.
         const base = session.paste || findJsonStringProperty(params, 'output') !== undefined ? undefined : session.base
         const revision = base && { name: base.name, snapshot: base.workspace.snapshot() }
-        return withStaleNotice(
-          getAnalysis(session),
-          addStatementUris(yield* run(snapshot.value, revision), session.main.toUri),
-        )
+        return withStaleNotice(getAnalysis(session), yield* run(snapshot.value, revision, session.main.toUri))
       },
     })
 
@@ -173,7 +168,9 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
     simulate(params, token, (snapshot, base) => handleSimulate(snapshot, parseSimulateParams(params), base)),
   )
   connection.onRequest(whatIfRequest, (params: unknown, token: CancellationToken) =>
-    simulate(params, token, (snapshot, base) => askWhatIf(snapshot, parseWhatIfParams(params), base)),
+    simulate(params, token, function* (snapshot, base, toUri) {
+      return toWhatIfResponse(yield* askWhatIf(snapshot, parseWhatIfParams(params), base), toUri)
+    }),
   )
 
   connection.onRequest(

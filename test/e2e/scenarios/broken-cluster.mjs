@@ -10,7 +10,7 @@ export async function brokenCluster({ editor, step, picture, whatIf, verdict }) 
   const button = name => whatIf.getByRole('button', { name, exact: true })
   const reset = async () => {
     await button('Reset').click()
-    await verdict('warn', 'leaves sessions no node to spare')
+    await verdict('warn', 'Node fra3 will not start again')
   }
 
   await step('the extension starts on the folder', async () => {
@@ -55,7 +55,7 @@ export async function brokenCluster({ editor, step, picture, whatIf, verdict }) 
     await editor.goTo('5:8')
     await runCommand('Show or Focus Hover')
     await page
-      .locator('.monaco-hover', { hasText: /Help: Find the path MTU/ })
+      .locator('.monaco-hover', { hasText: /Help: Set MTU = 1420/ })
       .first()
       .waitFor()
     await picture('help')

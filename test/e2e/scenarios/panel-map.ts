@@ -170,7 +170,7 @@ async function findMissingPeer(stage: Stage, checkAccessibility: () => Promise<v
     await mark.waitFor()
     await whatIf.locator('main[aria-busy="false"] .verdict:not(.pending)').waitFor()
     assert.equal(await whatIf.locator('.tunnel-mark').count(), 1)
-    await pictureOfPanel('panel-narrow')
+    await pictureOfPanel('missing-peer')
   })
   await checkAccessibility()
 

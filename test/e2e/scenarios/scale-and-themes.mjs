@@ -29,7 +29,7 @@ export async function whatIfPage(stage, asked) {
     await runCommand('View: Toggle Primary Side Bar Visibility')
     await whatIf.locator('.map').waitFor()
     const shown = Date.now()
-    await whatIf.locator('.scorecard .kind').first().waitFor({ timeout: 90_000 })
+    await whatIf.locator('.scorecard :is(.kind, .blocked)').first().waitFor({ timeout: 90_000 })
     const answered = Date.now()
     await stage.picture('scorecard')
     if (nodes > 200) await whatIf.locator('.site[data-site="dc1"] .bar > button').first().click()

@@ -12,6 +12,7 @@ import { carryFailure } from '../../../server/src/core/reports/what-if/carry-fai
 import type { WhatIfQuestion } from '../../../server/src/core/reports/what-if/what-if-question.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { toWhatIfResponse } from '../../../server/src/lsp/what-if-handler.ts'
 
 const bundle = buildSync({ entryPoints: ['client/panel/what-if.tsx'], bundle: true, write: false })
 const script = new Script(bundle.outputFiles[0]!.text)
@@ -84,7 +85,7 @@ export async function openPage(files: readonly SourceFile[], first: Partial<What
     window.dispatchEvent(new window.MessageEvent('message', { data: JSON.parse(JSON.stringify(message)) }))
   }
   const answer = (question: WhatIfQuestion): void => {
-    const { answer } = runToCompletion(askWhatIf(snapshot, question))
+    const { answer } = toWhatIfResponse(runToCompletion(askWhatIf(snapshot, question)), path => `file:///${path}`)
     now = { ...question, lose: answer!.lose, phase: 'ready', answer }
     post({})
   }

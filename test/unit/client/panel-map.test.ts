@@ -78,13 +78,14 @@ describe.each([
   test('a missing peer is marked, and both its mark and its step lead to the file', async () => {
     const { read, readAttribute, click, findAll, sent, getMessage } = await open({ 3: { peers: { 2: undefined } } })
     expect(readAttribute('.tunnel.broken', 'data-tunnel')).toEqual(['db3/db2'])
-    expect(readAttribute('.tunnel-mark', 'aria-label')).toEqual([expect.stringContaining('db3 does not list db2')])
+    expect(readAttribute('.tunnel-mark', 'aria-label')).toEqual([expect.stringContaining('db3 does not list host db2')])
     expect(read('.badge')).not.toEqual(['OK'])
 
     await click(findAll('.tunnel-mark.broken')[0]!)
-    await click('Open db3/wg0.conf')
-    expect(sent.slice(1)).toEqual(Array(2).fill({ kind: 'open-tunnel', index: 0 }))
-    expect(getMessage().clusters[0]!.brokenTunnels![0]!.file).toMatch(/db3\/wg0.conf$/)
+    await click('Open')
+    const { id, places } = getMessage().now.answer!.faults![0]!
+    expect(sent.slice(1)).toEqual(Array(2).fill({ kind: 'open-fault', id }))
+    expect(places[0]!.file).toMatch(/db3\/wg0.conf$/)
   })
 
   test('the list cuts a tunnel without moving its row, and the mark on its line restores it', async () => {

@@ -66,7 +66,7 @@ describe.each([markup, `a" onclick="x' onclick='y`, 'a`b`c`', 'constructor'])('t
   test('stays text in a mesh', async () => {
     const page = await openPage(createFiles(name, false))
     expect(page.readAttribute('.tunnel', 'data-tunnel')).toHaveLength(3)
-    expect(page.readAttribute('.tunnel.broken', 'data-tip')[0]).toContain(`${name} does not list db3`)
+    expect(page.readAttribute('.tunnel.broken', 'data-tip')[0]).toContain(`${name} does not list host db3`)
 
     await page.click(page.findAll('.node').find(({ dataset }) => dataset.host === name)!)
     expect(page.readAttribute('.node.down', 'data-host')).toEqual([name])

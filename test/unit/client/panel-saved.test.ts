@@ -49,14 +49,15 @@ test('a saved page names the file of a broken tunnel, but no URI of this machine
     now: { ...now, answer: { ...now.answer!, statements }, ...{ document: uri } },
   })
   expect(html).toContain('store.py')
-  expect(html).not.toContain('anna')
+  expect(html).not.toContain('file:///')
 
   const { read } = await openSavedPage(html)
   expect(read('.tunnel-mark.broken')).toHaveLength(1)
-  expect(read('.step code')[0]).toMatch(/^dc1\/db3\/wg0.conf:\d+$/)
+  expect(read('.place-list')[0]).toMatch(/^dc1\/db3\/wg0.conf:\d+$/)
   expect(read('.saved-on')).toHaveLength(1)
   expect(read('input')).toEqual([])
-  expect(read('button')).not.toContain('Try it')
+  expect(read('.actions button')).not.toContain('Try it')
+  expect(read('.step.fault button')).toEqual([])
 })
 
 test('a click for which a saved page has no result names the command, and keeps the verdict', async () => {

@@ -102,7 +102,7 @@ test.each([
   'after a simulation that was %s, the verdict is gray and nothing has a tick',
   async (phase, problem, text) => {
     const { read, click, post, sent } = await openPage(createFiles('1x3', shop), { lose: ['node:db1'] })
-    const ticks = '.sign.ok, .quorum:not(.doubted) .dots.ok'
+    const ticks = '.sign.ok, .panel:not(.doubted) .dots.ok'
     await click('Levels')
     expect(read(ticks)).not.toEqual([])
 

@@ -70,7 +70,7 @@ test.each([
   const { cluster, keyspace } = command!.arguments[0] as { cluster: string; keyspace: string }
   const { answer } = runToCompletion(askWhatIf(snapshot, { cluster, lose: [], weakest: { keyspace } }))
   const [first] = answer!.remedies!
-  expect(first?.title ?? answer!.remedyLimits?.[0]).toContain(remedy)
+  expect(first?.title ?? answer!.faults?.[0]?.headline).toContain(remedy)
   const trial = first && { ...first, lose: answer!.lose }
   expect(runToCompletion(askWhatIf(snapshot, { cluster, lose: answer!.lose, trial })).isTrial).toBe(first && true)
 })

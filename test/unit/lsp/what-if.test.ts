@@ -1,12 +1,16 @@
 /** Tests the requests of the what-if panel: the cluster map, minimal cut sets, and advice by outage duration. */
+
 import { afterEach, expect, test } from 'vitest'
+import { computeChecksum } from '../../../server/src/core/strings/checksum.ts'
 import type {
   ClusterMapsResponse,
   SimulateResponse,
   SmallestFailureResponse,
 } from '../../../server/src/lsp/custom-requests.ts'
+import type { WhatIfEditorResponse } from '../../../server/src/lsp/what-if-handler.ts'
 import { exampleMesh } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { createHealthyFiles, plant } from '../../support/planted-faults.ts'
 import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createTwoDcFiles } from './two-datacenters.ts'
 
@@ -63,4 +67,16 @@ test('a broken tunnel has the URI of its file', async () => {
   lsp = await startLspSession(Object.fromEntries(files.map(({ path, text }) => [path, text])))
   const { clusters } = await lsp.request<ClusterMapsResponse>('foretell/clusterMaps', {})
   expect(clusters[0]!.brokenTunnels).toMatchObject([{ uri: expect.stringMatching(/^file:.*\/db3\/wg0\.conf$/) }])
+})
+
+test('the fix of the first fault comes with the checksum of the text that it is for', async () => {
+  const files = plant(createHealthyFiles(), 'mistyped address', 'por3')
+  lsp = await startLspSession(Object.fromEntries(files))
+  const { answer, fix } = await lsp.request<WhatIfEditorResponse>('foretell/whatIf', { cluster: 'shop', lose: [] })
+
+  const { uri, file } = answer!.faults![0]!.places[0]!
+  const text = files.get(file)!
+  expect(fix!.edit.changes![uri!]).toMatchObject([{ newText: '10.99.0.43' }])
+  expect(fix!.files).toEqual([{ uri, checksum: computeChecksum(text.replaceAll('\n', '\r\n')) }])
+  expect(computeChecksum(`# new\n${text}`)).not.toBe(fix!.files[0]!.checksum)
 })

@@ -29,14 +29,23 @@ function listAnswers(folder: string): readonly WhatIfAnswer[] {
 const readBanner = ({ headline, sentences }: Banner): string =>
   [headline, ...sentences.map(phrases => phrases.map(({ text }) => text).join(''))].join('\n')
 
-function expectStatus({ banner, status, caveat, lose, scorecard }: WhatIfAnswer, label: string): void {
-  if (lose.length > 0 || status !== 'OK') {
-    expect(banner.status, label).toBe(status === 'OK' && caveat?.status === 'WARN' ? 'WARN' : status)
-    return
-  }
-
+/** Returns the status of `simulate` or, with nothing down and nothing wrong, that of the worst single failure. */
+function findVerdictStatus({ status, caveat, lose, scorecard, doubtsOnlyLogins }: WhatIfAnswer): Banner['status'] {
   const worst = (['FAIL', 'UNKNOWN', 'WARN'] as const).find(sign => scorecard!.rows.some(row => row.status === sign))
-  expect(banner.status, label).toBe(worst === 'FAIL' ? 'AT RISK' : (worst ?? 'OK'))
+  if (lose.length === 0 && worst === 'FAIL' && (status === 'OK' || doubtsOnlyLogins)) return 'AT RISK'
+  if (lose.length === 0 && status === 'OK') return worst ?? 'OK'
+  return status === 'OK' && caveat?.status === 'WARN' ? 'WARN' : status
+}
+
+function expectStatus(answer: WhatIfAnswer, label: string): void {
+  const { banner, status, lose, faults, down, doubtsOnlyLogins, scorecard } = answer
+  const own = findVerdictStatus(answer)
+  const staysDown = scorecard!.endangered && faults?.some(({ hosts }) => hosts.some(host => down.includes(host)))
+
+  // A fault is a certain risk, which comes before an OK and before the doubt about logins.
+  const leads = lose.length === 0 ? status === 'OK' || doubtsOnlyLogins : own === 'OK'
+  if (!faults || !leads) expect(banner.status, label).toBe(own)
+  else expect(staysDown ? ['WARN', 'AT RISK'] : ['AT RISK'], label).toContain(banner.status)
 }
 
 function expectEveryPart(answer: WhatIfAnswer, label: string): void {
@@ -55,9 +64,14 @@ function expectEveryPart(answer: WhatIfAnswer, label: string): void {
       expect(text, label).toMatch(condition.kind === 'switch' ? /clients.* switch/ : condition.text)
   for (const part of [reason, caveat?.says]) if (part) expect(text, label).toContain(part)
 
-  // The help of a doubt is the first next step.
-  const help = remarks[0]?.kind === 'question' && remarks[0].note
-  if (doubt) expect(text, label).toContain(help && doubt.endsWith(help) ? doubt.slice(0, -help.length - 1) : doubt)
+  // The help of a doubt is a next step, and a fault's own step takes its place.
+  const cause = doubt && (doubt.includes('. ') ? doubt.slice(0, doubt.indexOf('. ') + 1) : doubt)
+  const isLed = answer.doubtsOnlyLogins && banner.status === 'AT RISK' && text.includes('Logins may fail')
+  if (cause && !isLed) expect(text, label).toContain(cause)
+
+  const steps = remarks.map(({ note }) => note).join(' ')
+  const help = doubt?.slice(cause!.length).trim()
+  if (help && !isLed && !answer.faults) expect(`${text} ${steps}`, label).toContain(help)
 }
 
 function expectOtherFailures({ banner, keyspaces, services, lose }: WhatIfAnswer, label: string): void {
@@ -70,6 +84,11 @@ function expectOtherFailures({ banner, keyspaces, services, lose }: WhatIfAnswer
   if (services.some(({ isClient }) => isClient)) expect(text, label).toContain('Affected service')
 }
 
+const listSteps = ({ banner, remarks, lines, remedyLimits, faults = [] }: WhatIfAnswer): readonly unknown[] => [
+  [banner, remarks, lines, remedyLimits],
+  faults.map(({ headline, advice }) => [headline, advice]),
+]
+
 function expectWholeVerdicts(folders: readonly string[]): void {
   const answers = folders.flatMap(folder => listAnswers(folder).map(answer => ({ folder, answer })))
   expect(answers.length).toBeGreaterThan(0)
@@ -80,7 +99,10 @@ function expectWholeVerdicts(folders: readonly string[]): void {
     expectEveryPart(answer, label)
     expectOtherFailures(answer, label)
     expect(readBanner(answer.banner), label).not.toMatch(/\((assumed|unknown|unnamed)\)|undefined|false/)
-    expect(answer.remarks[0]?.kind === 'question', label).toBe(answer.banner.status === 'UNKNOWN')
+    expect(JSON.stringify(listSteps(answer)), label).not.toMatch(/foretell check|First fix [a-z]+\//)
+
+    const isOpen = answer.banner.status === 'UNKNOWN' || answer.result === 'unknown'
+    if (!answer.faults) expect(answer.remarks[0]?.kind === 'question', label).toBe(isOpen)
   }
 }
 

@@ -170,7 +170,7 @@ describe('the banner with nothing down', () => {
     const answer = ask(snapshot, {})
     expect(answer.result).toBe('ok')
     expect(read(answer)[0]).toBe('UNKNOWN Losing a node may break logins')
-    expect(answer.remarks).toEqual([{ kind: 'question', title: 'The replication of system_auth is unknown' }])
+    expect(answer.remarks).toMatchObject([{ kind: 'question', title: 'No file shows how system_auth is replicated' }])
   })
 
   test('has no internal name for a datacenter that no file names', () => {

@@ -9,6 +9,7 @@ import { parseUnit } from '../simulation/scenario/failure-targets.ts'
 import type { AssessedCluster, Assessment } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
 import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
+import { type Blocker, findBlocker } from './blockers.ts'
 import type { Remedy } from './describe-remedy.ts'
 import { findRemedies, type RemedySearch } from './find-remedies.ts'
 import type { Goal } from './goals.ts'
@@ -39,6 +40,14 @@ export function findFailureRemedies(
       keyspace: keyspace.name,
       ...findRemedies(createGoal(keyspace), isHypothetical(keyspace)),
     }))
+}
+
+/** Finds what must be fixed first for the first few keyspaces that fail with all nodes up. It searches no remedy. */
+export function findFailureBlockers(subject: AssessedCluster, current: Assessment): readonly Blocker[] {
+  return listFailingKeyspaces(subject, current, 'node')
+    .slice(0, 3)
+    .map(({ keyspace, createGoal }) => createGoal(keyspace))
+    .flatMap(goal => (goal.workloads.length > 0 && findBlocker(goal)) || [])
 }
 
 /**

@@ -13,12 +13,9 @@ import { findClusterTunnelFaults, findMeshTunnelFaults, type TunnelFault } from 
 import { getClusterAnalysisInput, listRouteFaults } from '../simulation/scenario/cluster-projection.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
+import type { Span } from '../source/span.ts'
 
-export interface BrokenTunnel {
-  /** The first is the host whose file is at fault. */
-  readonly ends: readonly [string, string]
-  readonly title: string
-  readonly note?: string
+export interface FilePlace {
   /** The path in the workspace. */
   readonly file: string
   /** The name of the file with that of its folder. */
@@ -29,6 +26,20 @@ export interface BrokenTunnel {
   readonly uri?: string | undefined
 }
 
+export interface BrokenTunnel extends FilePlace {
+  /** The first is the host whose file is at fault. */
+  readonly ends: readonly [string, string]
+  readonly title: string
+  readonly note?: string
+}
+
+/** A rendered file is edited in its template or inventory. */
+export function toFilePlace(span: Span): FilePlace {
+  const { file, start } = resolveOrigin(span)
+  const shortFile = file.path.split('/').slice(-2).join('/')
+  return { file: file.path, shortFile, line: offsetToPosition(file, start).line + 1 }
+}
+
 /** One missing file can break a tunnel to each of 1,000 nodes, and a partial mesh nearly all pairs. */
 const maxBrokenTunnels = 100
 
@@ -36,9 +47,16 @@ type NamedFault = TunnelFault<{ readonly name: string }>
 
 /** Lists the tunnels among the nodes and the hosts that route for them. Those of a laptop do not affect the cluster. */
 export const listBrokenClusterTunnels = memoize((cluster: Cluster): readonly BrokenTunnel[] => {
-  const { mesh } = cluster
-  if (!mesh) return []
+  if (!cluster.mesh) return []
+  const routers = listRouters(cluster)
+  return describeFaults(
+    findClusterTunnelFaults(cluster),
+    ({ host, other }) => routers.has(host.name) && routers.has(other.name),
+  )
+})
 
+/** Names the nodes of a cluster that has a mesh, and the hosts that route for them. */
+export const listRouters = memoize((cluster: Cluster): ReadonlySet<string> => {
   const { network } = getClusterAnalysisInput(cluster)
   const routers = new Set([
     ...cluster.nodes.map(({ name }) => name),
@@ -51,16 +69,12 @@ export const listBrokenClusterTunnels = memoize((cluster: Cluster): readonly Bro
   const addresses = cluster.datacenters.flatMap(({ nodes }) =>
     nodes.slice(0, 2).flatMap(node => findInternodeAddress(node) ?? []),
   )
-  for (const host of mesh.hosts.filter(({ name }) => routers.has(name)))
+  for (const host of cluster.mesh!.hosts.filter(({ name }) => routers.has(name)))
     for (const address of addresses) {
       const next = findAllowedRoute(host, address)?.peer.remote?.host
       if (next && !next.node) routers.add(next.name)
     }
-
-  return describeFaults(
-    findClusterTunnelFaults(cluster),
-    ({ host, other }) => routers.has(host.name) && routers.has(other.name),
-  )
+  return routers
 })
 
 /** Maps the name of each site's gateway to its datacenter, even if no route through it works. */
@@ -112,14 +126,10 @@ const doubtNotes = {
 } as const
 
 function describeFault({ kind, host, other, span, address, doubt }: NamedFault): BrokenTunnel {
-  // A rendered file is edited in its template or inventory.
-  const { file, start } = resolveOrigin(span)
   return {
     ends: [host.name, other.name],
     title: titles[kind](host.name, other.name, address ? formatIpAddress(address) : ''),
     ...(doubt && { note: doubtNotes[doubt] }),
-    file: file.path,
-    shortFile: file.path.split('/').slice(-2).join('/'),
-    line: offsetToPosition(file, start).line + 1,
+    ...toFilePlace(span),
   }
 }

@@ -98,6 +98,7 @@ export function listSummaryLines(
       text => ({
         ...createLine('WARN', text),
         isInGate: true,
+        isRestartError: true as const,
       }),
     ),
     ...(oversized ? [createLine('WARN', oversized)] : []),

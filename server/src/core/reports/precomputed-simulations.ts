@@ -20,7 +20,8 @@ import { buildFailureReport } from './failure-report.ts'
 import { type FailureTarget, listClusterFailureTargets } from './failure-target-list.ts'
 import { buildMeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { listMeshFailureTargets } from './mesh/mesh-map.ts'
-import type { WhatIfScorecard } from './what-if/scorecard-answer.ts'
+import { findMeshFaults } from './what-if/find-faults.ts'
+import type { Standing } from './what-if/scorecard-answer.ts'
 import { buildClusterAnswer, buildMeshAnswer, buildRestartField, type WhatIfAnswer } from './what-if/what-if-answer.ts'
 
 export interface PrecomputedReport {
@@ -36,7 +37,7 @@ export interface PrecomputedReport {
 export function* precomputeSimulations(
   snapshot: Snapshot,
   maxTargets: number,
-  scorecards: ReadonlyMap<string, WhatIfScorecard> = new Map(),
+  standings: ReadonlyMap<string, Standing> = new Map(),
 ): Task<PrecomputedReport> {
   const answers: WhatIfAnswer[] = []
   const overviews: FailureOverview[] = []
@@ -44,14 +45,14 @@ export function* precomputeSimulations(
   for (const cluster of listSimulatedClusters(snapshot)) {
     const alreadyDown = getSavedState(getRunningCluster(cluster), false)?.down.map(({ name }) => `node:${name}`)
     const targets = listClusterFailureTargets(cluster).filter(({ id }) => !alreadyDown?.includes(id))
-    const scorecard = scorecards.get(cluster.name)
+    const { scorecard, faults } = standings.get(cluster.name) ?? {}
 
     const simulate = (lose: readonly string[], target?: FailureTarget) => {
       const result = buildFailureReport(snapshot, { lose, cluster: cluster.name })
       const [failure, page] = result.ok ? [result.value.report.clusters[0], result.value.pages[0]] : []
       if (!failure || !page) return undefined
       const current = lose.length === 0 && buildRestartField(cluster)
-      answers.push({ ...buildClusterAnswer(failure, page, { scorecard }), lose, ...current })
+      answers.push({ ...buildClusterAnswer(failure, page, { scorecard, faults }), lose, ...current })
       return summarizeClusterFailure(target, page.lines)
     }
 
@@ -63,9 +64,10 @@ export function* precomputeSimulations(
   }
 
   for (const mesh of listStandaloneMeshes(snapshot)) {
+    const faults = findMeshFaults(snapshot, mesh)
     const simulate = (lose: readonly string[], target?: FailureTarget): SingleFailure => {
       const failure = buildMeshFailureReport(mesh, resolveMeshFailure(mesh, lose), snapshot.coverage)
-      answers.push(buildMeshAnswer(mesh, failure, lose))
+      answers.push(buildMeshAnswer(mesh, failure, lose, faults))
       const impact = failure.isolated.length
       return {
         target,

@@ -27,9 +27,15 @@ export interface AffectedRanges {
   readonly replicas: readonly number[]
   /** For equal slices of the ring, the share of each that is unavailable. Set if the tokens are known and some is. */
   readonly slices?: readonly number[]
+  /** Set if the result depends on the coordinator: one that lacks the most replicas, with its counts. */
+  readonly weakest?: { readonly coordinator: number; readonly required: readonly RequirementCount[] }
 }
 
-type Outcome = Pick<FailureOutcome, 'operation' | 'level' | 'commitLevel' | 'clientDatacenter' | 'verdict' | 'required'>
+type Outcome = Pick<
+  FailureOutcome,
+  'operation' | 'level' | 'commitLevel' | 'clientDatacenter' | 'verdict' | 'required'
+> &
+  Partial<Pick<FailureOutcome, 'dependsOnCoordinator'>>
 
 type RangeLocator = (outcome: Outcome) => AffectedRanges | undefined
 
@@ -94,9 +100,27 @@ function createLocator(
         count => count.datacenter === null || count.datacenter === topology.nodes[node]!.datacenter,
       ),
     )
-    if (!ring.shares || !cluster.ring || outcome.verdict === 'survives') return { replicas }
+    const weakest = outcome.dependsOnCoordinator && findWeakest(topology, getWorstFirst(groups), groups, request)
+    if (!ring.shares || !cluster.ring || outcome.verdict === 'survives')
+      return { replicas, ...(weakest && { weakest }) }
     return { replicas, slices: sliceRing(ring.shares, testRanges(ring, parts, groups, request)) }
   }
+}
+
+function findWeakest(
+  topology: ClusterTopology,
+  states: readonly RangeState[],
+  groups: readonly CoordinatorClass[],
+  request: RequestRequirements,
+): AffectedRanges['weakest'] {
+  const countSpare = (required: readonly RequirementCount[]): number =>
+    Math.min(...required.map(({ alive, needed }) => alive - needed))
+  return groups
+    .map(group => ({
+      coordinator: group.coordinators[0]!,
+      required: findWorstRange(topology, states, [group], request).required,
+    }))
+    .reduce((a, b) => (countSpare(b.required) < countSpare(a.required) ? b : a))
 }
 
 const getStates = memoizeWithKey(

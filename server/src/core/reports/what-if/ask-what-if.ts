@@ -6,18 +6,22 @@ import { runToCompletion } from '../../control-flow/task.ts'
 import { verdictOrder } from '../../simulation/assessment/assess-request.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
+import type { TextEdit } from '../../source/text-edit.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { ClusterMap } from '../cluster-map.ts'
 import { buildClusterMaps } from '../cluster-map.ts'
 import { compareFailureWithBase, type NamedRevision } from '../failure-comparison.ts'
 import { renderFailureMarkdown } from '../failure-document.ts'
 import { buildFailureReportTask } from '../failure-report.ts'
+import type { MeshFailureReport } from '../mesh/mesh-failure-report.ts'
 import { selectMeshes } from '../mesh/select-meshes.ts'
 import { selectScenarios } from '../select-scenarios.ts'
 import { applyTrial } from './apply-trial.ts'
+import { listFixEdits } from './fault-answers.ts'
+import { findMeshFaults } from './find-faults.ts'
 import { addAdvice } from './remedy-answers.ts'
 import { buildRingAnswer } from './ring-answer.ts'
-import { getScorecard } from './scorecard-answer.ts'
+import { getStanding } from './scorecard-answer.ts'
 import { buildTrialFields, formatTrialNote } from './trial-fields.ts'
 import { getTriedCluster } from './tried-values.ts'
 import { buildClusterAnswer, buildMeshAnswer, buildRestartField, type WhatIfAnswer } from './what-if-answer.ts'
@@ -35,7 +39,12 @@ export interface WhatIfResponse {
   readonly isTrial?: true
 }
 
-export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: NamedRevision): Task<WhatIfResponse> {
+export interface WhatIfResult extends WhatIfResponse {
+  /** The fix of the first fault. It may hold text of the files, so it is not part of the answer, which gets saved. */
+  readonly fixEdits?: readonly TextEdit[] | undefined
+}
+
+export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: NamedRevision): Task<WhatIfResult> {
   const question = asked.weakest ? { ...asked, lose: yield* findWeakestFailure(snapshot, asked) } : asked
   const { lose, replication, ring } = question
   const tried = yield* applyTrial(snapshot, question)
@@ -47,15 +56,16 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
   const markdown = renderFailureMarkdown(result.value, isChanged)
   const { report, pages } = result.value
   const [failure, mesh, page] = [report.clusters[0], report.meshes[0], pages[0]]
-  const [standalone] = mesh ? selectMeshes(tried.value.snapshot, { cluster: mesh.mesh }) : []
-  if (!failure || !page) return { markdown, ...(standalone && { answer: buildMeshAnswer(standalone, mesh!, lose) }) }
+  if (!failure || !page) return { markdown, ...(mesh && (yield* answerForMesh(snapshot, mesh, lose))) }
+
   const original = getTriedCluster({ snapshot, cluster: isChanged ? question.cluster : failure.cluster })
   const comparison = base && !isChanged ? yield* compareFailureWithBase(base, snapshot, failure, question) : undefined
   const changed = comparison?.failure.outcomes.filter(({ onBase }) => onBase)
-  const { computed, scorecard } = yield* getScorecard(snapshot, question, page.subject)
+  const { computed, scorecard, faults } = yield* getStanding(snapshot, question, original, page.subject)
   const answer: WhatIfAnswer = {
     ...buildClusterAnswer(failure, page, {
       scorecard,
+      faults,
       changed,
       original: isChanged || replication ? original : undefined,
     }),
@@ -72,9 +82,22 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
   const context = { snapshot: tried.value.snapshot, page, scorecard: lose.length === 0 ? computed : undefined, focus }
   return {
     answer: addAdvice(answer, context),
+    fixEdits: listFixEdits(faults.faults),
     markdown: isChanged ? `${formatTrialNote(answer)}\n\n${markdown}` : markdown,
     ...(steps.length > 0 && { isTrial: true }),
   }
+}
+
+function* answerForMesh(
+  snapshot: Snapshot,
+  report: MeshFailureReport,
+  lose: readonly string[],
+): Task<Pick<WhatIfResult, 'answer' | 'fixEdits'>> {
+  const [mesh] = selectMeshes(snapshot, { cluster: report.mesh })
+  if (!mesh) return {}
+  yield* snapshot.check()
+  const faults = findMeshFaults(snapshot, mesh)
+  return { answer: buildMeshAnswer(mesh, report, lose, faults), fixEdits: listFixEdits(faults) }
 }
 
 /** The map of the question's cluster shows what is being tried, under the name that the files give it. */

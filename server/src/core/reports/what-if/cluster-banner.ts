@@ -35,7 +35,8 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
   const { subject, assessment, failure, targets } = page
   const outlook = targets.length === 0 ? answer.scorecard?.outlook : undefined
   // With nothing taken down and nothing wrong, the news is what a single failure would do.
-  const forecast = assessment.result === 'ok' ? outlook?.forecast : undefined
+  const forecast = outlook?.forecast
+  const doubtsLogins = forecast && assessment.result !== 'ok'
   const result = describeBriefResult(page)
 
   const tried = original && describeTriedFactors(original, subject.scenario)
@@ -56,7 +57,7 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
     ...(forecast?.details ?? result.details ?? []),
     !result.extent && answer.reason,
     result.question,
-    answer.doubt && describeDoubt(page, answer.doubt),
+    doubtsLogins ? 'Logins may fail even with all nodes up.' : answer.doubt && describeDoubt(page, answer.doubt),
     ...answer.conditions.map(({ kind, text }) => !(kind === 'switch' && result.statesSwitch && !forecast) && text),
     phraseAssumptions(assumptions, result.extent),
     ...(tried?.sentences ?? []),
@@ -64,7 +65,7 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
     describeOtherFailures(page, answer),
     ...unique([answer.caveat?.says, ...(outlook?.warnings ?? [])]),
     !forecast && outlook?.weakestPoint,
-    ...(result.asides ?? []),
+    ...((!doubtsLogins && result.asides) || []),
     countFurtherLines(answer),
     ...listSourceSentences(subject.scenario, namesNodes),
   ]

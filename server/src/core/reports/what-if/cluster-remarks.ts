@@ -51,9 +51,10 @@ export function findOpenQuestion(subject: AssessedCluster, assessment: Assessmen
 function askForDecidingFact({ subject, missing }: FailureTextReportData, { topic, help }: OpenQuestion): Remark {
   const { cluster } = subject.scenario
   const kind = 'question'
-  if (help)
-    return { kind, title: topic === 'network' ? 'Some nodes may be cut off' : 'What would decide this', note: help }
-  if (topic === 'route') return { kind, title: 'A WireGuard route is in doubt', note: 'See `foretell check`.' }
+  if (topic === 'network')
+    return { kind, title: 'Some nodes may be cut off', note: 'Replicas diverge while they are apart.' }
+  if (help) return { kind, title: 'What would give a definite answer', note: help }
+  if (topic === 'route') return { kind, title: 'A WireGuard route is in doubt', note: 'The files do not confirm it.' }
   if (topic === 'tokens')
     return { kind, title: 'The tokens are unknown', note: 'The output of `nodetool ring` has them.' }
 
@@ -61,6 +62,10 @@ function askForDecidingFact({ subject, missing }: FailureTextReportData, { topic
   const isAboutLogins = (fact: UnstatedFact): boolean =>
     fact.fact === 'authentication' || (fact.fact === 'replication' && fact.keyspace === authKeyspaceName)
   const fact = missing.facts.find(other => !other.assumed && (topic !== 'logins' || isAboutLogins(other)))
+  if (fact?.fact === 'replication' && fact.keyspace === authKeyspaceName) {
+    const note = 'Cassandra keeps passwords there. With the default, RF 1, logins can fail.'
+    return { kind, title: 'No file shows how system_auth is replicated', note }
+  }
   if (fact?.fact !== 'nodes' || !cluster.hasAssumedNodes)
     return { kind, title: fact ? describeFact(fact) : 'The files do not decide this' }
   return hasKnownNodes(cluster)

@@ -280,6 +280,11 @@ function createCellBuilder(context: RowContext): (summary: CellSummary) => Resul
     const client = outcome.clientDatacenter
     const located = locators.get(client)!(outcome)
     const replicas = located?.replicas.map(node => topology.nodes[node]!.name) ?? []
+
+    // The counts of the outcome are those of the best coordinator, and may be enough although requests fail.
+    const weakest = outcome.failsWith === 'unavailable' && outcome.verdict === 'survives' ? located?.weakest : undefined
+    const coordinator = weakest && topology.nodes[weakest.coordinator]!.name
+    const counted = weakest ? { ...outcome, required: weakest.required, timeouts: undefined } : outcome
     return {
       client,
       result: judged.result,
@@ -290,7 +295,7 @@ function createCellBuilder(context: RowContext): (summary: CellSummary) => Resul
         ? `These requests ${describeUnmetDependency(judged)}.`
         : explainResult(client, final, expected && statedShare),
       onBase,
-      counts: isDown ? [countDownDatacenter(replication, outcome)] : listCounts(context, outcome),
+      counts: isDown ? [countDownDatacenter(replication, outcome)] : listCounts(context, counted, coordinator),
       range: replicas.length > 0 ? { replicas, isExample: !simulated.ring } : undefined,
       ring: located?.slices?.map(share => Math.ceil(share * 9 - 1e-6)).join(''),
     }
@@ -326,10 +331,14 @@ function countDownDatacenter(replication: RingReplication, { level, clientDatace
 
 const nameReplicas = (count: number): string => (count === 1 ? 'replica ' : 'replicas ')
 
-/** Of the requirements in other datacenters, only those that are not met are listed. */
+/**
+ * Of the requirements in other datacenters, only those that are not met are listed. `coordinator` is set if the counts
+ * hold for that node, and not for all.
+ */
 export function listCounts(
   { page, replication }: Pick<RowContext, 'page' | 'replication'>,
   outcome: ComparedOutcome,
+  coordinator?: string,
 ): readonly ReplicaCount[] {
   const { required, clientDatacenter } = outcome
   const hasSeveral = page.subject.scenario.cluster.datacenters.length > 1
@@ -353,7 +362,10 @@ export function listCounts(
       return { datacenter, alive, total, needed: 0, isMet: needed === 0, text, longText: text }
     }
 
-    const describe = (noun: string): string => `${prefix}${alive} ${noun}${state}${scope}, ${needed} needed`
+    const describe = (noun: string): string =>
+      coordinator === undefined
+        ? `${prefix}${alive} ${noun}${state}${scope}, ${needed} needed`
+        : `${coordinator} reaches ${`${alive} ${noun}`.trim()}${scope}, ${needed} needed`
     const partly = timesOut ? countSilentReplicas(count, required) : 0
     return {
       datacenter,

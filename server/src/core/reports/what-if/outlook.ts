@@ -36,10 +36,14 @@ interface Forecast extends Pick<Banner, 'status' | 'headline'> {
   readonly details: readonly string[]
 }
 
+/** Checks whether the verdict is about single failures. A certain risk comes before the doubt whether logins work. */
+export const isForecastDue = (scorecard: Scorecard): boolean =>
+  scorecard.current.result === 'ok' || (lacksOnlyLogins(scorecard.current) && findWeakestRow(scorecard) !== undefined)
+
 export function describeOutlook(subject: AssessedCluster, scorecard: Scorecard, text: ScorecardText): Outlook {
   const unknown = scorecard.rows.find(({ result }) => result === 'unknown')
   const { assumptions, weakestPoint, warning, caveat } = text
-  const hasForecast = scorecard.current.result === 'ok' && scorecard.rows.length > 0
+  const hasForecast = isForecastDue(scorecard) && scorecard.rows.length > 0
   return {
     ...(hasForecast && { forecast: { ...describeForecast(subject.scenario, scorecard, text), assumptions } }),
     ...(weakestPoint && { weakestPoint }),

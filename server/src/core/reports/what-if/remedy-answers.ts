@@ -36,7 +36,7 @@ interface AdviceContext {
 
 export function addAdvice(answer: WhatIfAnswer, { snapshot, page, scorecard, focus }: AdviceContext): WhatIfAnswer {
   const ofWeakest = scorecard && asksForWeakest(page) ? searchForWeakest(page.subject, scorecard) : []
-  if (ofWeakest.length > 0) return { ...answer, ...describeRemedies(ofWeakest) }
+  if (ofWeakest.length > 0) return { ...answer, ...describeRemedies(ofWeakest, answer) }
 
   const searches = focus === undefined ? searchForServices(page, answer) : searchRemedies(snapshot, page, focus)
   const hasAdvice = searches.some(({ remedies, firstStep, obstacle }) => remedies[0] ?? firstStep ?? obstacle)
@@ -45,14 +45,14 @@ export function addAdvice(answer: WhatIfAnswer, { snapshot, page, scorecard, foc
     hasAdvice && hasOthers ? searchForServices(page, answer).filter(({ keyspace }) => keyspace !== focus) : []
   const all = [...searches, ...others]
   const advice =
-    hasAdvice || answer.result === 'ok' ? describeRemedies(all) : describeOtherAdvice(snapshot, page, focus)
+    hasAdvice || answer.result === 'ok' ? describeRemedies(all, answer) : describeOtherAdvice(snapshot, page, focus)
 
   // A service is first offered the one remedy that repairs all its keyspaces.
   const shared = answer.services.slice(0, maxSearchedServices).map(({ keyspaces }) => findServiceOffer(page, keyspaces))
   const services = answer.services.map((service, index) => {
     const own = all.filter(({ keyspace }) => service.keyspaces.includes(keyspace))
     const offers = dropRepeats([shared[index], ...listOffers(own)])
-    const limits = listLimits(own)
+    const limits = listLimits(own, answer)
     return {
       ...service,
       advice: [...offers.map(({ fullTitle }) => fullTitle), ...limits],
@@ -129,16 +129,22 @@ function searchForServices(page: FailureTextReportData, { services }: WhatIfAnsw
 const listOffers = (searches: readonly KeyspaceRemedies[]): readonly Offer[] =>
   searches.flatMap(({ remedies }) => remedies.map(remedy => createOffer([remedy])))
 
-const listLimits = (searches: readonly KeyspaceRemedies[]): readonly string[] =>
+const listLimits = (searches: readonly KeyspaceRemedies[], { faults, scorecard }: WhatIfAnswer): readonly string[] =>
   unique(
-    searches.flatMap(({ remedies, firstStep, obstacle = [] }) => {
+    searches.flatMap(({ remedies, firstStep, blocker, obstacle = [] }) => {
+      // A fault has its own step. The help of another finding may lack the conditions that its fix gets.
+      if (scorecard?.blocked) return []
+      if (blocker) return faults ? [] : `Correct this first, in ${blocker.span.file.path}. ${blocker.headline}.`
       if (firstStep) return `${firstStep}.`
       return remedies.length > 0 ? [] : obstacle
     }),
   )
 
-function describeRemedies(searches: readonly KeyspaceRemedies[]): Pick<WhatIfAnswer, 'remedies' | 'remedyLimits'> {
-  const limits = listLimits(searches)
+function describeRemedies(
+  searches: readonly KeyspaceRemedies[],
+  answer: WhatIfAnswer,
+): Pick<WhatIfAnswer, 'remedies' | 'remedyLimits'> {
+  const limits = listLimits(searches, answer)
   return {
     remedies: dropRepeats(listOffers(searches)).map(({ shown }) => shown),
     ...(limits.length > 0 && { remedyLimits: limits }),

@@ -5,7 +5,8 @@ import { LruCache } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
 import { type AssessedCluster, canWork, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import {
@@ -21,7 +22,8 @@ import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { formatStep, type ReportStep } from '../document.ts'
-import { describeOutlook, type Outlook } from './outlook.ts'
+import { assessFaults, type ClusterFaults, type UnstartableNodes } from './cluster-faults.ts'
+import { describeOutlook, isForecastDue, type Outlook } from './outlook.ts'
 import type { WhatIfQuestion } from './what-if-question.ts'
 
 export interface WhatIfScorecard {
@@ -34,6 +36,10 @@ export interface WhatIfScorecard {
   readonly weakKeyspaces: readonly string[]
   /** Set if all requests work now, and a single failure would break those from these datacenters. */
   readonly weakest?: { readonly keyspace: string; readonly datacenters: readonly string[] }
+  /** Takes the place of the rows while faults in the files make requests fail, because every row would fail too. */
+  readonly blocked?: string
+  /** What works now, and fails once the nodes that will not start again have stopped. */
+  readonly endangered?: Omit<UnstartableNodes, 'nodes'>
   /** What the banner takes from the scorecard while nothing is taken down. */
   readonly outlook: Outlook
 }
@@ -50,34 +56,69 @@ export interface WhatIfScorecardRow {
   readonly target: string
 }
 
-interface CachedScorecard {
+/** What the panel knows about a cluster whatever is taken down. */
+export interface Standing {
   readonly computed: Scorecard
   readonly scorecard: WhatIfScorecard
+  readonly faults: ClusterFaults
 }
 
-const getRecent = memoize((_: Snapshot) => new LruCache<string, CachedScorecard>(4))
+const getRecent = memoize((_: Snapshot) => new LruCache<string, Standing>(4))
 
 /** The scorecard does not depend on what is down, so clicks share it. A canceled task stores nothing. */
-export function* getScorecard(
+export function* getStanding(
   snapshot: Snapshot,
   { cluster, replication, values, trial }: WhatIfQuestion,
+  original: Cluster,
   subject: AssessedCluster,
-): Task<CachedScorecard> {
+): Task<Standing> {
   const recent = getRecent(snapshot)
   const key = JSON.stringify([cluster, subject.scenario.cluster.name, replication, values, trial])
   const cached = recent.get(key)
   if (cached) return cached
 
   const computed = yield* computeScorecard(subject)
-  return recent.set(key, { computed, scorecard: buildWhatIfScorecard(subject, computed) })
+  yield* snapshot.check()
+  return recent.set(key, buildStanding(snapshot, original, { subject, computed }))
+}
+
+/** `original` is the cluster in the files, of which `subject` may be a trial. */
+export function buildStanding(
+  snapshot: Snapshot,
+  original: Cluster,
+  { subject, computed }: { readonly subject: AssessedCluster; readonly computed: Scorecard },
+  steps: readonly ReportStep[] = [],
+): Standing {
+  const faults = assessFaults(snapshot, original, subject, computed.current)
+  const scorecard = buildScorecard(subject, computed, steps)
+  if (faults.effect === 'fails') {
+    const blocked = 'Once requests work again, this row will show which failures they survive.'
+    return { computed, faults, scorecard: { ...scorecard, blocked } }
+  }
+  if (!faults.unstartable) return { computed, faults, scorecard }
+
+  const { nodes, ...endangered } = faults.unstartable
+  const rows = scorecard.rows.map((row, index) => warnOfRestart(row, computed.rows[index]!, nodes))
+  return { computed, faults, scorecard: { ...scorecard, rows, endangered } }
+}
+
+const kindsWithNodes: readonly FailureKind[] = ['node', 'rack', 'zone', 'datacenter']
+
+/** A failure that stops a node which will not start again does not end by itself, so it is no OK. */
+function warnOfRestart(row: WhatIfScorecardRow, computed: ScorecardRow, nodes: readonly string[]): WhatIfScorecardRow {
+  if (row.status !== 'OK' || !kindsWithNodes.includes(row.kind)) return row
+  const condition = describeCondition(computed, true)
+  return {
+    ...row,
+    status: 'WARN',
+    says: msg`${row.says}. But [node|nodes] ${nodes} will not start again`,
+    ...(condition && { condition }),
+    ...(row.kind === 'node' && { target: `node:${nodes[0]}` }),
+  }
 }
 
 /** The state without any further failure is left out, because the headline of the answer gives it. */
-export function buildWhatIfScorecard(
-  subject: AssessedCluster,
-  scorecard: Scorecard,
-  steps: readonly ReportStep[] = [],
-): WhatIfScorecard {
+function buildScorecard(subject: AssessedCluster, scorecard: Scorecard, steps: readonly ReportStep[]): WhatIfScorecard {
   const text = describeScorecard(subject, scorecard)
   const { size, assumptions, warning, lines, caveat, weakestPoint, notes } = text
   const rows = scorecard.rows.map((row): WhatIfScorecardRow => {
@@ -97,7 +138,7 @@ export function buildWhatIfScorecard(
       request => getVerdictStatus(request) === 'FAIL' && countsForVerdict(request),
     ),
   )
-  const weakest = scorecard.current.result === 'ok' ? locateWeakestPoint(scorecard) : undefined
+  const weakest = isForecastDue(scorecard) ? locateWeakestPoint(scorecard) : undefined
   return {
     summary: joinSentences(`${size}.`, formatAssumptions(assumptions)),
     rows,
@@ -120,16 +161,21 @@ function locateWeakestPoint(scorecard: Scorecard): WhatIfScorecard['weakest'] {
   return first && { keyspace: first.keyspace, datacenters: unique(results.map(({ client }) => client)) }
 }
 
-function describeCondition(row: ScorecardRow): WhatIfScorecardRow['condition'] {
+/** With `isAside`, the status has another reason, and `WARN if clients switch` would mislead. */
+function describeCondition(row: ScorecardRow, isAside = false): WhatIfScorecardRow['condition'] {
   const { kind, trafficMovesTo, needsSwitch, needsDriver, failingDefaults = [] } = row
   const conditions = [
     trafficMovesTo && [`if its traffic moves to ${nameTrafficTargets(trafficMovesTo)}`, 'if traffic moves'],
-    needsSwitch && [`if ${kind === 'datacenter' ? 'its ' : ''}clients switch`, 'if clients switch'],
-    needsDriver && ['if its application survives', 'if the app survives'],
+    needsSwitch && [
+      `if ${kind === 'datacenter' ? 'its ' : ''}clients switch`,
+      'if clients switch',
+      'clients must switch',
+    ],
+    needsDriver && ['if its application survives', 'if the app survives', 'the app must survive'],
     failingDefaults.length > 0 && ['but not at LOCAL_QUORUM', 'not at LOCAL_QUORUM'],
   ].flatMap(forms => (forms ? [forms] : []))
   if (!canWork(row) || conditions.length === 0) return undefined
 
-  const join = (index: number): string => conditions.map(forms => forms[index]).join(', ')
-  return { long: join(0), short: join(1) }
+  const join = (index: number): string => conditions.map(forms => forms[index] ?? forms[1]).join(', ')
+  return isAside ? { long: `(${join(2)})`, short: join(2) } : { long: join(0), short: join(1) }
 }

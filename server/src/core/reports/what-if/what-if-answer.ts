@@ -18,7 +18,9 @@ import { summarizeRecovery } from '../../simulation/recovery/recovery-advice.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import type { UnstatedFact } from '../../simulation/verdict/missing-facts.ts'
+import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
 import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
+import { awaitsLogin, lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { describeOwnSiteClients, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { listVerdictDetails, type VerdictText } from '../../simulation/wording/verdict-text.ts'
@@ -33,7 +35,11 @@ import { listOutageAdvice, type OutageAdvice } from '../outage-advice.ts'
 import { describeUnknownFacts } from '../scenario-lines.ts'
 import type { Banner, Remark } from './banner.ts'
 import { buildClusterBanner } from './cluster-banner.ts'
+import type { ClusterFaults } from './cluster-faults.ts'
 import { findOpenQuestion, listClusterRemarks } from './cluster-remarks.ts'
+import { describeFaults, type FaultAnswer } from './fault-answers.ts'
+import { admitClusterFaults, admitMeshFaults } from './fault-banner.ts'
+import type { Fault } from './find-faults.ts'
 import { buildKeyspaceAnswers, type KeyspaceAnswer } from './keyspace-answers.ts'
 import type { RingAnswer } from './ring-answer.ts'
 import type { WhatIfScorecard } from './scorecard-answer.ts'
@@ -55,6 +61,10 @@ export interface WhatIfAnswer
   /** The verdict as the panel shows it. */
   readonly banner: Banner
   readonly remarks: readonly Remark[]
+  /** The mistakes in the files that the map marks. The one to fix first leads. */
+  readonly faults?: readonly FaultAnswer[]
+  /** The replicas are enough, and only logins are in doubt. */
+  readonly doubtsOnlyLogins?: true
   /** The other parts of the verdict as lines, in the order of the terminal. */
   readonly details: readonly string[]
   /** If no service fails, the worst other problem stands right below the headline, where an OK cannot hide it. */
@@ -135,6 +145,7 @@ export interface WhatIfStatement extends FailingStatement {
 
 interface AnswerContext {
   readonly scorecard?: WhatIfScorecard | undefined
+  readonly faults?: ClusterFaults | undefined
   /** The outcomes that differ in the base revision. */
   readonly changed?: readonly ComparedOutcome[] | undefined
   /** In a trial, the cluster in the files. */
@@ -144,15 +155,37 @@ interface AnswerContext {
 export function buildClusterAnswer(
   failure: ClusterFailureReport,
   page: FailureTextReportData,
-  { scorecard, changed = [], original }: AnswerContext,
+  { scorecard, faults = { faults: [] }, changed = [], original }: AnswerContext,
 ): WhatIfAnswer {
-  const answer = { ...describeFailure(failure, page, changed), ...(scorecard && { scorecard }) }
-  const banner = buildClusterBanner(page, answer, original)
+  const shown = { ...page, lines: page.lines.filter(line => !isExplained(line, page, faults)) }
+  const answer = { ...describeFailure(failure, shown, changed), ...(scorecard && { scorecard }) }
+  const banner = admitClusterFaults(buildClusterBanner(page, answer, original), page, faults, answer.down)
 
   // A banner that is unknown although all requests work is about a row of the scorecard.
   const open = failure.result === 'ok' ? scorecard?.outlook.open : findOpenQuestion(page.subject, page.assessment)
-  const remarks = listClusterRemarks(page, failure, banner.status === 'UNKNOWN' ? open : undefined)
-  return { ...answer, banner, remarks }
+  const isOpen =
+    (banner.status === 'UNKNOWN' || (banner.status === 'AT RISK' && failure.result === 'unknown')) &&
+    !(faults.faults.length > 0 && (open?.topic === 'network' || open?.topic === 'route'))
+  return {
+    ...answer,
+    banner,
+    remarks: listClusterRemarks(page, failure, isOpen ? open : undefined),
+    ...(faults.faults.length > 0 && { faults: describeFaults(faults.faults) }),
+    ...(lacksOnlyLogins(page.assessment) && { doubtsOnlyLogins: true }),
+  }
+}
+
+/** Checks whether the verdict, a fault's step or the question about logins already says what a line would. */
+function isExplained(
+  { results, doubt, isRestartError }: FailureTextReportData['lines'][number],
+  { targets, assessment }: FailureTextReportData,
+  { faults, effect, unstartable }: ClusterFaults,
+): boolean {
+  if (isRestartError) return unstartable !== undefined
+  if (doubt) return faults.length > 0 && isSplitDoubt(doubt)
+  if (results.length === 0) return false
+  if (effect) return targets.length === 0 || results.every(({ chronic }) => chronic)
+  return targets.length === 0 && lacksOnlyLogins(assessment) && results.every(awaitsLogin)
 }
 
 function describeFailure(
@@ -166,7 +199,9 @@ function describeFailure(
 
   const notices = page.lines.filter(({ status, isSnapshotSource }) => status === 'NOTE' && !isSnapshotSource)
   const ownSite = describeOwnSiteClients(page.assessment)?.says
-  const statements = listShownStatements(page.assessment)
+  // With nothing down, the doubt about logins is the same for every statement.
+  const isOnlyDoubt = page.targets.length === 0 && lacksOnlyLogins(page.assessment)
+  const statements = isOnlyDoubt ? [] : listShownStatements(page.assessment)
   const { cutLinks } = getPartitionState(getClusterAnalysisInput(scenario.cluster).simulated, page.failure)
 
   const { failing, lines: others } = splitProblems(page)
@@ -262,6 +297,7 @@ export function buildMeshAnswer(
   mesh: StandaloneMesh,
   report: MeshFailureReport,
   lose: readonly string[],
+  faults: readonly Fault[],
 ): WhatIfAnswer {
   const { lost, says, isolated, assuming } = report
   const simulated = { mesh, report, failure: resolveMeshFailure(mesh, lose) }
@@ -283,7 +319,8 @@ export function buildMeshAnswer(
     recovery: '',
     closing:
       isolated.length > 0 ? msg`Without a tunnel: ${formatList(isolated, isolated.length)}.` : pointToRows([], lines),
-    banner: buildMeshBanner(simulated),
+    banner: admitMeshFaults(buildMeshBanner(simulated), faults, lose.length > 0),
+    ...(faults.length > 0 && { faults: describeFaults(faults) }),
     remarks: listMeshRemarks(simulated),
     down: lost.hosts,
     isolated,

@@ -37,6 +37,8 @@ export interface SimulationSummaryLine {
   readonly says: string
   /** Set on the note that names the saved output. */
   readonly isSnapshotSource?: true
+  /** Set on the warning that nodes will not start again. */
+  readonly isRestartError?: true
   /** The gate says the same among its reasons or notes. */
   readonly isInGate?: boolean
   /** Set on the line that states it. */

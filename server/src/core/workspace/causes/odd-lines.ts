@@ -42,9 +42,25 @@ export type ComparedFiles = 'all' | 'rackdc'
 
 /** Lists the odd lines of a cluster, the best evidence first. */
 export const listOddNodeLines = memoizeByKey((cluster: Cluster, files: ComparedFiles): readonly OddLine[] => [
-  ...compareNodesOnce(cluster, files).filter(({ host, key }) => !isRightNode(cluster, host, key)),
+  ...compareNodesOnce(cluster, files).filter(
+    line => !isRightNode(cluster, line.host, line.key) && !isConfirmedByPeers(cluster, line),
+  ),
   ...cluster.keyspaces.flatMap(compareFactors),
 ])
+
+/** If `listen_address` and `Address` differ, either could be the typo, but not the one that the peers allow. */
+function isConfirmedByPeers({ mesh }: Cluster, { key, found, expected }: OddLine): boolean {
+  if (!mesh || found === undefined || !key.toLowerCase().endsWith('address')) return false
+  const allowed = listAllowedPrefixes(mesh)
+  const isAllowed = (value: string): boolean =>
+    ['32', '128'].some(bits => allowed.has(`${value.split('/')[0]}/${bits}`))
+  return isAllowed(found) && !isAllowed(expected)
+}
+
+const listAllowedPrefixes = memoize((mesh: Mesh): ReadonlySet<string> => {
+  const peers = mesh.interfaces.flatMap(iface => readSections(iface, true))
+  return new Set(peers.flatMap(({ lines }) => lines.get('AllowedIPs')?.value.split(',') ?? []).map(text => text.trim()))
+})
 
 /** An edit of a script or a client leaves the nodes as they were. */
 const compareNodesOnce = memoizeWithKey(compareNodes, ({ nodes }, files) => [nodes[0] ?? nodes, ...nodes, files])

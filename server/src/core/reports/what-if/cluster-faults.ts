@@ -1,0 +1,110 @@
+/** What the faults in the files mean for a cluster: whether requests fail, and which nodes will not start again. */
+
+import { unique } from '../../collections/lists.ts'
+import type { Finding, RawFinding } from '../../findings/finding.ts'
+import { toSourceSpan } from '../../findings/map-to-source.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { getRunningCluster } from '../../model/observed/running-cluster.ts'
+import { findFailureBlockers } from '../../remedies/failure-remedies.ts'
+import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
+import { createNodeFailure } from '../../simulation/scenario/cluster-projection.ts'
+import {
+  type AssessedCluster,
+  type Assessment,
+  assessFailure,
+  countsForVerdict,
+  type RequestResult,
+} from '../../simulation/verdict/assess-failure.ts'
+import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
+import { getSpanKey } from '../../source/span.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { findRestartWarning } from '../restart-errors.ts'
+import { type Fault, findClusterFaults } from './find-faults.ts'
+
+export interface ClusterFaults {
+  /** One that makes requests fail comes first, and then the errors. */
+  readonly faults: readonly Fault[]
+  /** Set if a fault makes requests fail with all nodes up, or leaves in doubt whether they work. */
+  readonly effect?: 'fails' | 'doubt'
+  readonly unstartable?: UnstartableNodes
+}
+
+/** The nodes that will not start again. A baseline hides their error, and so their mark, but does not start them. */
+export interface UnstartableNodes {
+  readonly nodes: readonly string[]
+  /** The keyspaces and the datacenters whose requests work now, and fail once all these nodes have stopped. */
+  readonly keyspaces: readonly string[]
+  readonly datacenters: readonly string[]
+}
+
+/** `original` is the cluster in the files. `subject` may be a trial, and `current` is its verdict with nothing lost. */
+export function assessFaults(
+  snapshot: Snapshot,
+  original: Cluster,
+  subject: AssessedCluster,
+  current: Assessment,
+): ClusterFaults {
+  const cluster = getRunningCluster(original)
+  const hasDownNodes = !!subject.scenario.savedState?.down.length
+  const failing = listFailing(current).filter(({ chronic }) => !hasDownNodes || chronic)
+  const failingKeyspaces = unique(failing.map(({ keyspace, unmet }) => (unmet ? authKeyspaceName : keyspace)))
+  const splits = current.doubts.filter(isSplitDoubt)
+  const splitNodes = splits.flatMap(doubt => ('nodes' in doubt ? doubt.nodes : []))
+  const all = findClusterFaults(snapshot, cluster, { failingKeyspaces, splitNodes })
+
+  // The search for remedies knows which finding must be fixed first. It names none if the network is to blame.
+  const blockers = all.length > 0 && failing.length > 0 ? findFailureBlockers(subject, current) : []
+  const isBlocker = ({ finding }: Fault): boolean =>
+    blockers.some(blocker => blocker.finding && includesFinding(finding, blocker.finding))
+  const blocking = all.filter(isBlocker)
+  const breaking = all.filter(({ keyspaces }) => keyspaces.some(name => failingKeyspaces.includes(name)))
+  const splitting = all.filter(
+    ({ hosts, tunnels, finding }) =>
+      splits.length > 0 &&
+      (tunnels.length > 0 || isOfNetwork(finding) || hosts.some(host => splitNodes.includes(host))),
+  )
+
+  const unstartable = findUnstartableNodes(snapshot, cluster, subject, current)
+  const isDoubted = current.result === 'unknown' && splitting.length > 0
+  const effect = blocking.length + breaking.length > 0 ? 'fails' : isDoubted && 'doubt'
+  return {
+    faults: unique([...[...blocking, ...breaking, ...splitting].slice(0, 1), ...all]),
+    ...(effect && { effect }),
+    ...(unstartable && { unstartable }),
+  }
+}
+
+const listFailing = ({ results }: Assessment): readonly RequestResult[] =>
+  results.filter(request => request.result === 'fails' && countsForVerdict(request))
+
+const isOfNetwork = ({ rule }: Finding): boolean => ['mesh/', 'reach/', 'wireguard/'].some(id => rule.startsWith(id))
+
+/** The search runs its rules anew, so its finding is another object than that of `check`. */
+function includesFinding(cause: Finding, { rule, span }: RawFinding): boolean {
+  const key = getSpanKey(toSourceSpan(span))
+  return [cause, ...(cause.consequences ?? [])].some(
+    other => other.rule === rule && (other.root || other.occurrences.some(place => getSpanKey(place.span) === key)),
+  )
+}
+
+function findUnstartableNodes(
+  snapshot: Snapshot,
+  cluster: Cluster,
+  subject: AssessedCluster,
+  current: Assessment,
+): UnstartableNodes | undefined {
+  const nodes = snapshot.startupFindings.length > 0 ? findRestartWarning(snapshot, cluster)?.nodes : undefined
+  if (!nodes?.length) return undefined
+  if (current.result === 'fails') return { nodes, keyspaces: [], datacenters: [] }
+
+  const { scenario } = subject
+  const stopped = scenario.cluster.nodes.filter(({ name }) => nodes.includes(name))
+  const failure = addDownNodes(scenario, createNodeFailure(scenario.cluster, stopped))
+  const failing = listFailing(assessFailure(subject, failure))
+  return {
+    nodes,
+    keyspaces: unique(failing.flatMap(({ keyspace, source }) => (source === 'login' ? [] : keyspace))),
+    datacenters: unique(failing.map(({ client }) => client)),
+  }
+}
