@@ -3,7 +3,6 @@
  * single failures, findings, assertions, the changes since a base, and the same data as JSON for programs.
  */
 
-import type { ReportStep } from '../core/reports/document.ts'
 import { createHash } from 'node:crypto'
 import { groupChanges, summarizeChangeReport } from '../core/change-review/change-groups.ts'
 import { packJson } from '../core/collections/pack-json.ts'
@@ -15,9 +14,14 @@ import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
 import { type AssertionReportEntry, buildAssertionReport } from '../core/reports/assertion-report.ts'
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import { formatAllClear, listNotAnalyzed, notAnalyzedHeading } from '../core/reports/coverage-text.ts'
+import type { ReportStep } from '../core/reports/document.ts'
 import { listScorecardSteps } from '../core/reports/next-steps.ts'
 import { precomputeSimulations } from '../core/reports/precomputed-simulations.ts'
-import { buildResilienceReportTask, limitResilienceRows, type ResilienceTextReportData } from '../core/reports/resilience-report.ts'
+import {
+  buildResilienceReportTask,
+  limitResilienceRows,
+  type ResilienceTextReportData,
+} from '../core/reports/resilience-report.ts'
 import { sortLargestClusterFirst } from '../core/reports/scenario-lines.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { buildStanding } from '../core/reports/what-if/scorecard-answer.ts'

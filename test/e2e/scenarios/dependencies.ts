@@ -30,7 +30,7 @@ export async function run({ editor, step, picture, status, whatIf, verdict }: St
     await editor.showMap()
     await whatIf.getByRole('button', { name: /^node db1/ }).click()
     await verdict('unknown', 'With db1 down, requests to billing may fail')
-    await whatIf.locator('.step', { hasText: 'The replication of system_auth is unknown' }).waitFor()
+    await whatIf.locator('.step', { hasText: 'No file shows how system_auth is replicated' }).waitFor()
     await whatIf.getByRole('tab', { name: 'Levels' }).click()
     await whatIf.getByText('works if logins do').first().waitFor()
     await picture('panel')

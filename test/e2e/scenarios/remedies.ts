@@ -63,7 +63,7 @@ export async function remedies(stage: Stage): Promise<void> {
   })
   await step('the view says what would fail, and why', async () => {
     await findIcon(page).click()
-    for (const hasText of ['The weakest point is RF 2 of keyspace shop', 'If any node is lost'])
+    for (const hasText of ['The weakest point is RF 2 of keyspace shop', 'If any node or rack is lost'])
       await page.locator('.part.sidebar .monaco-list-row', { hasText }).waitFor()
     await picture('tree')
   })

@@ -16,7 +16,7 @@ test('the dots keep the level of the verdict, until another level is tried', asy
   expect(read('.count')[0]).toBe('3 replicas up, 2 needed')
 
   await click('Try QUORUM')
-  expect(read('.verdict.fail')[0]).toMatch(/riga down, .* QUORUM/)
+  expect(read('.verdict.fail')[0]).toMatch(/riga down, .*TRIAL ?QUORUM needs 4 of the 6/)
   expect(read('.count')[0]).toBe('3 up in the cluster, 4 needed')
   expect(readDots()[0]).toBe('(●●●○)○○')
 

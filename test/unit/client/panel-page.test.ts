@@ -91,7 +91,7 @@ test('a node that is down now is to be started before it is replaced', async () 
 
 test('a lost site leads with what fails elsewhere, and its own clients are gray', async () => {
   const { read, click } = await openPage(estateFiles, { cluster: 'core', lose: ['dc:fra'] })
-  expect(read('.verdict')[0]).toMatch(/shipments fails in ams All reads and writes at QUORUM/)
+  expect(read('.verdict')[0]).toMatch(/shipments fails in ams QUORUM needs 4 of the 6 replicas/)
   expect(read('.step:has(.unused)')).toEqual([expect.stringMatching(/^Clients in fra that do not fail over/)])
   expect(read('.keyspace:has(.fail)')).toEqual(['shipments'])
   expect(read('.keyspace[aria-pressed="true"]')).toEqual(['shipments'])
@@ -161,7 +161,7 @@ test('each failure has a step with its remedy, and a trial says what it leaves f
   const files = createFiles('1x3', createKeyspace('carts', "'dc1': 2") + createKeyspace('logs', "'dc1': 1"))
   const { read, click } = await openPage(files, { lose: ['node:db1'] })
   expect(read('.verdict')[0]).toMatch(
-    /^FAIL .* carts fails .* assuming clients use LOCAL_QUORUM. .* Also failing: keyspace logs.$/,
+    /^FAIL .* carts fails .* assumed that clients use LOCAL_QUORUM. Keyspace logs fails too.$/,
   )
   expect(read('.step.remedy')).toEqual([expect.stringContaining('carts'), expect.stringContaining('logs')])
 

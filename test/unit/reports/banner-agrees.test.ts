@@ -52,17 +52,19 @@ function expectEveryPart(answer: WhatIfAnswer, label: string): void {
   const { banner, remarks, decidingAssumptions, conditions, reason, doubt, caveat } = answer
   const text = readBanner(banner)
 
-  // The banner names the level that the terminal refers to, and has a shorter phrase for the superuser.
   const assumed = banner.sentences.flat().filter(({ style }) => style === 'assumed')
-  for (const { kind, text: own } of decidingAssumptions) {
-    const phrase = kind === 'level' || kind === 'ordinary-role' ? { subject: kind } : { subject: kind, text: own }
-    expect(assumed, label).toContainEqual(expect.objectContaining(phrase))
-  }
+  for (const { kind, text: own } of decidingAssumptions)
+    expect(assumed, label).toContainEqual(expect.objectContaining({ subject: kind, text: own }))
 
   for (const condition of conditions)
     if (condition.kind !== 'switch' || !text.includes(condition.text))
       expect(text, label).toMatch(condition.kind === 'switch' ? /clients.* switch/ : condition.text)
-  for (const part of [reason, caveat?.says]) if (part) expect(text, label).toContain(part)
+  if (caveat) expect(text, label).toContain(caveat.says)
+
+  // The terminal's reason can refer to a share in its headline. A coordinator that lacks replicas is on the map.
+  const isDrawn = JSON.stringify(answer.keyspaces).includes(' reaches ')
+  for (const part of (!isDrawn && reason?.split('that part')) || [])
+    expect(text.replaceAll('\n', ' '), label).toContain(part)
 
   // The help of a doubt is a next step, and a fault's own step takes its place.
   const cause = doubt && (doubt.includes('. ') ? doubt.slice(0, doubt.indexOf('. ') + 1) : doubt)
@@ -80,8 +82,8 @@ function expectOtherFailures({ banner, keyspaces, services, lose }: WhatIfAnswer
     .filter(({ result, failsFor }) => result === 'fails' && !failsFor)
     .flatMap(({ names }) => names)
   if (failing.length > 1 && lose.length > 0 && !failing.every(name => text.includes(name)))
-    expect(text, label).toMatch(/\d (keyspaces|more)|Also failing/)
-  if (services.some(({ isClient }) => isClient)) expect(text, label).toContain('Affected service')
+    expect(text, label).toMatch(/\d (keyspaces|more)|fails? too/)
+  if (services.some(({ isClient }) => isClient)) expect(text, label).toContain('affects service')
 }
 
 const listSteps = ({ banner, remarks, lines, remedyLimits, faults = [] }: WhatIfAnswer): readonly unknown[] => [

@@ -23,18 +23,18 @@ function read(fixture: string, ...lose: string[]): readonly string[] {
 test('a cut tunnel isolates a spoke, and the contact of the others rests on forwarding', () => {
   expect(read(star, 'tunnel:hub/nas')).toEqual([
     'FAIL With its tunnel cut, nas loses all contact',
-    '3 other pairs have contact, assuming IP forwarding on hub.',
+    '3 other pairs have contact. Foretell assumed that hub forwards packets.',
     'This covers 10.20.1.0/24, not networks behind the hosts.',
   ])
 
   const { isolated, banner } = ask(star, 'tunnel:hub/nas')
   expect(isolated).toEqual(['nas'])
-  expect(banner!.sentences[0]).toContainEqual({ text: 'IP forwarding on hub', style: 'assumed', subject: 'network' })
+  expect(banner!.sentences[0]).toContainEqual({ text: 'hub forwards packets', style: 'assumed', subject: 'network' })
 })
 
 test('the remark on a hub has the failure that shows it, and is gone once that is played', () => {
   const { remarks } = ask(star)
-  expect(read(star).slice(0, 2)).toEqual(['OK All 4 hosts have contact', 'Assuming IP forwarding on hub.'])
+  expect(read(star).slice(0, 2)).toEqual(['OK All 4 hosts have contact', 'Foretell assumed that hub forwards packets.'])
   expect(remarks).toEqual([{ kind: 'warning', title: 'hub is a single point of failure', target: 'node:hub' }])
 
   expect(read(star, remarks![0]!.target!)[0]).toBe('FAIL With hub down, ci, nas and web lose all contact')
@@ -62,7 +62,7 @@ test('spokes that only allow their hub are a warning, as in simulate', () => {
 
 test('without the files of its peers, nothing is promised about them', () => {
   expect(read(hub)[0]).toBe('OK hub reaches every other host')
-  expect(read(hub)[1]).toMatch(/^Assuming matching files on /)
+  expect(read(hub)[1]).toMatch(/^Foretell assumed that .* matching files/)
 
   const { banner, remarks } = ask(hub, 'node:hub')
   expect(banner).toMatchObject({ status: 'UNKNOWN', headline: expect.stringContaining('may lose all contact') })

@@ -45,8 +45,8 @@ describe('the banner of a failure', () => {
   test('gives the share of the data, and the assumed level', () => {
     expect(read(ask(weak, { lose: ['node:west-1'] }))).toEqual([
       'FAIL With west-1 down, sessions fails in west',
-      'Reads and writes of **about 33 %** of the data, assuming *clients use LOCAL_QUORUM*.',
       'LOCAL_QUORUM needs both replicas in west, and about 33 % of the data has one on west-1.',
+      'Foretell assumed that *clients use LOCAL_QUORUM*.',
     ])
   })
 
@@ -73,7 +73,7 @@ describe('the banner of a failure', () => {
   })
 
   test('names what else fails', () => {
-    expect(read(ask(weak, { lose: ['node:west-1', 'node:west-2'] }))).toContain('Also failing: keyspace shop.')
+    expect(read(ask(weak, { lose: ['node:west-1', 'node:west-2'] }))).toContain('Keyspace shop fails too.')
   })
 
   test('asks for the nodes of the datacenter that decides', () => {
@@ -81,11 +81,11 @@ describe('the banner of a failure', () => {
     expect(read(answer)).toEqual([
       'UNKNOWN With db1 and db2 down, shop may fail in east',
       'It depends on *how many nodes east has*.',
-      'Assuming *clients use LOCAL_QUORUM*.',
+      'Foretell assumed that *clients use LOCAL_QUORUM*.',
     ])
     expect(answer.banner.sentences[0]![1]).toMatchObject({ style: 'question', subject: 'nodes', datacenter: 'east' })
     expect(answer.remarks).toEqual([
-      { kind: 'question', title: 'The nodes are assumed', note: 'One for each replica.' },
+      { kind: 'question', title: 'The nodes are assumed', note: 'Foretell assumed one node for each replica.' },
     ])
     expect(answer.keyspaces[0]!.rows[0]!.cells[0]!.counts).toMatchObject([
       { alive: 1, isMet: false, isUncertain: true },
@@ -106,7 +106,7 @@ describe('the banner of a failure', () => {
     const values = { sites: [], keyspaces: [{ name: 'sessions', replication: 'east:3,west:3' }] }
     expect(read(ask(weak, { lose: ['node:west-1'], values }))).toEqual([
       'OK With west-1 down, both keyspaces work',
-      'Assuming *clients use LOCAL_QUORUM* and *RF 3 in west for sessions*.',
+      'Foretell assumed that *clients use LOCAL_QUORUM* and that *sessions has RF 3 in west*.',
       'Your schema has RF 2.',
     ])
   })
@@ -119,7 +119,7 @@ describe('the banner of a failure', () => {
     })
     const lines = read(ask(snapshot, { lose: [`node:${nodes[1]!.address}`] }))
     expect(lines[0]).toBe(`FAIL With ${nodes[1]!.address} also down, shop fails`)
-    expect(lines.at(-1)).toBe('Based on *status.txt*, which may be out of date.')
+    expect(lines.at(-1)).toBe('This answer rests on *status.txt*, which may be out of date.')
     expect(ask(snapshot, {}).banner.headline).toMatch(`With ${nodes[0]!.address} down now, `)
   })
 })
@@ -129,7 +129,7 @@ describe('the banner with nothing down', () => {
     const answer = ask(weak, {})
     expect(read(answer)).toEqual([
       'AT RISK RF 2 in west leaves sessions no node to spare',
-      'Assuming *clients use LOCAL_QUORUM*.',
+      'Foretell assumed that *clients use LOCAL_QUORUM*.',
     ])
     expect(answer.scorecard!.weakest).toEqual({ keyspace: 'sessions', datacenters: ['west'] })
   })
@@ -191,7 +191,7 @@ describe('remarks', () => {
       {
         kind: 'info',
         title: "About 50 % more reads on east's other 4 nodes",
-        note: 'For shop, on average.',
+        note: 'This is the average for shop.',
         hasEstimates: true,
       },
     ])

@@ -18,6 +18,7 @@ import {
 import { hasTunnelFault } from '../../simulation/mesh/tunnel-faults.ts'
 import { compareNaturally } from '../../strings/compare-strings.ts'
 import type { Banner, Phrase, Remark } from '../what-if/banner.ts'
+import { phraseAssumptions } from '../what-if/banner-sources.ts'
 import { describeUnknownTunnels, type MeshFailureReport } from './mesh-failure-report.ts'
 import { describeContactProblem, findAssumedHosts, nameCoveredNetworks } from './mesh-summary.ts'
 
@@ -112,19 +113,14 @@ function describeRemainingContact({ mesh, failure, report }: SimulatedMesh, hasP
 
   const { hubs, peerOnly, blanked } = findAssumedHosts(mesh, failure.hosts)
   const assumptions = [
-    hubs.length > 0 && msg`IP forwarding on ${hubs}`,
-    peerOnly.length > 0 && msg`matching files on ${peerOnly}`,
-    blanked.length > 0 && msg`valid keys on ${blanked}`,
+    hubs.length > 0 && msg`${hubs} [forwards|forward] packets`,
+    peerOnly.length > 0 && msg`${peerOnly} [has|have] matching files`,
+    blanked.length > 0 && msg`${blanked} [has|have] valid keys`,
   ].filter(text => text !== false)
 
   const contact = msg`${count} other [pair has|pairs have] contact`
-  if (assumptions.length === 0) return hasProblem ? [{ text: `${contact}.` }] : []
-
-  const phrases = assumptions.flatMap((text, index): readonly Phrase[] => [
-    ...(index > 0 ? [{ text: index === assumptions.length - 1 ? ' and ' : ', ' }] : []),
-    { text, style: 'assumed', subject: 'network' },
-  ])
-  return [{ text: hasProblem ? `${contact}, assuming ` : 'Assuming ' }, ...phrases, { text: '.' }]
+  const assumed = phraseAssumptions(assumptions.map(text => ({ kind: 'network', text })))
+  return [...(hasProblem ? [{ text: assumed.length > 0 ? `${contact}. ` : `${contact}.` }] : []), ...assumed]
 }
 
 const maxRemarksOfKind = 3

@@ -1,6 +1,6 @@
 /**
- * The result of a verdict in the few words that the panel has room for. `findVerdictTopic` and `describeWorstProblem`
- * decide what it is about, as in the terminal. What the headline leaves out of the terminal's becomes a sentence.
+ * The result of a verdict in the one line that the panel's headline has. `findVerdictTopic` and `describeWorstProblem`
+ * decide what it is about, as in the terminal, and the sentences below it are the terminal's.
  */
 
 import type { RequestOperation } from '../../analysis/requests/consistency-level.ts'
@@ -35,8 +35,6 @@ export interface BriefResult {
   readonly clauses: readonly string[]
   /** The one datacenter that the clauses name. */
   readonly place?: string | undefined
-  /** A sentence without its end, to which the assumptions are added: `Reads of about 67 % of the data`. */
-  readonly extent?: readonly Phrase[]
   /** What an unknown result depends on. */
   readonly question?: readonly Phrase[] | undefined
   /** Sentences that complete the headline. */
@@ -72,7 +70,9 @@ const isOnlyLoss = ({ targets }: FailureTextReportData, sites: readonly string[]
 function describeBriefSuccess(input: FailureTextReportData): BriefResult {
   const { subject, assessment } = input
   const { leftOut } = subject.expected
-  const asides = [leftOut.length > 0 && `Not counting ${nameKeyspaces(leftOut)}, without a workload.`]
+  const asides = [
+    leftOut.length > 0 && `This does not cover ${nameKeyspaces(leftOut)}, for which no workload is listed.`,
+  ]
 
   const switching = unique(listSwitchingRequests(assessment).map(({ client }) => client))
   if (switching.length > 0) {
@@ -116,18 +116,17 @@ function describeBriefProblem(input: FailureTextReportData): BriefResult {
   const results = selectWorstResults(assessment)
   const first = results[0]!
   const problem = describeWorstProblem(subject, assessment)!
-  const asides = [first.chronic === 'same' && 'Nothing fails that works with all nodes up.']
-  if (problem.shortage) return { ...describeShortage(input, results, problem.shortage), asides }
+  if (problem.shortage) return describeShortage(input, results, problem)
 
   // The terminal's clause is too long for a headline, so it becomes the first sentence.
-  if (first.source === 'login') return { clauses: [problem.effect], asides }
+  if (first.source === 'login') return { clauses: [problem.effect] }
   const some = (first.unmet ?? first.outcome).verdict === 'fails' || first.result === 'unknown' ? '' : 'some '
   const clauses = listKeyspaceForms(results).map(keyspaces =>
     first.outcome.freshness === 'empty'
       ? `reads of ${keyspaces} can miss rows`
       : `${some}requests to ${keyspaces} ${first.result === 'unknown' ? 'may fail' : 'fail'}`,
   )
-  return { clauses, details: [toSentence(problem.effect)], asides }
+  return { clauses, details: [toSentence(problem.effect)] }
 }
 
 const prepositions: { readonly [O in RequestOperation]?: string } = {
@@ -140,7 +139,7 @@ const prepositions: { readonly [O in RequestOperation]?: string } = {
 function describeShortage(
   input: FailureTextReportData,
   results: readonly RequestResult[],
-  { share, dependsOnTokens }: NonNullable<Problem['shortage']>,
+  { effect, shortage }: Problem,
 ): BriefResult {
   const first = results[0]!
   const { datacenters } = input.subject.scenario.cluster
@@ -169,24 +168,12 @@ function describeShortage(
     place: !isEverywhere && clients.length === 1 ? clients[0] : undefined,
   }
 
-  const level = results.some(({ source }) => source !== 'default') && first.level
-  if (first.result === 'unknown')
-    return {
-      ...brief,
-      question: dependsOnTokens ? askAbout({ text: 'the tokens', subject: 'state' }) : findQuestion(input, first),
-      ...(level && { extent: [{ text: `${capitalize(nouns)} at ${level}` }] }),
-    }
+  if (first.result !== 'unknown') return brief
 
-  const everywhere =
-    isEverywhere && clients.length > 1 && `, in ${clients.length > 2 ? 'every datacenter' : formatList(clients)}`
-  const extent: readonly Phrase[] = share
-    ? [
-        { text: `${capitalize(nouns)} of ` },
-        { text: share, style: 'stressed' },
-        { text: msg` of the data${everywhere}${level && `, at ${level}`}` },
-      ]
-    : [{ text: msg`All ${nouns}${level && ` at ${level}`}${everywhere}` }]
-  return { ...brief, extent }
+  // A failure has its level in the reason, which an unknown result lacks. An assumed level has its own sentence.
+  const details = [results.some(({ source }) => source !== 'default') && toSentence(effect)]
+  if (!shortage?.dependsOnTokens) return { ...brief, details, question: findQuestion(input, first) }
+  return { ...brief, details, question: askAbout({ text: 'the tokens', subject: 'state' }) }
 }
 
 const askAbout = (phrase: Phrase): readonly Phrase[] => [

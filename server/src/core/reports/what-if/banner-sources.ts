@@ -18,24 +18,13 @@ import type { VerdictAssumption } from '../../simulation/wording/verdict-assumpt
 import { baseName } from '../../source/source-file.ts'
 import type { Phrase } from './banner.ts'
 
-const briefTexts: { readonly [K in VerdictAssumption['kind']]?: string } = {
-  'ordinary-role': 'that nobody logs in as cassandra',
-}
-
-/** Returns `extent`, a sentence without its end, with the assumptions. Empty if there is neither. */
-export function phraseAssumptions(
-  assumptions: readonly VerdictAssumption[],
-  extent: readonly Phrase[] = [],
-): readonly Phrase[] {
+/** Each of the verdict's clauses is a phrase of its own, so that a click on it can lead to its control. */
+export function phraseAssumptions(assumptions: readonly VerdictAssumption[]): readonly Phrase[] {
   const listed = assumptions.flatMap(({ kind, text }, index): readonly Phrase[] => {
-    const start = extent.length > 0 ? ', assuming ' : 'Assuming '
-    const separator = index === assumptions.length - 1 ? ' and ' : ', '
-    return [
-      { text: index === 0 ? start : separator },
-      { text: briefTexts[kind] ?? text, style: 'assumed', subject: kind },
-    ]
+    const separator = index === assumptions.length - 1 ? ' and that ' : ', that '
+    return [{ text: index === 0 ? 'Foretell assumed that ' : separator }, { text, style: 'assumed', subject: kind }]
   })
-  return extent.length + listed.length > 0 ? [...extent, ...listed, { text: '.' }] : []
+  return listed.length > 0 ? [...listed, { text: '.' }] : []
 }
 
 /**
@@ -47,7 +36,7 @@ export function listSourceSentences(
 ): readonly (readonly Phrase[])[] {
   const files = unique((savedState?.files ?? []).map(path => nameSavedFile(baseName(path))))
   const saved: readonly Phrase[] = [
-    { text: 'Based on ' },
+    { text: 'This answer rests on ' },
     { text: formatList(files, 2), style: 'assumed', subject: 'state' },
     { text: ', which may be out of date.' },
   ]
@@ -73,7 +62,7 @@ function phraseAssumedNodes(cluster: Cluster): readonly Phrase[] {
 }
 
 export interface TriedFactors {
-  /** Such as `RF 3 in zurich`. */
+  /** Such as `sessions has RF 3 in zurich`. */
   readonly assumptions: readonly VerdictAssumption[]
   /** Such as `Your schema has RF 2.` */
   readonly sentences: readonly string[]
@@ -98,16 +87,16 @@ export function describeTriedFactors(original: Cluster, { cluster, substitute }:
   })
 
   const groups = [...groupBy(changes, ({ tried, real, source }) => [tried, real, source].join()).values()]
-  const hasOthers = cluster.keyspaces.filter(({ isSystem }) => !isSystem).length > changes.length || groups.length > 1
-  const nameOwners = (group: readonly { readonly name: string }[]): string | false =>
-    msg` for ${group.map(({ name }) => name)}`
+  const listNames = (group: readonly { readonly name: string }[]): readonly string[] => group.map(({ name }) => name)
   return {
     assumptions: substitute
       ? []
-      : groups.map(group => ({ kind: 'replication', text: msg`${group[0]!.tried}${hasOthers && nameOwners(group)}` })),
+      : groups.map(group => ({ kind: 'replication', text: msg`${listNames(group)} [has|have] ${group[0]!.tried}` })),
     sentences: isSketch(original)
       ? []
-      : groups.map(group => msg`${group[0]!.source} has ${group[0]!.real}${groups.length > 1 && nameOwners(group)}.`),
+      : groups.map(
+          group => msg`${group[0]!.source} has ${group[0]!.real}${groups.length > 1 && msg` for ${listNames(group)}`}.`,
+        ),
   }
 }
 

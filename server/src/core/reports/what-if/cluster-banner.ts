@@ -2,15 +2,15 @@
 
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { canWork, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
 import { nameKeyspaces } from '../../simulation/wording/request-names.ts'
 import type { ReportStatus, SimulationSummaryLine } from '../../simulation/wording/summary-lines.ts'
-import { listVerdictAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
-import type { VerdictText } from '../../simulation/wording/verdict-text.ts'
+import { listBriefReasons, type VerdictText } from '../../simulation/wording/verdict-text.ts'
 import type { FailureTextReportData } from '../failure-report.ts'
 import type { Banner, Phrase } from './banner.ts'
 import { chooseHeadline, listSituationForms, toTargetUnit } from './banner-names.ts'
@@ -32,7 +32,7 @@ type Sentence = readonly Phrase[] | string | false | undefined
 
 /** `original` is the cluster in the files, if `page` is about a trial. */
 export function buildClusterBanner(page: FailureTextReportData, answer: BannerParts, original?: Cluster): Banner {
-  const { subject, assessment, failure, targets } = page
+  const { subject, assessment, targets } = page
   const outlook = targets.length === 0 ? answer.scorecard?.outlook : undefined
   // With nothing taken down and nothing wrong, the news is what a single failure would do.
   const forecast = outlook?.forecast
@@ -40,8 +40,7 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
   const result = describeBriefResult(page)
 
   const tried = original && describeTriedFactors(original, subject.scenario)
-  // The terminal's `that consistency level` would refer to a headline with the level, so the list is made again.
-  const own = listVerdictAssumptions(subject, [assessment], { failure })
+  const own = answer.decidingAssumptions
   const ofRows = forecast?.assumptions ?? []
   const assumptions = [
     ...ofRows,
@@ -51,17 +50,15 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
   const namesNodes =
     assumptions.some(({ kind }) => kind === 'nodes') || !!result.question?.some(({ subject }) => subject === 'nodes')
 
-  // The panel folds what does not fit, so what could change the result comes first. A reason follows the words that it
-  // explains, which are the headline's unless the result has an extent.
+  // The panel folds what does not fit, so the reason and what could change the result come first.
   const sentences: readonly Sentence[] = [
     ...(forecast?.details ?? result.details ?? []),
-    !result.extent && answer.reason,
+    ...listBriefReasons(page),
     result.question,
     doubtsLogins ? 'Logins may fail even with all nodes up.' : answer.doubt && describeDoubt(page, answer.doubt),
     ...answer.conditions.map(({ kind, text }) => !(kind === 'switch' && result.statesSwitch && !forecast) && text),
-    phraseAssumptions(assumptions, result.extent),
+    phraseAssumptions(assumptions),
     ...(tried?.sentences ?? []),
-    result.extent && answer.reason,
     describeOtherFailures(page, answer),
     ...unique([answer.caveat?.says, ...(outlook?.warnings ?? [])]),
     !forecast && outlook?.weakestPoint,
@@ -119,12 +116,13 @@ function describeOtherFailures({ assessment }: FailureTextReportData, { services
     elsewhere.length > 0 && nameKeyspaces(elsewhere),
     elsewhere.length < requests.length && 'other requests',
     others.some(({ source }) => source === 'login') && `${stated[0]?.source === 'login' ? 'other ' : ''}logins`,
-    stranded.length > 0 && msg`clients in ${stranded}`,
+    stranded.length > 0 && msg`the clients in ${stranded}`,
   ].filter(part => part !== false)
+  const isSingular = parts.length === 1 && unique(elsewhere.map(({ keyspace }) => keyspace)).length === 1
   const names = services.flatMap(({ name, isClient }) => (isClient ? name : []))
   return joinSentences(
-    parts.length > 0 && `Also failing: ${parts.join(', ')}.`,
-    names.length > 0 && msg`Affected [service|services]: ${names}.`,
+    parts.length > 0 && `${capitalize(formatList(parts, parts.length))} ${isSingular ? 'fails' : 'fail'} too.`,
+    names.length > 0 && msg`The failure affects [service|services] ${names}.`,
   )
 }
 

@@ -51,9 +51,8 @@ export function findOpenQuestion(subject: AssessedCluster, assessment: Assessmen
 function askForDecidingFact({ subject, missing }: FailureTextReportData, { topic, help }: OpenQuestion): Remark {
   const { cluster } = subject.scenario
   const kind = 'question'
-  if (topic === 'network')
-    return { kind, title: 'Some nodes may be cut off', note: 'Replicas diverge while they are apart.' }
-  if (help) return { kind, title: 'What would give a definite answer', note: help }
+  if (help)
+    return { kind, title: topic === 'network' ? 'Some nodes may be cut off' : 'The answer is not definite', note: help }
   if (topic === 'route') return { kind, title: 'A WireGuard route is in doubt', note: 'The files do not confirm it.' }
   if (topic === 'tokens')
     return { kind, title: 'The tokens are unknown', note: 'The output of `nodetool ring` has them.' }
@@ -67,10 +66,10 @@ function askForDecidingFact({ subject, missing }: FailureTextReportData, { topic
     return { kind, title: 'No file shows how system_auth is replicated', note }
   }
   if (fact?.fact !== 'nodes' || !cluster.hasAssumedNodes)
-    return { kind, title: fact ? describeFact(fact) : 'The files do not decide this' }
+    return { kind, title: fact ? describeFact(fact) : 'The files do not give a definite answer' }
   return hasKnownNodes(cluster)
     ? { kind, title: 'Not all nodes are known', note: countAssumedNodes(cluster)! }
-    : { kind, title: 'The nodes are assumed', note: 'One for each replica.' }
+    : { kind, title: 'The nodes are assumed', note: 'Foretell assumed one node for each replica.' }
 }
 
 function describeFact(fact: UnstatedFact): string {
@@ -125,7 +124,7 @@ function remarkOnExtraReads(
     {
       kind: 'info',
       title: `${capitalize(told)} more reads on ${nodes.length > 1 ? several : formatList(nodes)}`,
-      note: msg`For ${keyspaces}${isMean && ', on average'}.`,
+      note: msg`This is ${isMean ? 'the average ' : ''}for ${keyspaces}.`,
       hasEstimates: true,
     },
   ]

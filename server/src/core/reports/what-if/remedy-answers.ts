@@ -132,9 +132,8 @@ const listOffers = (searches: readonly KeyspaceRemedies[]): readonly Offer[] =>
 const listLimits = (searches: readonly KeyspaceRemedies[], { faults, scorecard }: WhatIfAnswer): readonly string[] =>
   unique(
     searches.flatMap(({ remedies, firstStep, blocker, obstacle = [] }) => {
-      // A fault has its own step. The help of another finding may lack the conditions that its fix gets.
-      if (scorecard?.blocked) return []
-      if (blocker) return faults ? [] : `Correct this first, in ${blocker.span.file.path}. ${blocker.headline}.`
+      // A fault has its own step.
+      if (scorecard?.blocked || (blocker && faults)) return []
       if (firstStep) return `${firstStep}.`
       return remedies.length > 0 ? [] : obstacle
     }),

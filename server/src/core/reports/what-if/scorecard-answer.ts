@@ -111,7 +111,7 @@ function warnOfRestart(row: WhatIfScorecardRow, computed: ScorecardRow, nodes: r
   return {
     ...row,
     status: 'WARN',
-    says: msg`${row.says}. But [node|nodes] ${nodes} will not start again`,
+    says: msg`${row.says} But [node|nodes] ${nodes} will not start again.`,
     ...(condition && { condition }),
     ...(row.kind === 'node' && { target: `node:${nodes[0]}` }),
   }

@@ -53,12 +53,7 @@ export function listVerdictDetails({ reason, doubt, conditions, decidingAssumpti
 export function describeVerdict(situation: string, input: GateInput): VerdictText {
   const { subject, assessment, failure } = input
   const { text, reason } = describeResult(input)
-  const split = describeSplit(assessment.doubts)
-  const reasons = joinSentences(
-    reason,
-    assessment.result === 'fails' && split && formatDoubt(split),
-    describeIndexQueries(assessment.results),
-  )
+  const reasons = joinSentences(reason, ...listFurtherReasons(assessment))
   const doubt = assessment.result === 'unknown' && describeFirstDoubt(subject, assessment)
 
   return {
@@ -68,6 +63,18 @@ export function describeVerdict(situation: string, input: GateInput): VerdictTex
     conditions: canWork(assessment) || lacksOnlyLogins(assessment) ? listConditions(input) : [],
     decidingAssumptions: listVerdictAssumptions(subject, [assessment], { failure }),
   }
+}
+
+function listFurtherReasons({ result, results, doubts }: Assessment): readonly (string | false | undefined)[] {
+  const split = describeSplit(doubts)
+  return [result === 'fails' && split && formatDoubt(split), describeIndexQueries(results)]
+}
+
+/** Lists the sentences of `reason` for a headline that has no room for the share of the data, as in the panel. */
+export function listBriefReasons(input: GateInput): readonly (string | false | undefined)[] {
+  const { reason } =
+    findVerdictTopic(input.assessment) === 'problem' ? describeProblem(input, true) : describeResult(input)
+  return [reason, ...listFurtherReasons(input.assessment)]
 }
 
 function listConditions(input: GateInput): readonly VerdictCondition[] {
@@ -114,15 +121,18 @@ export function describeResult(input: GateInput): ResultClause {
   }
 }
 
-function describeProblem(input: GateInput): ResultClause {
+function describeProblem(input: GateInput, isBrief = false): ResultClause {
   const { subject, assessment } = input
   const first = selectWorstResults(assessment)[0]!
   const problem = describeWorstProblem(subject, assessment)!
   const { effect, cause } = problem
   const isChronic = first.chronic === 'same'
+  // The panel's map names the coordinator that lacks replicas, and counts them.
+  const isDrawn = isBrief && first.outcome.verdict === 'survives' && first.outcome.failsWith === 'unavailable'
 
   const reason = joinSentences(
-    explainProblem(problem, assessment, getReasonContext(input)),
+    !isDrawn &&
+      explainProblem(isBrief ? { ...problem, hasShare: false } : problem, assessment, getReasonContext(input)),
     cause !== undefined && !(awaitsLogin(first) && assessment.result === 'unknown') && `That is because ${cause}.`,
     assessment.result === 'fails' && first.result === 'unknown' && 'Other requests fail in any case.',
     isChronic && 'The outage breaks nothing else.',
