@@ -103,6 +103,8 @@ function describeRestriction(
   }
 
   if (unknownReaders === 'none') return undefined
-  const read = unknownReaders === 'all' ? 'Read' : 'Clients that your files do not show must read'
-  return msg`${read}${names.length > 0 && msg` ${names}`} at LOCAL_QUORUM ${until}`
+  const what = names.length > 0 && msg` ${names}`
+  return unknownReaders === 'all'
+    ? msg`Read${what} at LOCAL_QUORUM ${until}`
+    : msg`Other clients must read${what} at LOCAL_QUORUM meanwhile`
 }
