@@ -128,12 +128,13 @@ export function checkIncrementally(
     .map(finding => stateHarms(finding))
     .flatMap(finding => expandOccurrences(addConsequences(finding, consequences.get(finding.id))))
 
-  // A setting that many files lack stays marked in the one that the last pass chose.
-  const isMarkedElsewhere = ({ id, isUnset, severity }: FindingAtOccurrence, path: string): boolean =>
-    isUnset === true &&
-    severity !== 'error' &&
-    indexFindings(lastPass.checked).has(id) &&
-    !lastPass.getFileFindings(path).some(other => other.id === id)
+  // A setting that many files lack stays marked in the one that the last pass chose. The id cannot tell, because the
+  // finding here has only the nodes that were checked again.
+  const isMarkedElsewhere = (finding: FindingAtOccurrence, path: string): boolean =>
+    finding.isUnset === true &&
+    finding.severity !== 'error' &&
+    indexUnsetSettings(lastPass.checked).has(identifyInFile(finding)) &&
+    !lastPass.getFileFindings(path).some(other => identifyInFile(other) === identifyInFile(finding))
   const filterByPath = (path: string) =>
     occurrences.filter(finding => finding.span.file.path === path && !isMarkedElsewhere(finding, path))
   return new Map(
@@ -142,6 +143,13 @@ export function checkIncrementally(
 }
 
 const indexFindings = memoize(({ findings }: CheckedModel) => new Map(findings.map(finding => [finding.id, finding])))
+
+const identifyInFile = ({ rule, span, headline }: RawFinding): string => `${span.file.path} ${rule} ${headline}`
+
+const indexUnsetSettings = memoize(
+  ({ findings }: CheckedModel) =>
+    new Set(findings.flatMap(({ occurrences }) => occurrences.filter(({ isUnset }) => isUnset).map(identifyInFile))),
+)
 
 function reconcileFindings(
   findings: readonly FindingAtOccurrence[],
