@@ -1,6 +1,7 @@
 /** The fixes of the common mistakes, and how fixes behave beside other mistakes. */
 
 import { describe, expect, test } from 'vitest'
+import { createHealthyFiles, plant } from '../../support/planted-faults.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 import { type Files, type Flaw, healthy, listFindings, mend, replication, seeds, spoil } from './first-draft.ts'
 
@@ -154,4 +155,11 @@ describe('a fix in a template', () => {
   ])('leaves a variable that a task uses too: %s', async task => {
     expect(await fix(task)).toContain('kiosk_range: 10.9.0.8/24')
   })
+})
+
+test('in a mesh without nodes, a mistyped Address is corrected, and the peers stay as they are', async () => {
+  const withKeys = createHealthyFiles({ sites: ['faro', 'porto'], size: 3, hasKeys: true })
+  const mesh = new Map([...withKeys].filter(([path]) => path.endsWith('wg0.conf')))
+  const { files } = await mend(Object.fromEntries(plant(mesh, 'mistyped tunnel address', 'far2')))
+  expect(files).toEqual(Object.fromEntries(mesh))
 })

@@ -6,12 +6,12 @@
 import { memoize, memoizeByKey, memoizeWithKey } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
-import { formatIpPrefix, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
+import { formatIpPrefix, parseIpAddress, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { isRightNode } from '../../model/cluster/rank-values.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { getKeyDisputes } from '../../model/mesh/key-disputes.ts'
-import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findNodeSubnet } from '../../model/node/node-subnet.ts'
 import type { OddLine } from '../../rules/drift/odd-one-out.ts'
@@ -297,7 +297,7 @@ function comparePeers(peers: readonly Sibling[]): readonly OddLine[] {
   })
 }
 
-/** A host and its peers disagree on its port or on its key. */
+/** A host and its peers disagree on its port, its address or its key. */
 function compareWithRemotes(mesh: Mesh, interfaces: readonly Sibling[], peers: readonly Sibling[]): readonly OddLine[] {
   const callers = groupBy(
     mesh.interfaces.flatMap(iface => iface.peers),
@@ -310,6 +310,9 @@ function compareWithRemotes(mesh: Mesh, interfaces: readonly Sibling[], peers: r
     if (!line || !first || rest.length === 0 || rest.some(({ port }) => port !== first.port)) return []
     return replaceValue({ sibling, line }, String(first.port), 'its peers connect to', first.portSpan)
   })
+  const addresses = mesh.interfaces.flatMap((iface, index) =>
+    compareAllowedAddress(interfaces[index]!, callers.get(iface) ?? []),
+  )
   const keys = peers.flatMap(sibling => {
     const line = sibling.lines.get('PublicKey')
     if (!line || mesh.interfacesByKey.has(line.value)) return []
@@ -318,7 +321,21 @@ function compareWithRemotes(mesh: Mesh, interfaces: readonly Sibling[], peers: r
       ? replaceValue({ sibling, line }, owner.publicKey, `${owner.host.name} has`, owner.span)
       : []
   })
-  return [...ports, ...keys]
+  return [...ports, ...addresses, ...keys]
+}
+
+/** Several peers allow the same one address of their tunnel network for a host that has another. */
+function compareAllowedAddress(sibling: Sibling, callers: readonly MeshPeer[]): readonly OddLine[] {
+  const settings = callers.flatMap(({ section }) => section.settings.filter(({ key }) => key === 'AllowedIPs'))
+  const [witness, ...others] = settings.map(({ valueSpan }) => valueSpan)
+  const line = sibling.lines.get('Address')
+  if (!line || line.value.includes(',') || !witness || callers.length < 2) return []
+  if (others.some(other => getSpanText(other) !== getSpanText(witness))) return []
+
+  const [text = '', bits] = getSpanText(witness).split('/')
+  const allowed = bits === '32' ? parseIpAddress(text) : undefined
+  if (!allowed || !callers[0]!.iface.addresses.some(({ network }) => prefixContains(network, allowed))) return []
+  return replaceValue({ sibling, line }, text + line.value.slice(getAddress(line)!.length), 'its peers allow', witness)
 }
 
 /** With two hosts, only a finding can tell which of them is right. */
