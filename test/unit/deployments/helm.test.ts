@@ -172,7 +172,7 @@ cassandra: { replicaCount: 3 }
 `
     expect(listNodes(fixture)).toHaveLength(3)
     const { output } = await run('check', `${fixture}#- shop/values-dev.yaml\nreplicaCount: 2\n`)
-    expect(output).toContain('4 nodes, 2 clusters')
+    expect(output).toContain('4 nodes of 2 clusters')
   })
 
   test('gets values from every chart above it', () => {

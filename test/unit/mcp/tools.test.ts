@@ -25,10 +25,10 @@ describe('MCP tools on a sample', () => {
   })
 
   const toolCases: Readonly<Record<string, readonly [args: Record<string, unknown>, expected: RegExp]>> = {
-    check: [{ select: ['consistency'] }, /\d+ files, .*6 nodes, 1 cluster/],
+    check: [{ select: ['consistency'] }, /Checked 6 nodes in \d+ files/],
     nodes: [{ settings: ['num_tokens'] }, /Setting num_tokens/],
     simulate: [{ lose: ['dc:us-east'], for: '6h' }, /us-east/],
-    resilience: [{ level: 'LOCAL_QUORUM' }, /Failures tolerated/],
+    resilience: [{ level: 'LOCAL_QUORUM' }, /Outages that keyspace orders survives/],
     explain: [{ rule: 'seeds/too-few' }, /seeds\/too-few/],
   }
   test.each(Object.entries(toolCases))('%s returns the output of its CLI command', async (name, [args, expected]) => {

@@ -81,7 +81,7 @@ CREATE KEYSPACE logs WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 CREATE KEYSPACE logs WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 2};
---  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[change/disk-overfilled]: between 300 GiB and 600 GiB
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[change/disk-overfilled]: to as much as 600 GiB
 `,
   ],
   valid: `
