@@ -115,3 +115,8 @@ test.each(share(listFolders('samples')))('the banner has the whole verdict in %s
 // Many cases have no cluster, so they share a test.
 test('the banner has the whole verdict in the scenario cases', () =>
   expectWholeVerdicts(share(listFolders('test/scenarios/cases')).map(folder => `${folder}/files`)))
+
+test('a wrong setting in a manifest marks every node that gets it', () => {
+  const [atRest] = listAnswers('samples/k8ssandra-two-datacenters')
+  expect(atRest!.faults![0]!.hosts).toHaveLength(9)
+})

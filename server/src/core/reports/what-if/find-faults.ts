@@ -8,13 +8,14 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { compareSeverity, foldConsequences } from '../../findings/consequences.ts'
 import { type Finding, type FindingOccurrence, isErrorOrWarning } from '../../findings/finding.ts'
+import { toSourceSpan } from '../../findings/map-to-source.ts'
 import { ruleById } from '../../findings/rule-by-id.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Entity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
-import type { Span } from '../../source/span.ts'
+import { getSpanKey, type Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type BrokenTunnel, listBrokenClusterTunnels, listBrokenMeshTunnels, listRouters } from '../broken-tunnels.ts'
 
@@ -125,7 +126,23 @@ function findFaults(snapshot: Snapshot, scope: Scope): readonly Fault[] {
 
   return causes
     .filter(cause => isFault(cause) || cause.consequences?.some(isFault))
-    .map(finding => ({ finding, ...locateFinding(finding, scope) }))
+    .map(finding => {
+      const marks = locateFinding(finding, scope)
+      return { finding, ...marks, hosts: unique([...marks.hosts, ...listSharingNodes(snapshot, finding, scope)]) }
+    })
+}
+
+/** A line of a template or a manifest is reported for one node, but every node that gets it will not start. */
+function listSharingNodes(
+  { startupFindings }: Snapshot,
+  { rule, occurrences }: Finding,
+  scope: Scope,
+): readonly string[] {
+  const isOfSetting = ({ entities }: FindingOccurrence): boolean => entities.every(({ kind }) => kind !== 'node')
+  const places = new Set(occurrences.filter(isOfSetting).map(({ span }) => getSpanKey(span)))
+  return startupFindings
+    .filter(({ finding }) => finding.rule === rule && places.has(getSpanKey(toSourceSpan(finding.span))))
+    .flatMap(({ nodes }) => nodes.flatMap(node => scope.nameNode(node) ?? []))
 }
 
 function breaksSomething(finding: Finding, isError: boolean, scope: Scope): boolean {
