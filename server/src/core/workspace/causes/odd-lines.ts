@@ -5,23 +5,21 @@
 
 import { memoize, memoizeByKey, memoizeWithKey } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
-import { keepBest, unique } from '../../collections/lists.ts'
-import { formatIpPrefix, parseIpAddress, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
-import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
+import { keepBest } from '../../collections/lists.ts'
+import { parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isRightNode } from '../../model/cluster/rank-values.ts'
-import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { getKeyDisputes } from '../../model/mesh/key-disputes.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findNodeSubnet } from '../../model/node/node-subnet.ts'
 import type { OddLine } from '../../rules/drift/odd-one-out.ts'
-import { recommendedRf } from '../../rules/shared/factor-plan.ts'
-import { findReplicationMapEntry } from '../../rules/shared/replication-maps.ts'
 import { containsSecret } from '../../source/redact-secrets.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan, getSpanKey, getSpanText, type Span, toAnchorSpan } from '../../source/span.ts'
 import { computeEditDistance, findClosestName } from '../../strings/closest-name.ts'
+import { compareFactors, listMistypedRanges } from './odd-values.ts'
 import { getSettingLineText, getValueSpan, readSettingSections, type SettingLine, weakens } from './setting-lines.ts'
 
 /** The lines of a host or of one of its peers. Siblings have the same setting under the same name. */
@@ -330,6 +328,8 @@ function compareAllowedAddress(sibling: Sibling, callers: readonly MeshPeer[]): 
   const [witness, ...others] = settings.map(({ valueSpan }) => valueSpan)
   const line = sibling.lines.get('Address')
   if (!line || line.value.includes(',') || !witness || callers.length < 2) return []
+  // A peer that was paired only because it was left over may be another host.
+  if (callers.some(({ isLeftover }) => isLeftover)) return []
   if (others.some(other => getSpanText(other) !== getSpanText(witness))) return []
 
   const [text = '', bits] = getSpanText(witness).split('/')
@@ -347,51 +347,6 @@ function comparePair(siblings: readonly Sibling[]): readonly OddLine[] {
       return replaceValue({ ...odd, isWeak: true }, line.value, `${sibling.host} has`, getValueSpan(line))
     }),
   )
-}
-
-const suggest = (span: Span, host: string, key: string, expected: string): OddLine => ({
-  span,
-  edit: { span, newText: expected },
-  host,
-  key,
-  found: getSpanText(span),
-  expected,
-  evidence: 'the other files show',
-  witness: span,
-  isWeak: true,
-})
-
-/** A range of AllowedIPs has no known address, but would have one without a stray, missing or swapped digit. */
-function listMistypedRanges({ lanAddresses, interfaces }: Mesh, { host, peers }: MeshInterface): readonly OddLine[] {
-  if (interfaces.length > 3) return []
-  const known = [...lanAddresses, ...interfaces.flatMap(({ addresses }) => addresses.map(({ address }) => address))]
-  const sort = (text: string) => [...text].sort().join('')
-  return peers
-    .flatMap(({ prefixes }) => prefixes)
-    .filter(({ prefix }) => !known.some(address => prefixContains(prefix, address)))
-    .flatMap(({ prefix, entry }) => {
-      const found = formatIpPrefix(prefix)
-      // 10.0.1.0/24 beside 10.0.2.0/24 may well be another network.
-      const isSlip = (range: string) =>
-        computeEditDistance(range, found, 2) === 1 && (range.length !== found.length || sort(range) === sort(found))
-      const ranges = known.flatMap(address =>
-        address.family === prefix.family ? formatIpPrefix(toIpPrefix(address, prefix.length)) : [],
-      )
-      return unique(ranges)
-        .filter(isSlip)
-        .map(range => suggest(entry.span, host.name, 'this range', range))
-    })
-}
-
-/** A datacenter has a higher RF than the others, which agree. A weak RF is a mistake of its own, and is not copied. */
-function compareFactors(keyspace: Keyspace): readonly OddLine[] {
-  const factors = [...(getReplicationFactors(keyspace) ?? [])].sort(([, a], [, b]) => b.total - a.total)
-  const [[name, { total }] = ['', { total: 0 }], ...others] = factors
-  const [usual, ...more] = unique(others.map(([, factor]) => factor.total))
-  const span = findReplicationMapEntry(keyspace, name)?.value?.span
-  const nodes = keyspace.cluster?.datacenters.find(datacenter => datacenter.name === name)?.nodes ?? []
-  if (!span || !usual || usual < recommendedRf || more.length > 0 || total <= Math.max(usual, nodes.length)) return []
-  return [suggest(span, name, 'the replication factor', getSpanText(span).replace(String(total), String(usual)))]
 }
 
 const isQuotable = (line: SettingLine) => line.key === 'PublicKey' || !containsSecret(getSettingLineText(line))
