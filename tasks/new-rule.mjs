@@ -29,7 +29,7 @@ function settingTemplate(parameter, loop, edit = '') {
       "import { nodeSettingEntity } from '../../model/entity.ts'",
     ],
     bad: `#- cluster: 1x3\n${edit}#- dc1/db1/cassandra.yaml (patch)\nconcurrent_reads: 12345\n#                 ^^^^^ ${mark}`,
-    good: `#- cluster: 1x3\n${edit}#- dc1/db1/cassandra.yaml (patch)\nconcurrent_reads: 32`,
+    good: ['12345', '32'],
     parameter,
     body: loop ? [loop, ...lines.map(line => `  ${line}`), '}'] : lines,
   }
@@ -41,7 +41,7 @@ const wireGuardFile = '#- wg0.conf\n[Interface]\nPostUp = wg set %i private-key 
 const templates = {
   file: {
     bad: `#- cassandra-rackdc.properties\ndc=dc1\nrack=replace_me\n#    ^^^^^^^^^^ ${mark}`,
-    good: '#- cassandra-rackdc.properties\ndc=dc1\nrack=r1',
+    good: ['replace_me', 'r1'],
     parameter: '{ parsed: { file } }',
     body: [
       "const start = file.text.indexOf('replace_me')",
@@ -53,14 +53,14 @@ const templates = {
   cluster: settingTemplate('cluster', 'for (const node of cluster.nodes) {'),
   keyspace: {
     bad: `#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE replace_me\n--              ^^^^^^^^^^ ${mark}\n${replication}`,
-    good: `#- cluster: 1x3\n#- schema.cql\nCREATE KEYSPACE shop\n${replication}`,
+    good: ['replace_me', 'shop'],
     parameter: 'keyspace',
     body: [`if (keyspace.name === 'replace_me') yield { span: keyspace.nameSpan, ${message} }`],
   },
   mesh: {
     imports: ["import { hostEntity } from '../../model/entity.ts'"],
     bad: `${wireGuardFile}\nListenPort = 54329\n#            ^^^^^ ${mark}`,
-    good: '#- mesh: 2',
+    good: ['54329', '51820'],
     parameter: 'mesh',
     body: [
       'for (const iface of mesh.interfaces) {',
@@ -72,7 +72,7 @@ const templates = {
   },
   foretell: {
     bad: `#- foretell.yaml\nlongestOutage: 12345ms\n#              ^^^^^^^ ${mark}`,
-    good: '#- foretell.yaml\nlongestOutage: 2h',
+    good: ['12345ms', '2h'],
     parameter: '{ config }',
     body: [
       'const outage = config.longestOutageMillis',
@@ -96,15 +96,13 @@ const { imports: modelImports = [], bad, good, parameter, body } = templates[sco
 mkdirSync(dirname(file), { recursive: true })
 writeFileSync(
   file,
-  `/** TODO: say in one sentence what this rule reports. */
-${[...modelImports, "import { defineRule } from '../rule.ts'"].join('\n')}
+  `${[...modelImports, "import { defineRule } from '../rule.ts'"].join('\n')}
 
 export default defineRule({
   id: '${id}',
   scope: '${scope}',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'TODO: a noun phrase that names the problem',
   description: 'Reports TODO: the condition that the rule checks.',
   rationale: 'TODO: explain what goes wrong, and under which conditions.',
@@ -114,9 +112,7 @@ export default defineRule({
   invalid: \`
 ${bad}
 \`,
-  valid: \`
-${good}
-\`,
+  valid: { replace: '${good[0]}', with: '${good[1]}' },
   // TODO: replace the examples above and the condition below.
   *check(${parameter}) {
 ${body.map(line => `    ${line}`).join('\n')}

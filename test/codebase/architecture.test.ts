@@ -205,9 +205,10 @@ test('only the record of what is known reads the evidence for further nodes', ()
   expect(readers.map(path => path.split('/').at(-1)).sort()).toEqual(['further-nodes.ts', 'knowledge.ts'])
 })
 
-test('every file starts with a header comment', () => {
+test('every file starts with a header comment, unless it is a rule, which has a description', () => {
   const header = /^(?:#!.*\n)?(?:\/\/ @ts-check\n)?\/\*\*[\s\S]{20,}?\*\//
-  expect(allFiles.filter(path => !header.test(readSource(path)))).toEqual([])
+  const isDescribed = (source: string) => header.test(source) || /^export default define(?:Edit)?Rule\(/m.test(source)
+  expect(allFiles.filter(path => !isDescribed(readSource(path)))).toEqual([])
 })
 
 test('only data files exceed 400 lines', () => {

@@ -3,9 +3,8 @@
  * fixture notation is described in docs/writing-rules.md.
  */
 import { capitalize, pluralize } from '../format/text-format.ts'
+import { markLine } from '../rules/example-edit.ts'
 import { type CodeLine, createTextBlock, type LineMark, type PageBlock } from './page-blocks.ts'
-
-const markLine = /^(\s*)(#|--|\/\/|!)(\s*)(\^+)(\.\.\.)?\s*(?:💡\s*)?(?:error|warning|info|hint)\[([\w/-]+)\]/u
 
 /** A `#- header` line and the lines up to the next one. */
 interface Section {

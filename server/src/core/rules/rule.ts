@@ -20,6 +20,7 @@ import type { Joined } from '../source/basis.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { WireGuardPeer } from '../syntax/wireguard/syntax-tree.ts'
+import { applyExampleEdit, type ExampleEdit } from './example-edit.ts'
 import type { FixHarm, StoredValueChange } from './fix-harm.ts'
 
 /** Ordered from most to least severe. */
@@ -351,14 +352,29 @@ export interface Rule<S extends RuleScope> {
 }
 export type AnyRule = { [S in RuleScope]: Rule<S> }[RuleScope]
 
-/** Type-checks a rule at its definition and returns it unchanged. */
-export function defineRule<S extends RuleScope>(definition: Rule<S>): Rule<S> {
-  return definition
+/** A rule as its file writes it. */
+interface RuleDefinition<S extends RuleScope> extends Omit<Rule<S>, 'versions' | 'valid'> {
+  /** Defaults to all versions. */
+  readonly versions?: readonly VersionSeries[]
+  /** A fixture of its own, or the one edit that makes `invalid` valid. */
+  readonly valid: string | ExampleEdit
+}
+
+/** Fills in what a definition leaves out. Only a rule's page needs the valid example, so it is derived on demand. */
+export function defineRule<S extends RuleScope>(definition: RuleDefinition<S>): Rule<S> {
+  const { invalid, valid, versions = 'all' } = definition
+  return {
+    ...definition,
+    versions,
+    get valid() {
+      return typeof valid === 'string' ? valid : applyExampleEdit(invalid, valid)
+    },
+  }
 }
 
 export type RequiredFixes = 'safe' | 'all'
 
 /** Defines a rule about edits of schemas or operator resources. It runs whether or not their nodes are known. */
 export const defineEditRule = (
-  definition: Omit<Rule<'change'>, 'check'> & { readonly check: (edit: ClusterEdit) => Iterable<Violation> },
-): Rule<'change'> => ({ ...definition, needsNoNodes: true })
+  definition: Omit<RuleDefinition<'change'>, 'check'> & { readonly check: (edit: ClusterEdit) => Iterable<Violation> },
+): Rule<'change'> => defineRule({ ...definition, needsNoNodes: true })

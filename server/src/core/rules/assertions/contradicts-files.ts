@@ -1,5 +1,3 @@
-/** Reports a stated fact in foretell.yaml that the other files contradict. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'value in foretell.yaml that differs from the other files',
   description:
     'Reports nodes, racks, addresses, replication or authentication in foretell.yaml that the other files contradict, ' +
@@ -37,12 +34,7 @@ nodes:
   db3: { rack: r9 }
 #              ^^ 💡 warning[assertions/contradicts-files]: r3
 `,
-  valid: `
-#- cluster: 1x3
-#- foretell.yaml
-nodes:
-  db3: { rack: r3, memory: 64GiB }
-`,
+  valid: { replace: 'db3: { rack: r9 }', with: 'db3: { rack: r3, memory: 64GiB }' },
   *checkProject({ config, workspace }) {
     for (const cluster of workspace.clusters.filter(other => other.config.file === config.file))
       for (const conflict of listStatedConflicts(cluster))

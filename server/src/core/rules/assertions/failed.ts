@@ -1,5 +1,3 @@
-/** Reports an assertion in foretell.yaml that fails. */
-
 import type { AssertionResult } from '../../assertions/assertion-result.ts'
 import { evaluateAssertion } from '../../assertions/evaluate-assertion.ts'
 import { joinSentences } from '../../format/message-template.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-promise'],
   certainty: 'proven',
-  versions: 'all',
   title: 'failed assertion in foretell.yaml',
   description: joinSentences(
     'An assertion in foretell.yaml names outages that the cluster must survive,',
@@ -39,15 +36,10 @@ assertions:
   - shop QUORUM from dc1 survives any 1 datacenter
 #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ error[assertions/failed]: dc2
 `,
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-assertions:
-  - shop LOCAL_QUORUM from dc1 survives any 1 rack
-  - shop survives any 1 datacenter
-`,
+  valid: {
+    replace: '- shop QUORUM from dc1 survives any 1 datacenter',
+    with: '- shop LOCAL_QUORUM from dc1 survives any 1 rack\n  - shop survives any 1 datacenter',
+  },
   *check(cluster) {
     for (const source of cluster.config.assertions) {
       const assertion = parseAssertion(source)

@@ -1,5 +1,3 @@
-/** Reports a name in foretell.yaml that matches no keyspace, datacenter, rack or node. */
-
 import {
   type AssertedEntity,
   checkEntityExists,
@@ -28,7 +26,6 @@ export default defineRule({
   scope: 'foretell',
   effects: ['breaks-promise', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'unknown name in foretell.yaml',
   description: joinParagraphs(
     joinSentences(
@@ -70,14 +67,7 @@ workloads:
 #                                                      ^^^^ 💡 warning[assertions/names-nothing]: If you mean "dc1"
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-assertions:
-  - shop LOCAL_QUORUM from dc1 survives any 1 rack
-`,
+  valid: { replace: 'from dc-1', with: 'from dc1' },
   *check({ config, clusters, workspace }) {
     if (clusters.length === 0) return
     yield* checkClusterEntries({ config, clusters })

@@ -1,5 +1,3 @@
-/** Reports an assertion or a workload that cannot be evaluated because the files leave a fact unknown. */
-
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import {
   type AssertedEntity,
@@ -27,7 +25,6 @@ export default defineRule({
   scope: 'foretell',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'not enough information to check an entry in foretell.yaml',
   description: joinParagraphs(
     'Reports an entry in foretell.yaml that Foretell cannot check, because information is missing. For example:',

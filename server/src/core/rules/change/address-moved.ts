@@ -1,5 +1,3 @@
-/** Reports files that still refer to the old address of a node whose address has changed. */
-
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import { text } from '../../format/text.ts'
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'old node address still used in the configuration',
   description:
     'Reports a node whose address changes, if a configuration file still has the old address. The rule checks seed ' +

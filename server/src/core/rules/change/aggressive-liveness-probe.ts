@@ -1,4 +1,3 @@
-/** Reports a new or stricter liveness probe that kills nodes which are only slow. */
 import { listProbeChanges } from '../../changes/deployment/lifecycle-changes.ts'
 import type { LivenessProbe, ProbeTiming } from '../../deployments/runtime-facts.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -11,7 +10,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'production',
   title: 'liveness probe that kills slow nodes',
   description: joinParagraphs(
@@ -79,51 +77,7 @@ spec:
 #                          ^ warning[change/aggressive-liveness-probe]: 6 s
   volumeClaimTemplates: [{ metadata: { name: data } }]
 `,
-  valid: `
-#- db.yaml
-apiVersion: apps/v1
-kind: StatefulSet
-metadata: { name: db }
-spec:
-  serviceName: db
-  replicas: 2
-  template:
-    metadata:
-      labels: { app: db }
-    spec:
-      containers:
-        - name: cassandra
-          image: cassandra:5.0
-          env: [{ name: CASSANDRA_SEEDS, value: db-0.db }]
-          volumeMounts: [{ name: data, mountPath: /var/lib/cassandra }]
-          livenessProbe:
-            tcpSocket: { port: 7000 }
-            initialDelaySeconds: 120
-            periodSeconds: 30
-  volumeClaimTemplates: [{ metadata: { name: data } }]
-#- edit
-#- db.yaml
-apiVersion: apps/v1
-kind: StatefulSet
-metadata: { name: db }
-spec:
-  serviceName: db
-  replicas: 2
-  template:
-    metadata:
-      labels: { app: db }
-    spec:
-      containers:
-        - name: cassandra
-          image: cassandra:5.0
-          env: [{ name: CASSANDRA_SEEDS, value: db-0.db }]
-          volumeMounts: [{ name: data, mountPath: /var/lib/cassandra }]
-          livenessProbe:
-            tcpSocket: { port: 7000 }
-            initialDelaySeconds: 120
-            periodSeconds: 20
-  volumeClaimTemplates: [{ metadata: { name: data } }]
-`,
+  valid: { replace: 'periodSeconds: 2', with: 'periodSeconds: 20' },
   *check({ nodes }) {
     for (const pair of nodes) {
       const [oldProbe, probe] = [pair.before.deployed?.livenessProbe, pair.after.deployed?.livenessProbe]

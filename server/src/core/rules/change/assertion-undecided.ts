@@ -1,5 +1,3 @@
-/** Reports an assertion that held, and that can no longer be checked because an edit removes nodes. */
-
 import { settleAssertion } from '../../assertions/evaluate-assertion.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-promise'],
   certainty: 'proven',
-  versions: 'all',
   title: 'removed nodes that leave an assertion undecided',
   description:
     'Reports an assertion in foretell.yaml that held before an edit, and that cannot be checked once the edit has removed nodes.',
@@ -37,17 +34,7 @@ assertions:
 #- edit
 #- removed: dc1/db2
 `,
-  valid: `
-#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-assertions:
-  - shop LOCAL_QUORUM survives any 1 node
-#- edit
-#- dc1/db2/cassandra.yaml (patch)
-concurrent_reads: 64
-`,
+  valid: { replace: '#- removed: dc1/db2', with: '#- dc1/db2/cassandra.yaml (patch)\nconcurrent_reads: 64' },
   check: () => [],
   checkRevisions: comparison =>
     [...comparison.clusters, ...comparison.removedClusters.map(before => ({ before, removed: before.nodes }))].flatMap(

@@ -1,5 +1,3 @@
-/** Reports an edit that turns off authentication or authorization on a node that had it. */
-
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { code } from '../../format/message-template.ts'
@@ -34,7 +32,6 @@ export default defineRule({
   scope: 'change',
   effects: ['exposes'],
   certainty: 'proven',
-  versions: 'all',
   title: 'edit that turns off authentication or authorization',
   description:
     'Reports an edit that sets `authenticator: AllowAllAuthenticator` or `authorizer: AllowAllAuthorizer` on a node ' +

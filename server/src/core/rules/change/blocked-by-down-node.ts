@@ -1,5 +1,3 @@
-/** Reports a new statement that needs every node while saved output shows one as down. */
-
 import { isSince } from '../../catalog/cassandra-version.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
 import { joinSentences } from '../../format/message-template.ts'
@@ -33,7 +31,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'statement that fails while a node is down',
   description:
     'Reports a new change of replication or a new TRUNCATE while saved nodetool output shows a node as down.',

@@ -1,4 +1,3 @@
-/** Reports new nodes that join a datacenter with replicas while bootstrapping is disabled. */
 import { listSkippedBootstraps } from '../../changes/skipped-bootstraps.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -12,7 +11,6 @@ export default defineRule({
   scope: 'change',
   effects: ['loses-data', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new node that joins a datacenter without its data',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports nodes that will bootstrap in a new datacenter, where there is no data to stream yet. */
-
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'unnecessary bootstrap in a new datacenter',
   description: joinParagraphs(
     'Reports nodes that will bootstrap in a new datacenter, although no keyspace has replicas there yet.',

@@ -1,5 +1,3 @@
-/** Reports an applied migration whose text or title differs from what its tool has recorded. */
-
 import { migrationTools } from '../../catalog/migration-tools.ts'
 import { listToolScripts } from '../../changes/schema/tool-scripts.ts'
 import { joinSentences } from '../../format/message-template.ts'
@@ -21,7 +19,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'edit of an applied Flyway script',
   description: joinSentences(
     'Reports any change to the text or the title of a versioned Flyway script of the base revision, even in a comment.',
@@ -46,13 +43,10 @@ CREATE TABLE orders (id uuid PRIMARY KEY, total int);
 CREATE TABLE orders (id uuid PRIMARY KEY, total int); -- in cents
 --^^^... warning[change/checksum-changed]: flyway repair
 `,
-  valid: `
-#- migrations/V1__orders.cql
-CREATE TABLE orders (id uuid PRIMARY KEY, total int);
-#- edit
-#- migrations/V2__note.cql
-ALTER TABLE orders ADD note text; -- for the courier
-`,
+  valid: {
+    replace: '#- migrations/V1__orders.cql\nCREATE TABLE orders (id uuid PRIMARY KEY, total int); -- in cents',
+    with: '#- migrations/V2__note.cql\nALTER TABLE orders ADD note text; -- for the courier',
+  },
   check: () => [],
   *checkRevisions(comparison) {
     for (const { run, before, after } of listToolScripts(comparison)) {

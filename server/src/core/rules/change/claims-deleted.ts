@@ -1,4 +1,3 @@
-/** Reports a policy that starts to delete the claims of the data volumes together with their pods. */
 import { listClaimPolicyChanges, startsDeletingClaims } from '../../changes/deployment/lifecycle-changes.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'claim policy that deletes data volumes',
   description: joinParagraphs(
@@ -64,45 +62,7 @@ spec:
           volumeMounts: [{ name: data, mountPath: /var/lib/cassandra }]
   volumeClaimTemplates: [{ metadata: { name: data } }]
 `,
-  valid: `
-#- db.yaml
-apiVersion: apps/v1
-kind: StatefulSet
-metadata: { name: db }
-spec:
-  serviceName: db
-  replicas: 2
-  template:
-    metadata:
-      labels: { app: db }
-    spec:
-      containers:
-        - name: cassandra
-          image: cassandra:5.0
-          env: [{ name: CASSANDRA_SEEDS, value: db-0.db }]
-          volumeMounts: [{ name: data, mountPath: /var/lib/cassandra }]
-  volumeClaimTemplates: [{ metadata: { name: data } }]
-#- edit
-#- db.yaml
-apiVersion: apps/v1
-kind: StatefulSet
-metadata: { name: db }
-spec:
-  serviceName: db
-  replicas: 2
-  persistentVolumeClaimRetentionPolicy:
-    whenDeleted: Retain
-  template:
-    metadata:
-      labels: { app: db }
-    spec:
-      containers:
-        - name: cassandra
-          image: cassandra:5.0
-          env: [{ name: CASSANDRA_SEEDS, value: db-0.db }]
-          volumeMounts: [{ name: data, mountPath: /var/lib/cassandra }]
-  volumeClaimTemplates: [{ metadata: { name: data } }]
-`,
+  valid: { replace: 'whenDeleted: Delete', with: 'whenDeleted: Retain' },
   *check({ nodes }) {
     for (const pair of nodes)
       for (const { key, span } of listClaimPolicyChanges(pair).filter(startsDeletingClaims)) {

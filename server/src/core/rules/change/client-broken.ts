@@ -1,5 +1,3 @@
-/** Reports an edit after which a client can no longer use the cluster. */
-
 import { bulletList, joinParagraphs, numberedList } from '../../format/message-template.ts'
 import { type Text, text } from '../../format/text.ts'
 import { type Client, hasIgnoredContactPoints } from '../../model/client/client.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'edit that disconnects a client',
   description: joinParagraphs(
     'Reports a client that can no longer connect after an edit. The rule checks these cases:',
@@ -59,16 +56,7 @@ spring:
 #- edit
 #- removed: dc1/db3
 `,
-  valid: `
-#- cluster: 1x3
-#- app/application.yml
-spring:
-  cassandra:
-    contact-points: 10.20.1.11,10.20.1.12
-    local-datacenter: dc1
-#- edit
-#- removed: dc1/db3
-`,
+  valid: { replace: 'contact-points: 10.20.1.13', with: 'contact-points: 10.20.1.11,10.20.1.12' },
   *check({ before: oldCluster, after: cluster, clients }) {
     for (const { before, after } of clients) {
       // A new profile or container makes `localhost` a setting for development.

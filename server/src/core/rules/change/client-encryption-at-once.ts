@@ -1,7 +1,3 @@
-/**
- * Reports client TLS that is turned on or off in one step, without a phase in which nodes accept both kinds of client.
- */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -15,7 +11,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'client TLS turned on or off in one step',
   description:
     'Reports a node that switches client TLS from off to required, or from required to off. The edit skips the step ' +
@@ -45,16 +40,7 @@ client_encryption_options:
   keystore: /etc/cassandra/keystore.jks
   keystore_password: example
 `,
-  valid: `
-#- cluster: 1x3
-#- edit
-#- dc1/db3/cassandra.yaml (patch)
-client_encryption_options:
-  enabled: true
-  optional: true
-  keystore: /etc/cassandra/keystore.jks
-  keystore_password: example
-`,
+  valid: { replace: 'enabled: true', with: 'enabled: true\n  optional: true' },
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

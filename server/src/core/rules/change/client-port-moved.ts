@@ -1,5 +1,3 @@
-/** Reports a change of `native_transport_port`, after which clients that use the old port cannot connect. */
-
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'changed client port (native_transport_port)',
   description: 'Reports a node whose native_transport_port changes.',
   rationale:
@@ -36,12 +33,7 @@ export default defineRule({
 native_transport_port: 9142
 #                      ^^^^ warning[change/client-port-moved]: 9042
 `,
-  valid: `
-#- cluster: 1x3
-#- edit
-#- dc1/db3/cassandra.yaml (patch)
-native_transport_port: 9042
-`,
+  valid: { replace: 'native_transport_port: 9142', with: 'native_transport_port: 9042' },
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

@@ -1,5 +1,3 @@
-/** Reports a new compaction strategy for an existing table, which all nodes start to apply at the same time. */
-
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
@@ -12,7 +10,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'new compaction strategy for an existing table',
   description: 'Reports an existing table or materialized view whose compaction class changes.',

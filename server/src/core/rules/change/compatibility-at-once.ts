@@ -29,7 +29,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'storage_compatibility_mode that skips an upgrade step',
   description: joinParagraphs(
     'An upgrade must go from a mode such as `CASSANDRA_4` to `UPGRADING`, and then to `NONE`. In a cluster of two ' +
@@ -63,15 +62,7 @@ storage_compatibility_mode: CASSANDRA_4
 storage_compatibility_mode: NONE
 #                           ^^^^ 💡 warning[change/compatibility-at-once]: UPGRADING
 `,
-  valid: `
-#- cluster: 1x2
-#- cassandra: 5.0
-#- dc1/db1/cassandra.yaml (patch)
-storage_compatibility_mode: CASSANDRA_4
-#- edit
-#- dc1/db1/cassandra.yaml (patch)
-storage_compatibility_mode: UPGRADING
-`,
+  valid: { replace: 'storage_compatibility_mode: NONE', with: 'storage_compatibility_mode: UPGRADING' },
   *check({ before: oldCluster, after: cluster, nodes }) {
     if (oldCluster.nodes.length < 2) return
     for (const pair of nodes) {

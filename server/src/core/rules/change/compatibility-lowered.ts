@@ -1,6 +1,3 @@
-/**
- * Reports a change to a `storage_compatibility_mode` that cannot read the SSTables that the node has already written.
- */
 import { getSstableFormatGeneration } from '../../catalog/sstable-format.ts'
 import { code } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -17,7 +14,6 @@ export default defineRule({
   scope: 'change',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'storage_compatibility_mode changed back to an older SSTable format',
   description:
     'Reports an edit of storage_compatibility_mode that selects an older SSTable format, such as `NONE` to ' +

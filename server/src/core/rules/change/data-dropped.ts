@@ -1,5 +1,3 @@
-/** Reports a new DROP or TRUNCATE statement that deletes existing data. */
-
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
@@ -17,7 +15,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['loses-data', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new DROP or TRUNCATE statement that deletes data',
   description: joinParagraphs(
     'Reports a new statement that truncates a table, or drops a keyspace, table, materialized view or column. The ' +

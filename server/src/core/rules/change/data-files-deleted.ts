@@ -1,5 +1,3 @@
-/** Reports a new task or job that deletes the data directory or the commit log of a node. */
-
 import { listNewDeletions } from '../../changes/job-changes.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { listClustersWithNodes } from '../../model/cluster/cluster.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new task that deletes the files of a node',
   description: joinSentences(
     'Reports a new Ansible task or container command that deletes a data directory or a commit log,',
@@ -40,18 +37,7 @@ export default defineRule({
     - file: { path: /var/lib/cassandra/data, state: absent }
 #                   ^^^^^^^^^^^^^^^^^^^^^^^ warning[change/data-files-deleted]: every node
 `,
-  valid: `
-#- cluster: 1x3
-#- site.yml
-- hosts: cassandra
-  tasks:
-    - ping:
-#- edit
-#- site.yml
-- hosts: cassandra
-  tasks:
-    - file: { path: /var/log/cassandra/old, state: absent }
-`,
+  valid: { replace: '/var/lib/cassandra/data', with: '/var/log/cassandra/old' },
   check: () => [],
   *checkRevisions(comparison) {
     if (listClustersWithNodes(comparison.before).every(isDevelopmentCluster)) return

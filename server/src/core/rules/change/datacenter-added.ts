@@ -22,7 +22,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'datacenter added to a keyspace, with no data until a rebuild',
   description: joinParagraphs(
     'Reports a datacenter that is added to the replication of an existing keyspace.',

@@ -1,7 +1,3 @@
-/**
- * Reports a datacenter that is removed from a keyspace's replication while its nodes, and possibly its clients, remain.
- */
-
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
@@ -22,7 +18,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'replication change that leaves a datacenter with no replicas',
   description: joinParagraphs(
     'Reports an edit that removes a datacenter from the replication of a keyspace, although that datacenter still ' +

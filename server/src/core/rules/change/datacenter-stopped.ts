@@ -1,4 +1,3 @@
-/** Reports an edit that shuts down every node of a datacenter. */
 import { findStopChange } from '../../changes/deployment/lifecycle-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { quoteShellWord } from '../../format/escape.ts'
@@ -14,7 +13,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'stopped datacenter',
   description: joinSentences(

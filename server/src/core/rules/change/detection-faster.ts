@@ -1,4 +1,3 @@
-/** Reports a lowered `phi_convict_threshold`, which makes a node mark unresponsive nodes down sooner. */
 import { computeConvictionSeconds } from '../../analysis/failure/failure-detection.ts'
 import { text } from '../../format/text.ts'
 import { formatDecimal } from '../../format/text-format.ts'
@@ -15,7 +14,6 @@ export default defineRule({
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'lowered failure detection threshold (phi_convict_threshold)',
   description: 'Reports an edit that lowers phi_convict_threshold, in a cluster of two or more nodes.',
   rationale:
@@ -32,12 +30,7 @@ export default defineRule({
 phi_convict_threshold: 6
 #                      ^ info[change/detection-faster]: 13.8 s
 `,
-  valid: `
-#- cluster: 1x3
-#- edit
-#- dc1/db3/cassandra.yaml (patch)
-phi_convict_threshold: 8
-`,
+  valid: { replace: 'phi_convict_threshold: 6', with: 'phi_convict_threshold: 8' },
   *check({ before: cluster, nodes }) {
     if (cluster.nodes.length < 2) return
     for (const { before, after } of nodes) {

@@ -15,7 +15,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'changed data, commit log or hints directory',
   description:
     'Reports an edit that replaces or removes a path in data_file_directories, commitlog_directory or ' +

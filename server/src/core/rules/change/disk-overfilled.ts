@@ -1,5 +1,3 @@
-/** Reports an edit after which the data no longer fits on the nodes, or leaves no room for compaction. */
-
 import { listAnyFactorChanges } from '../../changes/changed-factors.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
@@ -24,7 +22,6 @@ export default defineRule({
   scope: 'change',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'more data than the volumes can hold',
   description: joinParagraphs(
     'Reports new or removed nodes, or a higher replication factor, if the data will then fill more than 70 % of a volume. ' +
@@ -84,19 +81,7 @@ CREATE KEYSPACE logs WITH replication =
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[change/disk-overfilled]: to as much as 600 GiB
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- foretell.yaml
-datacenters:
-  dc1: { load: 100GiB, disk: 500GiB }
-#- schema.cql
-CREATE KEYSPACE shop WITH replication =
-    {'class': 'NetworkTopologyStrategy', 'dc1': 2};
-#- edit
-#- schema.cql
-CREATE KEYSPACE shop WITH replication =
-    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-`,
+  valid: { replace: 'dc1: { load: 400GiB, disk: 500GiB }', with: 'dc1: { load: 100GiB, disk: 500GiB }' },
   *check(change) {
     if (change.removed.length + change.added.length === 0 && listRaisedKeyspaces(change).length === 0) return
     // The old revision has the load before the change, unless the same edit is the first to state it.

@@ -1,8 +1,3 @@
-/**
- * Reports a change of internode encryption that prevents restarted nodes from connecting to the remaining nodes during
- * a rolling restart.
- */
-
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -24,7 +19,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'internode encryption changed in one step',
   description:
     'Reports a change of internode encryption that breaks a rolling restart, such as `internode_encryption: none` ' +

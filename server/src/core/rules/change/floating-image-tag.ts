@@ -1,4 +1,3 @@
-/** Reports an edit to or from an image tag that does not say which Cassandra version it runs. */
 import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
 import { latestStableSeries } from '../../catalog/versions/version-series.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
@@ -11,7 +10,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'Cassandra image tag without a version',
   description:

@@ -1,5 +1,3 @@
-/** Reports a lowered `gc_grace_seconds`, after which existing tombstones can be purged before they are repaired. */
-
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
@@ -13,7 +11,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'lowered gc_grace_seconds',
   description: 'Reports an existing table or materialized view whose gc_grace_seconds is lowered.',
@@ -38,15 +35,7 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
 ALTER TABLE shop.orders WITH gc_grace_seconds = 86400;
 --                                              ^^^^^ warning[change/gc-grace-lowered]: from 10 days to 1 day
 `,
-  valid: `
-#- cluster: 1x3
-#- 001_init.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-CREATE TABLE shop.orders (id uuid PRIMARY KEY, total decimal);
-#- edit
-#- 002_grace.cql
-ALTER TABLE shop.orders WITH gc_grace_seconds = 1728000;
-`,
+  valid: { replace: '= 86400', with: '= 1728000' },
   check: checkEdit,
 })
 

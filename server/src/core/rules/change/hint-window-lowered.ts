@@ -1,5 +1,3 @@
-/** Reports a lowered `max_hint_window`, after which shorter outages need a repair. */
-
 import { formatDuration } from '../../format/duration.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'shortened hint window (max_hint_window)',
   description: 'Reports a node whose max_hint_window is lowered.',
@@ -37,12 +34,7 @@ export default defineRule({
 max_hint_window: 30m
 #                ^^^ info[change/hint-window-lowered]: 3 hours
 `,
-  valid: `
-#- cluster: 1x3
-#- edit
-#- dc1/db3/cassandra.yaml (patch)
-max_hint_window: 180m
-`,
+  valid: { replace: 'max_hint_window: 30m', with: 'max_hint_window: 180m' },
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

@@ -1,5 +1,3 @@
-/** Reports an edit that has no effect because the node keeps the values that it saved when it joined the cluster. */
-
 import { getSettingActivation } from '../../catalog/setting-activation.ts'
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
@@ -20,7 +18,6 @@ export default defineRule({
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'edit with no effect on an existing node',
   description:
     'Reports an edit of a setting that a node uses only when it first joins the cluster, such as initial_token.',
@@ -48,12 +45,7 @@ export default defineRule({
 allocate_tokens_for_local_replication_factor: 3
 #                                             ^ info[change/ignored-edit]: will keep its tokens
 `,
-  valid: `
-#- cluster: 1x3
-#- edit
-#- dc1/db3/cassandra.yaml (patch)
-auto_bootstrap: true
-`,
+  valid: { replace: 'allocate_tokens_for_local_replication_factor: 3', with: 'auto_bootstrap: true' },
   *check(change) {
     for (const pair of change.nodes) {
       if (listOverriddenNodes(change).has(pair.after)) continue

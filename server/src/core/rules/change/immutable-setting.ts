@@ -1,5 +1,3 @@
-/** Reports an edit of a value that a node saved when it joined the cluster and checks at every start. */
-
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { findEditedSpan } from '../../changes/edited-span.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'change',
   effects: ['refuses', 'loses-data'],
   certainty: 'proven',
-  versions: 'all',
   title: 'edit of a setting that cannot change after a node has joined',
   description:
     'Reports a change of the cluster name, partitioner, number of tokens, datacenter or rack of an existing node. ' +

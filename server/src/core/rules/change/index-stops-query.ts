@@ -1,5 +1,3 @@
-/** Reports a new index that a working query will use before it is built. */
-
 import { lazy } from '../../cache/memoize.ts'
 import type { ModelRevision } from '../../changes/model-revision.ts'
 import { joinSentences } from '../../format/message-template.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new index that stops a query until it is built',
   description: joinSentences(
     'Reports a new or replaced index on a column that a query of the base revision restricts.',
@@ -42,15 +39,7 @@ SELECT id FROM orders WHERE customer = 7 AND note = 'gift' ALLOW FILTERING;
 CREATE INDEX by_note ON orders (note);
 --           ^^^^^^^ warning[change/index-stops-query]: queries.cql:1
 `,
-  valid: `
-#- migrations/V1__orders.cql
-CREATE TABLE orders (customer int, id int, note text, status text, PRIMARY KEY (customer, id));
-#- queries.cql
-SELECT id FROM orders WHERE customer = 7 AND note = 'gift' ALLOW FILTERING;
-#- edit
-#- migrations/V2__index.cql
-CREATE INDEX by_status ON orders (status);
-`,
+  valid: { replace: 'CREATE INDEX by_note ON orders (note);', with: 'CREATE INDEX by_status ON orders (status);' },
   check: () => [],
   *checkRevisions({ before, after, clusters, outsideClusters }) {
     const getSearch = lazy(() => createIndexUserSearch(before))

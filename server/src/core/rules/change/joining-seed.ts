@@ -1,5 +1,3 @@
-/** Reports a new node that is in its own seed list, and therefore joins without streaming its data. */
-
 import { text } from '../../format/text.ts'
 import { formatSeedAddress, getResolvedSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new node in its own seed list',
   description: 'Reports a node that is added to an existing datacenter and lists itself as a seed.',
   rationale:
@@ -37,20 +34,7 @@ seed_provider:
 dc=dc1
 rack=r1
 `,
-  valid: `
-#- cluster: 1x4
-#- removed: dc1/db4
-#- edit
-#- cluster: 1x4
-#- dc1/db4/cassandra.yaml (patch)
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
-#- dc1/db4/cassandra-rackdc.properties
-dc=dc1
-rack=r1
-`,
+  valid: { replace: '- seeds: "10.20.1.11,10.20.1.14"', with: '- seeds: "10.20.1.11,10.20.1.12"' },
   *check({ before: cluster, after, added }) {
     const existingDatacenters = new Set(cluster.datacenters.map(({ name }) => name as string))
     for (const node of added) {

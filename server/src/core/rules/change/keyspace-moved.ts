@@ -1,5 +1,3 @@
-/** Reports a replication change that keeps none of the replicas that have the keyspace's data. */
-
 import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
@@ -12,7 +10,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['loses-data'],
   certainty: 'proven',
-  versions: 'all',
   title: 'replication change that keeps no existing replica of a keyspace',
   description:
     'Reports an edit that removes every datacenter with existing data from the replication of a keyspace. An example ' +

@@ -1,5 +1,3 @@
-/** Reports a keyspace that is removed from the files, which does not drop it from the cluster. */
-
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { listUndefinedKeyspaces } from '../../changes/schema/list-schema-changes.ts'
 import { defineEditRule, type Violation } from '../rule.ts'
@@ -9,7 +7,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'keyspace definition deleted without DROP KEYSPACE',
   description:
     'Reports a `CREATE KEYSPACE` statement that is deleted from your files, without a `DROP KEYSPACE` statement.',

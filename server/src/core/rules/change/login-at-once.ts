@@ -1,7 +1,3 @@
-/**
- * Reports an edit that enables authentication, so that each node rejects clients without credentials once it restarts.
- */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -17,7 +13,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'newly enabled authentication that may lock out clients',
   description: 'Reports a node whose authenticator changes from AllowAllAuthenticator to another class.',
   rationale:
@@ -44,12 +39,7 @@ export default defineRule({
 authenticator: PasswordAuthenticator
 #              ^^^^^^^^^^^^^^^^^^^^^ warning[change/login-at-once]: system_auth
 `,
-  valid: `
-#- cluster: 1x3
-#- edit
-#- dc1/db3/cassandra.yaml (patch)
-authenticator: AllowAllAuthenticator
-`,
+  valid: { replace: 'authenticator: PasswordAuthenticator', with: 'authenticator: AllowAllAuthenticator' },
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       if (before === after) continue

@@ -1,5 +1,3 @@
-/** Reports a new migration whose version is below one that has already run. */
-
 import { migrationTools } from '../../catalog/migration-tools.ts'
 import { listToolScripts } from '../../changes/schema/tool-scripts.ts'
 import { joinSentences } from '../../format/message-template.ts'
@@ -21,7 +19,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new migration below a version that has already run',
   description: joinSentences(
     'Reports a new script whose version is lower than the highest one of the base revision.',

@@ -17,7 +17,6 @@ export default defineRule({
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new node in an existing datacenter',
   description: 'Reports new nodes that join an existing datacenter with auto_bootstrap enabled (the default).',
   rationale: joinParagraphs(

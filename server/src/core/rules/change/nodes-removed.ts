@@ -28,7 +28,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'node removed from the configuration files',
   description:
     'Reports nodes that were in your configuration files but are now missing. If you lower the node count (`size`) ' +

@@ -1,4 +1,3 @@
-/** Reports what K8ssandra does with a new datacenter, and what is left to do. */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import type { ManagedDatacenter } from '../../changes/deployment/match-operators.ts'
@@ -15,7 +14,6 @@ export default defineRule({
   scope: 'change',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new datacenter in a K8ssandraCluster',
   description: joinParagraphs(
     'Reports a datacenter that is added to an existing K8ssandraCluster. The finding is a warning in two cases:',

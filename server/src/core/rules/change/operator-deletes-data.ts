@@ -14,7 +14,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['loses-data', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'renamed or deleted K8ssandraCluster or CassandraDatacenter',
   description:
     'Reports a K8ssandraCluster or CassandraDatacenter that is renamed, moved to another namespace or deleted from ' +

@@ -1,4 +1,3 @@
-/** Reports an edit after which K8ssandra no longer mounts the keystore that Cassandra opens at startup. */
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -18,7 +17,6 @@ export default defineRule({
   scope: 'change',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'internode TLS keystore that K8ssandra does not mount',
   description:
     'Reports a K8ssandraCluster edit that combines `optional: true` with `internode_encryption: none`. Cassandra ' +

@@ -1,5 +1,3 @@
-/** Reports an edit of a CassandraDatacenter or K8ssandraCluster that the operator's webhook rejects. */
-
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import {
   computeMinSize,
@@ -22,7 +20,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'edit that cass-operator or K8ssandra rejects',
   description: joinParagraphs(
     'Reports an edit that cass-operator or K8ssandra does not allow, such as:',

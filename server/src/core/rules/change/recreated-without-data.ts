@@ -1,4 +1,3 @@
-/** Reports an edit that recreates a container whose data is not on a persistent volume. */
 import { listDefinitionEdits } from '../../changes/deployment/lifecycle-changes.ts'
 import {
   describeStorage,
@@ -17,7 +16,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'edit that recreates a node without persistent data',
   description: joinParagraphs(

@@ -12,7 +12,6 @@ export default defineRule({
   scope: 'change',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'downgrade to an older Cassandra version',
   description:
     'Reports nodes whose Cassandra version is lowered. The finding is an error if the older version cannot read the ' +

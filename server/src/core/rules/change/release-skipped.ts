@@ -1,4 +1,3 @@
-/** Reports an upgrade that skips a required intermediate version of Cassandra. */
 import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
 import { listVersionChanges } from '../../changes/version-changes.ts'
 import { defineRule } from '../rule.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'Cassandra upgrade that skips a required version',
   description: 'Reports a multi-node cluster that is upgraded from Cassandra 3.x directly to 5.0 or later.',
   rationale:
@@ -25,14 +23,7 @@ cassandra: "3.11"
 cassandra: "5.0"
 #^^^^^^^^^^^^^^^ warning[change/release-skipped]: 4.1 first
 `,
-  valid: `
-#- cluster: 1x2
-#- foretell.yaml
-cassandra: "4.1"
-#- edit
-#- foretell.yaml
-cassandra: "5.0"
-`,
+  valid: { replace: 'cassandra: "3.11"', with: 'cassandra: "4.1"' },
   *check(change) {
     if (change.before.nodes.length < 2) return
     for (const { before, after, nodes, span } of listVersionChanges(change)) {

@@ -1,4 +1,3 @@
-/** Reports an edit that removes or disables what schedules the repairs of a cluster. */
 import { listRemovedSchedulers } from '../../changes/job-changes.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { isSingleNodeCluster } from '../../model/cluster/single-node.ts'
@@ -10,7 +9,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'removed repair scheduler',
   description: joinParagraphs(
     'Reports an edit that removes, suspends or disables one of these, and adds no other:',

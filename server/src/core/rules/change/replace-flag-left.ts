@@ -1,7 +1,3 @@
-/**
- * Reports `cassandra.replace_address` on a node that has already joined the cluster and cannot replace another node.
- */
-
 import { text } from '../../format/text.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { defineRule } from '../rule.ts'
@@ -15,7 +11,6 @@ export default defineRule({
   scope: 'change',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'replace_address on an existing node',
   description:
     'Reports an edit that gives `-Dcassandra.replace_address` to a node that has already joined the cluster.',
@@ -37,12 +32,10 @@ export default defineRule({
 -Dcassandra.replace_address=10.20.1.19
 #^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[change/replace-flag-left]: db3
 `,
-  valid: `
-#- cluster: 1x3
-#- edit
-#- dc1/db3/jvm-server.options
--Dcassandra.replace_address_first_boot=10.20.1.19
-`,
+  valid: {
+    replace: '-Dcassandra.replace_address=10.20.1.19',
+    with: '-Dcassandra.replace_address_first_boot=10.20.1.19',
+  },
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       const property = before === after ? undefined : getJvmFacts(after).properties.get(propertyName)

@@ -22,7 +22,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'lowered replication factor',
   description: joinParagraphs(
     'Reports an edit that lowers the replication factor (RF) of a keyspace, but not to 0.',

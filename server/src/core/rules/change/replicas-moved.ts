@@ -34,7 +34,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new replicas that are empty until a repair',
   description: joinParagraphs(
     'Reports an edit that makes nodes responsible for data that they do not have yet. This happens in three cases:',

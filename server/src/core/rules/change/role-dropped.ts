@@ -1,5 +1,3 @@
-/** Reports a new DROP ROLE or DROP USER statement. */
-
 import { listEditedFiles } from '../../changes/job-changes.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new DROP ROLE statement',
   description: joinSentences(
     'Reports a new DROP ROLE or DROP USER in a CQL file or a cqlsh command.',
@@ -34,12 +31,7 @@ export default defineRule({
 DROP ROLE shop_app;
 --        ^^^^^^^^ warning[change/role-dropped]: shop_app
 `,
-  valid: `
-#- cluster: 1x3
-#- edit
-#- 002_roles.down.cql
-DROP ROLE shop_app;
-`,
+  valid: { replace: '#- 002_roles.cql', with: '#- 002_roles.down.cql' },
   check: () => [],
   *checkRevisions(comparison) {
     const { clusters, keyspaces } = comparison.before

@@ -19,7 +19,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'AllowedIPs range moved to another peer',
   description:
     'Reports an AllowedIPs range, such as `10.30.0.0/16`, that moves from one existing peer of a WireGuard interface ' +

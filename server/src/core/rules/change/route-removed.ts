@@ -14,7 +14,6 @@ export default defineRule({
   scope: 'change',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'removed WireGuard route between sites',
   description: 'Reports an edit that removes a route or peer that carries the traffic between two sites.',
   rationale: joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a Spring application that starts to drop its tables at every start. */
-
 import { matchClients } from '../../changes/client-changes.ts'
 import type { ModelRevision } from '../../changes/model-revision.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'change',
   effects: ['loses-data', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'Spring schema action that drops tables',
   description: joinParagraphs(
     'Reports a Spring application whose `schema-action` becomes `recreate` or `recreate_drop_unused`.',

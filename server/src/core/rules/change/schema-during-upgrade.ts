@@ -1,5 +1,3 @@
-/** Reports a schema change while the nodes of a cluster have different major versions. */
-
 import { compareSeries } from '../../catalog/cassandra-version.ts'
 import { type ChangedCluster, type ClusterEdit, isChangedCluster } from '../../changes/comparison.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
@@ -16,7 +14,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'schema change while the nodes have different major versions',
   description: joinSentences(
     'Reports a new schema statement for a cluster whose nodes have different major versions, such as 4.1 and 5.0.',

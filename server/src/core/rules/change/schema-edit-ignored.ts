@@ -1,5 +1,3 @@
-/** Reports an edit of a CQL file that a running cluster will never execute. */
-
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { canAlter, describeSchemaAttribute, describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
@@ -19,7 +17,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'CQL file edit that has no effect on a running cluster',
   description: joinParagraphs(

@@ -21,7 +21,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later', 'refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'seed list with every seed replaced',
   description: joinParagraphs(
     'Reports an edit that replaces every seed in the seed list of a node.',
@@ -68,15 +67,7 @@ seed_provider:
 #              ^^^^^^^^^^^^ 💡 error[change/seeds-replaced]: will not start
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- edit
-#- dc1/db1/cassandra.yaml (patch)
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.13,10.20.1.11"
-`,
+  valid: { replace: '- seeds: "10.20.1.13"', with: '- seeds: "10.20.1.13,10.20.1.11"' },
   *check(change) {
     const index = buildAddressIndex(change)
     for (const pair of change.nodes) {

@@ -1,4 +1,3 @@
-/** Reports a Compose service that gets a new name and keeps its data volume. */
 import { keepsStorage } from '../../changes/deployment/storage-changes.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'renamed Compose service',
   description: 'Reports a node whose Compose service gets a new name and keeps its data volume.',
@@ -43,28 +41,7 @@ services:
     environment: [CASSANDRA_SEEDS=db1]
     volumes: [data2:/var/lib/cassandra]
 `,
-  valid: `
-#- compose.yaml
-services:
-  db1:
-    image: cassandra:5.0
-    volumes: [data1:/var/lib/cassandra]
-  db2:
-    image: cassandra:5.0
-    environment: [CASSANDRA_SEEDS=db1]
-    volumes: [data2:/var/lib/cassandra]
-#- edit
-#- compose.yaml
-services:
-  db1:
-    image: cassandra:5.0
-    volumes: [data1:/var/lib/cassandra]
-  db2:
-    hostname: east2
-    image: cassandra:5.0
-    environment: [CASSANDRA_SEEDS=db1]
-    volumes: [data2:/var/lib/cassandra]
-`,
+  valid: { replace: 'east2:', with: 'db2:\n    hostname: east2' },
   *check({ nodes }) {
     for (const pair of nodes) {
       const [oldName, newName] = [pair.before, pair.after].map(

@@ -1,4 +1,3 @@
-/** Reports an edit of a StatefulSet field that the Kubernetes API server does not allow to change. */
 import { findStorageChange, listStatefulSetRejections } from '../../changes/deployment/storage-changes.ts'
 import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'change',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'edit of an immutable StatefulSet field',
   description:
     'Reports an edit of a StatefulSet field that Kubernetes does not allow to change: `volumeClaimTemplates`, ' +

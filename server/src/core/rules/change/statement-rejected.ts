@@ -1,5 +1,3 @@
-/** Reports a new CQL statement that conflicts with the schema that the cluster already has. */
-
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import type { SchemaRejection } from '../../changes/schema/find-rejection.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
@@ -13,7 +11,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new CQL statement that the existing schema rejects',
   description: joinParagraphs(
     'Reports a new statement that conflicts with the schema of the base revision:',
@@ -51,13 +48,7 @@ ALTER TABLE shop.oders ADD note text;
 --               ^^^^^ warning[change/statement-rejected]: no table oders
 `,
   ],
-  valid: `
-#- 001_init.cql
-CREATE TABLE shop.orders (id uuid PRIMARY KEY, total int);
-#- edit
-#- 002_total.cql
-ALTER TABLE shop.orders ADD total_cents bigint;
-`,
+  valid: { replace: 'ADD total', with: 'ADD total_cents' },
   check: checkEdit,
 })
 

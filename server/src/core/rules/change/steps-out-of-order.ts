@@ -1,4 +1,3 @@
-/** Reports an edit that skips or combines steps of a procedure, unless a more specific rule reports the harm. */
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
 import { formatPlanArguments } from '../../format/plan-link.ts'
 import { defineRule } from '../rule.ts'
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'skipped or combined steps of a procedure, such as adding a datacenter',
   description:

@@ -15,7 +15,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'changed internode port (storage_port)',
   description: 'Reports a node in a multi-node cluster whose storage_port changes.',
   rationale: joinParagraphs(

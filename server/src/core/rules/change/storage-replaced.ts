@@ -1,4 +1,3 @@
-/** Reports a container whose data or commit log is on other storage after the edit. */
 import {
   describeStorage,
   findStorageChange,
@@ -18,7 +17,6 @@ export default defineRule({
   scope: 'change',
   effects: ['loses-data', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'removed, renamed or ephemeral data volume',
   description: joinParagraphs(
     'Reports a container that will no longer find its data or commit log after one of these edits:',

@@ -1,8 +1,3 @@
-/**
- * Reports a replication change after which client requests no longer tolerate a single failure that they tolerated
- * before.
- */
-
 import { formatKeyspaceReplication } from '../../changes/changed-factors.ts'
 import { listResilienceChanges } from '../../changes/resilience-changes.ts'
 import { unique } from '../../collections/lists.ts'
@@ -15,7 +10,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'replication change that reduces failure tolerance',
   description:
     'Reports a replication change after which a single failure makes requests fail, such as RF 3 to RF 2 with ' +

@@ -1,5 +1,3 @@
-/** Reports a new or shorter default TTL on a table that already has clients and data. */
-
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import { formatDuration } from '../../format/duration.ts'
@@ -12,7 +10,6 @@ export default defineEditRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'new or shorter default TTL',
   description: 'Reports an existing table that gets a default_time_to_live, or a shorter one.',
   rationale: joinSentences(

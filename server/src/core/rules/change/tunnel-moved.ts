@@ -19,7 +19,6 @@ export default defineRule({
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'changed WireGuard listen port',
   description:
     'Reports an edit that changes both the ListenPort of a WireGuard host and the matching Endpoint on a peer. ' +

@@ -14,7 +14,6 @@ export default defineRule({
   scope: 'change',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'changed WireGuard key',
   description: 'Reports a WireGuard interface whose private key changes.',
   rationale:

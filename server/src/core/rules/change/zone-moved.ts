@@ -1,4 +1,3 @@
-/** Reports a rack or StatefulSet that an edit moves to another availability zone. */
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { findZoneChange } from '../../changes/deployment/zone-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
@@ -12,7 +11,6 @@ export default defineRule({
   scope: 'change',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'rack that moves to another availability zone',
   description: 'Reports an edit of a node affinity or node selector that confines existing pods to another zone.',
   rationale: joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a client whose credentials, or lack of them, contradict the authenticator of the nodes. */
-
 import { bulletList, joinParagraphs } from '../../format/message-template.ts'
 import { namePlan, text } from '../../format/text.ts'
 import { listUsedNodes } from '../../model/client/client-routing.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'authentication mismatch between client and nodes',
   description: joinParagraphs(
     'Reports two mismatches between a client and the nodes:',
@@ -56,17 +53,7 @@ spring:
 #             ^^^^ info[client/authentication-mismatch]: AllowAllAuthenticator
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- dc1/*/cassandra.yaml (patch)
-authenticator: PasswordAuthenticator
-#- app/application.yml
-spring:
-  cassandra:
-    contact-points: 10.20.1.11,10.20.1.12
-    local-datacenter: dc1
-    username: shop
-`,
+  valid: { replace: 'local-datacenter: dc1', with: 'local-datacenter: dc1\n    username: shop' },
   check: cluster =>
     checkClients(cluster, function* ({ client, name }) {
       const { hasCredentials } = client

@@ -1,5 +1,3 @@
-/** Reports lightweight transactions that use the default SERIAL across datacenters. */
-
 import { computeQuorum, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { getTotalRf } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
@@ -25,7 +23,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'lightweight transactions that cross datacenters by default',
   description: joinParagraphs(
     joinSentences(

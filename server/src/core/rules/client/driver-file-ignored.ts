@@ -1,5 +1,3 @@
-/** Reports an application.conf that Spring Boot does not load. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { baseName } from '../../source/source-file.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'application.conf that Spring Boot ignores',
   description: joinSentences(
     'Reports driver settings in application.conf when the Spring Boot application does not set',

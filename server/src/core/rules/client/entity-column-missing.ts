@@ -1,5 +1,3 @@
-/** Reports a column of an entity that its table lacks. */
-
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { listMissingColumns, type MissingColumn, toComparableName } from '../../model/client/checked-entities.ts'
 import { statementEntity } from '../../model/entity.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'entity that maps a column which its table lacks',
   description: joinParagraphs(
     'Reports a column name in an annotation of Spring Data Cassandra, or of the mapper of a Java driver, that the table does not have.',
@@ -40,16 +37,7 @@ class User {
 #          ^^^^^ 💡 warning[client/entity-column-missing]: maps column emial
 }
 `,
-  valid: `
-#- schema.cql
-CREATE TABLE shop.users (id uuid PRIMARY KEY, email text);
-#- app/User.java
-import org.springframework.data.cassandra.core.mapping.*;
-@Table("users")
-class User {
-  @Column("email") String address;
-}
-`,
+  valid: { replace: '@Column("emial") String address;', with: '@Column("email") String address;' },
   *check(subject) {
     for (const missing of listMissingColumns(subject))
       yield {

@@ -1,5 +1,3 @@
-/** Reports failover settings of a client that cannot lead to a failover that works. */
-
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -24,7 +22,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'datacenter failover that will not work',
   description: joinSentences(
     'Reports a client whose failover to another datacenter will not work.',
@@ -119,22 +116,10 @@ datastax-java-driver {
 }
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- app/application.conf
-datastax-java-driver {
-  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
-  basic.session-keyspace = shop
-  basic.load-balancing-policy.local-datacenter = dc1
-  basic.request.consistency = LOCAL_QUORUM
-  advanced.load-balancing-policy.dc-failover {
-    max-nodes-per-remote-dc = 2
-    allow-for-local-consistency-levels = true
-  }
-}
-`,
+  valid: {
+    replace: 'max-nodes-per-remote-dc = 2',
+    with: 'max-nodes-per-remote-dc = 2\n    allow-for-local-consistency-levels = true',
+  },
   check: cluster => checkProfiles(cluster, checkFailover),
 })
 

@@ -1,5 +1,3 @@
-/** Reports contact points that all depend on one node or on one datacenter. */
-
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Client } from '../../model/client/client.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'client that contacts only one node or datacenter at startup',
   description: joinParagraphs(
     'Reports a client that cannot start when one node or one datacenter is down. There are three cases:',
@@ -87,14 +84,7 @@ datastax-java-driver {
 }
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- app/application.yml
-spring:
-  cassandra:
-    contact-points: 10.20.1.11,10.20.1.12
-    local-datacenter: dc1
-`,
+  valid: { replace: 'contact-points: 10.20.1.11', with: 'contact-points: 10.20.1.11,10.20.1.12' },
   check: cluster => checkClients(cluster, checkContactPoints),
 })
 

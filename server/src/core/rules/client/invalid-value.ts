@@ -1,5 +1,3 @@
-/** Reports a value that the driver or Spring Boot cannot convert. */
-
 import { isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'invalid value in a client setting',
   description:
     'Reports a consistency level, timeout, port, number or list that the driver, Spring Boot or Cassandra rejects.',
@@ -51,15 +48,7 @@ spring.cassandra:
 #                             ^^^^^^ warning[client/invalid-value]: LOCAL_SERIAL
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- app/application.conf
-datastax-java-driver {
-  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
-  basic.load-balancing-policy.local-datacenter = dc1
-  basic.request.consistency = LOCAL_QUORUM
-}
-`,
+  valid: { replace: 'basic.request.consistency = local_quorum', with: 'basic.request.consistency = LOCAL_QUORUM' },
   check: cluster => [
     ...checkProfiles(cluster, checkSerialLevel),
     ...checkClients(cluster, ({ client, name }) =>

@@ -1,4 +1,3 @@
-/** Reports a client whose keyspace nothing in its Compose project creates. */
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
@@ -10,7 +9,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'client keyspace that nothing creates',
   description: joinParagraphs(
     'Reports a client of a local Compose cluster whose keyspace no script, program or README creates. A program cannot create the keyspace that its only session opens.',

@@ -1,5 +1,3 @@
-/** Reports a client whose contact points lead to its own container. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'localhost as the contact point of a container',
   description: 'Reports a client in a Compose service or a pod of its own whose contact points are all `localhost`.',
   rationale: joinSentences(
@@ -51,15 +48,7 @@ spring:
 #                   ^^^^^^^^^ info[client/localhost-in-container]: unless overridden
 `,
   ],
-  valid: `
-${compose}
-    environment: [SPRING_CASSANDRA_CONTACT_POINTS=db]
-#- shop/application.yml
-spring:
-  cassandra:
-    contact-points: localhost
-    local-datacenter: datacenter1
-`,
+  valid: { replace: 'build: ./shop', with: 'build: ./shop\n    environment: [SPRING_CASSANDRA_CONTACT_POINTS=db]' },
   *check({ parsed, clients = [] }) {
     const own = clients.filter(({ dialsItself, span }) => dialsItself && resolveOrigin(span).file === parsed.file)
     for (const [name, client] of new Map(own.map(candidate => [candidate.name, candidate]))) {

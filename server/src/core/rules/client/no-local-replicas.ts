@@ -1,5 +1,3 @@
-/** Reports a client whose keyspace has no replicas in its local datacenter. */
-
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: "no replicas in the client's local datacenter",
   description: "Reports a client whose keyspace has no replicas in the client's local datacenter.",
   rationale: joinParagraphs(

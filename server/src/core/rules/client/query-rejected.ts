@@ -1,5 +1,3 @@
-/** Reports a literal query in source code that Cassandra will reject. */
-
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { checkSchemaStatements, type SchemaRejection } from '../../model/client/checked-schema.ts'
@@ -20,7 +18,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'query in source code that Cassandra rejects',
   description: joinParagraphs(
     joinSentences(
@@ -47,13 +44,7 @@ from cassandra.query import SimpleStatement
 find = SimpleStatement("SELECT emial FROM users WHERE id = %s")
 #                              ^^^^^ 💡 warning[client/query-rejected]: has no column emial
 `,
-  valid: `
-#- schema.cql
-CREATE TABLE shop.users (id text PRIMARY KEY, email text);
-#- app/users.py
-from cassandra.query import SimpleStatement
-find = SimpleStatement("SELECT email FROM users WHERE id = %s")
-`,
+  valid: { replace: '"SELECT emial', with: '"SELECT email' },
   *check(subject) {
     for (const { statement, text, rejection, mismatches = [] } of checkStatements(subject)) {
       for (const mismatch of mismatches) {

@@ -1,5 +1,3 @@
-/** Reports a client at a local consistency level that picks its coordinators in every datacenter. */
-
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'local consistency level without a datacenter-aware policy',
   description:
     'Reports a client that uses a local consistency level, but sends its requests to the nodes of every datacenter.',
@@ -43,13 +40,10 @@ cluster = Cluster(['10.20.1.11', '10.20.1.12'], load_balancing_policy=RoundRobin
 #                   ^^^^^^^^^^ info[client/remote-coordinators]: LOCAL_ONE
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- app/db.py
-from cassandra.cluster import Cluster
-session = Cluster(['10.20.1.11', '10.20.1.12'], load_balancing_policy=DCAwareRoundRobinPolicy('dc1')).connect()
-session.default_consistency_level = ConsistencyLevel.LOCAL_QUORUM
-`,
+  valid: {
+    replace: 'load_balancing_policy=RoundRobinPolicy(',
+    with: "load_balancing_policy=DCAwareRoundRobinPolicy('dc1'",
+  },
   check: cluster =>
     checkClients(cluster, function* ({ client, name }) {
       const levels = client.profiles

@@ -1,5 +1,3 @@
-/** Reports a setter of the Java driver 4 whose result is thrown away. */
-
 import { code, joinSentences } from '../../format/message-template.ts'
 import { listLostSettings } from '../../model/client/checked-statements.ts'
 import { statementEntity } from '../../model/entity.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'setter of a statement without effect',
   description: joinSentences(
     'Reports a setter that is called on a statement of the Java driver 4, if its result is not used.',
@@ -34,15 +31,10 @@ class Orders {
   }
 }
 `,
-  valid: `
-#- app/src/main/java/Orders.java
-import com.datastax.oss.driver.api.core.cql.BoundStatement;
-class Orders {
-  void save(BoundStatement insert) {
-    session.execute(insert.setConsistencyLevel(LOCAL_QUORUM));
-  }
-}
-`,
+  valid: {
+    replace: 'insert.setConsistencyLevel(LOCAL_QUORUM);\n    session.execute(insert);',
+    with: 'session.execute(insert.setConsistencyLevel(LOCAL_QUORUM));',
+  },
   *check(subject) {
     for (const { value: statement, span } of listLostSettings(subject)) {
       const setter = getSpanText(span)

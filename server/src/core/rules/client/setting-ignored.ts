@@ -1,5 +1,3 @@
-/** Reports a key that neither Spring Boot nor the driver reads. */
-
 import { findNamedProtection } from '../../catalog/protection-names.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'client setting without effect',
   description: joinParagraphs(
     'Reports a key that neither Spring Boot nor the Java driver reads:',

@@ -1,5 +1,3 @@
-/** Reports a client that fails over at a local consistency level. */
-
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'stale reads after a driver failover',
   description: 'Reports a client that fails over to another datacenter at LOCAL_ONE or LOCAL_QUORUM.',
   rationale: joinParagraphs(

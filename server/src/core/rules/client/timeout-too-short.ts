@@ -1,5 +1,3 @@
-/** Reports a request timeout of a client that is too short for the round trips of its consistency level. */
-
 import { type ConsistencyLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -22,7 +20,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'client timeout too short for requests to another datacenter',
   description: joinParagraphs(
     joinSentences(
@@ -102,23 +99,7 @@ spring:
 #              ^^^^^ info[client/timeout-too-short]: lightweight transactions
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-network: { links: [{ between: [dc1, dc2], roundTrip: 150ms }] }
-#- app/application.yml
-spring:
-  cassandra:
-    contact-points: 10.20.1.11,10.20.1.12
-    keyspace-name: shop
-    local-datacenter: dc1
-    request:
-      consistency: local_quorum
-      serial-consistency: local_serial
-      timeout: 100ms
-`,
+  valid: { replace: 'consistency: quorum', with: 'consistency: local_quorum\n      serial-consistency: local_serial' },
   check: cluster => checkProfiles(cluster, checkTimeout),
 })
 

@@ -1,5 +1,3 @@
-/** Reports a client whose TLS setting contradicts that of the nodes. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { namePlan, text } from '../../format/text.ts'
 import { listUsedNodes } from '../../model/client/client-routing.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'TLS mismatch between client and nodes',
   description: joinParagraphs(
     'Reports two mismatches between a client and the nodes:',

@@ -1,5 +1,3 @@
-/** Reports a local datacenter of a client that no node is in. */
-
 import { unique } from '../../collections/lists.ts'
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -30,7 +28,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'missing or unknown local datacenter in a client',
   description: joinParagraphs(
     'Reports a client whose local datacenter is not set, or names a datacenter that has no nodes.',
@@ -91,14 +88,7 @@ spring:
 #                   ^^^^^^^^^^ info[client/unknown-datacenter]: does not set
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- app/application.yml
-spring:
-  cassandra:
-    contact-points: 10.20.1.11,10.20.1.12
-    local-datacenter: dc1
-`,
+  valid: { replace: 'local-datacenter: datacenter1', with: 'local-datacenter: dc1' },
   check: cluster => checkProfiles(cluster, checkLocalDatacenter),
 })
 

@@ -1,5 +1,3 @@
-/** Reports contact points on a port or address on which the node does not accept clients. */
-
 import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'contact point on the wrong port or address',
   description: joinParagraphs(
     'Reports a contact point in any of these cases:',
@@ -89,15 +86,7 @@ spring:
     local-datacenter: dc1
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- app/application.yml
-spring:
-  cassandra:
-    contact-points: 10.20.1.11,10.20.1.12
-    local-datacenter: dc1
-    port: 9042
-`,
+  valid: { replace: 'port: 7000', with: 'port: 9042' },
   check: cluster => [...checkClients(cluster, checkPorts), ...checkClients(cluster, checkAddresses)],
 })
 

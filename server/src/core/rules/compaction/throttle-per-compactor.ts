@@ -1,5 +1,3 @@
-/** Reports a `compaction_throughput` that is too low for the number of compactors, which all share the limit. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { formatBytes, pluralize } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'node',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'production',
   title: 'compaction throughput too low for the number of compactors',
   description: joinSentences(
@@ -37,12 +34,10 @@ concurrent_compactors: 16
 #                      ^^ info[compaction/throttle-per-compactor]: 2 MiB
 compaction_throughput: 32MiB/s
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-concurrent_compactors: 4
-compaction_throughput: 64MiB/s
-`,
+  valid: {
+    replace: 'concurrent_compactors: 16\ncompaction_throughput: 32MiB/s',
+    with: 'concurrent_compactors: 4\ncompaction_throughput: 64MiB/s',
+  },
   *check(node) {
     const compactors = getNumberSetting(node, 'concurrent_compactors')
     const limit = getNumberSetting(node, 'compaction_throughput')

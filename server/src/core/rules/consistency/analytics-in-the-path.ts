@@ -1,5 +1,3 @@
-/** Reports operational requests whose consistency level may make them wait for an analytics or search datacenter. */
-
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'requests that may wait for an analytics datacenter',
   description: joinParagraphs(
     'Reports application requests that may wait for replicas in a separate analytics or search datacenter.',
@@ -38,15 +35,7 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 #                                                ^^^^^^^^^^^ 💡 warning[consistency/analytics-in-the-path]: dc2
 `,
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-datacenters: { dc2: { role: analytics } }
-workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
-`,
+  valid: { replace: 'EACH_QUORUM', with: 'LOCAL_QUORUM' },
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)

@@ -1,5 +1,3 @@
-/** Reports a consistency level that needs more replicas than exist. */
-
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -34,7 +32,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['never-works', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'consistency level that can never be met',
   description: joinParagraphs(
     'Reports a consistency level that needs more replicas than exist, such as THREE with RF 2.',
@@ -89,14 +86,7 @@ workloads:
 #               ^^^^ info[consistency/level-never-met]: LOCAL_QUORUM is assumed
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
-`,
+  valid: { replace: 'clients: [dc2]', with: 'clients: [dc1]' },
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)

@@ -1,5 +1,3 @@
-/** Reports a consistency level that Cassandra rejects for an operation, regardless of which nodes are up. */
-
 import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -52,7 +50,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'consistency level that Cassandra rejects',
   description: joinParagraphs(
     'Reports a consistency level that Cassandra rejects, such as ANY for reads.',
@@ -111,14 +108,7 @@ spring:
 #                               ^^^^^^ warning[consistency/level-refused]: lightweight transactions
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-workloads:
-  - { keyspace: shop, read: LOCAL_ONE, write: ANY, clients: [dc1] }
-`,
+  valid: { replace: 'ANY, write: LOCAL_QUORUM', with: 'LOCAL_ONE, write: ANY' },
   *check(keyspace) {
     const { cluster } = keyspace
     if (!cluster) return

@@ -1,5 +1,3 @@
-/** Reports lightweight transactions at LOCAL_SERIAL from several datacenters, which run Paxos independently. */
-
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { unique } from '../../collections/lists.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'LOCAL_SERIAL used from several datacenters',
   description: joinSentences(
     'Reports a keyspace that gets lightweight transactions at LOCAL_SERIAL from clients in several',
@@ -57,19 +54,7 @@ workloads:
     clients: [dc1, dc2]
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-  - keyspace: shop
-    read: LOCAL_QUORUM
-    write: LOCAL_QUORUM
-    serial: LOCAL_SERIAL
-    clients: [dc1]
-    failover: [dc2]
-`,
+  valid: { replace: 'clients: [dc1, dc2]', with: 'clients: [dc1]\n    failover: [dc2]' },
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)

@@ -1,5 +1,3 @@
-/** Reports a consistency level that may make requests wait for another datacenter. */
-
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'consistency level that may wait for another datacenter',
   description: joinParagraphs(
     'Reports requests at ONE, TWO, THREE, QUORUM, ALL or SERIAL if the keyspace has replicas in a remote datacenter.',
@@ -42,15 +39,7 @@ workloads:
   - { keyspace: shop, read: QUORUM, write: QUORUM, clients: [dc1] }
 #                           ^^^^^^ 💡 info[consistency/non-local-level]: 80 ms
 `,
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-network: { links: [{ between: [dc1, dc2], roundTrip: 80ms }] }
-workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
-`,
+  valid: { replace: 'QUORUM, write: QUORUM', with: 'LOCAL_QUORUM, write: LOCAL_QUORUM' },
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)

@@ -1,5 +1,3 @@
-/** Reports reads that the replicas of a joining datacenter can serve alone, and that then return no rows. */
-
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { getRingReplication, getWorkloads, listReplicaDatacenters } from '../../model/client/workload.ts'
@@ -21,7 +19,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'reads that a joining datacenter may answer with no rows',
   description: joinParagraphs(
     'Reports reads that the replicas of a joining datacenter can serve alone.',
@@ -74,15 +71,7 @@ workloads:
 #                           ^^^ warning[consistency/read-may-be-empty]: LOCAL_ONE
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-datacenters: { dc2: { state: joining } }
-workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
-`,
+  valid: { replace: 'clients: [dc2]', with: 'clients: [dc1]' },
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)

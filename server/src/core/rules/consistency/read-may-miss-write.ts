@@ -1,8 +1,3 @@
-/**
- * Reports read and write consistency levels whose replica sets need not overlap, so that a read may miss the last
- * write.
- */
-
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
@@ -36,7 +31,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['informs', 'breaks-promise'],
   certainty: 'proven',
-  versions: 'all',
   title: 'reads that may miss the latest write',
   description: joinParagraphs(
     'Reports consistency levels that allow stale reads, such as writing and reading at ONE with RF 3.',
@@ -109,14 +103,7 @@ workloads:
   - { keyspace: shop, write: LOCAL_QUORUM, clients: [dc2] }
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, strong: true, clients: [dc1] }
-`,
+  valid: { replace: 'ONE, write: ONE', with: 'LOCAL_QUORUM, write: LOCAL_QUORUM' },
   *check(keyspace) {
     const replication = getRingReplication(keyspace)
     if (!keyspace.cluster || !replication) return

@@ -1,7 +1,3 @@
-/**
- * Reports a workload that writes at a local consistency level and may miss its last writes after a failover to another
- * datacenter.
- */
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { getRingReplication, getWorkloads } from '../../model/client/workload.ts'
@@ -14,7 +10,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'stale reads after a failover',
   description: joinParagraphs(
     joinSentences(
@@ -53,14 +48,7 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1], failover: [dc2] }
 #                                                ^^^^^^^^^^^^ info[consistency/stale-after-failover]: dc2
 `,
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1], failover: [dc2] }
-`,
+  valid: { replace: 'write: LOCAL_QUORUM', with: 'write: EACH_QUORUM' },
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)

@@ -1,5 +1,3 @@
-/** Reports two migrations with the same version. */
-
 import { memoize } from '../../cache/memoize.ts'
 import { migrationTools } from '../../catalog/migration-tools.ts'
 import { groupBy } from '../../collections/group-by.ts'
@@ -20,7 +18,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'two migrations with the same version',
   description: joinParagraphs(
     'Reports two scripts in one folder that have the same version under the naming scheme of a migration tool.',
@@ -53,14 +50,10 @@ ALTER TABLE orders ADD note text;
 ALTER TABLE orders ADD total int;
 --^^^... error[cql/duplicate-version]: version 2
 `,
-  valid: `
-#- migrations/V1__orders.cql
-CREATE TABLE orders (id uuid PRIMARY KEY);
-#- migrations/V2__note.cql
-ALTER TABLE orders ADD note text;
-#- migrations/U2__note.cql
-ALTER TABLE orders DROP note;
-`,
+  valid: {
+    replace: '#- migrations/V2__total.cql\nALTER TABLE orders ADD total int;',
+    with: '#- migrations/U2__note.cql\nALTER TABLE orders DROP note;',
+  },
   *check({ parsed, tables }) {
     const place = parsed.kind === 'cql' && tables && findPlace(parsed, tables)
     const twins = (place && groupByPlace(tables).get(place.key)) || []

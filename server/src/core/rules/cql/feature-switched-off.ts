@@ -1,5 +1,3 @@
-/** Reports a schema that uses a feature that is disabled on every node. */
-
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
@@ -44,7 +42,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'schema that uses a disabled feature',
   description: joinParagraphs(
     'Reports a schema that uses one of these features, although it is disabled on every node:',

@@ -1,5 +1,3 @@
-/** Reports a table whose primary key, clustering order or static columns Cassandra rejects. */
-
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'primary key that Cassandra rejects',
   description: joinSentences(
     'Reports a table without a primary key, or with one that names an unknown column.',
@@ -35,10 +32,7 @@ export default defineRule({
 CREATE TABLE shop.orders (customer uuid, placed timestamp, PRIMARY KEY (custmer, placed));
 --                                                                      ^^^^^^^ 💡 error[cql/invalid-primary-key]: unknown column
 `,
-  valid: `
-#- schema.cql
-CREATE TABLE shop.orders (customer uuid, placed timestamp, PRIMARY KEY (customer, placed));
-`,
+  valid: { replace: 'custmer', with: 'customer' },
   *check(subject) {
     for (const { error, table, violation } of listTableErrors(subject)) {
       if (!isAboutPrimaryKey(error)) continue

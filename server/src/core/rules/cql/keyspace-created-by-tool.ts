@@ -1,5 +1,3 @@
-/** Reports a CREATE KEYSPACE that comes too late, because the migration tool has created the keyspace. */
-
 import { code, joinSentences } from '../../format/message-template.ts'
 import { findPreemptedCreation } from '../../model/keyspace/competing-definitions.ts'
 import { defineRule } from '../rule.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'keyspace that the migration tool creates with RF 1',
   description: joinSentences(
     'Reports a CREATE KEYSPACE in a migration if Flyway or cassandra-migration creates that keyspace first.',

@@ -1,5 +1,3 @@
-/** Reports a script that its migration tool skips or refuses because of its name. */
-
 import { memoize } from '../../cache/memoize.ts'
 import { migrationTools } from '../../catalog/migration-tools.ts'
 import { groupBy } from '../../collections/group-by.ts'
@@ -31,7 +29,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'script that its migration tool skips or refuses',
   description: joinParagraphs(
     joinSentences(
@@ -54,12 +51,7 @@ CREATE TABLE orders (id uuid PRIMARY KEY);
 ALTER TABLE orders ADD note text;
 --^^^... warning[cql/misnamed-script]: V2__note.cql
 `,
-  valid: `
-#- migrations/V1__orders.cql
-CREATE TABLE orders (id uuid PRIMARY KEY);
-#- migrations/V2__note.cql
-ALTER TABLE orders ADD note text;
-`,
+  valid: { replace: '#- migrations/V2_note.cql', with: '#- migrations/V2__note.cql' },
   *check({ parsed, tables }) {
     const { path } = parsed.file
     const run = findToolRun(tables?.selected, path)

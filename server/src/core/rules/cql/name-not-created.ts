@@ -1,5 +1,3 @@
-/** Reports a misspelled name, and a name in a migration that no earlier script creates. */
-
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatAlternatives } from '../../format/text-format.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'name that no script creates',
   description: joinParagraphs(
     joinSentences(
@@ -53,12 +50,7 @@ CREATE TABLE orders (id uuid PRIMARY KEY, total int);
 ALTER TABLE oders ADD note text;
 --          ^^^^^ 💡 warning[cql/name-not-created]: no earlier script creates table oders
 `,
-  valid: `
-#- migrations/V1__orders.cql
-CREATE TABLE orders (id uuid PRIMARY KEY, total int);
-#- migrations/V2__note.cql
-ALTER TABLE orders ADD note text;
-`,
+  valid: { replace: 'ALTER TABLE oders ADD note text;', with: 'ALTER TABLE orders ADD note text;' },
   *check(subject) {
     const { parsed, tables, version } = subject
     for (const { statement, typos } of checkStatements(subject))

@@ -1,5 +1,3 @@
-/** Reports a SELECT that neither the primary key nor an index can serve. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { reportQueryErrors } from '../shared/query-violations.ts'
@@ -9,7 +7,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'query that no key or index can serve',
   description: joinSentences(
     'Reports a SELECT whose restrictions neither the primary key nor an index can serve.',
@@ -35,11 +32,6 @@ CREATE TABLE shop.prices (sku text, region text, day date, price decimal, PRIMAR
 SELECT price FROM shop.prices WHERE sku = ?;
 --                                  ^^^^^^^ error[cql/query-needs-filtering]: it is part of the partition key (sku, region)
 `,
-  valid: `
-#- schema.cql
-CREATE TABLE shop.prices (sku text, region text, day date, price decimal, PRIMARY KEY ((sku, region), day));
-#- queries.cql
-SELECT price FROM shop.prices WHERE sku = ? AND region = ? AND day > '2026-01-01';
-`,
+  valid: { replace: 'sku = ?', with: "sku = ? AND region = ? AND day > '2026-01-01'" },
   check: subject => reportQueryErrors(subject, 'filtering'),
 })

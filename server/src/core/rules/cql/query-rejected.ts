@@ -1,5 +1,3 @@
-/** Reports a query that breaks the rules for keys, values, ordering, counters, conditions or batches. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { reportQueryErrors } from '../shared/query-violations.ts'
@@ -9,7 +7,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'query that Cassandra rejects',
   description: joinSentences(
     'Reports a SELECT, INSERT, UPDATE, DELETE or BATCH that Cassandra rejects for its table.',
@@ -41,11 +38,6 @@ CREATE TABLE shop.prices (sku text, region text, day date, price decimal, PRIMAR
 UPDATE shop.prices SET price = 9.5 WHERE sku = ? AND day = ?;
 --                                 ^^^^^ error[cql/query-rejected]: it is part of the partition key (sku, region)
 `,
-  valid: `
-#- schema.cql
-CREATE TABLE shop.prices (sku text, region text, day date, price decimal, PRIMARY KEY ((sku, region), day));
-#- queries.cql
-UPDATE shop.prices SET price = 9.5 WHERE sku = ? AND region = ? AND day = ?;
-`,
+  valid: { replace: 'AND day', with: 'AND region = ? AND day' },
   check: subject => reportQueryErrors(subject, 'other'),
 })

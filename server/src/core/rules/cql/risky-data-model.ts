@@ -1,4 +1,3 @@
-/** Reports views, indexes and column types that work at first and cause trouble as a cluster grows. */
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { storageAttachedIndexSince } from '../../catalog/cql-schema-errors.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -14,7 +13,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'production',
   title: 'data model that does not scale',
   description: joinParagraphs(

@@ -1,4 +1,3 @@
-/** Reports table options that Cassandra accepts but that make a table slow or unsafe. */
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { createSchemaChecks } from './schema-advice.ts'
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'production',
   title: 'table option that is rarely a good choice',
   description: joinParagraphs(
@@ -46,13 +44,7 @@ CREATE TABLE metrics.readings (sensor uuid, at timestamp, PRIMARY KEY (sensor, a
   AND compaction = {'class': 'TimeWindowCompactionStrategy', 'compaction_window_unit': 'HOURS'};
 --    ^^^^^^^^^^ info[cql/risky-table-option]: about 8,760 SSTables
 `,
-  valid: `
-#- schema.cql
-CREATE KEYSPACE metrics WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-CREATE TABLE metrics.readings (sensor uuid, at timestamp, PRIMARY KEY (sensor, at))
-  WITH default_time_to_live = 31536000
-  AND compaction = {'class': 'TimeWindowCompactionStrategy', 'compaction_window_size': 14};
-`,
+  valid: { replace: "'compaction_window_unit': 'HOURS'", with: "'compaction_window_size': 14" },
   ...createSchemaChecks(function* ({ tables }, { version, cluster }) {
     const target = cluster?.config.upgradeTo?.series
     const versions = target === undefined ? version.candidates : [...version.candidates, target]

@@ -1,5 +1,3 @@
-/** Reports a table, type, index or materialized view that Cassandra rejects. */
-
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { raisesSchemaError, type SchemaErrorKind } from '../../catalog/cql-schema-errors.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
@@ -30,7 +28,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'table, type, index or view that Cassandra rejects',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports valid CQL that a migration tool splits or sends so that Cassandra rejects it. */
-
 import type { SendFault } from '../../catalog/migration-tools.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { findToolRun } from '../../model/keyspace/scripted-operations.ts'
@@ -29,7 +27,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'script that fails under its migration tool',
   description: joinParagraphs(
     'Reports a script that cqlsh can run, but its migration tool cannot. The files must show the tool and its options.',
@@ -56,14 +53,7 @@ CREATE TABLE orders (id uuid PRIMARY KEY);
 CREATE TABLE carts (id uuid PRIMARY KEY);
 --^^^... warning[cql/script-sent-wrongly]: x-multi-statement
 `,
-  valid: `
-#- Makefile
-migrate:
-	migrate -path migrations -database "cassandra://db1/shop?x-multi-statement=true" up
-#- migrations/1_tables.up.cql
-CREATE TABLE orders (id uuid PRIMARY KEY);
-CREATE TABLE carts (id uuid PRIMARY KEY);
-`,
+  valid: { replace: 'cassandra://db1/shop', with: '"cassandra://db1/shop?x-multi-statement=true"' },
   *check({ parsed, tables }) {
     const run = findToolRun(tables?.selected, parsed.file.path)
     const name = run?.source && readToolName(run, parsed.file.path)

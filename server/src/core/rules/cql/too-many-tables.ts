@@ -1,5 +1,3 @@
-/** Reports a cluster with so many tables that they cost much heap and slow down repairs. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'cluster with more than 200 tables',
   description: 'Reports a cluster whose keyspaces have more than 200 tables in all, without the system tables.',
   rationale: joinSentences(

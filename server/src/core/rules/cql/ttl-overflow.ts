@@ -1,4 +1,3 @@
-/** Reports a default TTL that reaches beyond 2038-01-19 while the cluster cannot store later expiration dates. */
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { extendedExpirationSince, legacyMaxExpirationSeconds } from '../../catalog/cql-schema-errors.ts'
 import { formatDuration } from '../../format/duration.ts'
@@ -27,7 +26,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'default TTL beyond the maximum expiration date',
   description: joinParagraphs(
     `Reports a \`default_time_to_live\` that is so long that writes will start to fail before ${firstDistantYear}.`,

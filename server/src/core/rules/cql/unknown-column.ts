@@ -1,5 +1,3 @@
-/** Reports a query that names a column or field which its table lacks. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { reportQueryErrors } from '../shared/query-violations.ts'
@@ -9,7 +7,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'query with an unknown column or field',
   description: joinSentences(
     'Reports a query that names a column that its table lacks, or a field that its type lacks.',
@@ -33,11 +30,6 @@ CREATE TABLE shop.prices (sku text, region text, day date, price decimal, PRIMAR
 SELECT prize FROM shop.prices WHERE sku = ? AND region = ?;
 --     ^^^^^ 💡 error[cql/unknown-column]: has no column prize
 `,
-  valid: `
-#- schema.cql
-CREATE TABLE shop.prices (sku text, region text, day date, price decimal, PRIMARY KEY ((sku, region), day));
-#- queries.cql
-SELECT price FROM shop.prices WHERE sku = ? AND region = ?;
-`,
+  valid: { replace: 'SELECT prize', with: 'SELECT price' },
   check: subject => reportQueryErrors(subject, 'name'),
 })

@@ -1,4 +1,3 @@
-/** Reports a table whose `memtable` option names a configuration that no node defines. */
 import { listSeriesBetween } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'

@@ -1,4 +1,3 @@
-/** Reports a container that announces its bridge address to nodes on other hosts. */
 import type { ComposeServiceFacts } from '../../deployments/runtime-facts.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -14,7 +13,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'container address unreachable from other hosts',
   description: joinParagraphs(
     joinSentences(
@@ -48,16 +46,10 @@ services:
       CASSANDRA_SEEDS: 10.20.1.11,10.20.1.12
 #                      ^^^^^^^^^^ warning[deploy/broadcast-address-missing]: CASSANDRA_BROADCAST_ADDRESS
 `,
-  valid: `
-#- compose.yaml
-services:
-  db:
-    image: cassandra:4.1
-    ports: ["7000:7000"]
-    environment:
-      CASSANDRA_SEEDS: 10.20.1.11,10.20.1.12
-      CASSANDRA_BROADCAST_ADDRESS: 10.20.1.13
-`,
+  valid: {
+    replace: 'CASSANDRA_SEEDS: 10.20.1.11,10.20.1.12',
+    with: 'CASSANDRA_SEEDS: 10.20.1.11,10.20.1.12\n      CASSANDRA_BROADCAST_ADDRESS: 10.20.1.13',
+  },
   *check(cluster) {
     const spansProjects = new Set(cluster.nodes.map(node => node.deployment?.scope)).size > 1
     for (const node of cluster.nodes) {

@@ -1,4 +1,3 @@
-/** Reports containers that are not seeds and start at the same time, although only one node can bootstrap at once. */
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import type { ComposeServiceFacts } from '../../deployments/runtime-facts.ts'
@@ -17,7 +16,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'containers that bootstrap at the same time',
   description: joinParagraphs(
     joinSentences(

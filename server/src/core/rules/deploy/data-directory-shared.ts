@@ -1,4 +1,3 @@
-/** Reports containers that keep their data in the same directory of one volume. */
 import { describeStorage, hasKnownStorage, listStorageLocations } from '../../changes/deployment/storage-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
@@ -13,7 +12,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['loses-data'],
   certainty: 'proven',
-  versions: 'all',
   title: 'containers that share a data directory',
   description: joinSentences(
     'Reports Compose containers that keep their data in the same volume directory or host directory,',

@@ -1,4 +1,3 @@
-/** Reports a container whose data or commit log does not outlast the container. */
 import {
   describeStorage,
   directorySettings,
@@ -22,7 +21,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   warnsInLabs: true,
   title: 'data or commit log outside a persistent volume',
   description: joinParagraphs(
@@ -88,16 +86,7 @@ spec:
           env: [{ name: CASSANDRA_SEEDS, value: db-0.db }]
 `,
   ],
-  valid: `
-#- compose.yaml
-services:
-  db1:
-    image: bitnami/cassandra:4.1
-    volumes:
-      - data:/bitnami
-volumes:
-  data:
-`,
+  valid: { replace: '- data:/var/lib/cassandra', with: '- data:/bitnami' },
   *check(cluster) {
     const isOnOneMachine = runsOnOneMachine(cluster)
     for (const node of cluster.nodes) {

@@ -1,4 +1,3 @@
-/** Reports a container command that bypasses the image's entrypoint, so that no environment variable has an effect. */
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { defineRule } from '../rule.ts'
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'container command that bypasses the entrypoint',
   description: joinSentences(
     'Reports a container command that starts Cassandra without the entrypoint script of the image.',
@@ -40,15 +38,7 @@ services:
     environment:
       CASSANDRA_CLUSTER_NAME: shop
 `,
-  valid: `
-#- compose.yaml
-services:
-  db1:
-    image: cassandra:4.1
-    command: bash -c "sleep 30 && docker-entrypoint.sh cassandra -f"
-    environment:
-      CASSANDRA_CLUSTER_NAME: shop
-`,
+  valid: { replace: '/docker-entrypoint.sh', with: 'docker-entrypoint.sh' },
   *check(node) {
     for (const { span, missingPath, variables } of listDeploymentFaults(node, 'entry-point-bypassed'))
       yield missingPath === undefined

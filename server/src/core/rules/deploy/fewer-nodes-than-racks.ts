@@ -1,4 +1,3 @@
-/** Reports an operator resource with a datacenter that has fewer nodes than racks. */
 import { msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'datacenter with more racks than nodes',
   description: 'Reports a datacenter with fewer nodes (`size`) than racks in a Kubernetes operator resource.',
   rationale: 'The Kubernetes operator rejects the datacenter, because it needs at least one node in every rack.',
@@ -30,18 +28,7 @@ spec:
 #       ^ error[deploy/fewer-nodes-than-racks]: 3 racks
   racks: [{ name: r1 }, { name: r2 }, { name: r3 }]
 `,
-  valid: `
-#- dc1.yaml
-apiVersion: cassandra.datastax.com/v1beta1
-kind: CassandraDatacenter
-metadata: { name: dc1 }
-spec:
-  clusterName: shop
-  serverType: cassandra
-  serverVersion: 4.1.8
-  size: 3
-  racks: [{ name: r1 }, { name: r2 }, { name: r3 }]
-`,
+  valid: { replace: 'size: 2', with: 'size: 3' },
   *check(node) {
     for (const { span, nodes, racks } of listDeploymentFaults(node, 'fewer-nodes-than-racks'))
       yield {

@@ -1,4 +1,3 @@
-/** Reports a field of an operator resource that the operator's schema or webhook rejects. */
 import { bulletList, joinParagraphs } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'field that the Kubernetes operator rejects',
   description: joinParagraphs(
     'Reports these fields of a CassandraDatacenter or K8ssandraCluster:',
@@ -39,17 +37,7 @@ spec:
 #                ^^^^^ error[deploy/field-refused]: three numbers
   size: 3
 `,
-  valid: `
-#- dc1.yaml
-apiVersion: cassandra.datastax.com/v1beta1
-kind: CassandraDatacenter
-metadata: { name: dc1 }
-spec:
-  clusterName: shop
-  serverType: cassandra
-  serverVersion: 5.0.4
-  size: 3
-`,
+  valid: { replace: 'serverVersion: "5.0"', with: 'serverVersion: 5.0.4' },
   *check(node) {
     for (const { span, field, value } of listDeploymentFaults(node, 'field-refused'))
       yield field === 'serverVersion'

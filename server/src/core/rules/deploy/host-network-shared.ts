@@ -1,4 +1,3 @@
-/** Reports two nodes of one Compose project that listen on the same address and port of the host. */
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -11,7 +10,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'two containers on the same port of the host network',
   description: joinParagraphs(
     'Reports two nodes of one Compose project that use `network_mode: host` with the same address and storage port.',

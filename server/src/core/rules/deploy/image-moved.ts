@@ -1,4 +1,3 @@
-/** Reports a versioned tag of Bitnami's image on Docker Hub, which no longer has it. */
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'Bitnami image that has moved on Docker Hub',
   description: joinSentences(
     'Reports a versioned tag of `bitnami/cassandra` on Docker Hub, also as the default image of a Helm chart version.',
@@ -31,12 +29,7 @@ services:
     image: bitnami/cassandra:4.1.7
 #          ^^^^^^^^^^^^^^^^^^^^^^^ warning[deploy/image-moved]: bitnamilegacy
 `,
-  valid: `
-#- compose.yaml
-services:
-  db1:
-    image: bitnamilegacy/cassandra:4.1.7
-`,
+  valid: { replace: 'image: bitnami/cassandra:4.1.7', with: 'image: bitnamilegacy/cassandra:4.1.7' },
   *check({ nodes }) {
     for (const node of nodes) {
       const { container, helm } = node.deployed ?? {}

@@ -1,4 +1,3 @@
-/** Reports CQL in /docker-entrypoint-initdb.d of the official image, which never runs it. */
 import { initFolderPath } from '../../deployments/image/init-folder.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'init script that the image never runs',
   description: joinParagraphs(
     'Reports CQL that is mounted or copied into /docker-entrypoint-initdb.d of the official Cassandra image.',

@@ -1,4 +1,3 @@
-/** Reports JVM options that an operator writes for Java 11, although the pods run a later Java version. */
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'Java 11 option that is ignored because the pods run a newer Java',
   description: joinParagraphs(
     'Reports Java 11 options in a Kubernetes operator resource that have no effect with Cassandra 5.0 or later:',
@@ -53,21 +51,7 @@ spec:
       - metadata: { name: dc1 }
         size: 3
 `,
-  valid: `
-#- cluster.yaml
-apiVersion: k8ssandra.io/v1alpha1
-kind: K8ssandraCluster
-metadata: { name: shop }
-spec:
-  cassandra:
-    serverVersion: 5.0.4
-    config:
-      jvmOptions:
-        additionalOptions: ["-XX:-UseG1GC", "-XX:+UseZGC"]
-    datacenters:
-      - metadata: { name: dc1 }
-        size: 3
-`,
+  valid: { replace: 'gc: ZGC', with: 'additionalOptions: ["-XX:-UseG1GC", "-XX:+UseZGC"]' },
   *check(node) {
     for (const { span, option } of listDeploymentFaults(node, 'java-option-ignored'))
       yield {

@@ -1,5 +1,3 @@
-/** Reports a name that an operator rejects because it cannot derive Kubernetes object names from it. */
-
 import { code, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'name that the Kubernetes operator or Compose rejects',
   description: joinSentences(
     'Reports a datacenter or rack name that the Kubernetes operator rejects, such as `dc-1` with CassKop.',
@@ -68,19 +65,7 @@ spec:
 #                         ^^^^^^^^^^^^ warning[deploy/name-refused]: 60 characters
 `,
   ],
-  valid: `
-#- cluster.yaml
-apiVersion: db.orange.com/v2
-kind: CassandraCluster
-metadata: { name: shop }
-spec:
-  serverVersion: 3.11.9
-  nodesPerRacks: 1
-  topology:
-    dc:
-      - name: dc1
-        rack: [{ name: r1 }]
-`,
+  valid: { replace: '- name: dc-1', with: '- name: dc1' },
   *check(node) {
     yield* checkDependencies(node)
     for (const { span, name, allowed } of listDeploymentFaults(node, 'name-refused'))

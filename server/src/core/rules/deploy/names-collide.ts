@@ -1,4 +1,3 @@
-/** Reports two clusters whose names map to the same Kubernetes object name. */
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'two clusters that share a seed service',
   description: joinSentences(
     'Reports two clusters in one Kubernetes namespace that get the same seed Service name.',

@@ -1,4 +1,3 @@
-/** Reports a datacenter's override that k8ssandra-operator treats as unset. */
 import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'datacenter-level setting that the Kubernetes operator ignores',
   description: joinSentences(
     'Reports a datacenter in a K8ssandraCluster that tries to override a cluster-level setting with `false`,',

@@ -1,5 +1,3 @@
-/** Reports a Bitnami cluster that asks for a user or password, although no container is told to create it. */
-
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getSetting } from '../../model/node/setting.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['exposes'],
   certainty: 'proven',
-  versions: 'all',
   title: 'configured Cassandra login that the Bitnami image will not set up',
   description: joinSentences(
     'Reports a cluster of Bitnami containers that sets CASSANDRA_USER or CASSANDRA_PASSWORD,',
@@ -44,16 +41,10 @@ services:
 #     ^^^^^^^^^^^^^^ warning[deploy/password-not-seeded]: CASSANDRA_PASSWORD_SEEDER
       CASSANDRA_PASSWORD_FILE: /run/secrets/password
 `,
-  valid: `
-#- compose.yaml
-services:
-  db1:
-    image: bitnami/cassandra:4.1
-    environment:
-      CASSANDRA_USER: shop
-      CASSANDRA_PASSWORD_FILE: /run/secrets/password
-      CASSANDRA_PASSWORD_SEEDER: "yes"
-`,
+  valid: {
+    replace: 'CASSANDRA_PASSWORD_FILE: /run/secrets/password',
+    with: 'CASSANDRA_PASSWORD_FILE: /run/secrets/password\n      CASSANDRA_PASSWORD_SEEDER: "yes"',
+  },
   *check(cluster) {
     const { nodes } = cluster
     if (

@@ -1,5 +1,3 @@
-/** Reports a read-only mount of a file that the image's entrypoint must write to. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { defineRule } from '../rule.ts'
@@ -10,7 +8,6 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'read-only mount of a file that the entrypoint must write',
   description:
     'Reports a configuration file that is mounted read-only, although the entrypoint of the image writes to it.',
@@ -47,25 +44,10 @@ seed_provider:
     parameters:
       - seeds: db1
 `,
-  valid: `
-#- compose.yaml
-services:
-  db1:
-    image: cassandra:4.1
-    volumes:
-      - ./cassandra.yaml:/etc/cassandra/cassandra.yaml
-#- cassandra.yaml
-cluster_name: shop
-num_tokens: 16
-partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-commitlog_sync: periodic
-commitlog_sync_period: 10s
-endpoint_snitch: SimpleSnitch
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: db1
-`,
+  valid: {
+    replace: '- ./cassandra.yaml:/etc/cassandra/cassandra.yaml:ro',
+    with: '- ./cassandra.yaml:/etc/cassandra/cassandra.yaml',
+  },
   *check(node) {
     for (const { span, target, isAlwaysReadOnly } of listDeploymentFaults(node, 'read-only-mount'))
       yield {

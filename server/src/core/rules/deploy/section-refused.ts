@@ -1,4 +1,3 @@
-/** Reports a section of an operator resource that applies only to other Cassandra versions or server types. */
 import { isSince, parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'CassandraDatacenter config section that is invalid for the Cassandra version',
   description: joinSentences(
     'Reports a `config` section in a CassandraDatacenter that is invalid for its Cassandra version or `serverType`.',
@@ -60,20 +58,7 @@ spec:
       max_heap_size: 8G
 `,
   ],
-  valid: `
-#- dc1.yaml
-apiVersion: cassandra.datastax.com/v1beta1
-kind: CassandraDatacenter
-metadata: { name: dc1 }
-spec:
-  clusterName: shop
-  serverType: cassandra
-  serverVersion: 4.1.8
-  size: 3
-  config:
-    jvm-server-options:
-      max_heap_size: 8G
-`,
+  valid: { replace: 'jvm-options:', with: 'jvm-server-options:' },
   *check(node) {
     for (const { span, section, version, alternative } of listDeploymentFaults(node, 'section-refused')) {
       // Older operators check only for 3 and 4, and the files do not say which one runs.

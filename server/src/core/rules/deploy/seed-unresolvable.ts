@@ -1,5 +1,3 @@
-/** Reports a seed whose host name Docker or Kubernetes will not resolve to a node. */
-
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'seed name that a container cannot resolve',
   description: joinParagraphs(
     'Reports a seed name that will not resolve inside a container. These causes are typical:',
@@ -61,23 +58,7 @@ spec:
               value: db-0.db.default.svc.cluster.local
 #                    ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[deploy/seed-unresolvable]: namespace
 `,
-  valid: `
-#- db.yaml
-apiVersion: apps/v1
-kind: StatefulSet
-metadata: { name: db, namespace: shop }
-spec:
-  serviceName: db
-  replicas: 2
-  template:
-    spec:
-      containers:
-        - name: cassandra
-          image: cassandra:4.1
-          env:
-            - name: CASSANDRA_SEEDS
-              value: db-0.db.shop.svc.cluster.local
-`,
+  valid: { replace: 'value: db-0.db.default.svc.cluster.local', with: 'value: db-0.db.shop.svc.cluster.local' },
   *check(cluster) {
     const checkSeedName = createSeedNameChecker(cluster)
 

@@ -1,4 +1,3 @@
-/** Reports a container that is set up as a node, but whose command replaces the Cassandra server. */
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 
@@ -7,7 +6,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'container command that replaces the Cassandra server',
   description: joinParagraphs(
     joinSentences(

@@ -1,4 +1,3 @@
-/** Reports a setting that the operator overwrites, whatever the resource specifies. */
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { listDeploymentFaults } from './deployment-faults-data.ts'
@@ -8,7 +7,6 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'setting that the Kubernetes operator overwrites',
   description: joinSentences(
     'Reports a Cassandra setting, such as listen_address, that the Kubernetes operator overwrites.',
@@ -44,20 +42,7 @@ spec:
       listen_address: 10.0.0.1
 #     ^^^^^^^^^^^^^^ error[deploy/setting-overwritten]: listen_address
 `,
-  valid: `
-#- dc1.yaml
-apiVersion: cassandra.datastax.com/v1beta1
-kind: CassandraDatacenter
-metadata: { name: dc1 }
-spec:
-  clusterName: shop
-  serverType: cassandra
-  serverVersion: 4.1.8
-  size: 3
-  config:
-    cassandra-yaml:
-      num_tokens: 16
-`,
+  valid: { replace: 'listen_address: 10.0.0.1', with: 'num_tokens: 16' },
   *check(node) {
     for (const { span, setting } of listDeploymentFaults(node, 'setting-overwritten'))
       yield {

@@ -1,4 +1,3 @@
-/** Reports an Ansible variable that a configuration file needs and that nothing defines. */
 import type { UndefinedVariable } from '../../deployments/deployment.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -11,7 +10,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'undefined Ansible variable',
   description: joinParagraphs(
     joinSentences(

@@ -1,4 +1,3 @@
-/** Reports an environment variable whose value the image's entrypoint corrupts when it writes the value into a file. */
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -13,7 +12,6 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works', 'refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: "environment variable value broken by the container's startup script",
   description: joinSentences(
     "Reports an environment variable that the container's startup script cannot copy correctly into a",
@@ -67,14 +65,7 @@ services:
       #                        ^^^^^^^^^^ error[deploy/value-mangled]: will not start
 `,
   ],
-  valid: `
-#- compose.yaml
-services:
-  db1:
-    image: cassandra:4.1
-    environment:
-      CASSANDRA_CLUSTER_NAME: Prod East
-`,
+  valid: { replace: 'CASSANDRA_CLUSTER_NAME: "Prod #1"', with: 'CASSANDRA_CLUSTER_NAME: Prod East' },
   *check(node) {
     for (const { span, variable, actualValue } of listDeploymentFaults(node, 'value-mangled')) {
       const label = identityVariables.get(variable)?.label

@@ -1,5 +1,3 @@
-/** Reports an environment variable that the image does not read, or does not write to a mounted file. */
-
 import { findNamedProtection } from '../../catalog/protection-names.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works', 'breaks-later', 'exposes', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'environment variable without effect',
   description: joinParagraphs(
     'Reports an environment variable that the Cassandra image ignores, for one of these reasons:',
@@ -111,15 +108,7 @@ services:
 #     ^^^^^^^^^^^^ warning[deploy/variable-without-effect]: no line
 `,
   ],
-  valid: `
-#- compose.yaml
-services:
-  db1:
-    image: cassandra:4.1
-    environment:
-      CASSANDRA_DC: ams
-      CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
-`,
+  valid: { replace: 'CASSANDRA_DATACENTER: ams', with: 'CASSANDRA_DC: ams' },
   *check(node) {
     yield* checkProtectionVariables(node)
     for (const { span, variable, value, alternative } of listDeploymentFaults(node, 'variable-without-effect')) {

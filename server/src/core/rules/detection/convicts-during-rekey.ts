@@ -22,7 +22,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'nodes marked down during a WireGuard reconnect',
   description: joinParagraphs(
     joinSentences(

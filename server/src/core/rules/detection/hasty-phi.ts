@@ -26,7 +26,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'phi_convict_threshold too low for multiple datacenters',
   description: joinSentences(
     'Reports a phi_convict_threshold below 10 in a cluster with several datacenters.',
@@ -66,11 +65,7 @@ phi_convict_threshold: 8
 #                      ^ 💡 info[detection/hasty-phi]: 18 seconds
 `,
   ],
-  valid: `
-#- cluster: 2x1
-#- */*/cassandra.yaml (patch)
-phi_convict_threshold: 12
-`,
+  valid: { replace: 'phi_convict_threshold: 6', with: 'phi_convict_threshold: 12' },
   *check(cluster) {
     if (!hasSeveralDatacenters(cluster) || (cluster.datacenters.length > 1 && areOnOneMachine(cluster.nodes))) return
 

@@ -1,5 +1,3 @@
-/** Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible. */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'no snapshot before DROP or TRUNCATE',
   description: 'Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible.',
@@ -39,11 +36,7 @@ export default defineRule({
 auto_snapshot: false
 #              ^^^^^ 💡 warning[disk/auto-snapshot-off]: TRUNCATE
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-auto_snapshot: true
-`,
+  valid: { replace: 'auto_snapshot: false', with: 'auto_snapshot: true' },
   *check(node) {
     const setting = getBooleanSetting(node, 'auto_snapshot')
     if (setting.kind !== 'known' || knownValue(setting) !== false || !setting.span) return

@@ -19,7 +19,6 @@ export default defineRule({
   scope: 'node',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'production',
   title: 'commit log and data on the same volume',
   description: joinSentences(

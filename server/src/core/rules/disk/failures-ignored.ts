@@ -1,5 +1,3 @@
-/** Reports a failure policy of `ignore`, which keeps a node with a failed disk in the cluster. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'production',
   title: 'node that ignores disk failures',
   description:
@@ -45,11 +42,7 @@ cluster_name: prod
 #^^^^^^^^^^^^^^^^^ 💡 info[disk/failures-ignored]: not set
 `,
   ],
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-disk_failure_policy: stop
-`,
+  valid: { replace: 'disk_failure_policy: ignore', with: 'disk_failure_policy: stop' },
   *check(node) {
     const commit = getStringSetting(node, 'commit_failure_policy')
     if (commit.kind === 'known' && commit.value.toLowerCase() === 'ignore' && commit.span) {

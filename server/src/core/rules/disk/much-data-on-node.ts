@@ -1,5 +1,3 @@
-/** Reports nodes with so much data that replacing or repairing one takes long. */
-
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { findObservedLoad } from '../../changes/disk-facts.ts'
 import { formatDuration } from '../../format/duration.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'node with much data',
   description: joinParagraphs(
     joinSentences(
@@ -42,12 +39,7 @@ datacenters:
   dc1: { load: 6TiB }
 # ^^^ info[disk/much-data-on-node]: 6 TiB
 `,
-  valid: `
-#- cluster: 1x3
-#- foretell.yaml
-datacenters:
-  dc1: { load: 1TiB }
-`,
+  valid: { replace: 'dc1: { load: 6TiB }', with: 'dc1: { load: 1TiB }' },
   *check(cluster) {
     const running = getRunningCluster(cluster)
     const limit = (isSince(running.version.series, '5.0') ? 4 : 2) * tebibyte

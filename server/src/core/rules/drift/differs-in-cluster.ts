@@ -1,5 +1,3 @@
-/** Reports a cluster-wide setting or a cassandra-topology.properties file that differs between nodes. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
@@ -46,7 +44,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'cluster-wide setting that differs between nodes',
   description: joinSentences(
     'Reports a cluster-wide setting in cassandra.yaml that differs between nodes,',

@@ -1,5 +1,3 @@
-/** Reports a performance setting that differs from the value on most nodes of the same datacenter. */
-
 import { memoize } from '../../cache/memoize.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -70,7 +68,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'setting that differs from the rest of its datacenter',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a node that lacks a rackdc or WireGuard file that every other node has. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -33,7 +31,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'configuration file that is missing for one node',
   description:
     'Reports a node that has no cassandra-rackdc.properties or no WireGuard file, although all other nodes have ' +

@@ -17,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'line that differs from the other hosts and causes other findings',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a keyspace that keeps all replicas of some data in one rack, although the cluster has other racks. */
-
 import { findRacksWithAllReplicas } from '../../analysis/failure/replica-concentration.ts'
 import { getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'all replicas of some data in one rack',
   description: joinSentences(

@@ -1,5 +1,3 @@
-/** Reports disruption budgets that let a drain evict more nodes at once than the expected requests tolerate. */
-
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'disruption budget that allows too many evictions',
   description: joinParagraphs(
@@ -62,29 +59,7 @@ spec:
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 3};
 `,
-  valid: `
-#- cassandra-nodes.yaml
-apiVersion: apps/v1
-kind: StatefulSet
-metadata: { name: db }
-spec:
-  serviceName: db
-  replicas: 3
-  template:
-    metadata: { labels: { app: db } }
-    spec:
-      containers:
-        - { name: db, image: "cassandra:5.0", env: [{ name: CASSANDRA_SEEDS, value: db-0.db }] }
-#- budget.yaml
-apiVersion: policy/v1
-kind: PodDisruptionBudget
-metadata: { name: db }
-spec:
-  selector: { matchLabels: { app: db } }
-  maxUnavailable: 1
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 3};
-`,
+  valid: { replace: 'minAvailable: 1', with: 'maxUnavailable: 1' },
   *check(cluster) {
     const reported = new Set<DisruptionBudget>()
 

@@ -1,5 +1,3 @@
-/** Reports expected requests that fail without any failure, if no other finding names the cause. */
-
 import { omitNetwork, omitTopologyChanges } from '../../analysis/failure/simulated-cluster.ts'
 import { noFailure } from '../../analysis/network/reachability.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
@@ -20,7 +18,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'requests that fail with all nodes up',
   description: joinSentences(
     'Reports a keyspace whose [expected requests](../requests.md#expected-requests) lack replicas although every node is up.',
@@ -51,12 +48,10 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'SimpleStrategy', 'replication_factor': 1};
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[failure/fails-with-all-nodes-up]: LOCAL_QUORUM
 `,
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication =
-    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-`,
+  valid: {
+    replace: "{'class': 'SimpleStrategy', 'replication_factor': 1};",
+    with: "{'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};",
+  },
   *check(cluster) {
     if (!countNodesByDatacenter(cluster)?.size) return
 

@@ -1,5 +1,3 @@
-/** Reports a workload whose consistency level depends on another datacenter being available. */
-
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Wording } from '../../format/text.ts'
@@ -27,7 +25,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'requests that fail when one datacenter is down',
   description: joinParagraphs(
     joinSentences(
@@ -78,14 +75,7 @@ workloads:
 datacenters: { dc2: { state: joining } }
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
-`,
+  valid: { replace: 'QUORUM, write: QUORUM', with: 'LOCAL_QUORUM, write: LOCAL_QUORUM' },
   *check(keyspace) {
     // No request can outlive the only datacenter.
     if (keyspace.cluster?.datacenters.length === 1 && (getReplicationFactors(keyspace)?.size ?? 1) === 1) return

@@ -1,5 +1,3 @@
-/** Reports a workload that fails while a single gateway is down. */
-
 import { filterUsedGroupRoutes } from '../../analysis/network/route-table.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -84,7 +82,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'requests that fail when one WireGuard gateway is down',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a consistency level that fails while a single node is down. */
-
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
 import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -38,7 +36,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'consistency level that fails when one node is down',
   description: joinParagraphs(

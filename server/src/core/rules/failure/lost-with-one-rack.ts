@@ -1,5 +1,3 @@
-/** Reports a workload that fails while a single rack is down, because the rack holds too many replicas of some data. */
-
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
@@ -28,7 +26,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'requests that fail when one rack is down',
   description: joinParagraphs(

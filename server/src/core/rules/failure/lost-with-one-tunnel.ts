@@ -1,5 +1,3 @@
-/** Reports a workload that fails while a single tunnel between gateways is down. */
-
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { evaluateWorkloadUses } from '../../simulation/tolerance/workload-tolerance.ts'
@@ -45,7 +43,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'requests that fail when one WireGuard tunnel is down',
   description: joinParagraphs(
     'Reports client requests that fail when a single WireGuard tunnel between two gateways is down.',
@@ -100,15 +97,7 @@ dc=dc1
 rack=r3
 `,
   ],
-  valid: `
-#- cluster: 2x3
-${twoGateways}
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
-`,
+  valid: { replace: 'EACH_QUORUM', with: 'LOCAL_QUORUM' },
   *check(keyspace) {
     if (!keyspace.cluster?.mesh) return
 

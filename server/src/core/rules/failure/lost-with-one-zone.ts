@@ -1,5 +1,3 @@
-/** Reports a datacenter that spans several availability zones, but does not survive the loss of one of them. */
-
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'requests that fail when one availability zone is down',
   description: joinParagraphs(

@@ -1,4 +1,3 @@
-/** Reports an operator's datacenter whose nodes may run on one Kubernetes worker. */
 import { groupBy } from '../../collections/group-by.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
@@ -14,7 +13,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'nodes that may share a Kubernetes worker',
   description: joinParagraphs(

@@ -1,5 +1,3 @@
-/** Reports a materialized view that makes writes fail while a node or rack is down, although enough replicas are up. */
-
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'

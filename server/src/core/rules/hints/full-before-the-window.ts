@@ -1,4 +1,3 @@
-/** Reports a `max_hints_size_per_host` limit that an outage reaches before `max_hint_window` ends. */
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
@@ -47,17 +46,7 @@ cassandra: "5.0"
 workloads:
   - { keyspace: shop, clients: [dc1], writesPerSecond: 1000, meanWriteSize: 400B }
 `,
-  valid: `
-#- cluster: 2x3
-#- dc1/db1/cassandra.yaml (patch)
-max_hints_size_per_host: 8GiB
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-cassandra: "5.0"
-workloads:
-  - { keyspace: shop, clients: [dc1], writesPerSecond: 1000, meanWriteSize: 400B }
-`,
+  valid: { replace: 'max_hints_size_per_host: 512MiB', with: 'max_hints_size_per_host: 8GiB' },
   *check(cluster) {
     const windows = cluster.nodes.flatMap(node => {
       const setting = getNumberSetting(node, 'max_hint_window')

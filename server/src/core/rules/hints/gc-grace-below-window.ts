@@ -19,7 +19,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'gc_grace_seconds shorter than the hint window',
   description: 'Reports a table whose gc_grace_seconds is 0 or shorter than max_hint_window.',
@@ -47,12 +46,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;
 --                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 hour
 `,
-  valid: `
-#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000;
-`,
+  valid: { replace: 'gc_grace_seconds = 3600', with: 'gc_grace_seconds = 864000' },
   *check(keyspace) {
     const { cluster, tables, name } = keyspace
     const window = cluster ? getLongestHintWindow(cluster).millis : undefined

@@ -1,5 +1,3 @@
-/** Reports a datacenter for which some coordinators store hints and others do not. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'only some nodes store hints for a datacenter',
   description: joinSentences(
     'Reports a datacenter that is in hinted_handoff_disabled_datacenters on some nodes but not on others.',
@@ -30,11 +27,10 @@ export default defineRule({
 hinted_handoff_disabled_datacenters: [dc2]
 #                                     ^^^ warning[hints/off-on-one-coordinator]: db1
 `,
-  valid: `
-#- cluster: 2x1
-#- */*/cassandra.yaml (patch)
-hinted_handoff_disabled_datacenters: [dc2]
-`,
+  valid: {
+    replace: '#- cluster: 2x3\n#- dc1/db1/cassandra.yaml (patch)',
+    with: '#- cluster: 2x1\n#- */*/cassandra.yaml (patch)',
+  },
   *check(cluster) {
     for (const { name } of cluster.datacenters) {
       // The datacenter's own nodes may legitimately keep hints enabled for it.

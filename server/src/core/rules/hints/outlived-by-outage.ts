@@ -1,5 +1,3 @@
-/** Reports a `longestOutage` in foretell.yaml that is longer than the hint window of some node. */
-
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'outage longer than the hint window',
   description: joinSentences(
@@ -44,11 +41,7 @@ export default defineRule({
 longestOutage: 6h
 #              ^^ warning[hints/outlived-by-outage]: 3 hours
 `,
-  valid: `
-#- cluster: 2x3
-#- foretell.yaml
-longestOutage: 2h
-`,
+  valid: { replace: 'longestOutage: 6h', with: 'longestOutage: 2h' },
   *check(cluster) {
     const outage = cluster.config.longestOutageMillis
     if (!outage) return

@@ -57,16 +57,10 @@ workloads:
 longestOutage: 150m
 #              ^^^^ info[hints/second-outage-not-hinted]: about 3 hours
 `,
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-cassandra: "5.0"
-workloads:
-  - { keyspace: shop, clients: [dc1], writesPerSecond: 50, meanWriteSize: 400B }
-longestOutage: 2h
-`,
+  valid: {
+    replace: '- { keyspace: shop, clients: [dc1], writesPerSecond: 400, meanWriteSize: 400B }\nlongestOutage: 150m',
+    with: '- { keyspace: shop, clients: [dc1], writesPerSecond: 50, meanWriteSize: 400B }\nlongestOutage: 2h',
+  },
   *check(cluster) {
     const outage = cluster.config.longestOutageMillis
     if (!outage) return

@@ -1,5 +1,3 @@
-/** Reports hints that take longer to deliver than the outage lasted. */
-
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'hint delivery that takes longer than the outage',
   description: joinSentences(
@@ -48,15 +45,7 @@ workloads:
 longestOutage: 2h
 #              ^^ warning[hints/slower-than-the-outage]: at least 13 hours
 `,
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-workloads:
-  - { keyspace: shop, clients: [dc1], writesPerSecond: 50, meanWriteSize: 400B }
-longestOutage: 2h
-`,
+  valid: { replace: 'writesPerSecond: 5000', with: 'writesPerSecond: 50' },
   *check(cluster) {
     const outage = cluster.config.longestOutageMillis
     if (!outage) return

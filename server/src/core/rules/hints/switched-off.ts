@@ -21,7 +21,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'hinted handoff disabled',
   description: joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a name in `hinted_handoff_disabled_datacenters` that matches no datacenter and therefore has no effect. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { isClusterComplete } from '../../model/cluster/knowledge.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'hints disabled for an unknown datacenter',
   description: 'Reports a name in hinted_handoff_disabled_datacenters that matches no datacenter of the cluster.',
   rationale: joinSentences(

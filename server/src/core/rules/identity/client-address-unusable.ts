@@ -1,5 +1,3 @@
-/** Reports a broadcast_rpc_address that does not lead drivers to its node. */
-
 import { groupBy } from '../../collections/group-by.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'broadcast_rpc_address that does not lead to its node',
   description: joinSentences(
     'Reports nodes that have the same broadcast_rpc_address and client port.',

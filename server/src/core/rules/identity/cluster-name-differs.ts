@@ -1,5 +1,3 @@
-/** Reports a node whose `cluster_name` differs from that of the other nodes, which prevents gossip between them. */
-
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'different cluster names in one cluster',
   description: 'Reports a node whose cluster_name differs from the name that the other nodes in its cluster use.',
   rationale: joinSentences(

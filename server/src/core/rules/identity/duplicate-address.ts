@@ -1,5 +1,3 @@
-/** Reports two nodes of a cluster that have the same address. */
-
 import { groupBy } from '../../collections/group-by.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'two nodes with the same address',
   description:
     'Reports two nodes of a cluster that have the same broadcast address, and containers that listen on the same host name.',

@@ -1,5 +1,3 @@
-/** Reports a node of a multi-node cluster that announces a loopback address to other nodes or to clients. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
@@ -21,7 +19,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   supersededBy: [supersededByEntrypointBypassed],
   title: 'loopback address in a multi-node cluster',
   description: joinSentences(

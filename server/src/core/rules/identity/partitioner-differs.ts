@@ -1,5 +1,3 @@
-/** Reports a node whose partitioner differs from that of the other nodes, which prevents gossip between them. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'different partitioners in one cluster',
   description: 'Reports a node that uses a different partitioner than the other nodes in its cluster.',
   rationale: joinSentences(

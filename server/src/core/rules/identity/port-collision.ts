@@ -1,5 +1,3 @@
-/** Reports two listeners of one node that use the same port. */
-
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'two services of a node on the same port',
   description: joinSentences(
     'Reports two services of one node that listen on the same address and port.',

@@ -1,5 +1,3 @@
-/** Reports a multi-node cluster that keeps the default name, "Test Cluster". */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -10,7 +8,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   supersededBy: [supersededByEntrypointBypassed],
   title: 'default cluster name "Test Cluster"',
   description: 'Reports a cluster in which two or more nodes use the default cluster_name, "Test Cluster".',

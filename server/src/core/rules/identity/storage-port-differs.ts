@@ -1,5 +1,3 @@
-/** Reports nodes with different storage ports before Cassandra 4.0, where all nodes must listen on the same port. */
-
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'

@@ -16,7 +16,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'heap above the limit for compressed object pointers',
   description: joinSentences(
     'Reports a heap of about 32 GiB or more.',
@@ -43,13 +42,7 @@ export default defineRule({
 #^^^^^^ 💡 warning[jvm/compressed-oops-lost]: 32 GiB
 -XX:+UseG1GC
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/jvm-server.options
--Xms16G
--Xmx16G
--XX:+UseG1GC
-`,
+  valid: { replace: '-Xms32G\n-Xmx32G', with: '-Xms16G\n-Xmx16G' },
   *check(node) {
     const { maxBytes, collectors } = getHeap(node)
     if (maxBytes.kind !== 'known' || collectors.length === 0) return

@@ -1,5 +1,3 @@
-/** Reports a system property that is intended for a single emergency start but remains in a configuration file. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'system property that disables a safety check',
   description: joinSentences(
@@ -31,12 +28,7 @@ export default defineRule({
 -Dcassandra.ignore_rack=true
 #^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/dangerous-property-left]: rack
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/jvm-server.options
-#-Dcassandra.ignore_rack=true
--Dcassandra.join_ring=true
-`,
+  valid: { replace: '-Dcassandra.ignore_rack=true', with: '#-Dcassandra.ignore_rack=true\n-Dcassandra.join_ring=true' },
   *check(node) {
     const { properties } = getJvmFacts(node)
     for (const { name, unsafeValue, consequence, keepsNodeOffline } of dangerousJvmProperties) {

@@ -18,7 +18,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'costs'],
   certainty: 'advice',
-  versions: 'all',
   title: "heap larger than half of the node's memory",
   description: joinParagraphs(
     joinSentences(

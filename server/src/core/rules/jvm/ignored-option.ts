@@ -1,5 +1,3 @@
-/** Reports lines in JVM option files that have no effect. */
-
 import { memoizeByText } from '../../cache/lru-cache.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'JVM option that has no effect',
   description: joinParagraphs(
     'Reports a JVM option that has no effect, for one of these reasons:',
@@ -57,11 +54,7 @@ export default defineRule({
 Xss1m
 #^^^^ 💡 warning[jvm/ignored-option]: dash
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/jvm-server.options
--Xss1m
-`,
+  valid: { replace: 'Xss1m', with: '-Xss1m' },
   *check(node) {
     for (const file of node.jvmOptions) {
       if (file.audience === 'clients') continue

@@ -1,5 +1,3 @@
-/** Reports a heap above 16 GiB with a garbage collector that has stop-the-world pauses. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatBytes } from '../../format/text-format.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'node',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'heap larger than 16 GiB',
   description: 'Reports a heap that is larger than 16 GiB, unless the garbage collector is ZGC or Shenandoah.',
   rationale: joinSentences(
@@ -41,13 +38,7 @@ export default defineRule({
 #^^^^^^ 💡 info[jvm/large-heap]: 24 GiB
 -XX:+UseG1GC
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/jvm-server.options
--Xms16G
--Xmx16G
--XX:+UseG1GC
-`,
+  valid: { replace: '-Xms24G\n-Xmx24G', with: '-Xms16G\n-Xmx16G' },
   *check(node) {
     const { maxBytes } = getHeap(node)
     if (maxBytes.kind !== 'known' || maxBytes.value <= largeHeapBytes) return

@@ -1,5 +1,3 @@
-/** Reports `-Dcassandra.replace_address`, which is valid for one start only and makes the next restart fail. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'replace_address still set in the JVM options',
   description: 'Reports `-Dcassandra.replace_address` in the JVM options of a node.',
   rationale: joinSentences(
@@ -33,11 +30,10 @@ export default defineRule({
 -Dcassandra.replace_address=10.20.1.19
 #^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/replace-address-left]
 `,
-  valid: `
-#- cluster: 1x3
-#- dc1/db3/jvm-server.options
--Dcassandra.replace_address_first_boot=10.20.1.19
-`,
+  valid: {
+    replace: '-Dcassandra.replace_address=10.20.1.19',
+    with: '-Dcassandra.replace_address_first_boot=10.20.1.19',
+  },
   *check(node) {
     const flag = getJvmFacts(node).properties.get('cassandra.replace_address')
     if (!flag || flag.value === '') return

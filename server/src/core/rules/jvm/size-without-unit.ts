@@ -1,5 +1,3 @@
-/** Reports a small JVM size without a unit, which the JVM reads as bytes. */
-
 import { code, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'node',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'JVM size without a unit',
   description: joinSentences(
     'Reports a small JVM size without a unit, such as `-XX:G1HeapRegionSize=32`.',
@@ -38,12 +35,7 @@ export default defineRule({
 -XX:G1HeapRegionSize=32
 #^^^^^^^^^^^^^^^^^^^^^^ 💡 info[jvm/size-without-unit]: 32 bytes
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/jvm-server.options
--XX:+UseG1GC
--XX:G1HeapRegionSize=32m
-`,
+  valid: { replace: '-XX:G1HeapRegionSize=32', with: '-XX:G1HeapRegionSize=32m' },
   *check(node) {
     for (const flag of getJvmFacts(node).flags) {
       const digits = unitlessSizePattern.exec(flag.text)?.[1]

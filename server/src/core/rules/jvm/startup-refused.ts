@@ -1,5 +1,3 @@
-/** Reports JVM options that the JVM or cassandra-env.sh rejects, so that the node will not start. */
-
 import { findJavaSupport } from '../../catalog/java-support.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -34,7 +32,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'JVM options that prevent startup',
   description: joinParagraphs(
     'Reports these JVM problems, which keep a node from starting:',

@@ -1,5 +1,3 @@
-/** Reports a young generation that leaves no room for the old generation. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getHeap } from '../../model/node/heap.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'young generation as large as the heap',
   description: joinSentences(
     'Reports HEAP_NEWSIZE or -Xmn that is at least the heap size.',
@@ -38,15 +35,7 @@ services:
       HEAP_NEWSIZE: 1G
 #                   ^^ warning[jvm/young-generation-fills-heap]: 256M
 `,
-  valid: `
-#- compose.yaml
-services:
-  db1:
-    image: cassandra:4.1
-    environment:
-      MAX_HEAP_SIZE: 1G
-      HEAP_NEWSIZE: 256M
-`,
+  valid: { replace: 'HEAP_NEWSIZE: 1G', with: 'HEAP_NEWSIZE: 256M' },
   *check(node) {
     const heap = knownValue(getHeap(node).maxBytes)
     const young = heap === undefined ? undefined : findYoungGeneration(node)

@@ -1,5 +1,3 @@
-/** Reports nodes whose `Load` in saved output leaves too little of their volume for compaction. */
-
 import { findDiskBytes, findObservedLoad } from '../../changes/disk-facts.ts'
 import { tightShare } from '../../changes/disk-forecast.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'node whose data fills over 70 % of its disk',
   description: joinSentences(
     'Reports nodes whose `Load` in saved nodetool output is above 70 % of their data volume.',
@@ -39,9 +36,7 @@ export default defineRule({
 UN  10.20.1.13  910 GiB  16      100.0%            ...      r3
 #   ^^^^^^^^^^ warning[live/disk-filling]: 89 %
 `,
-  valid: `${heading}
-UN  10.20.1.13  620 GiB  16      100.0%            ...      r3
-`,
+  valid: { replace: '10.20.1.13  910', with: '10.20.1.13  620' },
   *check(cluster) {
     if (!cluster.observed) return
     for (const datacenter of getRunningCluster(cluster).datacenters) {

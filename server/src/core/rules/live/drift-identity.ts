@@ -1,4 +1,3 @@
-/** Reports files that give a running node another cluster name, partitioner, token count, datacenter or rack. */
 import { checkSavedFact, type SavedStateConflict } from '../../changes/saved-state.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -17,7 +16,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['refuses', 'loses-data', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'running node that will fail its next restart',
   description: joinParagraphs(
     joinSentences(

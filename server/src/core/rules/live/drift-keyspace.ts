@@ -1,4 +1,3 @@
-/** Reports differences between the keyspaces of the CQL files and those of the running cluster. */
 import { formatKeyspaceReplication, listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
@@ -13,7 +12,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'keyspace that differs between your CQL files and the running cluster',
   description: joinParagraphs(
     joinSentences(

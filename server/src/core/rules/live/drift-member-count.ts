@@ -1,5 +1,3 @@
-/** Reports a ring that has more or fewer members than a deployment has pods or containers. */
-
 import { noFailure } from '../../analysis/network/reachability.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -30,7 +28,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'ring with another number of members than the deployment',
   description: joinParagraphs(
     'Reports saved nodetool output that lists more or fewer members than the files declare pods or containers.',

@@ -1,4 +1,3 @@
-/** Reports a node that has files but is not a member of the running cluster. */
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { listNonMembers } from '../../model/observed/cluster-membership.ts'
@@ -10,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'configured node that is not a member of the running cluster',
   description: joinSentences(
     'Reports a node that has configuration files, but is not in the running cluster.',

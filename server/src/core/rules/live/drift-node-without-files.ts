@@ -1,4 +1,3 @@
-/** Reports members of the running cluster that no file declares. */
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { isOnlyObserved, listOnlyObservedNodes } from '../../model/observed/cluster-membership.ts'
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'running node without configuration files',
   description: joinSentences(
     'Reports a node of the running cluster that has no configuration files in the checked folder.',
@@ -45,14 +43,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 #   ^^^^^^^^^^ info[live/drift-node-without-files]: 10.20.1.12
 `,
   ],
-  valid: `
-#- cluster: 1x2
-#- status.txt
-Datacenter: dc1
---  Address     Load    Tokens  Owns (effective)  Host ID  Rack
-UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
-UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
-`,
+  valid: { replace: 'UN  10.20.1.13  12 GiB  16      100.0%            ...      r3\n', with: '' },
   *check(cluster) {
     const declared = cluster.nodes.filter(node => !isOnlyObserved(node))
     // A template, or a node whose address is unknown, may stand for any member.

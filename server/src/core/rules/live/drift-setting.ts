@@ -1,5 +1,3 @@
-/** Reports a setting whose value in cassandra.yaml differs from that of the running node. */
-
 import { getSettingActivation } from '../../catalog/setting-activation.ts'
 import { acceptsSetting, getLatestSettingName } from '../../catalog/settings-catalog.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -22,7 +20,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'setting that differs on the running node',
   description: joinParagraphs(
     joinSentences(
@@ -77,17 +74,10 @@ seed_provider:
 (1 rows)
 `,
   ],
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-max_hint_window: 3h
-#- dc1/db1/settings.txt
- name            | value
------------------+------------
- max_hint_window | 10800000ms
-
-(1 rows)
-`,
+  valid: {
+    replace: '-----------------+----------\n max_hint_window | 600000ms',
+    with: '-----------------+------------\n max_hint_window | 10800000ms',
+  },
   *check({ nodes }) {
     for (const node of nodes) {
       const outputs = [node.observed?.tableSettings, node.observed?.logSettings].filter(output => output !== undefined)

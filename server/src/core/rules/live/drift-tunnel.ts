@@ -1,5 +1,3 @@
-/** Reports differences between a WireGuard file and the saved `wg show` output of its interface. */
-
 import { unique } from '../../collections/lists.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatTruncatedList } from '../../format/text-format.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'running WireGuard interface that differs from its file',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports down nodes that nodetool shows in a default datacenter, because it has no gossip about them. */
-
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'down node that nodetool status shows in the wrong datacenter',
   description: joinParagraphs(
     joinSentences(

@@ -11,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'running node that stores no hints',
   description: joinSentences(

@@ -1,4 +1,3 @@
-/** Reports members whose `Load` in `nodetool status` is a tiny part of what their share of the ring should hold. */
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -22,7 +21,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'member that holds almost none of its data',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a running cluster whose nodes have different Cassandra versions. */
-
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
@@ -10,7 +8,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'unfinished Cassandra upgrade',
   description: joinParagraphs(
     'Reports a cluster whose nodes run different Cassandra versions, according to saved output.',

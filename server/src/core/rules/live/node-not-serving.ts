@@ -1,5 +1,3 @@
-/** Reports a running node whose gossip or native transport is disabled. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'running node with gossip or native transport disabled',
   description: joinSentences(
     'Reports a node whose saved `nodetool info` output shows gossip or the native transport (the',
@@ -47,19 +44,7 @@ Data Center            : dc1
 Rack                   : r1
 Exceptions             : 0
 `,
-  valid: `
-#- status.txt
-Datacenter: dc1
---  Address     Load    Tokens  Owns (effective)  Host ID                               Rack
-UN  10.20.1.11  12 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-000000000001  r1
-#- info.txt
-ID                     : 0a1b2c3d-0000-4000-8000-000000000001
-Gossip active          : true
-Native Transport active: true
-Data Center            : dc1
-Rack                   : r1
-Exceptions             : 0
-`,
+  valid: { replace: 'Native Transport active: false', with: 'Native Transport active: true' },
   *check(cluster) {
     for (const node of listObservedNodes(cluster)) {
       const info = node.observed?.views.findLast(({ output }) => output.kind === 'info')?.record

@@ -1,5 +1,3 @@
-/** Reports the nodes that saved output shows as down, with the requests that fail and the nodes that must stay up. */
-
 import { unique } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -27,7 +25,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'never-works', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'nodes that are down in saved nodetool output',
   description: joinParagraphs(
     joinSentences(

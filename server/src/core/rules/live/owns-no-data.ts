@@ -1,4 +1,3 @@
-/** Reports a datacenter whose nodes all own 0 % in `nodetool status`. */
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { listOwners, listOwnershipOutputs, sumOwnership } from '../../model/observed/derived-replication.ts'
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'datacenter that owns no data',
   description: joinParagraphs(
     'Reports a datacenter whose nodes all show 0 % under `Owns (effective)` in saved `nodetool status` output.',

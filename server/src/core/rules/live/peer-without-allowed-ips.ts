@@ -1,4 +1,3 @@
-/** Reports a running WireGuard peer that has no allowed IPs. */
 import { joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'running WireGuard peer without allowed IPs',
   description: 'Reports a peer that has `allowed ips: (none)` in saved `wg show` output.',
   rationale: joinSentences(

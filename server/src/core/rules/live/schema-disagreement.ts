@@ -1,5 +1,3 @@
-/** Reports reachable nodes of the same Cassandra version that have different schema versions. */
-
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'nodes with different schema versions',
   description: joinSentences(
     'Reports reachable nodes that have different schema versions in saved `nodetool describecluster` output.',
@@ -38,14 +35,7 @@ Cluster Information:
     0a1b2c3d-0000-3000-8000-000000000002: [10.20.1.13]
 #   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[live/schema-disagreement]: 10.20.1.13
 `,
-  valid: `
-#- describecluster.txt
-Cluster Information:
-  Name: prod
-  Schema versions:
-    0a1b2c3d-0000-3000-8000-000000000001: [10.20.1.11, 10.20.1.12]
-    UNREACHABLE: [10.20.1.13]
-`,
+  valid: { replace: '0a1b2c3d-0000-3000-8000-000000000002: [10.20.1.13]', with: 'UNREACHABLE: [10.20.1.13]' },
   *check(cluster) {
     // Gossip and system.peers keep the last schema version of a dead node, so only describecluster counts.
     const output = cluster.observed?.outputs.findLast(({ kind }) => kind === 'describecluster')

@@ -1,4 +1,3 @@
-/** Reports keys and passwords in saved command output. */
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -15,7 +14,6 @@ export default defineRule({
   scope: 'file',
   effects: ['exposes'],
   certainty: 'advice',
-  versions: 'all',
   title: 'key or password in saved output',
   description: joinParagraphs(
     'Reports these secrets in saved command output:',
@@ -44,11 +42,7 @@ $ nodetool -u ops -pw correct-horse version
 #                     ^^^^^^^^^^^^^ warning[live/secret-in-output]: password
 ReleaseVersion: 5.0.9
 `,
-  valid: `
-#- version.txt
-$ nodetool -u ops -pwf /etc/cassandra/jmx.password version
-ReleaseVersion: 5.0.9
-`,
+  valid: { replace: '-pw correct-horse', with: '-pwf /etc/cassandra/jmx.password' },
   *check({ parsed }) {
     // Standard input and pasted text are not stored anywhere.
     if (parsed.kind !== 'saved-output' || /^<(?:stdin|pasted)>/.test(parsed.file.path)) return

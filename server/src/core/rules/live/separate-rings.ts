@@ -1,4 +1,3 @@
-/** Reports nodes that belong in a cluster, but whose own output shows them in a separate ring. */
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -10,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'node that forms a cluster of its own',
   description: joinParagraphs(
     joinSentences(

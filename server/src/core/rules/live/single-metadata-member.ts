@@ -1,5 +1,3 @@
-/** Reports a cluster metadata service that has one member. */
-
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { defineRule } from '../rule.ts'
@@ -10,7 +8,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'cluster metadata service with one member',
   description: joinSentences(
     'Reports a cluster whose metadata service has only one member in saved `nodetool cms describe` output.',
@@ -42,18 +39,7 @@ Members: /10.20.1.11:7000
 #        ^^^^^^^^^^^^^^^^ warning[live/single-metadata-member]: nodetool cms reconfigure dc1:3
 Needs reconfiguration: false
 `,
-  valid: `
-#- cluster.txt
-Datacenter: dc1
---  Address     Load    Tokens  Owns (effective)  Host ID  Rack
-UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
-UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
-UN  10.20.1.13  12 GiB  16      100.0%            ...      r3
-
-Cluster Metadata Service:
-Members: /10.20.1.11:7000,/10.20.1.12:7000,/10.20.1.13:7000
-Needs reconfiguration: false
-`,
+  valid: { replace: 'Members: /10.20.1.11:7000', with: 'Members: /10.20.1.11:7000,/10.20.1.12:7000,/10.20.1.13:7000' },
   *check(cluster) {
     const output = cluster.observed?.outputs.findLast(({ kind }) => kind === 'cms-describe')
     const [member, ...others] = output?.kind === 'cms-describe' ? output.nodes : []

@@ -1,5 +1,3 @@
-/** Reports a node that is joining, leaving, moving or replacing another one. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'topology change in progress',
   description: joinParagraphs(
     joinSentences(
@@ -56,13 +53,7 @@ UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
 #^ warning[live/topology-changing]: down or unreachable
 `,
   ],
-  valid: `
-#- status.txt
-Datacenter: dc1
---  Address     Load    Tokens  Owns (effective)  Host ID  Rack
-UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
-UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
-`,
+  valid: { replace: 'UJ  10.20.1.12  1 GiB   16      ?     ', with: 'UN  10.20.1.12  12 GiB  16      100.0%' },
   *check(cluster) {
     for (const node of listObservedNodes(cluster)) {
       const { observed } = node

@@ -1,4 +1,3 @@
-/** Reports a WireGuard peer with a keepalive whose latest handshake is too old for the tunnel to work. */
 import { formatDuration } from '../../format/duration.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -15,7 +14,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard tunnel whose handshakes have stopped',
   description: joinParagraphs(
     joinSentences(
@@ -43,17 +41,10 @@ peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
   transfer: 1.12 KiB received, 9.32 KiB sent
   persistent keepalive: every 25 seconds
 `,
-  valid: `
-#- db1/wg-show.txt
-interface: wg0
-  listening port: 51820
-
-peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-  endpoint: 192.0.2.2:51820
-  allowed ips: 10.20.1.12/32
-  latest handshake: 12 minutes, 3 seconds ago
-  transfer: 1.12 KiB received, 1.32 KiB sent
-`,
+  valid: {
+    replace: 'transfer: 1.12 KiB received, 9.32 KiB sent\n  persistent keepalive: every 25 seconds',
+    with: 'transfer: 1.12 KiB received, 1.32 KiB sent',
+  },
   *check({ parsed }) {
     for (const [output, peer] of listRunningPeers(parsed)) {
       const { handshakeAgeSeconds: age, keepaliveSeconds: keepalive } = peer

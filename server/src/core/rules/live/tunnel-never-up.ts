@@ -1,4 +1,3 @@
-/** Reports a WireGuard peer that has exchanged packets but never completed a handshake. */
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard tunnel without a handshake',
   description: joinParagraphs(
     'Reports a peer in saved `wg show` output that has never completed a handshake, although packets were sent to it.',
@@ -39,17 +37,10 @@ peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
   allowed ips: 10.20.1.12/32
   transfer: 0 B received, 740 B sent
 `,
-  valid: `
-#- db1/wg-show.txt
-interface: wg0
-  listening port: 51820
-
-peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-  endpoint: 192.0.2.2:51820
-  allowed ips: 10.20.1.12/32
-  latest handshake: 21 seconds ago
-  transfer: 636 B received, 740 B sent
-`,
+  valid: {
+    replace: 'transfer: 0 B received, 740 B sent',
+    with: 'latest handshake: 21 seconds ago\n  transfer: 636 B received, 740 B sent',
+  },
   *check({ parsed }) {
     for (const [output, peer] of listRunningPeers(parsed)) {
       if (peer.handshakeAgeSeconds || peer.sentBytes === 0) continue

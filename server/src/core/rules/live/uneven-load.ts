@@ -1,5 +1,3 @@
-/** Reports a node whose `Load` in `nodetool status` is far above what its share of the ring explains. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatBytes } from '../../format/text-format.ts'
@@ -24,7 +22,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'node that stores much more data than its peers',
   description: joinSentences(
     'Reports a node whose `Load` in saved nodetool output is more than twice the median of its datacenter.',
@@ -45,9 +42,7 @@ export default defineRule({
 UN  10.20.1.13  530 GiB  16      100.0%            ...      r3
 #   ^^^^^^^^^^ warning[live/uneven-load]: 530 GiB
 `,
-  valid: `${heading}
-UN  10.20.1.13  260 GiB  16      100.0%            ...      r3
-`,
+  valid: { replace: '10.20.1.13  530', with: '10.20.1.13  260' },
   *check(datacenter) {
     const rows = listObservedNodes(datacenter.cluster).flatMap(node => {
       const { record } = node.observed?.views.find(view => view.record.loadBytes !== undefined) ?? {}

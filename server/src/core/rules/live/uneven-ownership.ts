@@ -1,5 +1,3 @@
-/** Reports a node whose ownership in `nodetool status` or `ring` is far above the average of its datacenter. */
-
 import { sumBy } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatPercent } from '../../format/percent.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'node that owns much more data than the others',
   description: joinSentences(
     'Reports a node that owns over 30% more data than the average node of its datacenter, or under a quarter as much.',

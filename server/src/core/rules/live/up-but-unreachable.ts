@@ -1,5 +1,3 @@
-/** Reports nodes that `nodetool status` shows as up, and `nodetool describecluster` as unreachable. */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
@@ -25,7 +23,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'nodes that are up but answer no request',
   description: joinSentences(
     'Reports nodes that are UN in saved `nodetool status` output, but UNREACHABLE in that of `nodetool describecluster`.',

@@ -1,5 +1,3 @@
-/** Reports a node that some nodes see as up and others as down. */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'nodes that disagree about whether a node is up',
   description: joinSentences(
     'Reports a node that is up in one saved `nodetool status` output and down in another.',

@@ -1,4 +1,3 @@
-/** Reports a datacenter whose remaining nodes cannot handle the read load after a failure. */
 import { type FailureUnit, noFailure, resolveFailureUnits } from '../../analysis/network/reachability.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
@@ -11,7 +10,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'nodes overloaded with reads after a failure',
   description: joinParagraphs(
@@ -43,15 +41,7 @@ datacenters:
 # ^^^ warning[load/survivors-overloaded]: about 9000 reads
 workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond: 9000 }]
 `,
-  valid: `
-#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- foretell.yaml
-datacenters:
-  dc1: { capacity: { readsPerSecond: 10000 } }
-workloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1], readsPerSecond: 9000 }]
-`,
+  valid: { replace: 'readsPerSecond: 8000', with: 'readsPerSecond: 10000' },
   *check(cluster) {
     const healthyReads = computeReadsPerNode(cluster, noFailure)
     if (!healthyReads) return

@@ -35,7 +35,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: "WireGuard address that is missing from the peer's AllowedIPs",
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a WireGuard interface address that two hosts use. */
-
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import {
@@ -25,7 +23,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'same WireGuard address on two hosts',
   description: joinParagraphs(
     'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',

@@ -1,5 +1,3 @@
-/** Reports an endpoint address that is almost the one that all other hosts use for the same peer. */
-
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'WireGuard endpoint that is almost the one that the other hosts use',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports two hosts that list each other as peers, both without an Endpoint. */
-
 import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { interfaceTunnelEntity, settingEntity } from '../../model/entity.ts'
@@ -21,7 +19,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard tunnel with no Endpoint on either side',
   description: joinSentences(
     'Reports a tunnel where neither host has an Endpoint for the other.',

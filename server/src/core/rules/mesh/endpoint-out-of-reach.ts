@@ -1,5 +1,3 @@
-/** Reports a private or container bridge endpoint that the connecting host cannot reach. */
-
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'WireGuard endpoint in the private network of another datacenter',
   description: joinParagraphs(
     joinSentences(

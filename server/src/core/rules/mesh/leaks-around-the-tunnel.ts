@@ -1,5 +1,3 @@
-/** Reports `Table = off` when traffic for a node then bypasses the tunnel and takes the default route unencrypted. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatIpAddress, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'Cassandra traffic that bypasses the WireGuard tunnel',
   description: joinSentences(
     'Reports Cassandra traffic that bypasses the tunnel because of `Table = off`.',

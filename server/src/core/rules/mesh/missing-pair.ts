@@ -1,5 +1,3 @@
-/** Reports two nodes in the same cluster and tunnel network that do not list each other as peers. */
-
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -26,7 +24,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'pair of Cassandra nodes without a tunnel',
   description: joinParagraphs(
     joinSentences(

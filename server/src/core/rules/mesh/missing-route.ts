@@ -1,5 +1,3 @@
-/** Reports AllowedIPs for which neither systemd-networkd nor netplan adds a route, so no packet enters the tunnel. */
-
 import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -51,7 +49,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'AllowedIPs entry without a route in systemd-networkd or netplan',
   description: joinParagraphs(
     'Reports an AllowedIPs entry in a .netdev or netplan file if no route sends its traffic into the tunnel.',

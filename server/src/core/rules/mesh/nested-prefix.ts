@@ -1,5 +1,3 @@
-/** Reports an AllowedIPs prefix that lies inside a wider prefix of another peer. */
-
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'AllowedIPs range inside a wider range of another peer',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a host that lists a peer whose file does not list the host in return. */
-
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, renderText, text } from '../../format/text.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
@@ -32,7 +30,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard peer that is listed on only one side',
   description: joinSentences(
     'Reports a peer that is listed in only one direction.',

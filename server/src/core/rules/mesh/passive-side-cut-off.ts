@@ -21,7 +21,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard tunnel with an Endpoint on one side and no keepalive',
   description: 'Reports a tunnel where only one side has an Endpoint, and that side sends no keepalives.',
   rationale: joinParagraphs(

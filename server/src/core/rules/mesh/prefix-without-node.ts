@@ -1,5 +1,3 @@
-/** Reports an AllowedIPs prefix that contains no node of the mesh and so opens the mesh to other machines. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import {
@@ -20,7 +18,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'AllowedIPs range that contains no node',
   description: joinSentences(
     'Reports an AllowedIPs range on a Cassandra node if the range contains no machine from your files.',

@@ -1,5 +1,3 @@
-/** Reports a tunnel whose preshared keys differ, or that has a preshared key on one side only. */
-
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { interfaceTunnelEntity } from '../../model/entity.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'mismatched WireGuard preshared keys',
   description: joinSentences(
     'Reports a tunnel that has different preshared keys on its two sides, or a preshared key on only one side.',

@@ -1,5 +1,3 @@
-/** Reports a route that sends a subnet into a tunnel in which no peer allows it. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { renderText, text } from '../../format/text.ts'
 import type { IpPrefix } from '../../ip/ip-network.ts'
@@ -21,7 +19,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'route into a WireGuard tunnel that no peer allows',
   description: joinSentences(
     'Reports a route into a WireGuard interface if no peer has any part of its destination in AllowedIPs.',

@@ -1,5 +1,3 @@
-/** Reports two peers that have the same endpoint address and port. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, renderText, text } from '../../format/text.ts'
 import { hostEntity, peerEntity } from '../../model/entity.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard peers with the same endpoint',
   description:
     'Reports two peers in one WireGuard file that have the same Endpoint (address and port) but different public keys.',

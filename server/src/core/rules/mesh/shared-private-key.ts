@@ -1,5 +1,3 @@
-/** Reports two hosts that have the same WireGuard private key. */
-
 import { joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'same WireGuard private key on two hosts',
   description: 'Reports two different hosts that have the same PrivateKey.',
   rationale: joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a keepalive interval that is too long for NAT, and missing keepalives between Cassandra nodes. */
-
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later', 'informs', 'tidies'],
   certainty: 'proven',
-  versions: 'all',
   title: 'missing or slow WireGuard keepalive',
   description: joinParagraphs(
     'Reports two problems with PersistentKeepalive:',

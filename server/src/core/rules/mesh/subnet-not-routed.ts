@@ -1,5 +1,3 @@
-/** Reports a subnet behind one WireGuard host that a hub or another gateway does not route there. */
-
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { renderText, text } from '../../format/text.ts'
@@ -25,7 +23,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'subnet that a WireGuard hub does not route to its host',
   description: joinParagraphs(
     'Reports a subnet that the files show to be behind one host, if traffic for it or from it reaches a host that does not route it there.',

@@ -1,5 +1,3 @@
-/** Reports two WireGuard interfaces of one host that have the same ListenPort. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import { findListenPort } from '../../model/mesh/endpoint-ports.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'same port on two WireGuard interfaces of a host',
   description: joinSentences(
     'Reports two WireGuard interfaces of one host that have the same ListenPort.',

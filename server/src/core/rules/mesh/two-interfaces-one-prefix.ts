@@ -1,5 +1,3 @@
-/** Reports two WireGuard interfaces of one host that need the same route. */
-
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatIpPrefix } from '../../ip/ip-network.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'same route on two WireGuard interfaces of a host',
   description: joinSentences(
     'Reports two WireGuard interfaces of a Cassandra node that route the same network in the same routing table.',
@@ -63,33 +60,7 @@ AllowedIPs = 10.98.0.0/24, 10.20.1.0/24
 Endpoint = 192.0.2.4:51820
 PersistentKeepalive = 25
 `,
-  valid: `
-#- cluster: 1x2
-#- dc1/db1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-#- dc1/db1/wg1.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb3///////////////////A=
-Address = 10.98.0.1/24
-ListenPort = 51821
-MTU = 1420
-
-[Peer]
-PublicKey = 4gLGmnTYpf3XUb8B/0qhSARByaYM8k0XbHnJtXQTFxk=
-AllowedIPs = 10.98.0.0/24
-Endpoint = 192.0.2.4:51820
-PersistentKeepalive = 25
-`,
+  valid: { replace: 'AllowedIPs = 10.98.0.0/24, 10.20.1.0/24', with: 'AllowedIPs = 10.98.0.0/24' },
   *check(mesh) {
     for (const host of mesh.hosts)
       for (const conflict of listRouteConflicts(host)) yield createViolation(host, conflict)

@@ -1,5 +1,3 @@
-/** Reports many AllowedIPs prefixes of one peer that a single prefix can replace exactly. */
-
 import { code, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import {
@@ -24,7 +22,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['tidies'],
   certainty: 'advice',
-  versions: 'all',
   title: 'AllowedIPs entries that can be merged',
   description: joinSentences(
     'Reports a [Peer] section where one wider range can replace 8 or more AllowedIPs ranges.',

@@ -1,7 +1,3 @@
-/**
- * Reports an endpoint that is the local host, is not a host address, or lies inside the tunnel that it should carry.
- */
-
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { classifyIpAddress, formatIpAddress, formatIpPrefix } from '../../ip/ip-network.ts'
@@ -21,7 +17,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'unreachable WireGuard endpoint',
   description: joinParagraphs(
     'Reports an Endpoint address that cannot lead to the peer:',

@@ -1,5 +1,3 @@
-/** Reports an endpoint port on which the peer does not listen. */
-
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { classifyIpAddress } from '../../ip/ip-network.ts'
@@ -21,7 +19,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later', 'never-works', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard endpoint port that the peer does not listen on',
   description: joinParagraphs(
     joinSentences(

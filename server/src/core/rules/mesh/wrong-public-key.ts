@@ -1,5 +1,3 @@
-/** Reports a [Peer] section that describes a known host but does not have that host's public key. */
-
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, renderText, text } from '../../format/text.ts'
 import { hostEntity, interfaceTunnelEntity, peerEntity } from '../../model/entity.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard peer with the wrong public key',
   description: joinSentences(
     'Reports a [Peer] section that has the wrong PublicKey.',

@@ -1,5 +1,3 @@
-/** Reports a setting that cassandra.yaml does not set and whose default changes with the planned upgrade. */
-
 import { isSeriesBefore, listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findSettingNameInSeries, getLatestSettingName } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
@@ -33,7 +31,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'setting whose default changes in the planned upgrade',
   description: joinSentences(
     'Reports an important setting whose default changes in the upgrade, unless cassandra.yaml sets it.',

@@ -1,5 +1,3 @@
-/** Reports a cluster that runs Cassandra 5.0 on all nodes but is still in storage compatibility mode for 4.x. */
-
 import { memoize } from '../../cache/memoize.ts'
 import { isSeriesBetween, listSeriesBetween } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
@@ -46,12 +44,10 @@ export default defineRule({
 storage_compatibility_mode: CASSANDRA_4
 #                           ^^^^^^^^^^^ info[migration/compatibility-mode-left]: 2038
 `,
-  valid: `
-#- cluster: 1x3
-#- cassandra: 5.0
-#- dc1/*/cassandra.yaml (patch)
-storage_compatibility_mode: NONE
-`,
+  valid: {
+    replace: '#- dc1/db1/cassandra.yaml (patch)\nstorage_compatibility_mode: CASSANDRA_4',
+    with: '#- dc1/*/cassandra.yaml (patch)\nstorage_compatibility_mode: NONE',
+  },
   *check(cluster) {
     const { nodes, config } = cluster
     if (nodes.length < 2 || !isClusterComplete(cluster) || config.upgradeTo) return

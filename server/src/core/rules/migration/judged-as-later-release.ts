@@ -1,7 +1,3 @@
-/**
- * Reports that Cassandra 3.0 is validated as 3.11, once per cluster, so that the results are not mistaken for those of
- * 3.0.
- */
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
@@ -40,21 +36,7 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
-  valid: `
-#- cassandra: 3.11
-#- cassandra.yaml
-cluster_name: prod
-endpoint_snitch: SimpleSnitch
-partitioner: org.apache.cassandra.dht.Murmur3Partitioner
-commitlog_sync: periodic
-commitlog_sync_period_in_ms: 10000
-disk_failure_policy: stop
-listen_address: 10.0.0.1
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: 10.0.0.1
-`,
+  valid: { replace: '#- cassandra: 3.0', with: '#- cassandra: 3.11' },
   *check(cluster) {
     const node = cluster.nodes.find(({ version }) => version.isVersion30 || version.olderVersion)
     if (!node) return

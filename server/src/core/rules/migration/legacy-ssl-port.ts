@@ -17,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'legacy_ssl_storage_port_enabled not set for an upgrade from 3.x',
   description: joinSentences(
     'Reports a planned upgrade from Cassandra 3.x to 4.x that needs the legacy TLS port but does not enable it.',

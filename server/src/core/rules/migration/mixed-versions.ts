@@ -1,4 +1,3 @@
-/** Reports a cluster whose nodes are configured with different Cassandra versions. */
 import { isSeriesBefore, isSince } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { addToGroup } from '../../collections/group-by.ts'
@@ -14,7 +13,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs', 'breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'nodes of one cluster on different Cassandra versions',
   description: joinParagraphs(
     'Reports a cluster whose nodes have different Cassandra versions in your files, such as foretell.yaml.',

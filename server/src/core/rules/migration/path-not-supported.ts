@@ -1,5 +1,3 @@
-/** Reports a planned upgrade that skips a required intermediate version. */
-
 import { findIntermediateSeries } from '../../catalog/upgrade-path.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
@@ -9,7 +7,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'upgrade that skips a required version',
   description: joinParagraphs(
     joinSentences(

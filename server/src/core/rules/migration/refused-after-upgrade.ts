@@ -1,5 +1,3 @@
-/** Reports settings, schemas and Java options that the target version of a planned upgrade will reject. */
-
 import { findConfigClassProperty, getLatestSettingName, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -26,7 +24,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'refuses', 'tidies'],
   certainty: 'proven',
-  versions: 'all',
   title: 'configuration that needs a change for the planned upgrade',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a configuration file of a product that shares Cassandra's file names but not its settings. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { fileEntity } from '../../model/entity.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'node',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'unsupported product or Cassandra version',
   description: joinSentences(
     'Reports a cassandra.yaml that belongs to DataStax Enterprise, ScyllaDB, or Cassandra 2 or older.',

@@ -1,4 +1,3 @@
-/** Reports a Cassandra version that has reached its end of life and no longer receives fixes. */
 import { endOfSupport } from '../../catalog/end-of-support.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'

@@ -1,7 +1,3 @@
-/**
- * Reports the steps that a planned upgrade needs in addition to file changes, in the order in which to perform them.
- */
-
 import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { namePlan, text } from '../../format/text.ts'
@@ -13,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'manual steps of a major upgrade',
   description: joinSentences(
     'Reports the manual steps that a major upgrade needs in addition to configuration changes.',

@@ -1,5 +1,3 @@
-/** Reports a cassandra.yaml that is evidently written for a different Cassandra version than the configured one. */
-
 import { acceptsSetting } from '../../catalog/settings-catalog.ts'
 import { allVersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'cassandra.yaml that does not match the configured Cassandra version',
   description: joinParagraphs(
     'Reports a cassandra.yaml that seems to be written for a different Cassandra version than you specified.',

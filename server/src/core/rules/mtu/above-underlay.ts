@@ -1,5 +1,3 @@
-/** Reports a tunnel MTU whose encrypted packets do not fit the underlay. */
-
 import { computeOuterPacketLength } from '../../analysis/network/tunnel-mtu.ts'
 import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard MTU that is too large for the network',
   description: joinParagraphs(
     'Reports a WireGuard MTU that makes encrypted packets too large for the network between the hosts.',

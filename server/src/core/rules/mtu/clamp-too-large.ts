@@ -1,4 +1,3 @@
-/** Reports a TCP MSS clamp that leaves no room for WireGuard's padding. */
 import { computeSafeTcpSegmentSize } from '../../analysis/network/tunnel-mtu.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -15,7 +14,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'TCP MSS clamp that is too large for the network',
   description: joinParagraphs(
     'Reports an iptables `--set-mss` value that is too large, in a WireGuard hook such as PostUp.',
@@ -59,25 +57,7 @@ PersistentKeepalive = 25
 network:
   underlayMtu: 1500
 `,
-  valid: `
-#- mesh: 2
-#- db1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1500
-PostUp = iptables -t mangle -A FORWARD -o %i -p tcp --tcp-flags SYN,RST SYN -j TCPMSS --set-mss 1380
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-#- foretell.yaml
-network:
-  underlayMtu: 1500
-`,
+  valid: { replace: '--set-mss 1420', with: '--set-mss 1380' },
   *check(mesh) {
     for (const iface of mesh.interfaces) {
       const mtu = findExplicitMtu(iface)

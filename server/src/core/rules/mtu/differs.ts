@@ -1,4 +1,3 @@
-/** Reports a tunnel whose two interfaces have different MTUs. */
 import { computePathMtuForUnequalEnds } from '../../analysis/network/tunnel-mtu.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -17,7 +16,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard tunnel with a different MTU at each end',
   description: joinParagraphs(
     'Reports a WireGuard tunnel whose two hosts set different MTUs.',

@@ -1,5 +1,3 @@
-/** Reports a WireGuard interface without an MTU: on a node or gateway, and wherever the default is too large. */
-
 import { bulletList, code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
@@ -24,7 +22,6 @@ export default defineRule({
   scope: 'mesh',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'missing MTU setting in a WireGuard file',
   description: joinSentences(
     'Reports a WireGuard interface without an MTU setting, on a Cassandra node or on a gateway between nodes.',

@@ -1,5 +1,3 @@
-/** Reports an MTU so small that the kernel removes IPv6 from the interface. */
-
 import { computeAutomaticMtu, minIpv6Mtu } from '../../analysis/network/tunnel-mtu.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard MTU below 1280 with an IPv6 address',
   description: joinParagraphs(
     'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280. The rule skips netplan tunnels.',
@@ -55,14 +52,7 @@ ListenPort = 51820
 network: { underlayMtu: 1300 }
 `,
   ],
-  valid: `
-#- wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24, fd00::1/64
-ListenPort = 51820
-MTU = 1280
-`,
+  valid: { replace: 'MTU = 1200', with: 'MTU = 1280' },
   *check({ parsed, underlayMtu }) {
     if (parsed.kind !== 'wireguard') return
     const { mtu, addresses, settings, headers } = parsed.interface

@@ -1,5 +1,3 @@
-/** Reports a node that is configured to listen on a tunnel address that it does not have. */
-
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatIpAddress } from '../../ip/ip-network.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'listen address that the node does not have',
   description: joinSentences(
     'Reports a listen_address or rpc_address that is in the WireGuard network but does not belong to this node.',

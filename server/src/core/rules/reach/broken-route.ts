@@ -1,5 +1,3 @@
-/** Reports nodes or sites that cannot reach each other because a route through a gateway or hub is wrong. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { findAllowedRoute } from '../../model/mesh/host-graph.ts'
 import type { Mesh } from '../../model/mesh/mesh.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'broken route through a WireGuard gateway or hub',
   description: joinParagraphs(
     'Reports nodes or sites that cannot reach each other through their gateways, on the line that must change:',
@@ -110,33 +107,7 @@ Endpoint = 192.0.2.1:51820
 PersistentKeepalive = 25
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- dc1/gw1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.99.0.1/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.99.0.2/32, 10.20.2.0/24
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-#- dc2/gw2/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb2///////////////////A=
-Address = 10.99.0.2/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
-AllowedIPs = 10.99.0.1/32, 10.20.1.0/24
-Endpoint = 192.0.2.1:51820
-PersistentKeepalive = 25
-`,
+  valid: { replace: 'AllowedIPs = 10.99.0.2/32, 10.20.2.8/30', with: 'AllowedIPs = 10.99.0.2/32, 10.20.2.0/24' },
   check: cluster =>
     createRouteViolations(
       cluster,

@@ -1,5 +1,3 @@
-/** Reports a node in a WireGuard mesh whose broadcast address sends internode traffic outside the tunnel. */
-
 import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { classifyIpAddress, formatIpAddress, type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(
     'Reports a node whose broadcast address is a public address or its WireGuard endpoint, instead of its tunnel',
@@ -62,18 +59,7 @@ rpc_address: 10.20.1.12
 broadcast_address: 192.0.2.2
 #                  ^^^^^^^^^ 💡 warning[reach/bypasses-tunnel]: 192.0.2.2
 `,
-  valid: `
-#- cluster: 2x1
-#- mesh: 2
-#- */*/cassandra.yaml (patch)
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11,10.20.1.12"
-#- dc2/db2/cassandra.yaml (patch)
-listen_address: 10.20.1.12
-rpc_address: 10.20.1.12
-`,
+  valid: { replace: 'broadcast_address: 192.0.2.2\n', with: '' },
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

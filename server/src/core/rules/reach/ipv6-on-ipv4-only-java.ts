@@ -1,5 +1,3 @@
-/** Reports an IPv6 listen or broadcast address on a node whose JVM runs with `-Djava.net.preferIPv4Stack=true`. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { parseIpAddress } from '../../ip/ip-network.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'IPv6 address on a JVM with preferIPv4Stack',
   description: joinSentences(
     'Reports an IPv6 listen_address or broadcast_address on a node whose JVM runs with',
@@ -44,17 +41,7 @@ seed_provider:
 -Djava.net.preferIPv4Stack=true
 -XX:+UseThreadPriorities
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-listen_address: fd00:20::11
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "fd00:20::11"
-#- dc1/db1/jvm-server.options
--XX:+UseThreadPriorities
-`,
+  valid: { replace: '-Djava.net.preferIPv4Stack=true\n', with: '' },
   *check(node) {
     const flag = getJvmFacts(node).properties.get('java.net.preferIPv4Stack')
     if (flag?.value !== 'true' || flag.placeholder) return

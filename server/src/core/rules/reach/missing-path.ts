@@ -1,7 +1,3 @@
-/**
- * Reports a node that cannot reach another node because the AllowedIPs of its peers do not cover that node's address.
- */
-
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -29,7 +25,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'Cassandra node that cannot reach another node through the tunnel',
   description: joinSentences(
     'Reports a node that cannot reach another node of its cluster through WireGuard.',

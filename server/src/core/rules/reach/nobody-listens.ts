@@ -1,5 +1,3 @@
-/** Reports nodes that broadcast a tunnel address that Cassandra does not listen on. */
-
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'node that does not listen on its broadcast_address in a WireGuard mesh',
   description: joinSentences(
     'Reports a node whose broadcast_address is its WireGuard address, but which listens only on a different',
@@ -47,15 +44,10 @@ rpc_address: 172.16.1.11
 broadcast_address: 10.20.1.11
 #                  ^^^^^^^^^^ 💡 error[reach/nobody-listens]: 172.16.1.11
 `,
-  valid: `
-#- cluster: 1x2
-#- mesh: 2
-#- dc1/db1/cassandra.yaml (patch)
-listen_address: 172.16.1.11
-rpc_address: 172.16.1.11
-broadcast_address: 10.20.1.11
-listen_on_broadcast_address: true
-`,
+  valid: {
+    replace: 'broadcast_address: 10.20.1.11',
+    with: 'broadcast_address: 10.20.1.11\nlisten_on_broadcast_address: true',
+  },
   *check(cluster) {
     const nodes = cluster.nodes.filter(node => findUnboundBroadcastAddress(node) !== undefined)
     const [first, ...rest] = nodes

@@ -1,5 +1,3 @@
-/** Reports a seed in the tunnel network that the AllowedIPs of the node's peers do not cover. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { listUncoveredSeeds } from '../../model/cluster/uncovered-seeds.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'seed or ring member that is unreachable through the tunnel',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a firewall command in a WireGuard hook that blocks the storage port. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'firewall rule in a WireGuard hook that blocks the storage port',
   description: joinSentences(
     "Reports a firewall command in a WireGuard hook, such as PostUp, that blocks Cassandra's storage port on the",
@@ -47,23 +44,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
-  valid: `
-#- cluster: 1x2
-#- mesh: 2
-#- dc1/db1/wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-PostUp = iptables -A INPUT -i %i -p tcp --dport 7000 -j ACCEPT; iptables -A INPUT -i %i -j DROP
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-`,
+  valid: { replace: '--dport 9042', with: '--dport 7000' },
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

@@ -1,5 +1,3 @@
-/** Reports an `auto_repair` block or table option that Cassandra 5.0 cannot use without its Java property. */
-
 import { listSeriesBetween } from '../../catalog/cassandra-version.ts'
 import { acceptsTableOption } from '../../catalog/cql-table-options.ts'
 import { joinSentences } from '../../format/message-template.ts'
@@ -67,15 +65,7 @@ auto_repair:
 #          ^^^^ info[repair/auto-repair-not-started]: unless
 `,
   ],
-  valid: `
-#- cassandra: 5.0
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-auto_repair:
-  enabled: true
-#- dc1/db1/jvm-server.options
--Dcassandra.autorepair.enable=true
-`,
+  valid: { replace: '-Xss256k', with: '-Dcassandra.autorepair.enable=true' },
   *check(node) {
     const { state, span } = findAutoRepairSwitch(node) ?? {}
     if (!span || (state !== 'lacks-property' && state !== 'may-lack-property')) return

@@ -1,5 +1,3 @@
-/** Reports scheduled `nodetool repair` commands that always fail. */
-
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { fileEntity } from '../../model/entity.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'scheduled repair command that always fails',
   description: joinParagraphs(
     joinSentences(
@@ -47,11 +44,7 @@ export default defineRule({
 #                                              ^ warning[repair/command-rejected]: cron ends
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- crontab
-0 2 * * 0 nodetool repair -pr
-`,
+  valid: { replace: '0 2 * * 0 nodetool repair -pr -dc dc1', with: '0 2 * * 0 nodetool repair -pr' },
   *check(cluster) {
     for (const job of cluster.repairJobs ?? []) {
       const failure = job.isGuessed ? undefined : findRepairFailure(job, cluster)

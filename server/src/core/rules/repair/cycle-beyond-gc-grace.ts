@@ -26,7 +26,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   warnsInLabs: true,
   title: 'repair cycle that exceeds gc_grace_seconds',
@@ -71,17 +70,7 @@ cassandra: "5.0"
 datacenters: { dc1: { load: 2TB } }
 repair: { interval: 7d, throughput: 10MB/s }
 `,
-  valid: `
-#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-CREATE TABLE shop.cart (id uuid PRIMARY KEY)
-  WITH gc_grace_seconds = 691200;
-#- foretell.yaml
-cassandra: "5.0"
-datacenters: { dc1: { load: 2TB } }
-repair: { interval: 7d, throughput: 100MB/s }
-`,
+  valid: { replace: 'throughput: 10MB/s', with: 'throughput: 100MB/s' },
   *check(keyspace) {
     const { cluster } = keyspace
     const interval = findRepairInterval(keyspace)

@@ -1,5 +1,3 @@
-/** Reports incremental repairs of the same data that several nodes start in the same minute. */
-
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { formatTimeOfDay } from '../../format/duration.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'

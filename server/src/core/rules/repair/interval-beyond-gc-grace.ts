@@ -1,5 +1,3 @@
-/** Reports tables whose repair interval is not shorter than gc_grace_seconds, so deleted data can come back. */
-
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   warnsInLabs: true,
   title: 'repair interval too long for gc_grace_seconds',
@@ -50,13 +47,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 86400;
 --                                                                   ^^^^^ warning[repair/interval-beyond-gc-grace]: 1 day
 `,
-  valid: `
-#- cluster: 1x3
-#- foretell.yaml
-repair: { interval: 7d }
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-`,
+  valid: { replace: 'CREATE TABLE shop.cart (id uuid PRIMARY KEY) WITH gc_grace_seconds = 86400;\n', with: '' },
   *check(keyspace) {
     if (keyspace.isSystem) return
 

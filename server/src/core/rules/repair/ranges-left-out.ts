@@ -1,5 +1,3 @@
-/** Reports repair schedules that never reach some of the data. */
-
 import { sumBy } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
@@ -22,7 +20,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'scheduled repairs that leave data out',
   description: joinParagraphs(
@@ -53,11 +50,7 @@ export default defineRule({
 #                                    ^^^^^^ info[repair/ranges-left-out]: which nodes
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- crontab
-0 2 * * 0 nodetool repair -pr
-`,
+  valid: { replace: '#- dc1/db1/crontab', with: '#- crontab' },
   *check(cluster) {
     if (!cluster.repairJobs?.length || cluster.config.repairIntervalMillis) return
     if (listAutoRepairIntervals(cluster).length > 0) return

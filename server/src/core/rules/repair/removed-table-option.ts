@@ -1,5 +1,3 @@
-/** Reports table options that the Cassandra version rejects, such as the read repair options that 4.0 removed. */
-
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { acceptsTableOption, listTableOptionNames } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'table option that Cassandra rejects',
   description: joinParagraphs(
     joinSentences(

@@ -1,5 +1,3 @@
-/** Reports overlapping repair windows of two datacenters, whose repairs would share the link between them. */
-
 import { formatTimeOfDay } from '../../format/duration.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'overlapping repair windows of two datacenters',
   description: joinSentences(
     'Reports two datacenters whose scheduled repair times (`repair.windows` in foretell.yaml) overlap.',
@@ -42,14 +39,7 @@ repair:
     dc2: "Sat 05:00-08:00"
 #        ^^^^^^^^^^^^^^^^^ info[repair/windows-overlap]: Sat 05:00
 `,
-  valid: `
-#- cluster: 2x3
-#- foretell.yaml
-repair:
-  windows:
-    dc1: "Sat 02:00-06:00"
-    dc2: "Sun 02:00-06:00"
-`,
+  valid: { replace: 'dc2: "Sat 05:00-08:00"', with: 'dc2: "Sun 02:00-06:00"' },
   *check(cluster) {
     yield* checkSchedules(cluster)
     const datacenterNames = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))

@@ -1,5 +1,3 @@
-/** Reports a keyspace that has no replicas in an operational datacenter of its cluster. */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { countAllNodes } from '../../model/cluster/exact-counts.ts'
@@ -24,7 +22,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'keyspace without replicas in a datacenter',
   description: joinParagraphs(
     'Reports a user keyspace with NetworkTopologyStrategy that has no replicas in one of the datacenters.',
@@ -68,12 +65,7 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/datacenter-left-out]: dc2
 `,
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication =
-    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-`,
+  valid: { replace: "'dc1': 3", with: "'dc1': 3, 'dc2': 3" },
   *check(keyspace) {
     const factors = getReplicationFactors(keyspace)
     const { cluster, replication, name } = keyspace

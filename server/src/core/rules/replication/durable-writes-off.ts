@@ -1,5 +1,3 @@
-/** Reports a keyspace with `durable_writes = false`, whose writes skip the commit log. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { defineRule } from '../rule.ts'
@@ -9,7 +7,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'keyspace with durable_writes disabled',
   description: 'Reports a keyspace with `durable_writes = false`, whose writes skip the commit log.',

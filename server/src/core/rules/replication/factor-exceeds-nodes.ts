@@ -27,7 +27,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'replication factor above the number of nodes',
   description: joinSentences(
     'Reports a user keyspace whose replication factor is higher than the number of nodes in the datacenter.',

@@ -65,13 +65,7 @@ CREATE KEYSPACE shop WITH replication =
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[replication/implicit-factor]: default_keyspace_rf
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- cassandra: 4.1
-#- schema.cql
-CREATE KEYSPACE shop WITH replication =
-    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-`,
+  valid: { replace: "'replication_factor':", with: "'dc1': 3, 'dc2':" },
   *check(keyspace) {
     const { name, replication, version } = keyspace
     const map = findReplicationMap(keyspace)

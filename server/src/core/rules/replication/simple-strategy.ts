@@ -1,5 +1,3 @@
-/** Reports a user keyspace with SimpleStrategy, which ignores datacenters and racks. */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'user keyspace with SimpleStrategy',
   description: joinSentences(
@@ -58,12 +55,7 @@ CREATE KEYSPACE shop WITH replication =
 --^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/simple-strategy]: ignores racks
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication =
-    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-`,
+  valid: { replace: "'SimpleStrategy', 'replication_factor':", with: "'NetworkTopologyStrategy', 'dc1': 3, 'dc2':" },
   *check(keyspace) {
     const { cluster, replication, name, isSystem } = keyspace
     if (

@@ -1,5 +1,3 @@
-/** Reports a keyspace with replication factor 1. */
-
 import { sumBy } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'keyspace with a single replica',
   description: joinSentences(
@@ -54,12 +51,7 @@ CREATE KEYSPACE shop WITH replication =
 --                                              ^ info[replication/single-copy]: RF 1
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication =
-    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-`,
+  valid: { replace: "'dc1': 1", with: "'dc1': 3" },
   *check(keyspace) {
     const { replication, isSystem, name, version } = keyspace
     if (isSystem || !isReplicationStatementAccepted(keyspace)) return

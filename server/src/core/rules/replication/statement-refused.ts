@@ -1,5 +1,3 @@
-/** Reports a syntactically valid CREATE or ALTER KEYSPACE statement that Cassandra rejects or ignores. */
-
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { cqlFalseValues, cqlTrueValues, replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -28,7 +26,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'keyspace statement that Cassandra rejects or ignores',
   description: joinParagraphs(
     joinSentences(

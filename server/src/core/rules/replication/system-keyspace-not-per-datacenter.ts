@@ -1,5 +1,3 @@
-/** Reports replication of `system_auth` that can prevent users from logging in during an outage. */
-
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
 import { type ConsistencyLevel, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
@@ -48,7 +46,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'system_auth with too few replicas for logins',
   description: joinParagraphs(
     'With authentication enabled, reports keyspace `system_auth` if one node failure can block logins, or if logins depend on another datacenter.',

@@ -1,5 +1,3 @@
-/** Reports a keyspace whose replication factor differs between operational datacenters. */
-
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'different replication factors across datacenters',
   description: joinSentences(
     'Reports a keyspace whose replication factor differs between datacenters, such as RF 3 in dc1 and RF 2 in dc2.',
@@ -50,12 +47,7 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 2};
 --                                                        ^ info[replication/uneven-factors]: RF 3 in dc1
 `,
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication =
-    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-`,
+  valid: { replace: "'dc2': 2", with: "'dc2': 3" },
   *check(keyspace) {
     const factors = getReplicationFactors(keyspace)
     const { cluster } = keyspace

@@ -1,5 +1,3 @@
-/** Reports a keyspace that replicates to a datacenter that has no nodes. */
-
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'replication to an unknown datacenter',
   description: joinSentences(
     'Reports a replication map that names a datacenter without nodes.',
@@ -65,12 +62,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 --^^^ error[replication/unknown-datacenter]: store no replicas
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- schema.cql
-CREATE KEYSPACE shop WITH replication =
-    {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-`,
+  valid: { replace: "3, 'DC2':", with: "3, 'dc2':" },
   *check(keyspace) {
     yield* checkSpelling(keyspace)
     const nodeCounts = countNodesByDatacenter(keyspace.cluster)

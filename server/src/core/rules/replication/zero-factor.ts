@@ -1,8 +1,3 @@
-/**
- * Reports a datacenter with replication factor 0, which breaks EACH_QUORUM before Cassandra 4.0 and has no effect
- * since.
- */
-
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
@@ -16,7 +11,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  versions: 'all',
   title: 'datacenter with replication factor 0',
   description: joinParagraphs(
     "Reports a datacenter with replication factor 0 in a replication map, such as `'dc2': 0`.",
@@ -51,12 +45,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 --^^^^^^ 💡 hint[replication/zero-factor]: will drop
 `,
   ],
-  valid: `
-#- cassandra: 3.11
-#- schema.cql
-CREATE KEYSPACE shop WITH replication =
-    {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-`,
+  valid: { replace: "3, 'dc2': 0", with: '3' },
   *check(keyspace) {
     const { name, replication, version } = keyspace
     const map = findReplicationMap(keyspace)

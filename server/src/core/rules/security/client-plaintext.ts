@@ -1,5 +1,3 @@
-/** Reports nodes that accept unencrypted client connections. */
-
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, namePlan, text } from '../../format/text.ts'
 import { hasSeveralDatacenters } from '../../model/cluster/cluster-extent.ts'
@@ -19,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['exposes', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'unencrypted client connections',
   description: joinParagraphs(
     'Reports nodes that accept unencrypted client connections from other hosts.',

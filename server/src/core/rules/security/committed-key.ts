@@ -1,5 +1,3 @@
-/** Reports WireGuard private and preshared keys that are written in a shared configuration file. */
-
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'file',
   effects: ['exposes', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'WireGuard secret key in a configuration file',
   description: joinSentences(
     'Reports a WireGuard private key or preshared key that is written in a configuration file.',

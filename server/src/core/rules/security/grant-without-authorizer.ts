@@ -1,5 +1,3 @@
-/** Reports a statement about permissions in a cluster whose nodes have no authorizer. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { namePlan, text } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'GRANT without an authorizer',
   description: 'Reports a GRANT or REVOKE of a permission, if every node has the default AllowAllAuthorizer.',
   rationale: joinSentences(

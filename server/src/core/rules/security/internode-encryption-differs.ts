@@ -1,5 +1,3 @@
-/** Reports a node that sends plaintext to another node that accepts only TLS. */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'incompatible internode encryption settings',
   description: 'Reports a node that sends unencrypted traffic to a node that accepts only TLS.',
   rationale: joinParagraphs(

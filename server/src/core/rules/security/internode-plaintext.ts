@@ -1,5 +1,3 @@
-/** Reports traffic between datacenters that neither TLS nor a tunnel encrypts. */
-
 import { routeCodes } from '../../analysis/network/reachability.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, namePlan, text } from '../../format/text.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['exposes', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'unencrypted traffic between datacenters',
   description: joinSentences(
     'Reports nodes that send unencrypted traffic to another datacenter.',
@@ -73,12 +70,7 @@ server_encryption_options:
   internode_encryption: none
 `,
   ],
-  valid: `
-#- cluster: 2x1
-#- */*/cassandra.yaml (patch)
-server_encryption_options:
-  internode_encryption: dc
-`,
+  valid: { replace: 'internode_encryption: none', with: 'internode_encryption: dc' },
   *check(cluster) {
     if (areOnOneMachine(cluster.nodes)) return
     // If the topology files differ, the datacenter of a node is uncertain. drift/differs-in-cluster reports that.

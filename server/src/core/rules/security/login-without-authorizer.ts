@@ -1,5 +1,3 @@
-/** Reports a cluster that asks for passwords, but checks no permissions. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { namePlan, text } from '../../format/text.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'production',
   title: 'passwords without an authorizer',
   description: 'Reports a cluster in which every node has PasswordAuthenticator and the default AllowAllAuthorizer.',
@@ -34,12 +31,10 @@ export default defineRule({
 authenticator: PasswordAuthenticator
 #              ^^^^^^^^^^^^^^^^^^^^^ info[security/login-without-authorizer]
 `,
-  valid: `
-#- cluster: 1x2
-#- dc1/*/cassandra.yaml (patch)
-authenticator: PasswordAuthenticator
-authorizer: CassandraAuthorizer
-`,
+  valid: {
+    replace: 'authenticator: PasswordAuthenticator',
+    with: 'authenticator: PasswordAuthenticator\nauthorizer: CassandraAuthorizer',
+  },
   *check(cluster) {
     const { nodes } = cluster
     const allUse = (setting: string, name: string): boolean =>

@@ -1,5 +1,3 @@
-/** Reports TLS that does not require a certificate from the connecting node or client. */
-
 import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'node',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'production',
   title: 'TLS without client certificates',
   description: joinParagraphs(
@@ -49,15 +46,7 @@ server_encryption_options:
   keystore: conf/node.keystore
   keystore_password: none
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-server_encryption_options:
-  internode_encryption: all
-  require_client_auth: true
-  keystore: conf/node.keystore
-  keystore_password: none
-`,
+  valid: { replace: 'require_client_auth: false', with: 'require_client_auth: true' },
   *check(node) {
     const internode = getInternodeEncryption(node)
     const requiresNodeCert = getBooleanSetting(node, 'server_encryption_options.require_client_auth', false)

@@ -1,5 +1,3 @@
-/** Reports remote JMX without authentication, which amounts to a remote shell. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -28,7 +26,6 @@ export default defineRule({
   scope: 'node',
   effects: ['exposes'],
   certainty: 'advice',
-  versions: 'all',
   title: 'remote JMX without authentication',
   description: joinSentences(
     'Reports a node that allows remote JMX connections without authentication.',

@@ -1,5 +1,3 @@
-/** Reports a cluster that accepts clients without authentication. */
-
 import { memoize } from '../../cache/memoize.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, namePlan, text } from '../../format/text.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['exposes', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'cluster without authentication',
   description: joinSentences(
     'Reports nodes that accept clients from other hosts without a password (AllowAllAuthenticator).',

@@ -1,8 +1,3 @@
-/**
- * Reports internode_encryption `dc` or `rack`, with which a node accepts plaintext from any caller that claims to be in
- * the same datacenter or rack.
- */
-
 import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { joinTexts, namePlan, text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -17,7 +12,6 @@ export default defineRule({
   scope: 'node',
   effects: ['informs', 'exposes'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'unencrypted internode traffic within a datacenter or rack',
   description: joinSentences(
@@ -69,14 +63,7 @@ server_encryption_options:
   keystore_password: none
 `,
   ],
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-server_encryption_options:
-  internode_encryption: all
-  keystore: conf/node.keystore
-  keystore_password: none
-`,
+  valid: { replace: 'internode_encryption: dc', with: 'internode_encryption: all' },
   *check(node) {
     const mode = getInternodeEncryption(node)
     if (mode.kind !== 'known' || !mode.span || (mode.value !== 'dc' && mode.value !== 'rack')) return

@@ -1,5 +1,3 @@
-/** Reports a plaintext password in a configuration file, which many people and machines can read. */
-
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'file',
   effects: ['exposes'],
   certainty: 'advice',
-  versions: 'all',
   title: 'password in plain text',
   description: joinParagraphs(
     'Reports a password that is written in a configuration file, such as keystore_password in cassandra.yaml.',

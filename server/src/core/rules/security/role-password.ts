@@ -1,4 +1,3 @@
-/** Reports a role whose password is written in a CQL script. */
 import { joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
@@ -12,7 +11,6 @@ export default defineRule({
   scope: 'file',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'role password in plain text',
   description: 'Reports a password in plain text in a CQL statement that creates or alters a role or user.',
   rationale: joinSentences(

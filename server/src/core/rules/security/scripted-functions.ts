@@ -1,4 +1,3 @@
-/** Reports JavaScript user-defined functions that run in the server's own threads (CVE-2021-44521). */
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'

@@ -1,5 +1,3 @@
-/** Reports nodes that rely on WireGuard alone to keep other hosts out of the cluster. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { namePlan, text } from '../../format/text.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['tidies'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'nodes without certificates inside a VPN',
   description: 'Reports datacenters that WireGuard connects, if every node has `internode_encryption: none`.',
@@ -39,16 +36,7 @@ server_encryption_options:
   internode_encryption: none
 #                       ^^^^ hint[security/tunnel-without-certificates]
 `,
-  valid: `
-#- cluster: 1x2
-#- mesh: 2
-#- dc1/db2/cassandra-rackdc.properties
-dc=dc2
-rack=r1
-#- */*/cassandra.yaml (patch)
-server_encryption_options:
-  internode_encryption: dc
-`,
+  valid: { replace: 'internode_encryption: none', with: 'internode_encryption: dc' },
   *check(cluster) {
     const { nodes, mesh, datacenters } = cluster
     if (!mesh || datacenters.length < 2 || nodes.some(node => knownValue(getInternodeEncryption(node)) !== 'none'))

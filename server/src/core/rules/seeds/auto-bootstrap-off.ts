@@ -1,5 +1,3 @@
-/** Reports a leftover `auto_bootstrap: false`, which is meant only for the first nodes of a new datacenter. */
-
 import { memoize } from '../../cache/memoize.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'node that joins without bootstrapping',
   description: joinSentences(
     'Reports `auto_bootstrap: false` on a node that is not a seed.',

@@ -1,5 +1,3 @@
-/** Reports a datacenter whose seeds are all in other datacenters. */
-
 import { isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -22,7 +20,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'datacenter without a local seed',
   description: joinParagraphs(

@@ -1,7 +1,3 @@
-/**
- * Reports an empty entry in a seed list, such as a trailing comma, which Cassandra before 4.0 resolves to 127.0.0.1.
- */
-
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -15,7 +11,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  versions: 'all',
   title: 'empty entry in a seed list',
   description: joinSentences(
     'Reports an empty entry in a seed list, such as the one after the comma in `"10.20.1.11,"`.',

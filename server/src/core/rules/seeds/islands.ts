@@ -1,5 +1,3 @@
-/** Reports seed lists that split a cluster into groups of nodes that cannot discover each other. */
-
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'seed lists that split a cluster',
   description: joinParagraphs(
     'Reports seed lists that split a cluster into groups of nodes that cannot find each other. For example:',

@@ -1,5 +1,3 @@
-/** Reports nodes of one cluster that have different seed lists. */
-
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -26,7 +24,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs', 'breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'nodes of one cluster with different seed lists',
   description: joinSentences(
     'Reports a node whose seed list differs from the most common seed list in the cluster.',

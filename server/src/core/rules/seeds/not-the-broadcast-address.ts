@@ -1,7 +1,3 @@
-/**
- * Reports a seed that is listed by its listen address, although Cassandra identifies seeds by their broadcast address.
- */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { classifyIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
@@ -21,7 +17,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'seed listed by its listen address instead of its broadcast address',
   description: joinSentences(
     'Reports a seed list that names a node by its listen_address, although the node has a different broadcast_address.',

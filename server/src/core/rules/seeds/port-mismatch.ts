@@ -1,8 +1,3 @@
-/**
- * Reports a seed entry whose port is not the one that the seed listens on, or that has a port at all before Cassandra
- * 4.0.
- */
-
 import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { unique } from '../../collections/lists.ts'
@@ -25,7 +20,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'seed entry with the wrong port',
   description: joinSentences(
     'Reports a seed entry whose port differs from the storage_port of the seed node.',

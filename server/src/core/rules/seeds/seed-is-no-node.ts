@@ -1,5 +1,3 @@
-/** Reports a seed address that belongs to no node. */
-
 import { unique } from '../../collections/lists.ts'
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'seed address that does not match any node',
   description: joinParagraphs(
     'Reports a seed address that matches no node of the cluster, for example because of a typo.',

@@ -1,5 +1,3 @@
-/** Reports a datacenter whose seeds are all in one rack, so that they fail together. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { hasAllRacks } from '../../model/cluster/knowledge.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'datacenter with all its seeds in one rack',
   description: 'Reports a datacenter that has several racks and several seeds, but has all its seeds in one rack.',
   rationale: joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a datacenter that has only one seed, which is a single point of failure for joining nodes. */
-
 import { sumBy } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'costs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'datacenter with a single seed',
   description: 'Reports a cluster or a datacenter that has three or more nodes but only one seed.',

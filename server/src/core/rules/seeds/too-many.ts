@@ -1,5 +1,3 @@
-/** Reports a datacenter in which most nodes are seeds. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { isOwnSeed } from '../../model/cluster/seed-map.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'datacenter in which most nodes are seeds',
   description: joinSentences(
     'Reports a datacenter with more than five seeds, if they are more than half of its nodes.',

@@ -20,7 +20,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'seeds separated by spaces or semicolons',
   description: joinSentences(
     'Reports a seed list that uses spaces or semicolons instead of commas, such as `"10.20.1.11 10.20.1.12"`.',
@@ -60,14 +59,7 @@ seed_provider:
 #              ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[seeds/wrong-separator]: only 10.20.1.11
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- dc1/db3/cassandra.yaml (patch)
-seed_provider:
-  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
-    parameters:
-      - seeds: "10.20.1.11, 10.20.1.12"
-`,
+  valid: { replace: '- seeds: "10.20.1.11 10.20.1.12"', with: '- seeds: "10.20.1.11, 10.20.1.12"' },
   *check(node) {
     const { seeds } = node
     if (seeds.kind === 'absent' || !seeds.span) return

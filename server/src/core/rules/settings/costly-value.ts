@@ -1,4 +1,3 @@
-/** Reports a setting that limits a node's throughput or wastes its memory or disk. */
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByOutOfRange } from '../shared/supersessions.ts'
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'node',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'production',
   title: 'value that costs throughput, memory or disk space',
   description: joinParagraphs(
@@ -41,10 +39,6 @@ export default defineRule({
 concurrent_reads: 2
 #                 ^ info[settings/costly-value]: only 2 reads at a time
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-concurrent_reads: 32
-`,
+  valid: { replace: 'concurrent_reads: 2', with: 'concurrent_reads: 32' },
   check: node => checkRiskyValues(node, costlyValues),
 })

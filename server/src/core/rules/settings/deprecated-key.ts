@@ -1,5 +1,3 @@
-/** Reports a setting that is deprecated in the node's Cassandra version. */
-
 import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'node',
   effects: ['tidies'],
   certainty: 'proven',
-  versions: 'all',
   title: 'deprecated setting',
   description: 'Reports a setting in cassandra.yaml that is deprecated in the Cassandra version of the node.',
   rationale:

@@ -1,5 +1,3 @@
-/** Reports a timeout or hint window that is so far below its default that its unit is probably wrong. */
-
 import { findQuantityType, formatQuantity } from '../../catalog/quantity.ts'
 import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import { formatDuration } from '../../format/duration.ts'
@@ -46,7 +44,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'timeout or hint window far below its default',
   description: joinSentences(
     'Reports a request timeout, an internode TCP timeout or max_hint_window that is at least 100 times below its default.',
@@ -71,11 +68,7 @@ export default defineRule({
 read_request_timeout: 10ms
 #                     ^^^^ 💡 warning[settings/duration-too-short]: 10s
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-read_request_timeout: 500ms
-`,
+  valid: { replace: 'read_request_timeout: 10ms', with: 'read_request_timeout: 500ms' },
   *check(node) {
     for (const { settings, consequence, isZeroUnlimited } of groups)
       for (const setting of settings) {

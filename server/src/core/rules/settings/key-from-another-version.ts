@@ -1,5 +1,3 @@
-/** Reports a key that the node's Cassandra version rejects but another version accepts. */
-
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { listQuantityUnits, toBaseAmount } from '../../catalog/quantity.ts'
 import { acceptsSetting, listSettingAliases, rootConfigClass } from '../../catalog/settings-catalog.ts'
@@ -26,7 +24,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'setting from another Cassandra version',
   description: joinSentences(
     'Reports a key in cassandra.yaml that exists only in an earlier or later Cassandra version.',

@@ -1,5 +1,3 @@
-/** Reports an address setting or a seed that is neither an IP address nor a possible host name. */
-
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
@@ -24,7 +22,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'malformed address or seed',
   description: joinParagraphs(
     joinSentences(

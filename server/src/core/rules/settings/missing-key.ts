@@ -1,5 +1,3 @@
-/** Reports a cassandra.yaml that lacks a setting required for startup. */
-
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { listSettingAliases } from '../../catalog/settings-catalog.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
@@ -44,7 +42,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'missing required setting',
   description: joinSentences(
     'Reports a cassandra.yaml without a setting that Cassandra needs to start, such as partitioner.',

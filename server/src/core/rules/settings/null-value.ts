@@ -1,5 +1,3 @@
-/** Reports a key that has no value although the setting requires one. */
-
 import { findSettingSchemaPath } from '../../catalog/settings-catalog.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'setting without a value',
   description: joinSentences(
     'Reports a key in cassandra.yaml that needs a value but is empty or null, such as `native_transport_port:` with',

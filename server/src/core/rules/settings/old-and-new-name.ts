@@ -1,5 +1,3 @@
-/** Reports a setting that is present under both its legacy name and its new name. */
-
 import { isSeriesBetween, listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'

@@ -1,5 +1,3 @@
-/** Reports a number outside the range that the node's Cassandra version accepts. */
-
 import { findConfigClassProperty } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'setting value out of range',
   description: joinSentences(
     'Reports a number in cassandra.yaml that is too small or too large for Cassandra.',

@@ -1,5 +1,3 @@
-/** Reports a legacy setting name that Cassandra still accepts but warns about at every start. */
-
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import { joinSentences } from '../../format/message-template.ts'

@@ -18,7 +18,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'duplicate key in cassandra.yaml',
   description: 'Reports a key that appears more than once in cassandra.yaml, at the top level or within one section.',
   rationale: joinSentences(

@@ -1,4 +1,3 @@
-/** Reports a limit that is so high that it no longer protects the node. */
 import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByOutOfRange } from '../shared/supersessions.ts'
@@ -9,7 +8,6 @@ export default defineRule({
   scope: 'node',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'production',
   title: 'safety limit that is disabled or set too high',
   description: joinParagraphs(
@@ -46,10 +44,6 @@ export default defineRule({
 tombstone_failure_threshold: 10000000
 #                            ^^^^^^^^ info[settings/safeguard-disabled]: 10,000,000 tombstones
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-tombstone_failure_threshold: 200000
-`,
+  valid: { replace: 'tombstone_failure_threshold: 10000000', with: 'tombstone_failure_threshold: 200000' },
   check: node => checkRiskyValues(node, disabledSafeguards),
 })

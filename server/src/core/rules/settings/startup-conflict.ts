@@ -1,5 +1,3 @@
-/** Reports a combination of settings that Cassandra rejects at startup. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'conflicting settings',
   description: joinSentences(
     'Reports settings in cassandra.yaml that Cassandra does not accept together, such as listen_address and',

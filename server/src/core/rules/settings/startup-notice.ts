@@ -1,5 +1,3 @@
-/** Reports settings that Cassandra adjusts, ignores or only warns about at startup. */
-
 import { isSeriesBetween, isSince, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { namePlan, text } from '../../format/text.ts'
@@ -25,7 +23,6 @@ export default defineRule({
   scope: 'node',
   effects: ['informs', 'breaks-later', 'exposes'],
   certainty: 'proven',
-  versions: 'all',
   title: 'setting that Cassandra adjusts, ignores or warns about at startup',
   description: joinSentences(
     'Reports a value in cassandra.yaml that Cassandra adjusts, ignores or warns about at startup.',

@@ -1,5 +1,3 @@
-/** Reports a key that no Cassandra version has, which makes Cassandra reject the whole file. */
-
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { findNamedProtection } from '../../catalog/protection-names.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
@@ -32,7 +30,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'unknown setting',
   description: joinSentences(
     'Reports a key in cassandra.yaml that no supported Cassandra version has.',

@@ -1,5 +1,3 @@
-/** Reports a value that does not have the type of its setting. */
-
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { bulletList, joinParagraphs } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'setting value of the wrong type',
   description: joinParagraphs(
     'Reports a value in cassandra.yaml that does not fit its setting:',

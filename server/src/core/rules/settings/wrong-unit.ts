@@ -1,5 +1,3 @@
-/** Reports a duration, size or rate that has no unit, or a unit that Cassandra does not accept. */
-
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { findQuantityType, type QuantityError } from '../../catalog/quantity.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'

@@ -1,5 +1,3 @@
-/** Reports a broadcast or tunnel address that Ec2MultiRegionSnitch overrides with the node's public address. */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'broadcast address that the snitch overrides',
   description: 'Reports Ec2MultiRegionSnitch on a node that sets broadcast_address or has a WireGuard interface.',
   rationale: joinSentences(

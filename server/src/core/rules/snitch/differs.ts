@@ -1,5 +1,3 @@
-/** Reports nodes of one cluster that use different snitches. */
-
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'nodes of one cluster with different snitches',
   description: 'Reports nodes whose snitch differs from that of the other nodes in the cluster.',
   rationale: joinSentences(

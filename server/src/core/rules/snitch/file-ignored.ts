@@ -1,5 +1,3 @@
-/** Reports a configured datacenter and rack that have no effect, because the snitch reads another file or none. */
-
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { addToGroup } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
@@ -27,7 +25,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'dc and rack settings that the snitch ignores',
   description: joinParagraphs(
     joinSentences(

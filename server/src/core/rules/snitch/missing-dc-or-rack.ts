@@ -1,5 +1,3 @@
-/** Reports a cassandra-rackdc.properties without `dc` or `rack`, both of which GossipingPropertyFileSnitch requires. */
-
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { claimedDatacenterEntity, fileEntity } from '../../model/entity.ts'
@@ -24,7 +22,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'cassandra-rackdc.properties without dc or rack',
   description: joinSentences(
     'Reports a missing or misspelled `dc` or `rack` key in cassandra-rackdc.properties, such as `Rack=r3`.',

@@ -16,7 +16,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['costs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'hard-to-maintain snitch in a multi-datacenter cluster',
   description: 'Reports PropertyFileSnitch or RackInferringSnitch in a cluster with several datacenters.',
   rationale: joinParagraphs(

@@ -1,5 +1,3 @@
-/** Reports `prefer_local=true` where it moves the traffic within a datacenter out of the WireGuard tunnels. */
-
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { isTunnelAddress } from '../../model/mesh/wireguard-addresses.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'traffic outside the WireGuard tunnel because of prefer_local',
   description: joinSentences(
     'Reports `prefer_local=true` in cassandra-rackdc.properties if it makes traffic bypass the WireGuard tunnel.',
@@ -48,22 +45,7 @@ rack=r1
 prefer_local=true
 #            ^^^^ 💡 warning[snitch/prefer-local-leaves-mesh]: tunnel
 `,
-  valid: `
-#- cluster: 1x2
-#- mesh: 2
-#- dc1/db1/cassandra.yaml (patch)
-listen_address: 172.16.1.11
-broadcast_address: 10.20.1.11
-listen_on_broadcast_address: true
-#- dc1/db2/cassandra.yaml (patch)
-listen_address: 172.16.1.12
-broadcast_address: 10.20.1.12
-listen_on_broadcast_address: true
-#- dc1/db1/cassandra-rackdc.properties
-dc=dc1
-rack=r1
-prefer_local=false
-`,
+  valid: { replace: 'prefer_local=true', with: 'prefer_local=false' },
   *check(datacenter) {
     const nodesOutsideTunnel = datacenter.nodes.filter(listensOutsideTunnel)
     const locations = datacenter.nodes.flatMap(node => {

@@ -1,5 +1,3 @@
-/** Reports lines of cassandra-rackdc.properties that have no effect. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  versions: 'all',
   title: 'line in cassandra-rackdc.properties that has no effect',
   description: joinSentences(
     'Reports a key in cassandra-rackdc.properties that the snitch does not read.',
@@ -49,13 +46,7 @@ zone=a
 #^^^ hint[snitch/rackdc-value-ignored]: does not read
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- dc1/db3/cassandra-rackdc.properties
-dc=dc1
-rack=r3
-prefer_local=true
-`,
+  valid: { replace: 'prefer_local=yes', with: 'prefer_local=true' },
   *check(node) {
     const { rackdc } = node
     const snitch = knownValue(node.snitch)

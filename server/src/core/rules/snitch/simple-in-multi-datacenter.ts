@@ -25,7 +25,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'SimpleSnitch in a multi-datacenter cluster',
   description: joinSentences(
     'Reports SimpleSnitch in a cluster that needs a datacenter other than datacenter1.',

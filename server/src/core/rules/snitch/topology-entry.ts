@@ -22,7 +22,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'missing or invalid entry in cassandra-topology.properties',
   description: joinParagraphs(
     'Reports these problems in cassandra-topology.properties, if the snitch reads that file:',
@@ -74,13 +73,7 @@ Default=dc1:r1
 #^^^^^^ 💡 error[snitch/topology-entry]: cannot resolve
 `,
   ],
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-endpoint_snitch: PropertyFileSnitch
-#- dc1/db1/cassandra-topology.properties
-10.20.1.11=dc1:r1
-`,
+  valid: { replace: '10.20.1.99=dc1:r1\n10.20.1.98=dc1', with: '10.20.1.11=dc1:r1' },
   *check(node) {
     const { topology } = node
     const snitch = knownValue(node.snitch)

@@ -1,8 +1,3 @@
-/**
- * Reports a cross-datacenter streaming limit that has no effect because it is not below the overall limit, which
- * applies first.
- */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -14,7 +9,6 @@ export default defineRule({
   scope: 'node',
   effects: ['tidies'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'production',
   title: 'cross-datacenter streaming limit that has no effect',
   description: joinSentences(
@@ -40,12 +34,10 @@ stream_throughput_outbound: 24MiB/s
 inter_dc_stream_throughput_outbound: 48MiB/s
 #                                    ^^^^^^^ hint[streaming/inter-dc-limit-without-effect]
 `,
-  valid: `
-#- cluster: 1x1
-#- dc1/db1/cassandra.yaml (patch)
-stream_throughput_outbound: 48MiB/s
-inter_dc_stream_throughput_outbound: 24MiB/s
-`,
+  valid: {
+    replace: 'stream_throughput_outbound: 24MiB/s\ninter_dc_stream_throughput_outbound: 48MiB/s',
+    with: 'stream_throughput_outbound: 48MiB/s\ninter_dc_stream_throughput_outbound: 24MiB/s',
+  },
   *check(node) {
     const overall = getNumberSetting(node, 'stream_throughput_outbound')
     const interDc = getNumberSetting(node, 'inter_dc_stream_throughput_outbound')

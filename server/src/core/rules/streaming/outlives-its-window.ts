@@ -1,5 +1,3 @@
-/** Reports a rebuild or node replacement that cannot finish within its planned time window. */
-
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'rebuild or node replacement that takes longer than planned',
   description: joinSentences(
     'Reports a datacenter rebuild or a node replacement that cannot stream its data in the planned time.',
@@ -57,12 +54,10 @@ datacenters:
   dc2: { load: 2TB, windows: { rebuild: 6h } }
 #                                       ^^ warning[streaming/outlives-its-window]: at least 11 hours
 `,
-  valid: `
-#- cluster: 2x3
-#- foretell.yaml
-cassandra: "5.0"
-datacenters: { dc2: { load: 2TB, windows: { rebuild: 1d, replace: 1d } } }
-`,
+  valid: {
+    replace: 'datacenters:\n  dc2: { load: 2TB, windows: { rebuild: 6h } }',
+    with: 'datacenters: { dc2: { load: 2TB, windows: { rebuild: 1d, replace: 1d } } }',
+  },
   *check(cluster) {
     for (const datacenter of cluster.datacenters) {
       const { rebuildMillis, replaceMillis } = datacenter.config ?? {}

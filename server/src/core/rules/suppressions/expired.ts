@@ -12,7 +12,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'expired suppression',
   description: joinSentences(
     'Reports a suppression whose `until` date has passed.',
@@ -32,13 +31,7 @@ export default defineRule({
 dc=dc1 # the first
 rack=r1
 `,
-  valid: `
-#- today: 2027-01-31
-#- db1/cassandra-rackdc.properties
-# foretell: ignore syntax/properties-trailing-comment until 2027-01-31 the node is rebuilt in January
-dc=dc1 # the first
-rack=r1
-`,
+  valid: { replace: '#- today: 2027-02-01', with: '#- today: 2027-01-31' },
   check: () => [],
 })
 

@@ -1,5 +1,3 @@
-/** Reports a suppression whose expiration date cannot be read, so that it does not become permanent unnoticed. */
-
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { parseExpiryDate } from '../../project-config/expiry-date.ts'
@@ -20,7 +18,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'suppression with an invalid date',
   description: joinParagraphs(
     joinSentences(

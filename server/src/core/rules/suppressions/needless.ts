@@ -14,7 +14,6 @@ export default defineRule({
   scope: 'file',
   effects: ['tidies'],
   certainty: 'proven',
-  versions: 'all',
   title: 'suppression that hides no finding or has an ambiguous name',
   description: joinParagraphs(
     joinSentences(
@@ -39,12 +38,7 @@ export default defineRule({
 dc=dc1
 rack=r1
 `,
-  valid: `
-#- db1/cassandra-rackdc.properties
-# foretell: ignore syntax/properties-trailing-comment renamed with the next rebuild
-dc=dc1 # the first
-rack=r1
-`,
+  valid: { replace: 'dc=dc1', with: 'dc=dc1 # the first' },
   check: () => [],
 })
 

@@ -1,5 +1,3 @@
-/** Reports a suppression without a reason, which later readers need to decide whether it still applies. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { getProjectConfig } from '../../project-config/foretell-yaml.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'suppression without a reason',
   description: joinSentences(
     'Reports a suppression that gives no reason or names no rule.',
@@ -34,12 +31,10 @@ export default defineRule({
 dc=dc1 # the first
 rack=r1
 `,
-  valid: `
-#- db1/cassandra-rackdc.properties
-# foretell: ignore syntax/properties-trailing-comment renamed with the next rebuild
-dc=dc1 # the first
-rack=r1
-`,
+  valid: {
+    replace: '# foretell: ignore syntax/properties-trailing-comment',
+    with: '# foretell: ignore syntax/properties-trailing-comment renamed with the next rebuild',
+  },
   *check({ parsed }) {
     // The comments in a rendered file are checked in the files that it comes from.
     if (isRendered(parsed.file)) return

@@ -1,5 +1,3 @@
-/** Reports a consistency level inside a CQL statement, which CQL 3 does not allow. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { createSpan } from '../../source/span.ts'
 import { findConsistencyClauses, mayContainConsistencyClause } from '../../syntax/cql/consistency-clauses.ts'
@@ -10,7 +8,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'consistency clause in a CQL statement',
   description: 'Reports a CQL statement that sets a consistency level in a clause such as `USING CONSISTENCY`.',
   rationale: joinSentences(
@@ -29,12 +26,10 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 INSERT INTO shop.carts (id) VALUES (1) USING CONSISTENCY QUORUM;
 --                                     ^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[syntax/cql-consistency-clause]: CONSISTENCY
 `,
-  valid: `
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-CONSISTENCY QUORUM
-INSERT INTO shop.carts (id) VALUES (1) USING TTL 60;
-`,
+  valid: {
+    replace: 'INSERT INTO shop.carts (id) VALUES (1) USING CONSISTENCY QUORUM;',
+    with: 'CONSISTENCY QUORUM\nINSERT INTO shop.carts (id) VALUES (1) USING TTL 60;',
+  },
   *check({ parsed }) {
     if (parsed.kind !== 'cql') return
     const { file, statements, dataExtents } = parsed

@@ -1,5 +1,3 @@
-/** Reports queries, and keyspace and table statements that Cassandra's CQL parser rejects. */
-
 import { latestStableSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
@@ -29,7 +27,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'CQL syntax error',
   description: joinSentences(
     'Reports a syntax error in a query, or in a CQL statement for a keyspace or table.',

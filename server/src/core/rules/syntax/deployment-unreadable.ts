@@ -1,5 +1,3 @@
-/** Reports a syntax error in a Compose file, Kubernetes manifest or Ansible file of a cluster or mesh. */
-
 import type { IniInventoryProblem, UnreadableDeploymentFile } from '../../deployments/unreadable/unreadable-file.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
@@ -40,7 +38,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'syntax error in a Compose, Kubernetes or Ansible file',
   description: joinParagraphs(
     'Reports the first syntax error in a file that deploys Cassandra or WireGuard.',

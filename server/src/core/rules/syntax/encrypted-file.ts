@@ -1,5 +1,3 @@
-/** Reports a file that cannot be analyzed because it is encrypted or is a pointer to content stored elsewhere. */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import type { FileEncryption } from '../../syntax/encrypted-file.ts'
@@ -25,7 +23,6 @@ export default defineRule({
   scope: 'file',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'file that is encrypted or is only a placeholder, such as a Git LFS pointer',
   description: joinSentences(
     'Reports a configuration file that Foretell cannot check because it is encrypted.',

@@ -1,5 +1,3 @@
-/** Reports keys of foretell.yaml that are accepted only so that existing files stay valid. */
-
 import { settingEntity } from '../../model/entity.ts'
 import { getProjectConfig } from '../../project-config/foretell-yaml.ts'
 import { defineRule } from '../rule.ts'
@@ -9,7 +7,6 @@ export default defineRule({
   scope: 'file',
   effects: ['tidies'],
   certainty: 'proven',
-  versions: 'all',
   title: 'key without effect in foretell.yaml',
   description:
     'Reports `datacenters.NAME.cassandra`, `datacenters.NAME.capacity.writesPerSecond` and `nodes.NAME.gateway`.',

@@ -51,7 +51,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-promise', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'invalid content in foretell.yaml',
   description: joinParagraphs(
     'Reports these mistakes in foretell.yaml:',

@@ -1,5 +1,3 @@
-/** Reports unresolved merge conflict markers. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
 import { listLeftoverMarkers, type MarkerSyntax } from '../../syntax/leftover-markers.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'unresolved merge conflict',
   description: joinSentences(
     'Reports merge conflict markers, such as `<<<<<<< HEAD`, in a configuration file or a CQL script.',

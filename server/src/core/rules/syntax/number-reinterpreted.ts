@@ -1,5 +1,3 @@
-/** Reports an integer that YAML 1.1 may read as a different number because of a leading zero, `_` or `:`. */
-
 import { findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'number that YAML may read as a different value',
   description: 'Reports an integer setting in cassandra.yaml whose value has a leading zero, an underscore or a colon.',
   rationale: joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a trailing comment in a properties file, which Java reads as part of the value. */
-
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import {
   type ClaimedLocationEntity,
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'comment after a value in a properties file',
   description:
     'Reports a `#` or `!` comment after a value in cassandra-rackdc.properties or cassandra-topology.properties.',
@@ -46,13 +43,7 @@ dc=dc1
 rack=r3 # next to the door
 #    ^^^^^^^^^^^^^^^^^^^^^ 💡 warning[syntax/properties-trailing-comment]: r3 # next to the door
 `,
-  valid: `
-#- cluster: 1x3
-#- dc1/db3/cassandra-rackdc.properties
-dc=dc1
-# next to the door
-rack=r3
-`,
+  valid: { replace: 'rack=r3 # next to the door', with: '# next to the door\nrack=r3' },
   *check({ parsed }) {
     if (parsed.kind !== 'rackdc' && parsed.kind !== 'topology') return
     for (const entry of parsed.entries) {

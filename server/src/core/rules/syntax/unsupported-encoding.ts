@@ -83,7 +83,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'file saved as UTF-16 or with a byte order mark',
   description: joinParagraphs(
     joinSentences(
@@ -126,11 +125,7 @@ PostUp = wg set %i private-key /etc/wireguard/wg0.key
 #^^^^^^^ warning[syntax/unsupported-encoding]: option on the first line
 `,
   ],
-  valid: `
-#- db1/cassandra-rackdc.properties
-dc=dc1
-rack=r1
-`,
+  valid: { replace: '#- db1/cassandra-rackdc.properties (utf-16)', with: '#- db1/cassandra-rackdc.properties' },
   *check({ parsed }) {
     const { file } = parsed
     if (file.encoding === undefined || parsed.encryption || (parsed.kind === 'wireguard' && parsed.managed)) return

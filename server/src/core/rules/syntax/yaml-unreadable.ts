@@ -15,7 +15,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'YAML syntax error in cassandra.yaml',
   description: 'Reports a YAML syntax error that prevents Cassandra from reading cassandra.yaml.',
   rationale: joinSentences(

@@ -1,5 +1,3 @@
-/** Reports `cross_node_timeout: true`, which depends on synchronized clocks. */
-
 import { listSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'

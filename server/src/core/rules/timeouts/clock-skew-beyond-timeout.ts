@@ -1,5 +1,3 @@
-/** Reports a `clockSkew` in foretell.yaml at which replicas take new requests for expired ones. */
-
 import { formatDuration } from '../../format/duration.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { getNodeSettingName } from '../../model/node/setting.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'clock skew that reaches a request timeout',
   description: joinParagraphs(
     'Reports a `clockSkew` in foretell.yaml that is at least as long as the shortest request timeout of a node.',
@@ -33,11 +30,7 @@ export default defineRule({
 clockSkew: 5s
 #          ^^ warning[timeouts/clock-skew-beyond-timeout]: writes dropped
 `,
-  valid: `
-#- cluster: 1x3
-#- foretell.yaml
-clockSkew: 200ms
-`,
+  valid: { replace: 'clockSkew: 5s', with: 'clockSkew: 200ms' },
   *check(cluster) {
     const reached = findTimeoutWithinSkew(cluster)
     if (!reached) return

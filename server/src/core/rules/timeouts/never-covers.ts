@@ -1,5 +1,3 @@
-/** Reports lightweight transactions whose round trips cannot fit within the single timeout that covers them. */
-
 import { getMillisSubjectToTimeout } from '../../analysis/estimates/minimum-latency.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
@@ -21,7 +19,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'lightweight transactions that always time out',
   description: joinParagraphs(
     joinSentences(
@@ -63,17 +60,7 @@ network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
 workloads:
   - { keyspace: shop, serial: SERIAL, clients: [dc1] }
 `,
-  valid: `
-#- cluster: 2x3
-#- dc1/db1/cassandra.yaml (patch)
-write_request_timeout: 700ms
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
-workloads:
-  - { keyspace: shop, serial: LOCAL_SERIAL, clients: [dc1] }
-`,
+  valid: { replace: 'serial: SERIAL', with: 'serial: LOCAL_SERIAL' },
   *check(cluster) {
     if (!cluster.config.links.some(({ roundTripMillis }) => roundTripMillis)) return
     const { paxos = 'v1' } = getClusterAnalysisInput(cluster).simulated

@@ -1,5 +1,3 @@
-/** Reports a timeout of which a cross-datacenter round trip uses half or more. */
-
 import { computeQuorum, getLiveReplicaConditions } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { getDatacenterRf } from '../../analysis/ring/cluster-topology.ts'
@@ -35,7 +33,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'timeout that is too short for the cross-datacenter round trip',
   description: joinParagraphs(
     joinSentences(
@@ -89,17 +86,7 @@ workloads:
   - { keyspace: shop, read: LOCAL_QUORUM, write: EACH_QUORUM, clients: [dc1] }
 `,
   ],
-  valid: `
-#- cluster: 2x3
-#- dc1/db1/cassandra.yaml (patch)
-write_request_timeout: 300ms
-#- schema.cql
-CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
-#- foretell.yaml
-network: { links: [{ between: [dc1, dc2], roundTrip: 180ms }] }
-workloads:
-  - { keyspace: shop, read: LOCAL_QUORUM, write: LOCAL_QUORUM, clients: [dc1] }
-`,
+  valid: { replace: 'EACH_QUORUM', with: 'LOCAL_QUORUM' },
   *check(cluster) {
     if (!cluster.config.links.some(link => link.roundTripMillis !== undefined)) return
     const violations = new Map<string, Violation>()

@@ -1,7 +1,3 @@
-/**
- * Reports new nodes that token allocation rejects if they join in the wrong order, while the ring has too few racks.
- */
-
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, type Text, text } from '../../format/text.ts'

@@ -1,5 +1,3 @@
-/** Reports nodes of one datacenter with different num_tokens, which gives them different shares of the data. */
-
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatDecimal } from '../../format/text-format.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'nodes of one datacenter with different num_tokens',
   description: 'Reports a node whose num_tokens differs from that of the other nodes in its datacenter.',
   rationale: joinSentences(

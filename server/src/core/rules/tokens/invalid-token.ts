@@ -1,5 +1,3 @@
-/** Reports an initial token that is not valid for the partitioner. */
-
 import { bulletList, joinParagraphs, msg } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeStartupErrors } from '../../model/node/settings-validation.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'initial_token that is invalid for the partitioner',
   description: 'Reports a value in initial_token that is not a valid token for the configured partitioner.',
   rationale: joinParagraphs(

@@ -1,5 +1,3 @@
-/** Reports nodes with many tokens, which makes each node share token ranges with many others. */
-
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'

@@ -1,5 +1,3 @@
-/** Reports nodes that pick a small number of random tokens, which distributes data unevenly. */
-
 import { memoize } from '../../cache/memoize.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { acceptsSetting } from '../../catalog/settings-catalog.ts'
@@ -28,7 +26,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'costs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'small number of random tokens per node',
   description: joinSentences(
     'Reports nodes with 32 or fewer random tokens.',
@@ -66,11 +63,7 @@ num_tokens: 16
 #           ^^ 💡 info[tokens/random-tokens]: more data than others
 `,
   ],
-  valid: `
-#- cluster: 1x3
-#- dc1/*/cassandra.yaml (patch)
-allocate_tokens_for_local_replication_factor: 3
-`,
+  valid: { replace: 'num_tokens: 1', with: 'allocate_tokens_for_local_replication_factor: 3' },
   *check(cluster) {
     if (!hasSeveralNodes(cluster)) return
 

@@ -12,7 +12,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'same token on two nodes',
   description: 'Reports two nodes of a cluster that have the same token, even if they are in different datacenters.',
   rationale: joinSentences(

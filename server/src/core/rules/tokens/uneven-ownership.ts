@@ -1,5 +1,3 @@
-/** Reports a datacenter whose tokens are all known and divide the ring unevenly. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatDecimal } from '../../format/text-format.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'advice',
-  versions: 'all',
   title: 'uneven token ownership',
   description: joinParagraphs(
     'Reports a node that owns more than 1.2 times the average share of the token ring in its datacenter.',
@@ -49,15 +46,7 @@ initial_token: 0
 num_tokens: 1
 initial_token: 1
 `,
-  valid: `
-#- cluster: 1x2
-#- dc1/db1/cassandra.yaml (patch)
-num_tokens: 1
-initial_token: 0
-#- dc1/db2/cassandra.yaml (patch)
-num_tokens: 1
-initial_token: -9223372036854775808
-`,
+  valid: { replace: 'initial_token: 1', with: 'initial_token: -9223372036854775808' },
   *check(datacenter) {
     const { nodes } = datacenter
     if (nodes.length < 2 || !isClusterComplete(datacenter.cluster)) return

@@ -1,8 +1,3 @@
-/**
- * Reports datacenters that have the same replication factor but different numbers of racks or very different numbers of
- * nodes.
- */
-
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
@@ -16,7 +11,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'datacenters with the same replication factor but different rack counts or very different sizes',
   description: joinParagraphs(
     'Reports two datacenters that have the same replication factor for a keyspace, but differ in one of these ways:',

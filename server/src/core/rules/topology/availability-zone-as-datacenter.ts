@@ -1,7 +1,3 @@
-/**
- * Reports availability zones of one region that are configured as datacenters instead of as racks of one datacenter.
- */
-
 import { addToGroup } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
@@ -11,7 +7,6 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'availability zones used as datacenters',
   description:
     'Reports datacenters whose names look like availability zones of one region, such as us-east-1a and us-east-1b.',

@@ -1,5 +1,3 @@
-/** Reports a datacenter with fewer racks than replicas, so that one rack holds several replicas of the same data. */
-
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { countAllRacks } from '../../model/cluster/exact-counts.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'fewer racks than replicas in a datacenter',
   description: joinSentences(

@@ -1,5 +1,3 @@
-/** Reports a datacenter whose nodes are all configured in one rack. */
-
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { countAllRacks } from '../../model/cluster/exact-counts.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['informs'],
   certainty: 'advice',
-  versions: 'all',
   title: 'datacenter with a single rack',
   description: joinParagraphs(
     'Reports a datacenter with three or more nodes that are all in one rack.',

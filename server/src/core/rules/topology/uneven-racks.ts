@@ -12,7 +12,6 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['breaks-later', 'costs'],
   certainty: 'advice',
-  versions: 'all',
   appliesTo: 'multi-node',
   title: 'racks with different numbers of nodes',
   description: joinParagraphs(

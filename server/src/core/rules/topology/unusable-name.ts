@@ -1,5 +1,3 @@
-/** Reports a datacenter or rack name that is read differently than intended, or that other tools cannot express. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { claimedDatacenterEntity, claimedRackEntity } from '../../model/entity.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'datacenter or rack name with quotes, separators or non-ASCII characters',
   description: joinSentences(
     'Reports a datacenter or rack name that contains quotes, a colon, a comma or a character outside printable ASCII.',

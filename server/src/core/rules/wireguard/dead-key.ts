@@ -1,5 +1,3 @@
-/** Reports an all-zero key, which WireGuard treats as no key. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'all-zero WireGuard key',
   description: 'Reports a PrivateKey, PublicKey or PresharedKey that consists only of zero bytes.',
   rationale: joinParagraphs(

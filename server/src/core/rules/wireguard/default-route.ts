@@ -1,5 +1,3 @@
-/** Reports AllowedIPs that route all traffic of a Cassandra node or its gateway into the tunnel. */
-
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatIpPrefix, toIpPrefix } from '../../ip/ip-network.ts'
 import { ipPrefixEntity } from '../../model/entity.ts'
@@ -17,7 +15,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard default route on a Cassandra node or its gateway',
   description: joinParagraphs(
     joinSentences(

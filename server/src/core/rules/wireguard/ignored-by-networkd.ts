@@ -1,5 +1,3 @@
-/** Reports the lines of a WireGuard interface that systemd-networkd ignores, and the peers that it drops for them. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import type { ManagedIssue } from '../../syntax/wireguard/syntax-tree.ts'
@@ -30,7 +28,6 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard line that systemd-networkd ignores',
   description: joinSentences(
     'Reports a line that systemd-networkd ignores in the .netdev or .network file of a WireGuard interface.',
@@ -67,9 +64,7 @@ endpoint=192.0.2.2:51820
 #^^^^^^^ 💡 warning[wireguard/ignored-by-networkd]: probably to
 `),
   ],
-  valid: example(`
-PersistentKeepalive=25
-`),
+  valid: { replace: 'PersistentKeepalive=25s', with: 'PersistentKeepalive=25' },
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const issue of parsed.managed?.issues ?? []) {

@@ -1,5 +1,3 @@
-/** Reports lines that wg-quick silently ignores. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard line that has no effect',
   description: joinSentences(
     'Reports an Address, MTU, Table, DNS or hook line that has no value, such as `PostUp =`.',
@@ -50,14 +47,7 @@ PostUp =
 #^^^^^^^ 💡 hint[wireguard/ignored-line]: no command
 `,
   ],
-  valid: `
-#- wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-`,
+  valid: { replace: 'MTU =', with: 'MTU = 1420' },
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.managed) return
 

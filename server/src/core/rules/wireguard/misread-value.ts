@@ -1,5 +1,3 @@
-/** Reports values that WireGuard accepts but interprets differently from how they look. */
-
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatIpAddress, formatIpPrefix, getAddressWidth, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
@@ -21,7 +19,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs', 'tidies'],
   certainty: 'proven',
-  versions: 'all',
   title: 'address, range or port that WireGuard reads in an unexpected way',
   description: joinSentences(
     'Reports an address, address range or port that WireGuard accepts, but reads differently than you would expect.',

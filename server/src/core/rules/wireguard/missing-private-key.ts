@@ -1,5 +1,3 @@
-/** Reports an interface that gets no private key from the file or from a hook. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { lacksPrivateKey } from '../../model/mesh/interface-doubts.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard interface without a private key',
   description: joinSentences(
     'Reports a WireGuard file that has no PrivateKey line.',
@@ -60,20 +57,7 @@ Kind=wireguard
 ListenPort=51820
 `,
   ],
-  valid: `
-#- wg0.conf
-[Interface]
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-PostUp = wg set %i private-key /etc/wireguard/private.key
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-`,
+  valid: { replace: 'MTU = 1420', with: 'MTU = 1420\nPostUp = wg set %i private-key /etc/wireguard/private.key' },
   *check({ parsed, hasAssumedKeys }) {
     if (parsed.kind !== 'wireguard' || !lacksPrivateKey(parsed)) return
 

@@ -1,5 +1,3 @@
-/** Reports an endpoint given as a host name, which wg resolves only once while the whole interface waits. */
-
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -14,7 +12,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard endpoint that is a host name',
   description:
     'Reports an Endpoint that is a host name instead of an IP address, in the WireGuard file of a Cassandra node or of a gateway that carries its traffic.',

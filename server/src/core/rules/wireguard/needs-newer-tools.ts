@@ -1,5 +1,3 @@
-/** Reports lines that work only with newer versions of wireguard-tools. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -12,7 +10,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard line that needs newer wireguard-tools',
   description: joinParagraphs(
     'Reports a line that works only with newer versions of wireguard-tools. For example:',
@@ -64,14 +61,10 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   ],
-  valid: `
-#- wg0.conf
-[Interface]
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-PostUp = wg set %i private-key /etc/wireguard/private.key
-`,
+  valid: {
+    replace: 'PreUp = wg set %i private-key /etc/wireguard/private.key',
+    with: 'PostUp = wg set %i private-key /etc/wireguard/private.key',
+  },
   *check({ parsed, wireguardTools, belongsToNode }) {
     if (parsed.kind !== 'wireguard') return
 

@@ -1,5 +1,3 @@
-/** Reports a `DNS` server on a Cassandra node, which makes the interface depend on resolvconf being installed. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -10,7 +8,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard DNS setting that fails without resolvconf',
   description: joinSentences(
     'Reports a line such as `DNS = 10.20.1.1` in the WireGuard file of a Cassandra node.',

@@ -1,5 +1,3 @@
-/** Reports a file with AmneziaWG keys, which standard WireGuard rejects. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { fileEntity } from '../../model/entity.ts'
@@ -10,7 +8,6 @@ export default defineRule({
   scope: 'file',
   effects: ['informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'AmneziaWG settings in a WireGuard file',
   description: 'Reports a file with settings that only AmneziaWG supports, such as Jc, S1 and H1.',
   rationale: joinSentences(

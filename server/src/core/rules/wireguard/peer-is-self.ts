@@ -1,5 +1,3 @@
-/** Reports a peer that has the host's own public key, or the host's own address in AllowedIPs. */
-
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatIpAddress, getAddressWidth, isSamePrefix, toIpPrefix } from '../../ip/ip-network.ts'
@@ -15,7 +13,6 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard peer that is the host itself',
   description: joinParagraphs(
     'Reports a [Peer] section that describes the host itself instead of another host. There are two cases:',

@@ -1,5 +1,3 @@
-/** Reports a peer without AllowedIPs, which can neither send nor receive traffic. */
-
 import { memoize } from '../../cache/memoize.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { getAddressWidth, prefixContains, toIpPrefix } from '../../ip/ip-network.ts'
@@ -13,7 +11,6 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard peer without AllowedIPs',
   description: 'Reports a [Peer] section that has no AllowedIPs.',
   rationale: joinSentences(

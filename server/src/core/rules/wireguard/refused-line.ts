@@ -21,7 +21,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard line that wg rejects',
   description: joinParagraphs(
     'Reports a line that makes wg reject the WireGuard file. For example:',

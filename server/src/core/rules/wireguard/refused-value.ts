@@ -1,5 +1,3 @@
-/** Reports values that wg, wg-quick or ip(8) reject. */
-
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -32,7 +30,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'invalid WireGuard value',
   description: joinSentences(
     'Reports a value that wg, wg-quick or the `ip` command rejects.',
@@ -93,20 +90,7 @@ MTU = big
 #     ^^^ error[wireguard/refused-value]: command will reject
 `,
   ],
-  valid: `
-#- wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-
-[Peer]
-PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
-AllowedIPs = 10.20.1.12/32
-Endpoint = 192.0.2.2:51820
-PersistentKeepalive = 25
-`,
+  valid: { replace: 'PersistentKeepalive = 25s', with: 'PersistentKeepalive = 25' },
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.managed) return
     for (const error of parsed.errors) {

@@ -1,5 +1,3 @@
-/** Reports the keys and values of a WireGuard tunnel that netplan rejects. */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -23,7 +21,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard tunnel that netplan rejects',
   description:
     'Reports syntax errors, invalid values and misspelled setting names in the netplan configuration for WireGuard.',
@@ -42,9 +39,7 @@ export default defineRule({
           allowed-ips: [10.20.1.12]
 #                       ^^^^^^^^^^ error[wireguard/rejected-by-netplan]: prefix length
 `),
-  valid: example(`
-          allowed-ips: [10.20.1.12/32]
-`),
+  valid: { replace: 'allowed-ips: [10.20.1.12]', with: 'allowed-ips: [10.20.1.12/32]' },
   *check({ parsed }) {
     const consequence = "netplan will reject this host's network configuration"
     if (parsed.kind === 'network-config')

@@ -1,8 +1,3 @@
-/**
- * Reports a single-valued key that is set twice in a section, where the last one wins, and a second [Interface]
- * section.
- */
-
 import { joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
@@ -28,7 +23,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard setting that is set twice',
   description: joinSentences(
     'Reports a setting that appears more than once in a section but takes only one value, such as ListenPort.',
@@ -53,14 +47,7 @@ ListenPort = 51820
 MTU = 1420
 ListenPort = 51821
 `,
-  valid: `
-#- wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-`,
+  valid: { replace: 'ListenPort = 51821\n', with: '' },
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     yield* checkDuplicateKeys(parsed, parsed.interface.settings)

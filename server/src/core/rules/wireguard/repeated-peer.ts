@@ -1,5 +1,3 @@
-/** Reports two [Peer] sections with the same public key, which wg treats as one peer. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
 import { peerEntity } from '../../model/entity.ts'
@@ -16,7 +14,6 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard peer with two [Peer] sections',
   description: 'Reports two [Peer] sections in one file that have the same PublicKey.',
   rationale: joinParagraphs(

@@ -1,5 +1,3 @@
-/** Reports `SaveConfig = true`, with which wg-quick overwrites the file when the interface goes down. */
-
 import { bulletList, joinParagraphs, numberedList } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -10,7 +8,6 @@ export default defineRule({
   scope: 'file',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard file that wg-quick overwrites',
   description:
     'Reports `SaveConfig = true` in a WireGuard file. It is a warning if comments name the peers, and an info otherwise.',
@@ -60,15 +57,7 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   ],
-  valid: `
-#- wg0.conf
-[Interface]
-PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-Address = 10.20.1.11/24
-ListenPort = 51820
-MTU = 1420
-SaveConfig = false
-`,
+  valid: { replace: 'SaveConfig = true', with: 'SaveConfig = false' },
   *check({ parsed }) {
     if (
       parsed.kind !== 'wireguard' ||

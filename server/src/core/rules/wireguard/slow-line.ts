@@ -1,5 +1,3 @@
-/** Reports lines so long that wg-quick can take seconds to parse them. */
-
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { hasWgToolsVersion } from '../../model/mesh/wireguard-keys.ts'
 import { defineRule } from '../rule.ts'
@@ -18,7 +16,6 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  versions: 'all',
   title: 'very long line in a WireGuard file',
   description: joinParagraphs(
     'Reports an AllowedIPs line with thousands of characters, because wg-quick is slow to read such a line.',

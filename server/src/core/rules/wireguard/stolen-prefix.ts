@@ -1,5 +1,3 @@
-/** Reports a prefix that several peers list, of which only the last one gets it. */
-
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import {
   formatIpAddress,
@@ -24,7 +22,6 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'same AllowedIPs range on several WireGuard peers',
   description: joinSentences(
     'Reports an address range that is in the AllowedIPs of more than one peer in the same file.',

@@ -1,5 +1,3 @@
-/** Reports a port above 65535, which wg silently truncates, and an endpoint with port 0. */
-
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
 import type { WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
@@ -11,7 +9,6 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard port that is out of range',
   description: 'Reports a ListenPort or Endpoint port above 65535, and an Endpoint with port 0.',
   rationale: joinParagraphs(

@@ -1,5 +1,3 @@
-/** Reports a file whose keys or addresses have not been filled in yet. */
-
 import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
@@ -21,7 +19,6 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'breaks-later', 'informs'],
   certainty: 'proven',
-  versions: 'all',
   title: 'WireGuard file with values that are not filled in',
   description: joinParagraphs(
     joinSentences(
