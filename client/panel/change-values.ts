@@ -7,7 +7,7 @@
 
 import type { KeyspaceAnswer } from '../../server/src/core/reports/what-if/keyspace-answers.ts'
 import { isSameControl } from '../../server/src/core/reports/what-if/trial-controls.ts'
-import type { TriedKeyspace, TriedSite, TriedValues } from '../../server/src/core/reports/what-if/tried-values.ts'
+import type { TriedDatacenter, TriedKeyspace, TriedValues } from '../../server/src/core/reports/what-if/tried-values.ts'
 import type { OfferedRemedy } from '../../server/src/core/reports/what-if/what-if-answer.ts'
 import type {
   ChangedControl,
@@ -47,18 +47,28 @@ export const endTrial = (question: WhatIfQuestion): WhatIfQuestion => ({
 })
 
 /** There are never more racks than nodes, and the number that was set last wins. */
-export function changeSite(question: WhatIfQuestion, site: TriedSite, change: Partial<TriedSite>): WhatIfQuestion {
-  const { sites, keyspaces } = question.values ?? noValues
-  const findOwn = (value: 'nodes' | 'racks') => findSet(question, { value, datacenter: site.name })?.from
-  const own = { ...site, nodes: findOwn('nodes') ?? site.nodes, racks: findOwn('racks') ?? site.racks }
+export function changeDatacenter(
+  question: WhatIfQuestion,
+  datacenter: TriedDatacenter,
+  change: Partial<TriedDatacenter>,
+): WhatIfQuestion {
+  const { sites: datacenters, keyspaces } = question.values ?? noValues
+  const findOwn = (value: 'nodes' | 'racks') => findSet(question, { value, datacenter: datacenter.name })?.from
+  const own = {
+    ...datacenter,
+    nodes: findOwn('nodes') ?? datacenter.nodes,
+    racks: findOwn('racks') ?? datacenter.racks,
+  }
 
-  const merged = { ...own, ...sites.find(({ name }) => name === site.name), ...change }
+  const merged = { ...own, ...datacenters.find(({ name }) => name === datacenter.name), ...change }
   const nodes = Math.max(merged.nodes, change.racks ?? 0)
   const next = { ...merged, nodes, racks: merged.racks && Math.min(merged.racks, nodes) }
-  const all = [...sites.filter(({ name }) => name !== site.name), next].sort((a, b) => a.name.localeCompare(b.name))
+  const all = [...datacenters.filter(({ name }) => name !== datacenter.name), next].sort((a, b) =>
+    a.name.localeCompare(b.name),
+  )
 
   const controls = (['nodes', 'racks'] as const).flatMap(value =>
-    value in change ? { value, datacenter: site.name } : [],
+    value in change ? { value, datacenter: datacenter.name } : [],
   )
   return noteChanges({ ...question, values: { sites: all, keyspaces } }, controls)
 }
@@ -79,20 +89,20 @@ export function changeKeyspace(
 export function changeFactor(
   question: WhatIfQuestion,
   keyspace: KeyspaceAnswer,
-  site: string,
+  dc: string,
   rf: number,
 ): WhatIfQuestion {
   const { names } = keyspace
   const { factors, triedIn } = keyspace.settings!
-  const controls = names.map((name): TrialControl => ({ value: 'rf', keyspace: name, datacenter: site }))
+  const controls = names.map((name): TrialControl => ({ value: 'rf', keyspace: name, datacenter: dc }))
   // The answer to the previous change may still be on its way, so the question comes before what is shown.
   const format = (shown: readonly Factor[], pending: string | undefined): string =>
-    site === '' ? String(rf) : formatFactors([...new Map([...shown, ...parseFactors(pending), [site, rf]])])
+    dc === '' ? String(rf) : formatFactors([...new Map([...shown, ...parseFactors(pending), [dc, rf]])])
   if (triedIn === 'replication')
     return noteChanges({ ...question, replication: format(factors, question.replication) }, controls)
 
   const isAdded = (datacenter: string): boolean => findSet(question, { value: 'nodes', datacenter })?.from === 0
-  if (isAdded(site))
+  if (isAdded(dc))
     return noteChanges(
       question,
       controls.map(control => ({ ...control, to: rf })),
@@ -127,10 +137,10 @@ function setKeyspaces(
   names: readonly string[],
   change: Omit<TriedKeyspace, 'name'>,
 ): WhatIfQuestion {
-  const { sites, keyspaces } = question.values ?? noValues
+  const { sites: datacenters, keyspaces } = question.values ?? noValues
   const changed = names.map(name => ({ ...keyspaces.find(other => other.name === name), name, ...change }))
   const others = keyspaces.filter(({ name }) => !names.includes(name))
-  return { ...question, values: { sites, keyspaces: [...others, ...changed] } }
+  return { ...question, values: { sites: datacenters, keyspaces: [...others, ...changed] } }
 }
 
 /** Finds the first remedy that set a control, because only that one knows the number without any remedy. */

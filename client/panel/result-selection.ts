@@ -41,8 +41,8 @@ export function selectResult(
  * Returns the result whose replicas a datacenter's card shows. It is at a level that the verdict is about, whichever is
  * selected in the table of levels.
  */
-export function findSiteCell(keyspace: KeyspaceAnswer, site: string): ResultCell | undefined {
-  const findCell = ({ cells }: LevelRow): ResultCell | undefined => cells.find(({ client }) => client === site)
+export function findDatacenterCell(keyspace: KeyspaceAnswer, datacenter: string): ResultCell | undefined {
+  const findCell = ({ cells }: LevelRow): ResultCell | undefined => cells.find(({ client }) => client === datacenter)
   const expected = keyspace.rows.flatMap(row => findCell(row) ?? []).filter(({ isExpected }) => isExpected)
   return expected.toSorted(compareCells)[0] ?? findCell(findDefaultRow(keyspace))
 }

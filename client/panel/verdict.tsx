@@ -158,7 +158,7 @@ function PhraseText({ phrase }: { readonly phrase: Phrase }): JSX.Element {
 function findControl({ subject, datacenter }: Phrase): HTMLElement | undefined {
   const controls = [...document.querySelectorAll<HTMLElement>(`[data-control~="${subject}"]`)]
   return (
-    controls.find(control => datacenter && control.closest<HTMLElement>('.site')?.dataset.site === datacenter) ??
+    controls.find(control => datacenter && control.closest<HTMLElement>('.card')?.dataset.datacenter === datacenter) ??
     controls.find(control => control.closest('.assumed')) ??
     controls[0]
   )

@@ -3,7 +3,7 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { StatedText, StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
-import type { TriedSite } from '../../server/src/core/reports/what-if/tried-values.ts'
+import type { TriedDatacenter } from '../../server/src/core/reports/what-if/tried-values.ts'
 import { requestStatedFacts } from './server-requests.ts'
 
 /** Values are saved, unless the file has other unsaved edits. Lines with placeholders never are. */
@@ -64,21 +64,21 @@ export async function askForNames(request: StateRequest, needsKeyspace: boolean)
       ignoreFocusOut: true,
       validateInput: text => (pattern.test(text) ? undefined : rule),
     })
-  const sites: TriedSite[] = []
-  for (const site of request.values?.sites ?? []) {
-    const name = site.isNameAssumed
+  const datacenters: TriedDatacenter[] = []
+  for (const datacenter of request.values?.sites ?? []) {
+    const name = datacenter.isNameAssumed
       ? await ask(
           'Enter the name of the datacenter, as nodetool status shows it.',
           /^\S+$/,
           'Enter a name without spaces.',
         )
-      : site.name
+      : datacenter.name
     if (name === undefined) return undefined
-    sites.push({ ...site, name })
+    datacenters.push({ ...datacenter, name })
   }
   const keyspace = needsKeyspace
     ? await ask('Enter the name of the keyspace.', /^\w+$/, 'Use letters, digits and underscores.')
     : undefined
   if (needsKeyspace && keyspace === undefined) return undefined
-  return { ...request, keyspace, values: { sites, keyspaces: request.values?.keyspaces ?? [] } }
+  return { ...request, keyspace, values: { sites: datacenters, keyspaces: request.values?.keyspaces ?? [] } }
 }

@@ -35,7 +35,7 @@ const levels = ['ONE', 'TWO', 'LOCAL_ONE', 'LOCAL_QUORUM', 'QUORUM', 'EACH_QUORU
 const resolved = resolveDesign(request)
 if (!resolved.ok) throw new Error(resolved.error)
 const design: ClusterDesign = resolved.value
-const nodes = design.sites.flatMap(site => site.nodes)
+const nodes = design.datacenters.flatMap(site => site.nodes)
 const hostNames = [...nodes, ...design.tunnelHosts].map(({ name }) => name)
 
 const getHostNumber = (host: string): number => 1 + hostNames.indexOf(host)
@@ -54,14 +54,15 @@ function connectHosts(): void {
     for (const device of [bridge, 'lo']) runIp(inside(host), `link set ${device} up`)
   }
   for (const prefix of [[], ...hostNames.map(inside)]) run([...prefix, 'sysctl', '-w', 'net.ipv4.ip_forward=0'])
-  for (const bridge of ['wan', ...design.sites.map(({ name }) => name)]) runIp([], `link add ${bridge} up type bridge`)
-  for (const site of design.sites) {
+  for (const bridge of ['wan', ...design.datacenters.map(({ name }) => name)])
+    runIp([], `link add ${bridge} up type bridge`)
+  for (const site of design.datacenters) {
     const router = getHostAddress(site.subnet, 1)
     runIp([], `address add ${getHostAddress(site.subnet, 250)}/24 dev ${site.name}`)
     plug(getGatewayName(site.name), site.name, router)
     for (const node of site.nodes) {
       plug(node.name, site.name, node.address)
-      for (const other of design.sites.filter(other => other !== site))
+      for (const other of design.datacenters.filter(other => other !== site))
         runIp(inside(node.name), `route add ${formatIpPrefix(other.subnet)} via ${router}`)
     }
   }
@@ -117,7 +118,7 @@ async function runExperiment(): Promise<number> {
   // The other lab prepares its cluster through east.
   await prepareCluster(cluster, nodes.at(-1)!.name)
   const clients = new Map<string, Connection>()
-  for (const site of design.sites) clients.set(site.name, await logIn(site.nodes[0]!.address, applicationLogin))
+  for (const site of design.datacenters) clients.set(site.name, await logIn(site.nodes[0]!.address, applicationLogin))
   const [east, west] = [clients.get('east')!, clients.get('west')!]
   await waitUntil('east takes a row', () => executeCql(east, 'INSERT INTO app.rows (key) VALUES (1)', 'LOCAL_QUORUM'))
   await waitUntil(

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { getHover } from '../../server/src/core/editor/hover.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../server/src/core/reports/resilience-report.ts'
-import { losesOnlyOwnSite } from '../../server/src/core/simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter } from '../../server/src/core/simulation/verdict/lost-datacenters.ts'
 import { formatFailureTarget } from '../../server/src/core/simulation/wording/unit-names.ts'
 import { selectWorstResults } from '../../server/src/core/simulation/wording/verdict-messages.ts'
 import { findKeyspaceLens } from '../support/keyspace-lens.ts'
@@ -38,7 +38,7 @@ function compareSurfaces(files: readonly SpecFile[]): void {
   expect(hover).toContain('**fails**')
   expect(unwrap(buildFailureReport(snapshot, { lose, keyspace: 'shop' })).report.clusters[0]!.result).not.toBe('ok')
   // A datacenter whose loss also breaks clients elsewhere may stand for one that only takes its own clients along.
-  if (!selectWorstResults(weakest.assessment).every(losesOnlyOwnSite))
+  if (!selectWorstResults(weakest.assessment).every(losesOnlyOwnDatacenter))
     expect(lose).toEqual([formatFailureTarget(weakest.unit!)])
 }
 

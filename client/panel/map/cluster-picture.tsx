@@ -3,15 +3,15 @@
 import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import type { ClusterMap } from '../../../server/src/core/reports/cluster-map.ts'
-import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { useArrowKeys } from '../parts/arrow-keys.ts'
 import { joinClasses } from '../parts/basics.tsx'
 import { useView } from '../view.ts'
+import { DatacenterCard } from './datacenter-card.tsx'
 import { LinkBrackets, LinkButton, LinkMenu } from './links.tsx'
 import { chooseLayout, countTunnels } from './map-layout.ts'
 import { Gateway } from './node.tsx'
 import { collectNodeMarks } from './node-marks.ts'
-import { SiteCard } from './site-card.tsx'
 import { TunnelLines } from './tunnel-lines.tsx'
 import { TunnelMenu } from './tunnel-menu.tsx'
 
@@ -21,7 +21,7 @@ export function ClusterPicture(): JSX.Element {
   const view = useView()
   const { map, width, isNarrow, query } = view
   const region = useArrowKeys<HTMLElement>()
-  const layout = chooseLayout({ ...map, sites: useSiteOrder(map) }, width, isNarrow)
+  const layout = chooseLayout({ ...map, sites: useDatacenterOrder(map) }, width, isNarrow)
   const { arrangement, cards, hubs, drawsAllTunnels } = layout
   const marks = collectNodeMarks(view)
 
@@ -42,10 +42,16 @@ export function ClusterPicture(): JSX.Element {
 
   return (
     <section class={classes} aria-label={mapInstructions} ref={region}>
-      <div class="sites" style={{ '--sites': cards.length }}>
-        {cards.map((site, index) => (
+      <div class="cards" style={{ '--cards': cards.length }}>
+        {cards.map((datacenter, index) => (
           // A datacenter gets its assumed name once its nodes are tried, and must keep its controls.
-          <SiteCard key={site.size?.assumedName ?? site.name} site={site} index={index} layout={layout} marks={marks} />
+          <DatacenterCard
+            key={datacenter.size?.assumedName ?? datacenter.name}
+            datacenter={datacenter}
+            index={index}
+            layout={layout}
+            marks={marks}
+          />
         ))}
         {arrangement === 'pair' && (
           <div class="between">
@@ -57,7 +63,7 @@ export function ClusterPicture(): JSX.Element {
       </div>
       {arrangement !== 'pair' && (
         <div class="network">
-          {arrangement === 'grid' && <LinkMenu sites={cards.map(({ name }) => name).filter(Boolean)} />}
+          {arrangement === 'grid' && <LinkMenu datacenters={cards.map(({ name }) => name).filter(Boolean)} />}
           {network}
         </div>
       )}
@@ -73,14 +79,14 @@ export function ClusterPicture(): JSX.Element {
 }
 
 /** Of three or more datacenters, the largest comes first. A trial that changes their sizes moves no card. */
-function useSiteOrder({ cluster, sites }: ClusterMap): ClusterMap['sites'] {
+function useDatacenterOrder({ cluster, sites: datacenters }: ClusterMap): ClusterMap['sites'] {
   const first = useRef<{ readonly cluster: string; readonly names: readonly string[] }>(undefined)
   if (first.current?.cluster !== cluster) {
-    const bySize = sites.toSorted((a, b) => listSiteNodes(b).length - listSiteNodes(a).length)
-    first.current = { cluster, names: (sites.length > 2 ? bySize : sites).map(({ name }) => name) }
+    const bySize = datacenters.toSorted((a, b) => listMapDatacenterNodes(b).length - listMapDatacenterNodes(a).length)
+    first.current = { cluster, names: (datacenters.length > 2 ? bySize : datacenters).map(({ name }) => name) }
   }
 
   const { names } = first.current
   const rank = (name: string): number => (names.includes(name) ? names.indexOf(name) : names.length)
-  return sites.toSorted((a, b) => rank(a.name) - rank(b.name))
+  return datacenters.toSorted((a, b) => rank(a.name) - rank(b.name))
 }

@@ -17,8 +17,8 @@ function getLinkState({ state, answer }: PanelView, [a, b]: Pair): 'cut' | 'no r
   return answer?.cutLinks?.some(pair => pair.includes(a) && pair.includes(b)) ? 'no route' : undefined
 }
 
-const listPairs = (sites: readonly string[]): readonly Pair[] =>
-  sites.flatMap((a, index) => sites.slice(index + 1).map(b => [a, b] as const))
+const listPairs = (datacenters: readonly string[]): readonly Pair[] =>
+  datacenters.flatMap((a, index) => datacenters.slice(index + 1).map(b => [a, b] as const))
 
 interface LinkProps {
   readonly between: Pair
@@ -76,9 +76,9 @@ export function LinkBrackets({ layout }: { readonly layout: MapLayout }): JSX.El
   )
 }
 
-export function LinkMenu({ sites }: { readonly sites: readonly string[] }): JSX.Element {
+export function LinkMenu({ datacenters }: { readonly datacenters: readonly string[] }): JSX.Element {
   const view = useView()
-  const pairs = listPairs(sites)
+  const pairs = listPairs(datacenters)
   const cutCount = pairs.filter(pair => getLinkState(view, pair)).length
   const text = `${cutCount > 0 ? `${cutCount} of ` : ''}${pluralize(pairs.length, 'link')}${cutCount > 0 ? ' down' : ''}`
 
@@ -91,10 +91,10 @@ export function LinkMenu({ sites }: { readonly sites: readonly string[] }): JSX.
       {() => (
         <table class="link-table">
           <tbody>
-            {sites.slice(1).map((b, row) => (
+            {datacenters.slice(1).map((b, row) => (
               <tr key={b}>
                 <th scope="row">{b}</th>
-                {sites.slice(0, row + 1).map(a => (
+                {datacenters.slice(0, row + 1).map(a => (
                   <td key={a}>
                     <LinkButton between={[a, b]} isIconOnly />
                   </td>
@@ -103,7 +103,7 @@ export function LinkMenu({ sites }: { readonly sites: readonly string[] }): JSX.
             ))}
             <tr>
               <td />
-              {sites.slice(0, -1).map(a => (
+              {datacenters.slice(0, -1).map(a => (
                 <th key={a} scope="col">
                   {a}
                 </th>

@@ -2,7 +2,7 @@
 
 import { sumBy } from '../../../server/src/core/collections/lists.ts'
 import type { ClusterMap, ClusterMapDatacenter, ClusterMapNode } from '../../../server/src/core/reports/cluster-map.ts'
-import { listMapNodes, listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapDatacenterNodes, listMapNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { compareNaturally } from '../../../server/src/core/strings/compare-strings.ts'
 import { abbreviateNodeNames } from './node-labels.ts'
 
@@ -11,7 +11,7 @@ export type NodeStyle = 'box' | 'tile' | 'number' | 'cell' | 'bar'
 
 export interface MapLayout {
   readonly arrangement: 'single' | 'pair' | 'row' | 'stack' | 'grid'
-  /** The sites that have nodes. */
+  /** The datacenters that have nodes. */
   readonly cards: readonly ClusterMapDatacenter[]
   /** The gateways that belong to no card. */
   readonly hubs: readonly string[]
@@ -30,7 +30,7 @@ export const countTunnels = ({ links }: ClusterMap): number => sumBy(links, ({ c
 
 export function chooseLayout(map: ClusterMap, width: number, isNarrow: boolean): MapLayout {
   const cards = map.sites.filter(({ racks }) => racks.length > 0)
-  const hubs = map.sites.flatMap(site => (cards.includes(site) ? [] : site.gateways))
+  const hubs = map.sites.flatMap(datacenter => (cards.includes(datacenter) ? [] : datacenter.gateways))
   const arrangement = chooseArrangement(cards.length, isNarrow)
 
   const nodes = listMapNodes(map)
@@ -65,14 +65,14 @@ export interface NodeLabels {
   readonly labels: ReadonlyMap<string, string>
 }
 
-export function labelNodes(site: ClusterMapDatacenter, { nodeCount, rackWidth }: MapLayout): NodeLabels {
+export function labelNodes(datacenter: ClusterMapDatacenter, { nodeCount, rackWidth }: MapLayout): NodeLabels {
   if (nodeCount > maxNumberedNodes) return { style: nodeCount > maxCells ? 'bar' : 'cell', labels: new Map() }
-  const nodes = listSiteNodes(site)
+  const nodes = listMapDatacenterNodes(datacenter)
   if (nodeCount > maxNamedNodes) return { style: 'number', labels: numberNodes(nodes) }
 
   // A box needs 50 pixels beside its name, for the icon and the marks. Tiles wrap, and always have room.
-  const isTiled = site.racks.length === 1 && site.racks[0]!.name === ''
-  const perRow = Math.max(...site.racks.map(rack => rack.nodes.length))
+  const isTiled = datacenter.racks.length === 1 && datacenter.racks[0]!.name === ''
+  const perRow = Math.max(...datacenter.racks.map(rack => rack.nodes.length))
   const room = isTiled ? 12 : Math.floor((rackWidth / perRow - 50) / 7)
   const labels = abbreviateNodes(nodes, Math.min(maxLabelLength, Math.max(4, room)))
   const isReadable = room >= 8 || nodes.every(node => (node.shownName ?? node.name).length <= room)

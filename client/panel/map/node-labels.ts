@@ -7,20 +7,20 @@
 const splitName = (name: string): readonly string[] => name.split(/(?=[-._/:])/)
 
 /**
- * Returns a label of at most `maxLength` characters for each name. `sites` has the names of each datacenter or rack.
- * The part that all nodes share is dropped first, and then the part that the nodes of one of them share.
+ * Returns a label of at most `maxLength` characters for each name. `datacenters` has the names of each datacenter or
+ * rack. The part that all nodes share is dropped first, and then the part that the nodes of one of them share.
  */
 export function abbreviateNodeNames(
-  sites: readonly (readonly string[])[],
+  datacenters: readonly (readonly string[])[],
   maxLength: number,
 ): ReadonlyMap<string, string> {
   const fits = (labels: readonly string[]) => labels.every(label => label.length <= maxLength)
-  const names = sites.flat()
+  const names = datacenters.flat()
   const labels =
     [names, dropSharedParts(names, maxLength)].find(fits) ??
-    sites.flatMap(siteNames => {
-      const siteLabels = fits(siteNames) ? siteNames : dropSharedParts(siteNames, maxLength)
-      return siteLabels.map(label => cropAroundDifference(label, siteLabels, maxLength))
+    datacenters.flatMap(datacenterNames => {
+      const datacenterLabels = fits(datacenterNames) ? datacenterNames : dropSharedParts(datacenterNames, maxLength)
+      return datacenterLabels.map(label => cropAroundDifference(label, datacenterLabels, maxLength))
     })
   return new Map(names.map((name, index) => [name, labels[index]!]))
 }

@@ -1,7 +1,7 @@
 /** Collects what the answer says about each node. */
 
-import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
-import { findSiteCell } from '../result-selection.ts'
+import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { findDatacenterCell } from '../result-selection.ts'
 import type { PanelView } from '../view.ts'
 
 export interface NodeMarks {
@@ -27,9 +27,9 @@ export function collectNodeMarks(view: PanelView): NodeMarks {
   const numbers = new Map(
     rings.flatMap(({ replicas }) => replicas.map(({ node }, index) => [node, index + 1] as const)),
   )
-  const replicas = map.sites.flatMap(site => {
-    const range = selected && findSiteCell(selected.keyspace, site.name)?.range?.replicas
-    const own = listSiteNodes(site).flatMap(({ name }) => (range?.includes(name) ? name : []))
+  const replicas = map.sites.flatMap(datacenter => {
+    const range = selected && findDatacenterCell(selected.keyspace, datacenter.name)?.range?.replicas
+    const own = listMapDatacenterNodes(datacenter).flatMap(({ name }) => (range?.includes(name) ? name : []))
     return own.some(name => down.has(name) || dead.has(name)) ? own : []
   })
 

@@ -4,11 +4,11 @@ import type { JSX } from 'preact'
 import { sumBy } from '../../../server/src/core/collections/lists.ts'
 import { formatList } from '../../../server/src/core/format/text-format.ts'
 import type { ClusterMapDatacenter } from '../../../server/src/core/reports/cluster-map.ts'
-import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import type { ReplicaCount } from '../../../server/src/core/reports/what-if/keyspace-answers.ts'
 import { joinClasses } from '../parts/basics.tsx'
 import { findWorstSign, Sign, type SignName } from '../parts/icons.tsx'
-import { findSiteCell, followVerdict } from '../result-selection.ts'
+import { findDatacenterCell, followVerdict } from '../result-selection.ts'
 import { type PanelView, useView } from '../view.ts'
 
 /** More replicas than this are only counted, because nobody can read the number from a row of dots. */
@@ -19,7 +19,7 @@ const maxTightLength = 24
 /** A tight card has two lines for the count, and each dot takes the room of some letters. */
 const [maxTightLetters, lettersPerDot] = [48, 4]
 
-export interface SiteClients {
+export interface DatacenterClients {
   /** Not set if the datacenter has no clients worth a sign. */
   readonly sign: SignName | undefined
   readonly lines: readonly string[]
@@ -27,22 +27,20 @@ export interface SiteClients {
   readonly failing?: string | undefined
 }
 
-function isWeakest({ answer }: PanelView, site: string): boolean {
-  return showsRisk(answer) && !!answer!.scorecard?.weakest?.datacenters.includes(site)
+function isWeakest({ answer }: PanelView, datacenter: string): boolean {
+  return showsRisk(answer) && !!answer!.scorecard?.weakest?.datacenters.includes(datacenter)
 }
 
 const showsRisk = (answer: PanelView['answer']): boolean =>
   answer?.banner.status === 'AT RISK' && answer.lose.length === 0
 
 /** The sign follows the verdict, so a problem with another keyspace than the selected one counts too. */
-export function describeClients(view: PanelView, site: ClusterMapDatacenter): SiteClients {
+export function describeClients(view: PanelView, dc: ClusterMapDatacenter): DatacenterClients {
   const { answer, selected } = view
   const keyspaces = answer?.keyspaces ?? []
   const clients = keyspaces.flatMap(({ names, label, clients: all }) =>
     all
-      .filter(
-        ({ datacenter, status }) => datacenter === site.name && (status !== 'OK' || names.includes(selected!.name)),
-      )
+      .filter(({ datacenter, status }) => datacenter === dc.name && (status !== 'OK' || names.includes(selected!.name)))
       .map(client => ({ ...client, names, keyspace: names.length > 1 ? formatList(names, 3) : label })),
   )
 
@@ -51,12 +49,12 @@ export function describeClients(view: PanelView, site: ClusterMapDatacenter): Si
     ...clients
       .toSorted((a, b) => Number(a.status === 'OK') - Number(b.status === 'OK'))
       .map(({ keyspace, label, text }) => `${label}, on ${keyspace}: ${text}`),
-    ...(site.clients ?? []).flatMap(({ name }) => (simulated.has(name) ? [] : `Client ${name}: not simulated`)),
+    ...(dc.clients ?? []).flatMap(({ name }) => (simulated.has(name) ? [] : `Client ${name}: not simulated`)),
   ]
 
   // A certain risk comes before the doubt about logins.
-  const isEndangered = showsRisk(answer) && answer!.scorecard?.endangered?.datacenters.includes(site.name)
-  const risks: readonly SignName[] = isEndangered || isWeakest(view, site.name) ? ['AT RISK'] : []
+  const isEndangered = showsRisk(answer) && answer!.scorecard?.endangered?.datacenters.includes(dc.name)
+  const risks: readonly SignName[] = isEndangered || isWeakest(view, dc.name) ? ['AT RISK'] : []
   const signs =
     risks.length > 0 && answer!.doubtsOnlyLogins ? risks : [...clients.map(({ status }) => status), ...risks]
   const failing = clients.flatMap(({ status, names }) => (status === 'FAIL' ? names : []))
@@ -64,7 +62,7 @@ export function describeClients(view: PanelView, site: ClusterMapDatacenter): Si
 
   // The clients of a datacenter that is down only work if they go elsewhere, which a tick would not say.
   const sign = followVerdict(view.state, findWorstSign(signs))
-  const mustLeave = sign === 'OK' && listSiteNodes(site).every(({ name }) => answer!.down.includes(name))
+  const mustLeave = sign === 'OK' && listMapDatacenterNodes(dc).every(({ name }) => answer!.down.includes(name))
   return {
     failing: failing.find(name => name === selected?.name) ?? failing[0],
     sign: mustLeave || (!sign && lines.length > 0) ? 'NOTE' : sign,
@@ -73,20 +71,20 @@ export function describeClients(view: PanelView, site: ClusterMapDatacenter): Si
 }
 
 interface QuorumProps {
-  readonly site: ClusterMapDatacenter
-  readonly clients: SiteClients
+  readonly datacenter: ClusterMapDatacenter
+  readonly clients: DatacenterClients
   readonly isRoomy: boolean
 }
 
-export function Quorum({ site, clients, isRoomy }: QuorumProps): JSX.Element {
+export function Quorum({ datacenter, clients, isRoomy }: QuorumProps): JSX.Element {
   const view = useView()
   const { selected, answer, isNarrow } = view
-  const { counts, prefix } = listCounts(view, site.name)
+  const { counts, prefix } = listCounts(view, datacenter.name)
   const deciding = counts.find(({ isMet }) => !isMet) ?? counts[0]
-  const isAtRisk = isWeakest(view, site.name) && answer!.scorecard!.weakest!.keyspace === selected?.name
+  const isAtRisk = isWeakest(view, datacenter.name) && answer!.scorecard!.weakest!.keyspace === selected?.name
 
   // A request may need replicas in several datacenters. The words are about the first that lacks some.
-  const absent = selected?.keyspace.datacentersWithoutReplicas.includes(site.name) && !deciding
+  const absent = selected?.keyspace.datacentersWithoutReplicas.includes(datacenter.name) && !deciding
   const isShort = isNarrow || prefix !== '' || (!isRoomy && (deciding?.longText.length ?? 0) > maxTightLength)
   const text = deciding && `${prefix}${isShort ? deciding.text : deciding.longText}`
   const tip = clients.lines.join('\n')
@@ -107,7 +105,7 @@ export function Quorum({ site, clients, isRoomy }: QuorumProps): JSX.Element {
         {exception && <b class="exception"> {exception}</b>}
       </span>
       {clients.sign && (
-        <button type="button" class="clients" aria-label={`clients in ${site.name}: ${tip}`} data-tip={tip}>
+        <button type="button" class="clients" aria-label={`clients in ${datacenter.name}: ${tip}`} data-tip={tip}>
           <span class="quiet">clients</span>
           <Sign name={clients.sign} />
         </button>
@@ -124,15 +122,15 @@ function describeException({ selected }: PanelView, failing: string): string {
 /** The counts are for the worst range, unless the user has selected one on the ring. */
 function listCounts(
   { answer, selected, tab }: PanelView,
-  site: string,
+  dc: string,
 ): { readonly counts: readonly ReplicaCount[]; readonly prefix: string } {
   const ring = tab === 'Ring' && answer?.ring?.isChosen ? answer.ring : undefined
-  const ofRange = ring?.rings.find(({ datacenter = site }) => datacenter === site)?.count
+  const ofRange = ring?.rings.find(({ datacenter = dc }) => datacenter === dc)?.count
   if (ofRange) return { counts: [ofRange], prefix: ring!.token === undefined ? 'This range: ' : 'This key: ' }
 
   // Clients in a datacenter without replicas may still use those of the others.
-  const cell = selected && findSiteCell(selected.keyspace, site)
-  const isEmpty = selected?.keyspace.datacentersWithoutReplicas.includes(site)
+  const cell = selected && findDatacenterCell(selected.keyspace, dc)
+  const isEmpty = selected?.keyspace.datacentersWithoutReplicas.includes(dc)
   const counts = (cell?.counts ?? []).filter(({ needed }) => !isEmpty || (cell!.isExpected && needed > 0))
   return { counts, prefix: '' }
 }

@@ -42,23 +42,23 @@ export function TargetButton({ id, kind, label, children }: TargetProps): JSX.El
 }
 
 interface RacksProps {
-  readonly site: ClusterMapDatacenter
+  readonly datacenter: ClusterMapDatacenter
   readonly layout: MapLayout
   readonly marks: NodeMarks
 }
 
-export function Racks({ site, layout, marks }: RacksProps): JSX.Element {
-  const { style, labels } = labelNodes(site, layout)
-  const perRow = Math.max(...site.racks.map(({ nodes }) => nodes.length))
+export function Racks({ datacenter, layout, marks }: RacksProps): JSX.Element {
+  const { style, labels } = labelNodes(datacenter, layout)
+  const perRow = Math.max(...datacenter.racks.map(({ nodes }) => nodes.length))
   return (
     <div class={`racks as-${style}`} style={{ '--per-row': perRow }}>
-      {site.racks.map(rack => {
+      {datacenter.racks.map(rack => {
         const isDown = rack.name !== '' && rack.nodes.every(({ name }) => marks.down.has(name))
         return (
           <div key={rack.name} class={joinClasses('rack', isDown && rack.nodes.length > 1 && 'down')}>
-            <RackName site={site} rack={rack} />
+            <RackName datacenter={datacenter} rack={rack} />
             {style === 'bar' ? (
-              <RackBar rack={rack} site={site.name} marks={marks} />
+              <RackBar rack={rack} datacenter={datacenter.name} marks={marks} />
             ) : (
               <div class="nodes">
                 {rack.nodes.map(node => (
@@ -74,14 +74,18 @@ export function Racks({ site, layout, marks }: RacksProps): JSX.Element {
 }
 
 /** The only rack is no failure of its own. A zone has a button wherever it has nodes. */
-function RackName(props: { readonly site: ClusterMapDatacenter; readonly rack: ClusterMapRack }): JSX.Element {
-  const { site, rack } = props
+function RackName(props: { readonly datacenter: ClusterMapDatacenter; readonly rack: ClusterMapRack }): JSX.Element {
+  const { datacenter, rack } = props
   const { name } = rack
-  const canFail = name !== '' && site.name !== '' && site.racks.length > 1
+  const canFail = name !== '' && datacenter.name !== '' && datacenter.racks.length > 1
   return (
     <div class="rack-head">
       {canFail && (
-        <TargetButton id={`rack:${site.name}/${name}`} kind="rack-name" label={`rack ${name} of ${site.name}`}>
+        <TargetButton
+          id={`rack:${datacenter.name}/${name}`}
+          kind="rack-name"
+          label={`rack ${name} of ${datacenter.name}`}
+        >
           {name}
         </TargetButton>
       )}
@@ -101,12 +105,12 @@ const maxFaultyCells = 3
 
 interface RackBarProps {
   readonly rack: ClusterMapRack
-  readonly site: string
+  readonly datacenter: string
   readonly marks: NodeMarks
 }
 
 /** The nodes that are down, faulty, found or numbered get a cell beside the bar. A click on the bar opens all cells. */
-function RackBar({ rack, site, marks }: RackBarProps): JSX.Element {
+function RackBar({ rack, datacenter, marks }: RackBarProps): JSX.Element {
   const { query } = useView()
   const isDown = ({ name }: ClusterMapNode): boolean => marks.down.has(name) || marks.dead.has(name)
   const down = rack.nodes.filter(isDown)
@@ -128,7 +132,7 @@ function RackBar({ rack, site, marks }: RackBarProps): JSX.Element {
       {cells.map(renderCell)}
       <Menu
         key="bar"
-        name={`Nodes of ${rack.name} in ${site}${isFaulty ? `, ${faulty.length} with a mistake` : ''}`}
+        name={`Nodes of ${rack.name} in ${datacenter}${isFaulty ? `, ${faulty.length} with a mistake` : ''}`}
         class={joinClasses('bar', isFaulty && 'faulty', showsDownCount && 'down')}
         label={[showsDownCount && <Icon key="icon" name="close" />, text, isFaulty && <FaultMark key="mark" />]}
       >

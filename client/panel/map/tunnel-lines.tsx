@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { Icon } from '../parts/icons.tsx'
 import { type PanelView, useView } from '../view.ts'
 import {
@@ -157,10 +157,10 @@ function MarkedLine({ line, share }: MarkPlace): JSX.Element {
 /** Lists the pairs of a node and a gateway of its datacenter that need no tunnel between them. */
 function listLocalRoutes({ map }: PanelView, tunnels: readonly Tunnel[]): readonly (readonly [string, string])[] {
   const tunneled = new Set(tunnels.flatMap(({ ends }) => ends))
-  return map.sites.flatMap(site => {
-    const nodes = listSiteNodes(site).filter(({ name }) => !tunneled.has(name))
-    if (nodes.length > maxNamedNodes || site.racks.some(rack => rack.nodes.length > 1)) return []
-    return site.gateways.flatMap(gateway => nodes.map(({ name }) => [name, gateway] as const))
+  return map.sites.flatMap(datacenter => {
+    const nodes = listMapDatacenterNodes(datacenter).filter(({ name }) => !tunneled.has(name))
+    if (nodes.length > maxNamedNodes || datacenter.racks.some(rack => rack.nodes.length > 1)) return []
+    return datacenter.gateways.flatMap(gateway => nodes.map(({ name }) => [name, gateway] as const))
   })
 }
 

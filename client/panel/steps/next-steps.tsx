@@ -2,13 +2,13 @@
 
 import type { JSX } from 'preact'
 import { pluralize } from '../../../server/src/core/format/text-format.ts'
-import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import type { Remark } from '../../../server/src/core/reports/what-if/banner.ts'
 import type { WhatIfAnswer } from '../../../server/src/core/reports/what-if/what-if-answer.ts'
-import { changeSite } from '../change-values.ts'
+import { changeDatacenter } from '../change-values.ts'
 import { useArrowKeys } from '../parts/arrow-keys.ts'
 import { Button } from '../parts/basics.tsx'
-import { isAskedValue, toTriedSite } from '../value-steppers.tsx'
+import { isAskedValue, toTriedDatacenter } from '../value-steppers.tsx'
 import { type PanelView, useView } from '../view.ts'
 import { listFaultSteps } from './fault-steps.tsx'
 import { listRemedySteps, PlanButton } from './remedy-steps.tsx'
@@ -61,9 +61,9 @@ function listTrialPlan({ trialPlan, triedRemedy, tried }: WhatIfAnswer): readonl
 }
 
 /** A datacenter that is down as a whole is brought back in another way than by replacing its nodes. */
-function listDeadNodes({ map: { snapshot, sites }, host, isEditor }: PanelView): readonly JSX.Element[] {
-  const dead = sites.flatMap(site => {
-    const names = listSiteNodes(site).map(({ name }) => name)
+function listDeadNodes({ map: { snapshot, sites: datacenters }, host, isEditor }: PanelView): readonly JSX.Element[] {
+  const dead = datacenters.flatMap(datacenter => {
+    const names = listMapDatacenterNodes(datacenter).map(({ name }) => name)
     const down = names.filter(name => snapshot?.down.includes(name))
     return down.length < names.length ? down : []
   })
@@ -94,11 +94,11 @@ function listDeadNodes({ map: { snapshot, sites }, host, isEditor }: PanelView):
 
 /** With all nodes up and nothing failing, the scorecard says what these lines would. An OK is under Assumptions. */
 function listOtherProblems({ map }: PanelView, answer: WhatIfAnswer): readonly JSX.Element[] {
-  const { lines, ownSite, result, down, lose } = answer
+  const { lines, ownSite: ownDatacenter, result, down, lose } = answer
   if (map.isMesh || (result === 'ok' && down.length + lose.length === 0)) return []
   return [
     ...lines.flatMap(({ status, says }) => (status === 'OK' ? [] : <Step key={says} sign={status} text={says} />)),
-    ...(ownSite === undefined ? [] : [<Step key="own site" sign="UNUSED" text={ownSite} />]),
+    ...(ownDatacenter === undefined ? [] : [<Step key="own datacenter" sign="UNUSED" text={ownDatacenter} />]),
   ]
 }
 
@@ -127,8 +127,8 @@ function RemarkStep({ remark }: { readonly remark: Remark }): JSX.Element {
 function WaysToDecide(): JSX.Element {
   const view = useView()
   const { map, answer, host, ask, getQuestion, select, isEditor, canTry } = view
-  const site = map.sites.find(({ name, size }) => size?.source === 'assumed' && isAskedValue(view, 'nodes', name))
-  const canConfirm = canTry && site !== undefined
+  const datacenter = map.sites.find(({ name, size }) => size?.source === 'assumed' && isAskedValue(view, 'nodes', name))
+  const canConfirm = canTry && datacenter !== undefined
   const complete = (): void =>
     isEditor ? host.send({ kind: 'state', subject: 'missing' }) : select({ tab: 'Assumptions' })
   return (
@@ -137,8 +137,8 @@ function WaysToDecide(): JSX.Element {
         <Button onClick={() => host.send({ kind: 'paste' })}>Paste nodetool status</Button>
       )}
       {canConfirm && (
-        <Button onClick={() => ask(changeSite(getQuestion(), toTriedSite(site), {}))}>
-          Confirm {pluralize(site.size!.nodes, 'node')}
+        <Button onClick={() => ask(changeDatacenter(getQuestion(), toTriedDatacenter(datacenter), {}))}>
+          Confirm {pluralize(datacenter.size!.nodes, 'node')}
         </Button>
       )}
       {!canConfirm && answer!.missing && (

@@ -4,7 +4,7 @@ import { Fragment, type JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { formatClusterName } from '../../../server/src/core/model/cluster/cluster-name.ts'
 import type { ClusterMap } from '../../../server/src/core/reports/cluster-map.ts'
-import { changeFactor, changeSite } from '../change-values.ts'
+import { changeDatacenter, changeFactor } from '../change-values.ts'
 import type { MessageFromWhatIfPage } from '../messages.ts'
 import { Button } from '../parts/basics.tsx'
 import { Icon } from '../parts/icons.tsx'
@@ -41,7 +41,7 @@ export function CommandMenu(): JSX.Element | null {
   const view = useView()
   const { map, clusters, answer, selected, host, select, isNarrow, canTry, showsSystemKeyspaces } = view
   const [exports = [], facts = []] = listCommands(view)
-  const canAddSite =
+  const canAddDatacenter =
     canTry && !!selected && map.sites.some(({ size }) => size && size.source !== 'files' && !size.assumedName)
 
   const listSections = (close: () => void): readonly (readonly JSX.Element[])[] => {
@@ -62,7 +62,7 @@ export function CommandMenu(): JSX.Element | null {
     const sections = [
       isNarrow && clusters.length > 1 ? [<ClusterChoices key="clusters" close={close} />] : [],
       exports.map(renderCommand),
-      [...(canAddSite ? [<AddSite key="add" close={close} />] : []), ...facts.map(renderCommand)],
+      [...(canAddDatacenter ? [<AddDatacenter key="add" close={close} />] : []), ...facts.map(renderCommand)],
       answer?.keyspaces.some(({ isSystem }) => isSystem)
         ? [renderItem(`${showsSystemKeyspaces ? 'Hide' : 'Show'} system keyspaces`, toggleSystem)]
         : [],
@@ -76,7 +76,7 @@ export function CommandMenu(): JSX.Element | null {
       name="More commands"
       class="commands"
       isIconOnly
-      controls={canAddSite ? 'datacenters' : ''}
+      controls={canAddDatacenter ? 'datacenters' : ''}
       label={<Icon name="ellipsis" />}
     >
       {close =>
@@ -107,7 +107,7 @@ export function ClusterChoices({ close }: { readonly close: () => void }): JSX.E
 }
 
 /** The new datacenter starts with three nodes and RF 3. */
-function AddSite({ close }: { readonly close: () => void }): JSX.Element {
+function AddDatacenter({ close }: { readonly close: () => void }): JSX.Element {
   const { map, selected, ask, getQuestion } = useView()
   const [isTyping, setTyping] = useState(false)
   const field = useRef<HTMLInputElement>(null)
@@ -121,14 +121,20 @@ function AddSite({ close }: { readonly close: () => void }): JSX.Element {
 
   const add = (input: HTMLInputElement): void => {
     const name = input.value.trim()
-    const isValid = /^[\w.-]+$/.test(name) && !map.sites.some(site => site.name === name)
+    const isValid = /^[\w.-]+$/.test(name) && !map.sites.some(datacenter => datacenter.name === name)
     input.setCustomValidity(isValid ? '' : 'Enter a new name, without spaces.')
     if (!input.reportValidity()) return
 
     const { keyspace } = selected!
     const hasFactor = keyspace.settings?.isPerDatacenter && keyspace.settings.triedIn
     close()
-    ask(changeSite(hasFactor ? changeFactor(getQuestion(), keyspace, name, 3) : getQuestion(), { name, nodes: 3 }, {}))
+    ask(
+      changeDatacenter(
+        hasFactor ? changeFactor(getQuestion(), keyspace, name, 3) : getQuestion(),
+        { name, nodes: 3 },
+        {},
+      ),
+    )
   }
   return (
     <input

@@ -18,11 +18,12 @@ export function LevelMenu(): JSX.Element | null {
   if (!selected?.keyspace.settings) return null
   const { levels, factors, isPerDatacenter, overlap } = selected.keyspace.settings
 
-  const onCards = map.sites.map(site => findCardFactor(view, site))
-  const otherFactors = factors.filter(([site]) => !onCards.includes(site))
+  const onCards = map.sites.map(datacenter => findCardFactor(view, datacenter))
+  const otherFactors = factors.filter(([datacenter]) => !onCards.includes(datacenter))
   const isAssumed = levels.some(level => level.isAssumed)
   const isTried =
-    levels.some(({ kind }) => isTriedValue(view, kind)) || otherFactors.some(([site]) => isTriedValue(view, 'rf', site))
+    levels.some(({ kind }) => isTriedValue(view, kind)) ||
+    otherFactors.some(([datacenter]) => isTriedValue(view, 'rf', datacenter))
   const canState = isEditor && state.sketch === undefined && levels.length > 0 && (isAssumed || isTried)
 
   return (
@@ -37,8 +38,12 @@ export function LevelMenu(): JSX.Element | null {
           {levels.map(level => (
             <LevelChoice key={level.kind} {...level} />
           ))}
-          {otherFactors.map(([site]) => (
-            <FactorStepper key={site} site={site} label={isPerDatacenter ? `RF in ${site}` : 'RF'} />
+          {otherFactors.map(([datacenter]) => (
+            <FactorStepper
+              key={datacenter}
+              datacenter={datacenter}
+              label={isPerDatacenter ? `RF in ${datacenter}` : 'RF'}
+            />
           ))}
           {overlap && <p class="overlap">{overlap}</p>}
           {canState && (

@@ -20,7 +20,7 @@ import type { WorkloadConfig } from '../core/project-config/project-config.ts'
 import { buildClusterMap } from '../core/reports/cluster-map.ts'
 import { describeNodeLocation } from '../core/reports/failure-target-list.ts'
 import { createKeyspaceJudge, type KeyspaceVerdict } from '../core/reports/keyspace-verdict.ts'
-import { listSiteNodes } from '../core/reports/map-nodes.ts'
+import { listMapDatacenterNodes } from '../core/reports/map-nodes.ts'
 import { listHostFiles } from '../core/reports/mesh/mesh-hosts-report.ts'
 import { describeMeshHost } from '../core/reports/mesh/mesh-map.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
@@ -140,14 +140,14 @@ function buildClusterItem(
 ): ClusterTreeNode {
   const running = getRunningCluster(declared)
   const { name: cluster, nodes, keyspaces } = running
-  const { sites } = buildClusterMap(running)
-  const mapNodes = sites.flatMap(listSiteNodes)
+  const { sites: datacenters } = buildClusterMap(running)
+  const mapNodes = datacenters.flatMap(listMapDatacenterNodes)
   const gatewayNodes = new Set(mapNodes.flatMap(({ name, isGateway }) => (isGateway ? name : [])))
   // The tree shows the cluster as it was saved, so `allUp` is false.
   const context = { ...common, cluster, gatewayNodes, down: new Set(getSavedState(running, false)?.down) }
 
-  const buildGatewayItems = (site: string) =>
-    (sites.find(({ name }) => name === site)?.gateways ?? []).map(name => buildGatewayItem(name, declared, context))
+  const buildGatewayItems = (dc: string) =>
+    (datacenters.find(({ name }) => name === dc)?.gateways ?? []).map(name => buildGatewayItem(name, declared, context))
   const listMissing = <T extends { readonly name: string }>(all: readonly T[], present: readonly T[]) => {
     const names = new Set(present.map(({ name }) => name))
     return all.filter(({ name }) => !names.has(name))
@@ -168,7 +168,7 @@ function buildClusterItem(
       ...running.datacenters.map(datacenter =>
         buildDatacenterItem(datacenter, buildGatewayItems(datacenter.name), context),
       ),
-      // The site without a name has the gateways that belong to no datacenter.
+      // The datacenter without a name has the gateways that belong to no datacenter.
       ...buildGatewayItems(''),
       ...running.nodesWithoutDatacenter.map(node => buildNodeItem(node, context)),
       ...listMissing(declared.nodes, nodes).map(node => {

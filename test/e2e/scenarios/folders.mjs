@@ -14,10 +14,10 @@ export async function twoFolders({ editor, step, whatIf, picture }) {
     if (names.length !== 2) throw new Error(`clusters: ${names}`)
 
     // Both have six nodes, so the panel may open on either.
-    const wasInStore = await whatIf.locator('[data-site="us-west"]').isVisible()
+    const wasInStore = await whatIf.locator('[data-datacenter="us-west"]').isVisible()
     await clusters.filter({ hasNotText: 'shown' }).click()
     await whatIf
-      .locator(`[data-site="${wasInStore ? 'frankfurt' : 'us-west'}"] .quorum .dots`)
+      .locator(`[data-datacenter="${wasInStore ? 'frankfurt' : 'us-west'}"] .quorum .dots`)
       .first()
       .waitFor()
     await picture('two-folders')

@@ -42,14 +42,14 @@ export async function gettingStarted({ editor, step, picture, whatIf, verdict }:
 
     await dublin.click()
     await verdict('ok', 'With dublin down, requests work if its clients switch')
-    await whatIf.locator('[data-site="london"] .quorum.ok', { hasText: '3 replicas up, 2 needed' }).waitFor()
+    await whatIf.locator('[data-datacenter="london"] .quorum.ok', { hasText: '3 replicas up, 2 needed' }).waitFor()
     await page.mouse.move(0, 0)
     await whatIf.getByRole('tooltip').waitFor({ state: 'hidden' })
     await picture('without-dublin', [whatIf.locator('.verdict'), whatIf.locator('.map')])
 
     await dublin.click()
     await verdict('warn', 'no node to spare')
-    await whatIf.locator('[data-site="dublin"] .node').first().click()
+    await whatIf.locator('[data-datacenter="dublin"] .node').first().click()
     await verdict('fail', 'shop fails in dublin')
     await picture('without-a-node')
   })

@@ -157,7 +157,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, verd
     const reset = whatIf.getByRole('button', { name: 'Reset', exact: true })
     if (await reset.isEnabled()) await reset.click()
     await verdict('unknown', 'The error in the pasted text')
-    assert.equal(await whatIf.locator('.site .sign.ok, .keyspace .sign.ok').count(), 0)
+    assert.equal(await whatIf.locator('.card .sign.ok, .keyspace .sign.ok').count(), 0)
     await picture('unknown')
   })
 }
@@ -191,11 +191,11 @@ export async function clientFiles({ editor, step, picture, whatIf, verdict, stat
     await verdict('fail', 'With us-east down, sessions fails')
     // The selected keyspace stays, and the card still names the client of the other one.
     await whatIf.locator('.keyspace[aria-pressed="true"]', { hasText: 'orders' }).waitFor()
-    await whatIf.locator('[data-site="us-east"] .clients[data-tip^="Client sessions"] .sign.fail').waitFor()
+    await whatIf.locator('[data-datacenter="us-east"] .clients[data-tip^="Client sessions"] .sign.fail').waitFor()
     await picture('failover')
     await whatIf.getByRole('button', { name: /^datacenter us-west/ }).click()
     await verdict('fail', 'With 2 datacenters down')
-    await whatIf.locator('[data-site="us-west"] .clients .sign.fail').waitFor()
+    await whatIf.locator('[data-datacenter="us-west"] .clients .sign.fail').waitFor()
     await picture('failing')
     await runCommand('View: Close All Editors')
   })

@@ -22,7 +22,7 @@ async function enter({ whatIf }: Stage, name: string, value: number): Promise<vo
 
 /** The steppers of a size that is not assumed are in a menu. */
 const openSize = ({ whatIf }: Stage, site: string): Promise<void> =>
-  whatIf.locator(`.site[data-site="${site}"] .size-menu > button`).click()
+  whatIf.locator(`.card[data-datacenter="${site}"] .size-menu > button`).click()
 
 export async function stateAndTry(stage: Stage): Promise<void> {
   const { editor, step, picture, status, verdict, whatIf, folder } = stage

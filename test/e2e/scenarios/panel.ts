@@ -82,7 +82,7 @@ export async function lostQuorum({ editor, step, picture, status, verdict, whatI
     await whatIf.getByRole('button', { name: /^node db1/ }).click()
     await verdict('fail', 'With db1 down, carts fails in east')
 
-    const east = whatIf.locator('.site[data-site="east"]')
+    const east = whatIf.locator('.card[data-datacenter="east"]')
     await east.locator('.count', { hasText: '1 replica up, 2 needed' }).waitFor()
     await east.locator('.clients .sign.fail').waitFor()
     assert.equal(await east.locator('.node.replica').count(), 2)

@@ -32,7 +32,7 @@ export async function whatIfPage(stage, asked) {
     await whatIf.locator('.scorecard :is(.kind, .blocked)').first().waitFor({ timeout: 90_000 })
     const answered = Date.now()
     await stage.picture('scorecard')
-    if (nodes > 200) await whatIf.locator('.site[data-site="dc1"] .bar > button').first().click()
+    if (nodes > 200) await whatIf.locator('.card[data-datacenter="dc1"] .bar > button').first().click()
     assert.ok((await whatIf.locator('[data-host="db1"]').boundingBox()).width >= 12, 'a node is wide enough to click')
     for (const name of lose) await whatIf.getByRole('button', { name }).first().click()
     const down = whatIf.locator('main[aria-busy="false"] .nodes > .node.down')

@@ -2,9 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 import {
+  changeDatacenter,
   changeFactor,
   changeKeyspace,
-  changeSite,
   endTrial,
   tryRemedy,
   undoRemedy,
@@ -13,7 +13,7 @@ import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { askWhatIf, buildWhatIfMaps } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
 import { carryFailure } from '../../../server/src/core/reports/what-if/carry-failure.ts'
 import { stateFacts } from '../../../server/src/core/reports/what-if/state-facts.ts'
-import type { TriedSite } from '../../../server/src/core/reports/what-if/tried-values.ts'
+import type { TriedDatacenter } from '../../../server/src/core/reports/what-if/tried-values.ts'
 import type { WhatIfQuestion } from '../../../server/src/core/reports/what-if/what-if-question.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { parseWhatIfParams } from '../../../server/src/lsp/from-lsp.ts'
@@ -66,9 +66,9 @@ function open(snapshot: Snapshot, lose: readonly string[]) {
         show(changeFactor(question, getKeyspace(name), site, rf), map),
       setLevel: (change: Parameters<typeof changeKeyspace>[2]) =>
         show(changeKeyspace(question, getKeyspace('shop'), change), map),
-      setSize: (name: string, change: Partial<TriedSite>) => {
+      setSize: (name: string, change: Partial<TriedDatacenter>) => {
         const site = { name: getSite(name).size!.assumedName ?? name, ...getSize(name) }
-        return show(changeSite(question, site, change), map)
+        return show(changeDatacenter(question, site, change), map)
       },
       save: () =>
         unwrap(stateFacts(snapshot, snapshot.clusters[0]!, 'foretell.yaml', { ...parse(question), subject: 'values' }))
@@ -205,7 +205,11 @@ describe('with two datacenters', () => {
     const snapshot = loadTexts(schema, config)
     const { question, answer } = open(snapshot, []).tryIt()
 
-    const added = changeSite(changeFactor(question, answer.keyspaces[0]!, 'west', 2), { name: 'west', nodes: 3 }, {})
+    const added = changeDatacenter(
+      changeFactor(question, answer.keyspaces[0]!, 'west', 2),
+      { name: 'west', nodes: 3 },
+      {},
+    )
     expect(Object.fromEntries(ask(snapshot, added).keyspaces[0]!.settings!.factors)).toEqual({ east: 3, west: 2 })
   })
 

@@ -32,7 +32,7 @@ test('the dots keep the level of the verdict, until another level is tried', asy
 test('confirming three assumed nodes decides an UNKNOWN, with two of them still down', async () => {
   const { read, readAttribute, click, findAll } = await openPage(twoSites, { lose: ['node:db1', 'node:db2'] })
   expect(read('.step:has(.unknown) button')).toEqual(['Paste nodetool status', 'Confirm 3 nodes'])
-  expect(read('[data-site="oslo"] .callout')).toEqual(['How many are there?'])
+  expect(read('[data-datacenter="oslo"] .callout')).toEqual(['How many are there?'])
   await click('More commands')
   expect(read('.popup button')).toContain('Complete foretell.yaml…')
 

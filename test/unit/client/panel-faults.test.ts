@@ -58,7 +58,7 @@ test('of several faults, the blocking one leads with its condition, and the othe
   expect(readAttribute('.node.faulty', 'data-host').sort()).toEqual(['far2', 'far3', 'por3'])
   expect(read('.keyspace:has(.fault-mark)')).toEqual(['tides'])
   expect(read('.tunnel-mark')).toHaveLength(1)
-  expect(read('.site[data-site="porto"] .count')[0]).toMatch(/2 needed but tides fails$/)
+  expect(read('.card[data-datacenter="porto"] .count')[0]).toMatch(/2 needed but tides fails$/)
 
   expect(read('.step')).toHaveLength(2)
   expect(read('.step.fault .note')[0]).toContain('only if far3 last ran with faro, or its data directory is empty.')

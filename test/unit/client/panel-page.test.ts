@@ -142,7 +142,7 @@ test('a redraw keeps every element, and a kept button acts on the new answer', a
 test('in a large cluster, no datacenter folds, whatever is down', async () => {
   const { read, refresh } = await openPage(createFiles('3x9', createKeyspace('shop', "'dc1': 3, 'dc2': 3")))
   const countBySite = (selector: string) =>
-    ['dc1', 'dc2', 'dc3'].map(site => read(`[data-site="${site}"] ${selector}`).length)
+    ['dc1', 'dc2', 'dc3'].map(site => read(`[data-datacenter="${site}"] ${selector}`).length)
   expect(countBySite('.node')).toEqual([9, 9, 9])
 
   await refresh(['dc:dc1', 'node:db10'])
@@ -178,7 +178,7 @@ test('an application that also runs in the surviving site gets a warning, and no
   expect(read('.verdict.warn')).toEqual([expect.stringMatching(/^WARN .*works if traffic moves to dc2/)])
   expect(read('.clients .warn')).toHaveLength(1)
   expect(read('.levels .sign.warn')).not.toEqual([])
-  expect(read('.site.fail, .sign.fail')).toEqual([])
+  expect(read('.card.fail, .sign.fail')).toEqual([])
 })
 
 test('an OK with a warning is amber, and has the warning right below its headline', async () => {

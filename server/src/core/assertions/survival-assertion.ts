@@ -121,9 +121,10 @@ function explainDoubt(projection: ClusterAnalysisInput, request: ExpectedRequest
 function describeCounterexample(request: ExpectedRequest, failure: FailureSize, kind: FailureKind): Counterexample {
   const { size, units, assessment, counted } = failure
   const dependency = findDependency(failure)
-  const site = assessment?.outcome.clientDatacenter ?? request.client
+  const datacenter = assessment?.outcome.clientDatacenter ?? request.client
   const cause =
-    dependency && msg`${site !== request.client && `after a failover to ${site}, `}${explainDependency(dependency)}`
+    dependency &&
+    msg`${datacenter !== request.client && `after a failover to ${datacenter}, `}${explainDependency(dependency)}`
 
   // The simulation found the exact units that break the request, so they can be named.
   if (units && assessment) {

@@ -167,9 +167,9 @@ function findEndpointConflict(
     const twin = [...endpoints].find(([name, other]) => name !== host && other === endpoint)
     if (twin) return `${host} and ${twin[0]} have the same endpoint, ${endpoint}.`
     const address = parseIpAddress(endpoint)
-    const site = [...subnets].find(([, subnet]) => address && prefixContains(subnet, address))
-    if (site)
-      return `The endpoint of ${host}, ${endpoint}, is in the subnet of ${site[0]}, which is routed through the tunnels. An endpoint must be outside them.`
+    const datacenter = [...subnets].find(([, subnet]) => address && prefixContains(subnet, address))
+    if (datacenter)
+      return `The endpoint of ${host}, ${endpoint}, is in the subnet of ${datacenter[0]}, which is routed through the tunnels. An endpoint must be outside them.`
   }
   return undefined
 }

@@ -10,15 +10,19 @@ import type { RfByDatacenter } from '../model/keyspace/plain-factors.ts'
 import type { NewNode } from '../plans/new-node-files.ts'
 import { formatAlterKeyspace, formatReplicationMap } from '../plans/replication-edits.ts'
 import { recommendedRf } from '../rules/shared/factor-plan.ts'
-import type { ClusterDesign, Site } from './design.ts'
+import type { ClusterDesign, DatacenterDesign } from './design.ts'
 
 export const dataFolder = '/var/lib/cassandra'
 
 /** The reason for some settings, and their lines. */
 type SettingGroup = readonly [reason: string, ...lines: string[]]
 
-export function formatCassandraYaml({ cluster, series, sites }: ClusterDesign, site: Site, node: NewNode): string {
-  const seeds = sites.flatMap(({ seeds }) => seeds.map(({ address }) => address))
+export function formatCassandraYaml(
+  { cluster, series, datacenters }: ClusterDesign,
+  datacenter: DatacenterDesign,
+  node: NewNode,
+): string {
+  const seeds = datacenters.flatMap(({ seeds }) => seeds.map(({ address }) => address))
   const syncPeriod = findSettingNameInSeries(series, 'commitlog_sync_period')!
 
   const groups: readonly (SettingGroup | false)[] = [
@@ -31,7 +35,7 @@ export function formatCassandraYaml({ cluster, series, sites }: ClusterDesign, s
       ? [
           'Few tokens keep repairs fast, and allocating them spreads the data evenly.',
           'num_tokens: 16',
-          `allocate_tokens_for_local_replication_factor: ${site.rackCount}`,
+          `allocate_tokens_for_local_replication_factor: ${datacenter.rackCount}`,
         ]
       : ['Tokens are random in this version, so an even spread of the data takes many.', 'num_tokens: 256'],
     ['The address for other nodes.', `listen_address: ${node.address}`],
@@ -46,7 +50,7 @@ export function formatCassandraYaml({ cluster, series, sites }: ClusterDesign, s
       '    parameters:',
       `      - seeds: "${seeds.join(',')}"`,
     ],
-    sites.length > 1 && [
+    datacenters.length > 1 && [
       'Waits about 28 s instead of 18 s before it marks a node down, because WAN links pause.',
       'phi_convict_threshold: 12',
     ],
@@ -86,14 +90,15 @@ export function formatRackdc({ datacenter, rack }: NewNode): string {
   return `# Replicas go to different racks. Neither name can change after the first start.\ndc=${datacenter}\nrack=${rack}\n`
 }
 
-function getKeyspaceRf({ replication }: ClusterDesign, site: Site): number {
-  return (replication.kind === 'simple' ? replication.rf : replication.rfByDatacenter.get(site.name))?.total ?? 0
+function getKeyspaceRf({ replication }: ClusterDesign, datacenter: DatacenterDesign): number {
+  return (replication.kind === 'simple' ? replication.rf : replication.rfByDatacenter.get(datacenter.name))?.total ?? 0
 }
 
 /** Roles get at least as many replicas as the data, so that logins are never the first thing to fail. */
 function computeSystemFactors(design: ClusterDesign): RfByDatacenter {
-  const getRf = (site: Site) => Math.min(site.nodes.length, Math.max(recommendedRf, getKeyspaceRf(design, site)))
-  return new Map(design.sites.map(site => [site.name, getRf(site)]))
+  const getRf = (datacenter: DatacenterDesign) =>
+    Math.min(datacenter.nodes.length, Math.max(recommendedRf, getKeyspaceRf(design, datacenter)))
+  return new Map(design.datacenters.map(datacenter => [datacenter.name, getRf(datacenter)]))
 }
 
 export function formatSchema(design: ClusterDesign): string {
@@ -101,7 +106,7 @@ export function formatSchema(design: ClusterDesign): string {
   const factors =
     replication.kind === 'simple'
       ? replication.rf.total
-      : new Map(design.sites.map(site => [site.name, getKeyspaceRf(design, site)]))
+      : new Map(design.datacenters.map(datacenter => [datacenter.name, getKeyspaceRf(design, datacenter)]))
   return [
     '-- Each datacenter has its own replicas, so that LOCAL_QUORUM needs no other datacenter.',
     `CREATE KEYSPACE IF NOT EXISTS ${formatCqlIdentifier(design.keyspace)} WITH replication = ${formatReplicationMap(factors)};`,
@@ -141,12 +146,14 @@ const acceptedStaleReads: readonly string[] = [
 
 /** The assertions in `unmet` are written as comments, so that the files pass their own check. */
 export function formatForetellYaml(design: ClusterDesign, unmet: readonly string[]): string {
-  const { sites, network } = design
-  const clients = sites.filter(site => getKeyspaceRf(design, site) > 0).map(({ name }) => formatYamlScalar(name))
+  const { datacenters, network } = design
+  const clients = datacenters
+    .filter(datacenter => getKeyspaceRf(design, datacenter) > 0)
+    .map(({ name }) => formatYamlScalar(name))
   const units = [
     'node',
     'rack',
-    ...(sites.length > 1 ? ['datacenter', 'link'] : []),
+    ...(datacenters.length > 1 ? ['datacenter', 'link'] : []),
     ...(network === 'gateways' ? ['gateway'] : []),
   ]
   const assertions = [...units.map(unit => `every keyspace survives any 1 ${unit}`), 'every keyspace stays local']

@@ -24,9 +24,9 @@ export function generateConfiguration(
     { path: 'foretell.yaml', text: formatForetellYaml(design, unmetAssertions) },
     { path: 'schema.cql', text: formatSchema(design) },
     { path: systemSchemaPath, text: formatSystemSchema(design) },
-    ...design.sites.flatMap(site =>
-      site.nodes.flatMap(node => [
-        { path: getHostFilePath(node, 'cassandra.yaml'), text: formatCassandraYaml(design, site, node) },
+    ...design.datacenters.flatMap(datacenter =>
+      datacenter.nodes.flatMap(node => [
+        { path: getHostFilePath(node, 'cassandra.yaml'), text: formatCassandraYaml(design, datacenter, node) },
         { path: getHostFilePath(node, 'cassandra-rackdc.properties'), text: formatRackdc(node) },
       ]),
     ),

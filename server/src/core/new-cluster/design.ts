@@ -36,7 +36,7 @@ export interface DesignRequest extends AddressRequest {
   readonly replication?: string | undefined
 }
 
-export interface Site {
+export interface DatacenterDesign {
   readonly name: string
   readonly subnet: IpPrefix
   /** Each node is in the rack after that of the node before it. */
@@ -63,14 +63,14 @@ export interface ClusterDesign {
   readonly series: VersionSeries
   /** `none` also if there is nothing for a tunnel to connect. */
   readonly network: NetworkKind
-  readonly sites: readonly Site[]
+  readonly datacenters: readonly DatacenterDesign[]
   readonly tunnelHosts: readonly TunnelHost[]
   readonly replication: RingReplication
 }
 
-const seedsPerSite = 2
+const seedsPerDatacenter = 2
 
-export const getGatewayName = (site: string): string => `gw-${site}`
+export const getGatewayName = (datacenter: string): string => `gw-${datacenter}`
 
 export function resolveDesign(request: DesignRequest): Result<ClusterDesign> {
   const { cluster = defaultNames.cluster, keyspace = defaultNames.keyspace, cassandra = latestStableSeries } = request
@@ -93,8 +93,10 @@ export function resolveDesign(request: DesignRequest): Result<ClusterDesign> {
   const { subnets, transit, getEndpoint } = addresses.value
 
   const unplaced = [...nodeNames]
-  const sites = [...sizes.value].map(([name, size]) => createSite(name, subnets.get(name)!, unplaced.splice(0, size)))
-  const tunnelHosts = sites.flatMap(({ name, subnet, nodes }, index) => {
+  const datacenters = [...sizes.value].map(([name, size]) =>
+    createDatacenter(name, subnets.get(name)!, unplaced.splice(0, size)),
+  )
+  const tunnelHosts = datacenters.flatMap(({ name, subnet, nodes }, index) => {
     const gateway = { name: getGatewayName(name), address: getHostAddress(transit, index + 1) }
     return {
       mesh: nodes.map(node => ({ ...node, network: subnet, routes: [] })),
@@ -109,13 +111,13 @@ export function resolveDesign(request: DesignRequest): Result<ClusterDesign> {
     version: [version.series, version.patch].filter(part => part !== undefined).join('.'),
     series: version.series,
     network,
-    sites,
+    datacenters,
     tunnelHosts,
     replication: replication.value,
   })
 }
 
-function createSite(name: string, subnet: IpPrefix, nodeNames: readonly string[]): Site {
+function createDatacenter(name: string, subnet: IpPrefix, nodeNames: readonly string[]): DatacenterDesign {
   const rackCount = Math.min(recommendedRf, nodeNames.length)
   const nodes = nodeNames.map((nodeName, index) => ({
     name: nodeName,
@@ -124,7 +126,7 @@ function createSite(name: string, subnet: IpPrefix, nodeNames: readonly string[]
     rack: `r${(index % rackCount) + 1}`,
     bootstraps: true,
   }))
-  return { name, subnet, nodes, rackCount, seeds: nodes.slice(0, seedsPerSite) }
+  return { name, subnet, nodes, rackCount, seeds: nodes.slice(0, seedsPerDatacenter) }
 }
 
 function parseDatacenters(text: string): Result<ReadonlyMap<string, number>> {
@@ -167,13 +169,13 @@ function validateKeyspaceName(name: string): string | undefined {
 }
 
 function resolveReplication(text: string | undefined, sizes: ReadonlyMap<string, number>): Result<RingReplication> {
-  const inEachSite = (getRf: (size: number) => number) =>
+  const inEachDatacenter = (getRf: (size: number) => number) =>
     ok(toRingReplication(new Map([...sizes].map(([name, size]) => [name, getRf(size)]))))
-  if (text === undefined) return inEachSite(size => Math.min(recommendedRf, size))
+  if (text === undefined) return inEachDatacenter(size => Math.min(recommendedRf, size))
   const parsed = parseReplicationOption(text)
   if (!parsed.ok) return parsed
   const replication = parsed.value
-  if (replication.kind === 'uniform') return inEachSite(() => replication.factor)
+  if (replication.kind === 'uniform') return inEachDatacenter(() => replication.factor)
   const named = replication.kind === 'simple' ? [] : [...replication.rfByDatacenter.keys()]
   const unknown = named.find(name => !sizes.has(name))
   return unknown === undefined ? ok(replication) : err(formatUnknownName('datacenter', unknown, sizes.keys()))
@@ -185,8 +187,8 @@ export interface DesignOutline extends Required<AddressRequest> {
   readonly summary: string
 }
 
-export const outlineDesign = ({ sites, replication, tunnelHosts }: ClusterDesign): DesignOutline => ({
-  summary: `${sites.map(({ name, nodes }) => `${name}:${nodes.length}`).join()} with ${formatReplication(replication)}`,
-  subnets: sites.map(({ name, subnet }) => `${name}=${formatIpPrefix(subnet)}`),
+export const outlineDesign = ({ datacenters, replication, tunnelHosts }: ClusterDesign): DesignOutline => ({
+  summary: `${datacenters.map(({ name, nodes }) => `${name}:${nodes.length}`).join()} with ${formatReplication(replication)}`,
+  subnets: datacenters.map(({ name, subnet }) => `${name}=${formatIpPrefix(subnet)}`),
   endpoints: tunnelHosts.map(({ name, endpoint }) => `${name}=${endpoint}`),
 })

@@ -23,9 +23,9 @@ import { type ClusterDesign, getGatewayName } from './design.ts'
 import { reloadCommand } from './systemd-files.ts'
 
 /** Seeds come first, and then one node of each rack before a rack gets its second, as token allocation requires. */
-function listStartOrder({ sites }: ClusterDesign): readonly NewNode[] {
-  const seeds = sites.flatMap(site => site.seeds)
-  return [...seeds, ...sites.flatMap(({ nodes }) => nodes.filter(node => !seeds.includes(node)))]
+function listStartOrder({ datacenters }: ClusterDesign): readonly NewNode[] {
+  const seeds = datacenters.flatMap(datacenter => datacenter.seeds)
+  return [...seeds, ...datacenters.flatMap(({ nodes }) => nodes.filter(node => !seeds.includes(node)))]
 }
 
 /** `weaknesses` are the failures that the cluster does not survive. */
@@ -61,13 +61,13 @@ const reloadSection: readonly string[] = [
   'A reload adds no routes, and changes neither `Address` nor `MTU`. The plans have the commands for those.',
 ]
 
-function formatHostTable({ sites, tunnelHosts }: ClusterDesign): string {
+function formatHostTable({ datacenters, tunnelHosts }: ClusterDesign): string {
   const findTunnel = (host: string) => tunnelHosts.find(({ name }) => name === host)
   const columns = ['Host', 'Datacenter', 'Rack', 'Address', ...(tunnelHosts.length > 0 ? ['Endpoint'] : [])]
-  const rows = sites.flatMap(({ name: site, nodes }) => {
-    const gateway = findTunnel(getGatewayName(site))
+  const rows = datacenters.flatMap(({ name: datacenter, nodes }) => {
+    const gateway = findTunnel(getGatewayName(datacenter))
     return [...nodes, ...(gateway ? [{ ...gateway, rack: '' }] : [])].map(({ name, rack, address }) =>
-      [name, site, rack, address, findTunnel(name)?.endpoint ?? ''].slice(0, columns.length),
+      [name, datacenter, rack, address, findTunnel(name)?.endpoint ?? ''].slice(0, columns.length),
     )
   })
   return renderMarkdownTable(columns, rows)
@@ -104,13 +104,15 @@ function listReplacements({ network, tunnelHosts }: ClusterDesign): readonly (st
 }
 
 function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (string | false)[] {
-  const { network, sites, series } = design
+  const { network, datacenters, series } = design
   const order = listStartOrder(design)
   const keyspace = formatCqlIdentifier(design.keyspace)
   const cmsFactors = listCmsReplicationFactors(cluster)
   const formatCqlsh = (user: string, path: string) => code(`cqlsh ${order[0]!.address} -u ${user} -f ${path}`)
-  const describeRoutes = ({ name }: (typeof sites)[number]) => {
-    const others = sites.filter(site => site.name !== name).map(({ subnet }) => formatIpPrefix(subnet))
+  const describeRoutes = ({ name }: (typeof datacenters)[number]) => {
+    const others = datacenters
+      .filter(datacenter => datacenter.name !== name)
+      .map(({ subnet }) => formatIpPrefix(subnet))
     return `In ${name}, route ${formatList(others, others.length)} through ${getGatewayName(name)}.`
   }
 
@@ -127,7 +129,7 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
       joinSentences(
         "Give each gateway an address in its datacenter's subnet, and let its firewall forward packets to and from `wg0`.",
         'Then add permanent routes on the nodes or their router.',
-        ...sites.map(describeRoutes),
+        ...datacenters.map(describeRoutes),
       ),
     'Make sure that every node can reach TCP port 7000 of every other, and that no other host can. Until the passwords are set, open port 9042 only to yourself.',
     joinSentences(
@@ -164,11 +166,11 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
 const describePlan = ({ name, summary }: Procedure, options: string): string =>
   `*${summary}* (${code(`foretell plan ${name} ${options}`)})`
 
-function listNextSteps({ network, sites }: ClusterDesign): readonly (string | false)[] {
+function listNextSteps({ network, datacenters }: ClusterDesign): readonly (string | false)[] {
   return [
     joinSentences(
       'Configure each client with LOCAL_QUORUM and its local datacenter.',
-      sites.length > 1 &&
+      datacenters.length > 1 &&
         joinSentences(
           'Drivers do not fail over to another datacenter by default, so plan that switch. After it, reads may miss the latest writes.',
           'Switch back only when the hints are delivered, and repair first if the outage lasted more than 3 hours.',

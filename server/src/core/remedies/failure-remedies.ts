@@ -7,7 +7,7 @@ import { refusesClients } from '../simulation/assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseUnit } from '../simulation/scenario/failure-targets.ts'
 import type { AssessedCluster, Assessment } from '../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter, rankByDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import { type Blocker, findBlocker } from './blockers.ts'
 import type { Remedy } from './describe-remedy.ts'
@@ -116,11 +116,11 @@ function listFailingKeyspaces(
     .filter(({ writtenName }) => writtenName === undefined)
     .map(keyspace => ({ keyspace, own: failing.filter(result => result.keyspace === keyspace.name) }))
     .filter(({ own }) => own.length > 0)
-    .map(entry => ({ ...entry, rank: entry.own.reduce((min, result) => Math.min(min, rankBySite(result)), 2) }))
+    .map(entry => ({ ...entry, rank: entry.own.reduce((min, result) => Math.min(min, rankByDatacenter(result)), 2) }))
     .sort((a, b) => isInHeadline(b.keyspace) - isInHeadline(a.keyspace) || a.rank - b.rank)
     .map(({ keyspace, own, rank }) => {
       // Clients that only lose their own datacenter must not stand in the way of a remedy for the others.
-      const stranded = rank === 0 && typeof failure !== 'string' ? own.filter(losesOnlyOwnSite) : []
+      const stranded = rank === 0 && typeof failure !== 'string' ? own.filter(losesOnlyOwnDatacenter) : []
       const exempt = unique(stranded.map(({ client }) => client))
       return { keyspace, createGoal: (current: Keyspace) => createFailureGoal(current, selection, failure, exempt) }
     })

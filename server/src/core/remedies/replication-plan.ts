@@ -13,10 +13,10 @@ export function linkReplicationPlan(keyspace: string, before: Keyspace, after: K
   if (!from || !to) return undefined
   if (to.kind === 'simple')
     return from.kind === 'simple' && from.rf.total !== to.rf.total ? linkSimplePlan(keyspace, to.rf.total) : undefined
-  const sites = before.cluster!.datacenters.map(({ name }): string => name)
+  const datacenters = before.cluster!.datacenters.map(({ name }): string => name)
   const getGain = (name: string): number => getDatacenterRf(to, name) - getDatacenterRf(from, name)
-  const changed = unique([...sites, ...to.rfByDatacenter.keys()]).filter(name => getGain(name) !== 0)
-  const dc = changed.find(name => !sites.includes(name))
+  const changed = unique([...datacenters, ...to.rfByDatacenter.keys()]).filter(name => getGain(name) !== 0)
+  const dc = changed.find(name => !datacenters.includes(name))
   if (dc !== undefined)
     return getDatacenterRf(from, dc) > 0 ? undefined : { procedure: 'add-datacenter', options: { dc, keyspace } }
   const factors = changed

@@ -1,6 +1,6 @@
 /**
  * The data for the map of a cluster: its datacenters with their racks and nodes, and the tunnels of the mesh grouped by
- * pair of sites.
+ * pair of datacenters.
  */
 
 import {
@@ -43,8 +43,9 @@ export interface ClusterMap {
   readonly cluster: string
   /** The name to show. Not set if Foretell has made up `cluster`, as for a schema alone. */
   readonly title?: string | undefined
-  /** Set for a WireGuard mesh without Cassandra. Its sites only group the hosts, and cannot fail. */
+  /** Set for a WireGuard mesh without Cassandra. Its datacenters only group the hosts, and cannot fail. */
   readonly isMesh?: true
+  /** The datacenters. The field's name is part of the protocol. */
   readonly sites: readonly ClusterMapDatacenter[]
   readonly links: readonly ClusterMapLink[]
   /** Set if the files break tunnels. A long list is cut. */
@@ -77,20 +78,20 @@ export interface ClusterMapClient {
   readonly requests: readonly { readonly keyspace: string; readonly level: string; readonly canFailOver: boolean }[]
 }
 
-/** A datacenter. The site with an empty name holds the nodes whose datacenter is unknown. */
+/** A datacenter. The one with an empty name holds the nodes whose datacenter is unknown. */
 export interface ClusterMapDatacenter {
   readonly name: string
   /** Sorted by name. The rack with an empty name holds the nodes whose rack is unknown. */
   readonly racks: readonly ClusterMapRack[]
   /** Not set for a mesh, or for nodes whose datacenter is unknown. */
-  readonly size?: SiteSize | undefined
-  /** Hosts that route between sites and do not run Cassandra. */
+  readonly size?: ClusterMapSize | undefined
+  /** Hosts that route between datacenters and do not run Cassandra. */
   readonly gateways: readonly string[]
   /** The clients whose local datacenter this is. Not set if there are none. */
   readonly clients?: readonly ClusterMapClient[]
 }
 
-export interface SiteSize {
+export interface ClusterMapSize {
   readonly nodes: number
   readonly racks: number | undefined
   /** Only a size that no file shows can be changed in the panel. */
@@ -120,7 +121,10 @@ export interface ClusterMapNode {
   readonly isCounted?: true
 }
 
-/** All tunnels between two sites, or within one site. A link that only foretell.yaml declares has no tunnels. */
+/**
+ * All tunnels between two datacenters, or within one datacenter. A link that only foretell.yaml declares has no
+ * tunnels.
+ */
 export interface ClusterMapLink {
   readonly between: readonly [string, string]
   readonly count: number
@@ -164,16 +168,22 @@ function markBrokenTunnels(map: ClusterMap, cluster: Cluster): ClusterMap {
   if (brokenTunnels.length === 0) return map
 
   const drawn = new Set([...cluster.nodes.map(({ name }) => name), ...map.sites.flatMap(({ gateways }) => gateways)])
-  const siteByGateway = locateGateways(cluster)
+  const datacenterByGateway = locateGateways(cluster)
   const missing = unique(brokenTunnels.flatMap(({ ends }) => ends)).filter(name => !drawn.has(name))
-  const listMissing = (site: string) => missing.filter(name => (siteByGateway.get(name) ?? '') === site)
+  const listMissing = (datacenter: string) =>
+    missing.filter(name => (datacenterByGateway.get(name) ?? '') === datacenter)
 
   // A hub belongs to no datacenter.
-  const needsHubSite = listMissing('').length > 0 && map.sites.every(({ name }) => name !== '')
-  const sites: ClusterMap['sites'] = needsHubSite ? [{ name: '', racks: [], gateways: [] }, ...map.sites] : map.sites
+  const needsHubDatacenter = listMissing('').length > 0 && map.sites.every(({ name }) => name !== '')
+  const datacenters: ClusterMap['sites'] = needsHubDatacenter
+    ? [{ name: '', racks: [], gateways: [] }, ...map.sites]
+    : map.sites
   return {
     ...map,
-    sites: sites.map(site => ({ ...site, gateways: [...site.gateways, ...listMissing(site.name)] })),
+    sites: datacenters.map(datacenter => ({
+      ...datacenter,
+      gateways: [...datacenter.gateways, ...listMissing(datacenter.name)],
+    })),
     brokenTunnels,
   }
 }
@@ -181,39 +191,43 @@ function markBrokenTunnels(map: ClusterMap, cluster: Cluster): ClusterMap {
 export function buildClusterMap(cluster: Cluster): ClusterMap {
   const { topology, network, keyspaces } = getClusterAnalysisInput(cluster)
   const gateways = new Set(network ? listGateways(network).map(host => network.hosts[host]!) : [])
-  const siteByHost = network ? locateHosts(topology, network).map(site => topology.datacenters[site ?? -1] ?? '') : []
-  const listDedicatedGateways = (site: string) =>
+  const datacenterByHost = network ? locateHosts(topology, network).map(dc => topology.datacenters[dc ?? -1] ?? '') : []
+  const listDedicatedGateways = (dc: string) =>
     network
-      ? network.hosts.filter((name, i) => i >= topology.nodes.length && gateways.has(name) && siteByHost[i] === site)
+      ? network.hosts.filter(
+          (name, i) => i >= topology.nodes.length && gateways.has(name) && datacenterByHost[i] === dc,
+        )
       : []
 
   const racksByDatacenter = new Map<string, Map<string, Node[]>>()
-  const siteByNode = new Map(cluster.datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node, name] as const)))
+  const datacenterByNode = new Map(
+    cluster.datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node, name] as const)),
+  )
   for (const node of cluster.nodes) {
-    const datacenter = siteByNode.get(node) ?? ''
+    const datacenter = datacenterByNode.get(node) ?? ''
     const rack = knownValue(node.location.rack) ?? ''
     const racks = racksByDatacenter.get(datacenter) ?? new Map<string, Node[]>()
     racksByDatacenter.set(datacenter, racks.set(rack, [...(racks.get(rack) ?? []), node]))
   }
 
-  // A hub belongs to no datacenter, so it may be all that the unnamed site has.
-  const sites = new Set([
+  // A hub belongs to no datacenter, so it may be all that the unnamed datacenter has.
+  const datacenters = new Set([
     ...racksByDatacenter.keys(),
-    ...siteByHost.filter((_, i) => gateways.has(network?.hosts[i] ?? '')),
+    ...datacenterByHost.filter((_, i) => gateways.has(network?.hosts[i] ?? '')),
   ])
 
   return {
     cluster: cluster.name,
-    sites: [...sites].sort(compareNaturally).map(name => ({
+    sites: [...datacenters].sort(compareNaturally).map(name => ({
       name,
       racks: [...(racksByDatacenter.get(name) ?? [])]
         .sort(([a], [b]) => compareNaturally(a, b))
         .map(([rack, nodes]) => ({ name: rack, nodes: nodes.map(node => toMapNode(node, gateways)).sort(byName) })),
-      size: measureSite(cluster, name),
+      size: measureDatacenter(cluster, name),
       gateways: listDedicatedGateways(name),
       ...toClientsField(cluster, name),
     })),
-    links: addConfiguredLinks(cluster, network ? groupTunnelsIntoLinks(network, siteByHost) : []),
+    links: addConfiguredLinks(cluster, network ? groupTunnelsIntoLinks(network, datacenterByHost) : []),
     keyspaces: cluster.keyspaces
       .filter(({ name, isSystem }) => !isSystem && keyspaces.some(keyspace => keyspace.name === name))
       .map(({ name }) => name),
@@ -222,7 +236,7 @@ export function buildClusterMap(cluster: Cluster): ClusterMap {
   }
 }
 
-export function measureSite(cluster: Cluster, name: string): SiteSize | undefined {
+export function measureDatacenter(cluster: Cluster, name: string): ClusterMapSize | undefined {
   const datacenter = cluster.datacenters.find(other => other.name === name)
   if (!datacenter) return undefined
   const { nodes } = datacenter
@@ -288,11 +302,11 @@ function toMapNode(node: Node, gateways: ReadonlySet<string>): ClusterMapNode {
 
 const byName = (a: ClusterMapNode, b: ClusterMapNode) => compareNaturally(a.name, b.name)
 
-function groupTunnelsIntoLinks(network: NetworkModel, siteByHost: readonly string[]): readonly ClusterMapLink[] {
+function groupTunnelsIntoLinks(network: NetworkModel, datacenterByHost: readonly string[]): readonly ClusterMapLink[] {
   const links = new Map<string, { between: [string, string]; keys: number[] }>()
   for (const key of listUsedTunnels(network)) {
     const [a, b] = getTunnelEnds(network.hosts.length, key)
-      .map(host => siteByHost[host]!)
+      .map(host => datacenterByHost[host]!)
       .sort(compareNaturally) as [string, string]
     const pair = JSON.stringify([a, b])
     const link = links.get(pair)

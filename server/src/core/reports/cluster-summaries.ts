@@ -12,7 +12,7 @@ import {
   isAssumedToSwitch,
   type RequestResult,
 } from '../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter, rankByDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import { lacksOnlyLogins } from '../simulation/verdict/unknown-logins.ts'
 import { describeTrafficMove, getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import { isOtherwiseCertain, selectWorstResults } from '../simulation/wording/verdict-messages.ts'
@@ -36,9 +36,11 @@ export function summarizeCluster({
   const { name, datacenters } = subject.scenario.cluster
   const [first] = selectWorstResults(assessment)
   const isAlike = (other: RequestResult): boolean =>
-    other.result === first?.result && rankBySite(other) === rankBySite(first) && !other.chronic === !first.chronic
+    other.result === first?.result &&
+    rankByDatacenter(other) === rankByDatacenter(first) &&
+    !other.chronic === !first.chronic
   const alike = first ? unique([first, ...assessment.results.filter(countsForVerdict).filter(isAlike)]) : []
-  const clients = (first && losesOnlyOwnSite(first) ? [] : alike)
+  const clients = (first && losesOnlyOwnDatacenter(first) ? [] : alike)
     .flatMap(({ workload, statements = [] }) => [workload?.config?.levelsFrom ?? [], ...statements].flat())
     .map(({ client }) => client.codeFile?.path ?? client.name)
   return {
@@ -61,16 +63,16 @@ function describeRest(assessment: Assessment): string {
   return msg`requests succeed${switching.length > 0 && msg` if clients in ${switching} connect to another datacenter`}`
 }
 
-function describeFailures(results: readonly RequestResult[], assessment: Assessment, hasSites: boolean): string {
+function describeFailures(results: readonly RequestResult[], assessment: Assessment, hasDatacenters: boolean): string {
   const first = results[0]!
-  const sites = unique(results.map(({ client }) => client))
+  const datacenters = unique(results.map(({ client }) => client))
 
   // If only the clients of a lost datacenter are affected, the line says that and names no keyspace.
   if (assessment.trafficMovesTo) return describeTrafficMove(assessment.trafficMovesTo)
-  if (losesOnlyOwnSite(first))
+  if (losesOnlyOwnDatacenter(first))
     return isOtherwiseCertain(assessment)
-      ? msg`only the clients in ${sites} fail, because their datacenter is down`
-      : msg`the clients in ${sites} fail, because their datacenter is down; the rest is unknown`
+      ? msg`only the clients in ${datacenters} fail, because their datacenter is down`
+      : msg`the clients in ${datacenters} fail, because their datacenter is down; the rest is unknown`
   if (assessment.results.every(({ hasNoCoordinator }) => hasNoCoordinator)) return 'no node is up'
 
   // Each application gets its first keyspace into the line before any gets a second.
@@ -83,8 +85,10 @@ function describeFailures(results: readonly RequestResult[], assessment: Assessm
   const isPartial = results.every(
     ({ result, outcome, unmet }) => result === 'fails' && (unmet ?? outcome).verdict !== 'fails',
   )
-  const where = hasSites && msg` for clients in ${sites}`
-  const cause = first.hasNoCoordinator ? ', which cannot reach a node' : rankBySite(first) > 0 && ', despite a failover'
+  const where = hasDatacenters && msg` for clients in ${datacenters}`
+  const cause = first.hasNoCoordinator
+    ? ', which cannot reach a node'
+    : rankByDatacenter(first) > 0 && ', despite a failover'
   // For example: "payments and shipments fail for clients in ams, despite a failover".
   return msg`${formatList(names, 4)} ${isPartial && 'partly '}${verb}${where}${first.chronic ? ', even with all nodes up' : where && cause}`
 }

@@ -92,7 +92,7 @@ export function requestAllFacts(snapshot: Snapshot): readonly FactRequest[] {
 const under = (key: string, lines: readonly string[]): readonly string[] =>
   lines.length === 0 ? [] : [`${key}:`, ...lines.map(line => `  ${line}`)]
 
-const formatSites = (names: readonly string[]): readonly string[] =>
+const formatDatacenters = (names: readonly string[]): readonly string[] =>
   names.length > 0 ? names.map(toYamlScalar) : ['<DATACENTER>']
 
 const formatKeyspace = (name: string | null): string => (name === null ? '<KEYSPACE>' : toYamlScalar(name))
@@ -105,12 +105,12 @@ function formatFact(fact: UnstatedFact, needsNames: boolean): readonly string[] 
         needsNames || hosts.length > 0 ? '{ racks: { <RACK>: [<NAME>] } }' : '{ nodes: <COUNT>, racks: <COUNT> }'
       const comment = hosts.length > 0 ? [`# hosts in your files: ${formatList(hosts, 6)}`] : []
       if (fact.isRest) comment.push('# if a datacenter does not exist, write { nodes: 0 }')
-      return [...comment, ...formatSites(datacenters).map(name => `${name}: ${form}`)]
+      return [...comment, ...formatDatacenters(datacenters).map(name => `${name}: ${form}`)]
     }
     case 'replication':
       if (fact.strategy) return [`${formatKeyspace(fact.keyspace)}: { replication: "${fact.strategy}:<RF>" }`]
       return [
-        `${formatKeyspace(fact.keyspace)}: { replication: { ${formatSites(fact.datacenters)
+        `${formatKeyspace(fact.keyspace)}: { replication: { ${formatDatacenters(fact.datacenters)
           .map(name => `${name}: <RF>`)
           .join(', ')} } }`,
       ]

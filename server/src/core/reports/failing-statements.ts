@@ -7,7 +7,7 @@ import { formatList } from '../format/text-format.ts'
 import type { StatementUse } from '../model/client/statement-uses.ts'
 import { type Verdict, verdictOrder } from '../simulation/assessment/assess-request.ts'
 import type { Assessment, RequestResult } from '../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter, rankByDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
@@ -61,10 +61,10 @@ export const listFailingStatements = ({ results }: Assessment): readonly Failing
  * loses its own are left to `verbose`.
  */
 export function listShownStatements({ results }: Assessment, verbose = false): readonly FailingStatement[] {
-  const isHidden = (request: RequestResult): boolean => !verbose && losesOnlyOwnSite(request)
+  const isHidden = (request: RequestResult): boolean => !verbose && losesOnlyOwnDatacenter(request)
   return collectStatements(
     results.map(request => (isHidden(request) ? { ...request, result: 'ok' } : request)),
-    rankBySite,
+    rankByDatacenter,
   )
 }
 

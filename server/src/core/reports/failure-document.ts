@@ -15,7 +15,7 @@ import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests.ts'
 import { listSavedStateNotices } from '../simulation/scenario/saved-state.ts'
 import { countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite, rankBySite } from '../simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter, rankByDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import { isSplitDoubt } from '../simulation/verdict/network-doubts.ts'
 import { awaitsLogin } from '../simulation/verdict/unknown-logins.ts'
 import { describeUnknownRoles } from '../simulation/wording/dependency-messages.ts'
@@ -30,7 +30,7 @@ import {
 import {
   describeChronicFailures,
   describeIgnoredKeyspaces,
-  describeOwnSiteClients,
+  describeOwnDatacenterClients,
   selectWorstResults,
 } from '../simulation/wording/verdict-messages.ts'
 import { listVerdictDetails, statesUnknownRoles } from '../simulation/wording/verdict-text.ts'
@@ -207,7 +207,7 @@ function listFurtherLines(
     lines.map(({ status, says }) => ({ status, text: says }))
   // The notice about assumed nodes is the first line, and stands once for all clusters.
   const all = page.lines.slice(page.subject.scenario.cluster.hasAssumedNodes ? 1 : 0)
-  if (verbose) return toLines(sortLinesBySite(selectShownLines(all)))
+  if (verbose) return toLines(sortLinesByDatacenter(selectShownLines(all)))
   // The gate has already listed the problems of requests.
   const warnings = all.filter(
     ({ status, results, isInGate }) => status === 'WARN' && !isInGate && results.every(({ isLeftOut }) => isLeftOut),
@@ -216,10 +216,10 @@ function listFurtherLines(
   const problems = selectFurtherProblems(page).filter(({ doubt }) => !doubt || stated.includes(doubt))
   const further = limitStatusLines(toLines(hasGate ? warnings : problems), maxLinesPerStatus)
   if (hasGate) return further
-  const ownSite = describeOwnSiteClients(page.assessment)
+  const ownDatacenter = describeOwnDatacenterClients(page.assessment)
   const afterFailures = further.findLastIndex(({ status }) => status === 'FAIL') + 1
   return [
-    ...(ownSite ? further.toSpliced(afterFailures, 0, ...toLines([ownSite])) : further),
+    ...(ownDatacenter ? further.toSpliced(afterFailures, 0, ...toLines([ownDatacenter])) : further),
     ...toLines(listChronicLine(page)),
   ]
 }
@@ -242,14 +242,14 @@ export function listChronicLine({
 }
 
 /** Within each status, the lines about clients that keep their datacenter come first. */
-function sortLinesBySite(lines: readonly SimulationSummaryLine[]): readonly SimulationSummaryLine[] {
+function sortLinesByDatacenter(lines: readonly SimulationSummaryLine[]): readonly SimulationSummaryLine[] {
   const rank = ({ status, results }: SimulationSummaryLine): number =>
     3 * summaryLineStatuses.indexOf(status) +
-    results.reduce((min, result) => Math.min(min, rankBySite(result)), results.length > 0 ? 2 : 0)
+    results.reduce((min, result) => Math.min(min, rankByDatacenter(result)), results.length > 0 ? 2 : 0)
   return lines.toSorted((a, b) => rank(a) - rank(b))
 }
 
-/** Selects the problems that neither the verdict, `describeOwnSiteClients` nor `listChronicLine` states. */
+/** Selects the problems that neither the verdict, `describeOwnDatacenterClients` nor `listChronicLine` states. */
 export function selectFurtherProblems(page: FailureTextReportData): readonly SimulationSummaryLine[] {
   const { lines, assessment, failure } = page
   const stated = selectWorstResults(assessment)
@@ -257,13 +257,14 @@ export function selectFurtherProblems(page: FailureTextReportData): readonly Sim
     stated.some(other => other.outcome === outcome && other.keyspace === keyspace && other.client === client)
   const doubts = lines.filter(({ status, results }) => status === 'UNKNOWN' && results.length === 0)
   const others = lines.filter(
-    ({ results }) => results.length === 0 || !results.every(result => losesOnlyOwnSite(result) && !result.isLeftOut),
+    ({ results }) =>
+      results.length === 0 || !results.every(result => losesOnlyOwnDatacenter(result) && !result.isLeftOut),
   )
   const hasUnknownRoles = page.subject.scenario.logins?.isAssumed === true && assessment.results.some(awaitsLogin)
   // One line about system_auth, or the assumption about the superuser, stands for the lines about logins.
   const repeatsLogins = ({ status, results }: SimulationSummaryLine): boolean =>
     results.some(({ login }) => login) && (hasUnknownRoles || (status === 'OK' && assessment.assumesOrdinaryRole))
-  const candidates = sortLinesBySite(selectShownLines(others)).filter(line => !repeatsLogins(line))
+  const candidates = sortLinesByDatacenter(selectShownLines(others)).filter(line => !repeatsLogins(line))
 
   const further = candidates.filter(line => {
     const { status, results } = line

@@ -13,7 +13,7 @@ import { adviseOnSavedState } from '../simulation/recovery/down-node-advice.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseFailure } from '../simulation/scenario/failure-targets.ts'
 import { type AssessedCluster, type Assessment, assessFailure } from '../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite } from '../simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import type { Scorecard } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
 import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
@@ -101,7 +101,7 @@ export function listFailureSteps(
   const failure = targets.length > 0 ? targets : 'node'
   const searches = searchHeadline(subject, assessment, failure, verbose ? maxKeyspaces : undefined)
   // That no RF helps is worth a step only if it leaves the clients to move.
-  const isStranded = selectWorstResults(assessment).every(losesOnlyOwnSite)
+  const isStranded = selectWorstResults(assessment).every(losesOnlyOwnDatacenter)
   const useful = searches.filter(search => isStranded || search.remedies[0] || search.firstStep)
 
   const named = listHeadlineKeyspaces(assessment)

@@ -171,9 +171,9 @@ export function listLinkTunnels(
   links: readonly DatacenterPair[],
 ): readonly number[] {
   if (!network || links.length === 0) return []
-  const sites = locateHosts(topology, network)
+  const datacenters = locateHosts(topology, network)
   return [...collectChainTunnels(network)].filter(key => {
-    const ends = getTunnelEnds(network.hosts.length, key).map(host => sites[host])
+    const ends = getTunnelEnds(network.hosts.length, key).map(host => datacenters[host])
     return links.some(pair => pair.every(datacenter => ends.includes(datacenter)))
   })
 }
@@ -190,8 +190,8 @@ export const locateHosts = memoizeWithKey(
       for (const node of from) neighbors[via[0]!]![tunnels[0] ? 'tunnel' : 'underlay'].add(datacenterByNode[node]!)
     }
     return neighbors.map(({ underlay, tunnel }, host) => {
-      const sites = [...(underlay.size > 0 ? underlay : tunnel)]
-      return datacenterByNode[host] ?? (sites.length === 1 ? sites[0] : undefined)
+      const datacenters = [...(underlay.size > 0 ? underlay : tunnel)]
+      return datacenterByNode[host] ?? (datacenters.length === 1 ? datacenters[0] : undefined)
     })
   },
   (_topology, network) => [network],

@@ -189,13 +189,15 @@ export function describeSeeds(snapshot: Snapshot, yaml: ParsedCassandraYaml): st
   if (!seeds?.length) return undefined
   const known = seeds.flatMap(({ target }) => (typeof target === 'string' ? [] : target))
   const others = seeds.length - known.length
-  const bySite = groupBy(known, getNodeDatacenter)
+  const byDatacenter = groupBy(known, getNodeDatacenter)
   const parts = [
-    ...[...bySite].map(([site, own]) => msg`${unique(own.map(({ name }) => name))}${site && ` in ${site}`}`),
+    ...[...byDatacenter].map(
+      ([datacenter, own]) => msg`${unique(own.map(({ name }) => name))}${datacenter && ` in ${datacenter}`}`,
+    ),
     ...(others > 0
       ? [msg`${others} that [matches|match] no node in your files`]
       : cluster!.datacenters.flatMap(({ name }) =>
-          bySite.has(name) || bySite.has(undefined) ? [] : `none in ${name}`,
+          byDatacenter.has(name) || byDatacenter.has(undefined) ? [] : `none in ${name}`,
         )),
   ]
   return `**${pluralize(seeds.length, 'seed')}:** ${escapeMarkdownText(parts.join('; '))}.`

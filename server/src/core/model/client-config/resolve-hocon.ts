@@ -147,15 +147,19 @@ function evaluateAssignment(resolver: Resolver, index: number): Evaluation {
 }
 
 /** The assignment that an expression belongs to. */
-interface Site {
+interface DatacenterDesign {
   readonly index: number
   readonly path: readonly string[]
   readonly scope: readonly string[]
 }
 
-function evaluateExpression(resolver: Resolver, { parts, span }: HoconExpression, site: Site): Evaluation {
-  if (parts.length === 1) return evaluatePart(resolver, parts[0]!, site)
-  const evaluations = parts.map(part => evaluatePart(resolver, part, site))
+function evaluateExpression(
+  resolver: Resolver,
+  { parts, span }: HoconExpression,
+  datacenter: DatacenterDesign,
+): Evaluation {
+  if (parts.length === 1) return evaluatePart(resolver, parts[0]!, datacenter)
+  const evaluations = parts.map(part => evaluatePart(resolver, part, datacenter))
   const variable = evaluations.find(evaluation => evaluation.variable !== undefined)?.variable
   const values = evaluations.flatMap(({ value }) => value ?? [])
   const solid = values.filter(value => value.kind !== 'string' || value.text.trim() !== '')
@@ -178,7 +182,7 @@ function evaluateExpression(resolver: Resolver, { parts, span }: HoconExpression
   return { value: brokenValue('it concatenates values of different types', span) }
 }
 
-function evaluatePart(resolver: Resolver, part: HoconPart, site: Site): Evaluation {
+function evaluatePart(resolver: Resolver, part: HoconPart, datacenter: DatacenterDesign): Evaluation {
   const { span } = part
   switch (part.kind) {
     case 'text':
@@ -187,7 +191,7 @@ function evaluatePart(resolver: Resolver, part: HoconPart, site: Site): Evaluati
       return { value: { kind: 'string', text: part.text, span } }
     case 'array': {
       const items = part.items.flatMap(item => {
-        const { value, variable } = evaluateExpression(resolver, item, site)
+        const { value, variable } = evaluateExpression(resolver, item, datacenter)
         return value ?? (variable === undefined ? [] : unknown(`the files do not set \`${variable}\``, item.span))
       })
       return { value: { kind: 'list', items, span } }
@@ -196,28 +200,28 @@ function evaluatePart(resolver: Resolver, part: HoconPart, site: Site): Evaluati
     case 'object':
       return { value: emptyConfigObject }
     case 'substitution':
-      return evaluateSubstitution(resolver, part, site)
+      return evaluateSubstitution(resolver, part, datacenter)
   }
 }
 
 function evaluateSubstitution(
   resolver: Resolver,
   { path, isOptional, span }: HoconSubstitution,
-  site: Site,
+  datacenter: DatacenterDesign,
 ): Evaluation {
-  for (const target of site.scope.length > 0 ? [[...site.scope, ...path], path] : [path]) {
+  for (const target of datacenter.scope.length > 0 ? [[...datacenter.scope, ...path], path] : [path]) {
     // A field that refers to itself sees its earlier value.
-    const isSelfReference = startsWith(target, site.path)
-    if (isSelfReference && hasSubstitutedAncestor(resolver, site.path))
+    const isSelfReference = startsWith(target, datacenter.path)
+    if (isSelfReference && hasSubstitutedAncestor(resolver, datacenter.path))
       return { value: unknown('it refers to itself inside an object that is merged with a substitution', span) }
-    const value = lookUp(resolver, target, isSelfReference ? site.index : resolver.assignments.length)
+    const value = lookUp(resolver, target, isSelfReference ? datacenter.index : resolver.assignments.length)
     if (value) return { value }
   }
   const name = path.join('.')
   const variable = resolver.container?.variables.find(candidate => candidate.name === name)
   if (variable) return { value: readLaunchValue(variable) }
   if (!isOptional) return { value: unknown(`the files do not set \`${name}\``, span) }
-  const mayBeSet = path.length === 1 && !startsWith(path, site.path) && !isEnvironmentComplete(resolver.container)
+  const mayBeSet = path.length === 1 && !startsWith(path, datacenter.path) && !isEnvironmentComplete(resolver.container)
   return { value: undefined, variable: mayBeSet ? name : undefined }
 }
 

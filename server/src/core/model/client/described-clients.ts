@@ -45,9 +45,9 @@ export function canReplaceDefault(cluster: Cluster, client: Client, keyspace: st
 export function listUndeclaredLevels(cluster: Cluster, client: Client, keyspace: string): readonly string[] {
   return client.profiles.flatMap(({ consistency, loadBalancing: { localDatacenter: local } }) => {
     if (consistency.kind !== 'known') return []
-    const site = isStated(local) && cluster.datacenters.find(({ name }) => name === local.value)?.name
+    const datacenter = isStated(local) && cluster.datacenters.find(({ name }) => name === local.value)?.name
     const declared = listLevelWorkloads(cluster, keyspace)
-      .filter(({ clients }) => !site || clients.length === 0 || clients.includes(site))
+      .filter(({ clients }) => !datacenter || clients.length === 0 || clients.includes(datacenter))
       .flatMap(({ read, write }) => [read, write])
     // Most drivers default to one replica, which the requests of any workload need too.
     const isReplaced =

@@ -197,16 +197,16 @@ interface Numbering {
   readonly first: number
 }
 
-function chooseNumbering(cluster: Cluster, site: string, sizes: MapReplicas): Numbering {
-  const present = cluster.datacenters.find(({ name }) => name === site)?.nodes.length ?? 0
+function chooseNumbering(cluster: Cluster, datacenter: string, sizes: MapReplicas): Numbering {
+  const present = cluster.datacenters.find(({ name }) => name === datacenter)?.nodes.length ?? 0
   const mapped = unique(listCountedKeyspaces(cluster).flatMap(listMapDatacenters))
 
   // Beside real hosts, they follow the known nodes of their datacenter, like counted nodes: `dublin-2`.
-  if (!mapped.includes(site) || cluster.nodes.some(({ isAssumed, draft }) => !isAssumed && !isCountedOnly(draft)))
-    return { prefix: `${site === unnamedDatacenter ? 'node' : site}-`, first: present + 1 }
+  if (!mapped.includes(datacenter) || cluster.nodes.some(({ isAssumed, draft }) => !isAssumed && !isCountedOnly(draft)))
+    return { prefix: `${datacenter === unnamedDatacenter ? 'node' : datacenter}-`, first: present + 1 }
 
   // A count for another datacenter must not rename them, so they are numbered as for the schema alone: `db4`.
-  const earlier = sumBy(mapped.slice(0, mapped.indexOf(site)), name => sizes.get(name) ?? 0)
+  const earlier = sumBy(mapped.slice(0, mapped.indexOf(datacenter)), name => sizes.get(name) ?? 0)
   return { prefix: 'db', first: earlier + present + 1 }
 }
 

@@ -13,7 +13,7 @@ import type { RouteKnowledge } from './member-routes.ts'
 import { judgeRoutes } from './member-routes.ts'
 import { listUnmatchedSeeds } from './unmatched-seeds.ts'
 
-interface SiteKnowledge {
+interface DatacenterKnowledge {
   /** `stated` by foretell.yaml or an operator's resource, or `shown` by the files. If `open`, it may have more. */
   readonly members: 'shown' | 'stated' | 'open'
   /** Which of its listed nodes have a known rack. */
@@ -22,9 +22,9 @@ interface SiteKnowledge {
 
 interface Knowledge {
   /** By datacenter. */
-  readonly sites: ReadonlyMap<string, SiteKnowledge>
+  readonly datacenters: ReadonlyMap<string, DatacenterKnowledge>
   /**
-   * An `open` cluster may have further nodes or datacenters, even if each of its `sites` is exact. With
+   * An `open` cluster may have further nodes or datacenters, even if each of its `datacenters` is exact. With
    * `unplaced-nodes`, all are listed, but the datacenter of some is unknown.
    */
   readonly extent: 'closed' | 'unplaced-nodes' | 'open'
@@ -39,13 +39,17 @@ interface Knowledge {
 export const getKnowledge = memoizeWithKey(
   (cluster: Cluster): Knowledge => {
     const extent = judgeExtent(cluster)
-    const sites = cluster.datacenters.map(
-      site => [site.name, { members: judgeMembers(cluster, site, extent), racks: judgeRacks(site.nodes) }] as const,
+    const dcs = cluster.datacenters.map(
+      datacenter =>
+        [
+          datacenter.name,
+          { members: judgeMembers(cluster, datacenter, extent), racks: judgeRacks(datacenter.nodes) },
+        ] as const,
     )
     // Most callers only count nodes, and need not pay for the peers of every host.
     const getRoutes = lazy(() => judgeRoutes(cluster))
     return {
-      sites: new Map(sites),
+      datacenters: new Map(dcs),
       extent,
       isUnconfirmed: isUnconfirmed(cluster),
       hosts: judgeHosts(cluster),
@@ -76,7 +80,7 @@ function judgeMembers(
   { stated }: Cluster,
   { name, nodes }: Datacenter,
   extent: Knowledge['extent'],
-): SiteKnowledge['members'] {
+): DatacenterKnowledge['members'] {
   // A free place is not listed while a host of unknown datacenter may fill it.
   const hasStatedSize = stated?.sizes.get(name) === nodes.length
   if (hasStatedSize && (extent === 'closed' || areAllStated(nodes))) return 'stated'
@@ -86,7 +90,7 @@ function judgeMembers(
   return extent === 'closed' ? 'shown' : 'open'
 }
 
-function judgeRacks(nodes: readonly Node[]): SiteKnowledge['racks'] {
+function judgeRacks(nodes: readonly Node[]): DatacenterKnowledge['racks'] {
   const { length } = nodes.filter(hasKnownRack)
   if (length === nodes.length) return 'all'
   return length === 0 ? 'none' : 'some'
@@ -121,15 +125,17 @@ function judgeHosts(cluster: Cluster): Knowledge['hosts'] {
 /** Checks whether every node and its datacenter are known, so that counts of nodes are exact. */
 export const isClusterComplete = (cluster: Cluster): boolean => getKnowledge(cluster).extent === 'closed'
 
-export const hasAllMembers = (cluster: Cluster, site: string): boolean =>
-  (getKnowledge(cluster).sites.get(site)?.members ?? 'open') !== 'open'
+export const hasAllMembers = (cluster: Cluster, datacenter: string): boolean =>
+  (getKnowledge(cluster).datacenters.get(datacenter)?.members ?? 'open') !== 'open'
 
-/** Checks that each listed node of a datacenter has a known rack. Without `site`, that holds for all datacenters. */
-export function hasAllRacks(cluster: Cluster, site?: string): boolean {
-  const { sites } = getKnowledge(cluster)
-  return site === undefined
-    ? [...sites.values()].every(({ racks }) => racks === 'all')
-    : sites.get(site)?.racks === 'all'
+/**
+ * Checks that each listed node of a datacenter has a known rack. Without `datacenter`, that holds for all datacenters.
+ */
+export function hasAllRacks(cluster: Cluster, datacenter?: string): boolean {
+  const { datacenters } = getKnowledge(cluster)
+  return datacenter === undefined
+    ? [...datacenters.values()].every(({ racks }) => racks === 'all')
+    : datacenters.get(datacenter)?.racks === 'all'
 }
 
 /** Checks whether the known units of a kind are all that there are, as a question about "any rack" needs. */

@@ -98,10 +98,10 @@ function classifyForeignSeeds(cluster: Cluster, seeds: SeedsByAddress): UnknownS
 /** A removed node leaves both a stale seed and too high an RF, so the RF alone does not show that the seed exists. */
 function lacksOtherSigns(cluster: Cluster): boolean {
   const { nodes, datacenters, keyspaces } = cluster
-  const hasEverySite = keyspaces
+  const hasEveryDatacenter = keyspaces
     .flatMap(listMapDatacenters)
-    .every(site => datacenters.some(({ name }) => name === site))
-  return nodes.length >= 3 && hasEverySite && !hasFurtherPeers(cluster)
+    .every(datacenter => datacenters.some(({ name }) => name === datacenter))
+  return nodes.length >= 3 && hasEveryDatacenter && !hasFurtherPeers(cluster)
 }
 
 /** Lists the addresses and names that are reported as mistakes, and so stand for no further node. */

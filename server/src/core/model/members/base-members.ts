@@ -42,11 +42,13 @@ export function findBaseMembers(before: readonly Cluster[], after: readonly Clus
 const isOnlyStated = (node: Node): boolean => isStatedNode(node) && isOnlyListed(node.draft)
 const listHosts = (nodes: readonly Node[]): readonly Node[] =>
   nodes.filter(
-    ({ draft, files }) => files.length > 0 && !isOnlyListed(draft) && (!draft.hasNoHostName || isSampleOfSite(draft)),
+    ({ draft, files }) =>
+      files.length > 0 && !isOnlyListed(draft) && (!draft.hasNoHostName || isSampleOfDatacenter(draft)),
   )
 
 /** A file with an address stands for one host, even in a folder that is named after its datacenter. */
-const isSampleOfSite = ({ name, yaml }: Node['draft']): boolean => !isCommon(name) && !!yaml && !!findOwnAddress(yaml)
+const isSampleOfDatacenter = ({ name, yaml }: Node['draft']): boolean =>
+  !isCommon(name) && !!yaml && !!findOwnAddress(yaml)
 
 function listStandIns(before: readonly Cluster[], cluster: Cluster): readonly ListedMember[] {
   // If no host is left, the files were replaced by a description, and not a host by a count.

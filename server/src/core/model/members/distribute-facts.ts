@@ -152,7 +152,7 @@ function inheritsTopLevel(name: string, config: ProjectConfig): boolean {
 
   // One that counts a datacenter again is a second cluster, unless its name says that it is the main one.
   const own = config.clusters.get(name)
-  const restates = listStatedDatacenters(config).some(([site]) => own?.datacenters.get(site)?.members)
+  const restates = listStatedDatacenters(config).some(([datacenter]) => own?.datacenters.get(datacenter)?.members)
   return !restates || detectEnvironment(name) === 'production'
 }
 

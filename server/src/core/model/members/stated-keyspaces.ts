@@ -83,8 +83,11 @@ export const createBlankKeyspace = (
 /** Decides between the replication map that the files show and the one that foretell.yaml states. */
 function applyStatedMap(keyspace: Keyspace, { config, cluster, singleReplica }: StatedContext): Keyspace {
   const stated = findStatedKeyspace(config, keyspace.name)?.replication
-  const sites = cluster?.datacenters.map(({ name }): string => name) ?? []
-  const named = [...sites, ...(stated?.value.kind === 'networkTopology' ? stated.value.rfByDatacenter.keys() : [])]
+  const datacenters = cluster?.datacenters.map(({ name }): string => name) ?? []
+  const named = [
+    ...datacenters,
+    ...(stated?.value.kind === 'networkTopology' ? stated.value.rfByDatacenter.keys() : []),
+  ]
   // A script with one replica, in no datacenter of this cluster, is probably for a developer's machine.
   const isForDevelopers =
     singleReplica !== 'real' &&
@@ -103,7 +106,7 @@ function applyStatedMap(keyspace: Keyspace, { config, cluster, singleReplica }: 
   // The stated map completes one that agrees with it but is not fully known, and replaces one for developers. Any other
   // map wins over foretell.yaml.
   const agrees = agreesWithStatedMap(keyspace, stated.value)
-  const replication = toCqlReplication(stated.value, stated.span, sites)
+  const replication = toCqlReplication(stated.value, stated.span, datacenters)
   const isShown =
     countMapReplicas(keyspace) !== undefined && !dependsOnVersion(keyspace) && !hasUndecidedNames(keyspace)
   if (agrees ? isShown : !isForDevelopers) return keyspace
@@ -155,17 +158,17 @@ export function agreesWithStatedMap(keyspace: Keyspace, stated: RequestedReplica
   })
 }
 
-/** One RF for every datacenter is spelled out for `sites`, if there are any. */
+/** One RF for every datacenter is spelled out for `datacenters`, if there are any. */
 export function toCqlReplication(
   replication: RequestedReplication,
   span: Span,
-  sites: readonly string[] = [],
+  datacenters: readonly string[] = [],
 ): CqlReplication {
   const toFactor = (total: number) => known({ total, transient: 0 })
   if (replication.kind === 'simple') return { kind: 'simple', rf: toFactor(replication.rf.total), span }
   const isUniform = replication.kind === 'uniform'
   const entries = isUniform
-    ? sites.map(name => [name, { total: replication.factor }] as const)
+    ? datacenters.map(name => [name, { total: replication.factor }] as const)
     : [...replication.rfByDatacenter]
   const factors = entries
     .filter(([, { total }]) => total > 0)
@@ -173,7 +176,7 @@ export function toCqlReplication(
   return {
     kind: 'network-topology',
     factors,
-    otherDatacenters: isUniform && sites.length === 0 ? toFactor(replication.factor) : absent,
+    otherDatacenters: isUniform && datacenters.length === 0 ? toFactor(replication.factor) : absent,
     span,
   }
 }

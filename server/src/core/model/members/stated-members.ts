@@ -40,7 +40,7 @@ interface Survey extends Omit<ShownHosts, 'sharedRacks'> {
 }
 
 /** A datacenter of foretell.yaml. */
-interface Site {
+interface DatacenterDesign {
   readonly name: Located<string>
   readonly members: StatedMembers
 }
@@ -62,12 +62,12 @@ export function matchStatedMembers(
   // `nodes: 0` alone adds nobody, but can still contradict a host.
   if (entries.length + places.length === 0 && (facts.datacenters.size === 0 || nodes.length === 0)) return undefined
 
-  const sites = [...facts.datacenters].map(([name, { members, span }]) => {
+  const datacenters = [...facts.datacenters].map(([name, { members, span }]) => {
     const own = entries.filter(({ datacenter }) => datacenter!.value === name)
     return { name: located(name, span), members: nameCountedPlaces(members!, own) }
   })
   const survey = surveyHosts({ all, nodes }, [...listed, ...entries.map(({ name }) => name)], facts, part)
-  return addEntries(matchDatacenters(sites, survey, facts, part.baseMembers), entries, survey, facts)
+  return addEntries(matchDatacenters(datacenters, survey, facts, part.baseMembers), entries, survey, facts)
 }
 
 function surveyHosts(
@@ -106,7 +106,7 @@ function surveyHosts(
 
 /** Matches each datacenter by itself. One that the files contradict adds nothing. */
 function matchDatacenters(
-  sites: readonly Site[],
+  datacenters: readonly DatacenterDesign[],
   survey: Survey,
   facts: StatedFacts,
   base: BaseMembers | undefined,
@@ -116,19 +116,19 @@ function matchDatacenters(
   const placed = new Map<Node, ListedMember>()
   const others: ListedMember[] = []
 
-  const possibleSites = listPossibleSites(sites, survey)
-  for (const site of sites) {
-    const { name, members } = site
+  const possibleDatacenters = listPossibleDatacenters(datacenters, survey)
+  for (const datacenter of datacenters) {
+    const { name, members } = datacenter
     // A host of unknown datacenter takes a place here only if it cannot be in any other.
-    const visitors = survey.unplaced.filter(node => possibleSites.get(node)!.includes(site))
-    const isUndecided = visitors.some(node => survey.hasUnstatedDatacenter || possibleSites.get(node)!.length > 1)
+    const visitors = survey.unplaced.filter(node => possibleDatacenters.get(node)!.includes(datacenter))
+    const isUndecided = visitors.some(node => survey.hasUnstatedDatacenter || possibleDatacenters.get(node)!.length > 1)
     const hosts = {
       ...survey,
       ...(isUndecided ? { isFixed: false, unplaced: [] } : { unplaced: visitors }),
       sharedRacks: listRacks(survey.sharedRackFiles, name.value, [...facts.datacenters.keys()]),
     }
 
-    const snitchConflict = survey.simpleLocation && checkSimpleSnitch(site, survey.simpleLocation)
+    const snitchConflict = survey.simpleLocation && checkSimpleSnitch(datacenter, survey.simpleLocation)
     const match = snitchConflict ? err(snitchConflict) : matchStatedHosts(name, members, hosts, facts)
     if (!match.ok) {
       conflicts.push(match.error)
@@ -147,24 +147,27 @@ function matchDatacenters(
 }
 
 /** A host of unknown datacenter may be in any that has room for it. */
-function listPossibleSites(sites: readonly Site[], survey: Survey): ReadonlyMap<Node, readonly Site[]> {
+function listPossibleDatacenters(
+  datacenters: readonly DatacenterDesign[],
+  survey: Survey,
+): ReadonlyMap<Node, readonly DatacenterDesign[]> {
   const { unplaced, nodes, find, hasUnstatedDatacenter } = survey
   if (unplaced.length === 0) return new Map()
   // With only one datacenter, a host that does not fit is a contradiction.
-  if (sites.length === 1 && !hasUnstatedDatacenter) return new Map(unplaced.map(node => [node, sites]))
+  if (datacenters.length === 1 && !hasUnstatedDatacenter) return new Map(unplaced.map(node => [node, datacenters]))
 
-  const vacancies = sites.flatMap(site => {
-    const { places } = site.members
+  const vacancies = datacenters.flatMap(datacenter => {
+    const { places } = datacenter.members
     const named = new Set(places.flatMap(({ host }) => find(host ?? '') ?? []))
-    const unnamed = nodes.filter(node => !named.has(node) && getNodeDatacenter(node) === site.name.value)
+    const unnamed = nodes.filter(node => !named.has(node) && getNodeDatacenter(node) === datacenter.name.value)
     const free = places.filter(({ host }) => !find(host ?? ''))
-    return free.length > unnamed.length ? { site, free } : []
+    return free.length > unnamed.length ? { datacenter, free } : []
   })
-  const listSitesWithRoom = (node: Node): readonly Site[] =>
-    vacancies.flatMap(({ site, free }) =>
-      free.some(({ host }) => host === undefined || mayBe(node, host)) ? site : [],
+  const listDatacentersWithRoom = (node: Node): readonly DatacenterDesign[] =>
+    vacancies.flatMap(({ datacenter, free }) =>
+      free.some(({ host }) => host === undefined || mayBe(node, host)) ? datacenter : [],
     )
-  return new Map(unplaced.map(node => [node, listSitesWithRoom(node)]))
+  return new Map(unplaced.map(node => [node, listDatacentersWithRoom(node)]))
 }
 
 /** A backup names no rack, and neither does `west/` with a copied `dc=east`. */
@@ -181,7 +184,10 @@ function listRacks(
 }
 
 /** A node with SimpleSnitch takes every other node to be in its own datacenter and rack. */
-function checkSimpleSnitch({ name, members }: Site, { datacenter, rack }: NodeLocation): StatedConflict | undefined {
+function checkSimpleSnitch(
+  { name, members }: DatacenterDesign,
+  { datacenter, rack }: NodeLocation,
+): StatedConflict | undefined {
   const { places, rackCount, span } = members
   const isElsewhere = places.some(
     place => name.value !== knownValue(datacenter) || (place.rack && place.rack.value !== knownValue(rack)),

@@ -28,12 +28,12 @@ export function borrowSchemas(own: readonly ParsedCql[], ofDevelopers: readonly 
 
 /** A client for a developer's machine may add requests, but replaces none. */
 const toProductionClient = memoizeByKey((client: Client, key: string): Client => {
-  const [isOfContainer, sites]: [boolean, string[]] = JSON.parse(key)
+  const [isOfContainer, datacenters]: [boolean, string[]] = JSON.parse(key)
   const isElsewhere = ({ loadBalancing: { localDatacenter } }: ExecutionProfile): boolean =>
-    localDatacenter.kind === 'known' && !sites.includes(localDatacenter.value)
+    localDatacenter.kind === 'known' && !datacenters.includes(localDatacenter.value)
   return isOfContainer || isDevelopmentClient(client)
     ? toAssumedClient(forgetLocalDatacenter(client, isElsewhere))
-    : fitClientToMaps(client, sites)
+    : fitClientToMaps(client, datacenters)
 })
 
 /** `ofContainers` are those whose contact points lead to a container for developers. */
@@ -42,8 +42,8 @@ export function listProductionClients(
   untied: readonly Client[],
   ofContainers: readonly Client[],
 ): readonly Client[] {
-  const sites = unique(nodes.map(getNodeDatacenter))
+  const datacenters = unique(nodes.map(getNodeDatacenter))
   return [...untied, ...ofContainers].map(client =>
-    toProductionClient(client, JSON.stringify([ofContainers.includes(client), sites])),
+    toProductionClient(client, JSON.stringify([ofContainers.includes(client), datacenters])),
   )
 }

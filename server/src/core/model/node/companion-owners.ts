@@ -47,7 +47,7 @@ export function assignCompanionFiles(
   const isMesh = companions.filter(({ kind }) => kind === 'wireguard').length > 1
   const findByName = createNameLookup(drafts)
 
-  const isSite = (draft: NodeDraft): boolean =>
+  const isDatacenter = (draft: NodeDraft): boolean =>
     draft.yaml !== undefined &&
     findOwnAddress(draft.yaml) !== undefined &&
     isNamedAfterDatacenter(draft, listDatacenters)
@@ -60,7 +60,7 @@ export function assignCompanionFiles(
 
   /** The host in `sites/riga` does not own `riga-2.conf`. It gets such a WireGuard file by its address. */
   const mayOwn = (draft: NodeDraft, { kind, file: { path } }: CompanionFile): boolean => {
-    if (!isSite(draft) || (!isMesh && isInFolder(root, draft.hostFolder))) return true
+    if (!isDatacenter(draft) || (!isMesh && isInFolder(root, draft.hostFolder))) return true
     const isInOwnFolder = getHostFolder(path) === draft.hostFolder
     const namesOtherHost = (name: string): boolean => name !== draft.name && name.includes(draft.name)
     if (kind !== 'wireguard') return !namesOtherHost(getLabel(path))

@@ -1,4 +1,4 @@
-/** The /24 of a node, which is a sign of its site. */
+/** The /24 of a node, which is a sign of its datacenter. */
 
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from './node.ts'

@@ -5,7 +5,7 @@ import { msg } from '../../format/message-template.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { hasUnknownRoles } from '../../simulation/requests/dependencies.ts'
 import { listTruncations } from '../../simulation/requests/workload-requests.ts'
-import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter } from '../../simulation/verdict/lost-datacenters.ts'
 import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { markAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
@@ -45,7 +45,7 @@ function summarizeTolerance(answer: KeyspaceTolerance, before: KeyspaceTolerance
   if (row?.kind === 'node')
     return edit && tightest.nodes === 0
       ? edit
-      : `${level} ${row.result === 'fails' ? 'fails' : 'can fail'} with one ${noun} down${nameWeakSites(answer)}${nameCause(answer)}`
+      : `${level} ${row.result === 'fails' ? 'fails' : 'can fail'} with one ${noun} down${nameWeakDatacenters(answer)}${nameCause(answer)}`
   if (row) return describeException(answer, row)
   return edit ?? describeNodes(answer, tightest, noun) + describeLargerFailures(answer)
 }
@@ -65,7 +65,7 @@ function describeNodes(
 }
 
 /** Returns text such as ` in dublin` if the replicas there cannot spare a node, and those elsewhere can. */
-function nameWeakSites({ assessment, survival, levels }: KeyspaceTolerance): string {
+function nameWeakDatacenters({ assessment, survival, levels }: KeyspaceTolerance): string {
   const [worst] = selectWorstResults(assessment)
   const { level } = levels[0]!
   const weak = survival.levels.flatMap(row =>
@@ -80,7 +80,7 @@ function nameWeakSites({ assessment, survival, levels }: KeyspaceTolerance): str
 
 function nameCause({ assessment, keyspace }: KeyspaceTolerance): string {
   const [worst] = selectWorstResults(assessment)
-  if (worst && losesOnlyOwnSite(worst)) return ' (no failover)'
+  if (worst && losesOnlyOwnDatacenter(worst)) return ' (no failover)'
   return keyspace.isSystem ? '' : formatCause({ cause: findOtherCause(worst) })
 }
 

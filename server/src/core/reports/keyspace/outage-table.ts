@@ -14,7 +14,7 @@ import { listExpectedRequests } from '../../simulation/requests/expected-request
 import { hasDefaultCommitLevel } from '../../simulation/requests/workload-requests.ts'
 import type { Assessment, RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { canWork, isAssumedToSwitch } from '../../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite, rankBySite } from '../../simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter, rankByDatacenter } from '../../simulation/verdict/lost-datacenters.ts'
 import { failsElsewhere } from '../../simulation/verdict/scorecard.ts'
 import { describeFailureUnit } from '../../simulation/wording/unit-names.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
@@ -105,7 +105,7 @@ function compareResults(a: RequestResult, b: RequestResult): number {
     request.trafficMovesTo ? verdictOrder.length : verdictOrder.indexOf(request.result)
   const countSpare = ({ outcome }: RequestResult): number =>
     Math.min(...outcome.required.map(({ alive, needed }) => alive - needed))
-  return rank(a) - rank(b) || rankBySite(a) - rankBySite(b) || countSpare(a) - countSpare(b)
+  return rank(a) - rank(b) || rankByDatacenter(a) - rankByDatacenter(b) || countSpare(a) - countSpare(b)
 }
 
 export const listReplicaCounts = ({ outcome }: RequestResult): readonly RequirementCount[] =>
@@ -138,7 +138,7 @@ function describeResult(assessment: Assessment, request: RequestResult): string 
   if (assessment.result === 'unknown')
     return request.result === 'ok' || request.outcome.verdict === 'survives' ? 'enough replicas' : 'may fail'
   if (request.outcome.freshness === 'empty') return '**fails** (empty replicas)'
-  if (losesOnlyOwnSite(request)) return `**fails** in ${escapeMarkdownText(request.client)} (no failover)`
+  if (losesOnlyOwnDatacenter(request)) return `**fails** in ${escapeMarkdownText(request.client)} (no failover)`
   return `**fails**${request.source === 'login' ? '' : formatCause({ cause: findOtherCause(selectWorstResults(assessment)[0]) })}`
 }
 

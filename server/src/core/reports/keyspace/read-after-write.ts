@@ -93,7 +93,7 @@ export function describeOverlap(
   const writes = select(false)
   const listWrites = (read: ExpectedRequest): readonly ConsistencyLevel[] =>
     unique(writes.filter(write => mayShareTable(read, write)).map(({ level, commitLevel }) => commitLevel ?? level))
-  const sites = keyspace.cluster!.datacenters.filter(
+  const datacenters = keyspace.cluster!.datacenters.filter(
     ({ name }) => replication.kind === 'simple' || getDatacenterRf(replication, name) > 0,
   )
 
@@ -105,7 +105,7 @@ export function describeOverlap(
       const read = { level: commitLevel ?? level, datacenter: client }
       const findCause = (datacenter: string) => findStaleCause(keyspace, read, { level: write, datacenter })
       const counts = countOverlap(replication, read, write)
-      const missesRemote = sites.some(({ name }) => findCause(name) !== undefined)
+      const missesRemote = datacenters.some(({ name }) => findCause(name) !== undefined)
       return {
         ...counts,
         read,

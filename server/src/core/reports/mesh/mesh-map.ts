@@ -8,11 +8,11 @@ import { getMeshTunnels } from '../../simulation/mesh/mesh-failure.ts'
 
 const groupNames = ['Hubs', 'Hosts', 'Only known as peers'] as const
 
-/** A mesh has no datacenters, so the sites of its map are the roles of its hosts, each with one unnamed rack. */
+/** A mesh has no datacenters, so the groups of its map are the roles of its hosts, each with one unnamed rack. */
 export function buildMeshMap(mesh: StandaloneMesh, maxNamedTunnels: number) {
   const hubs = listHubs(mesh)
   const getGroup = (host: StandaloneHost) => (hubs.has(host) ? 0 : 1 + Number(isPeerOnly(host)))
-  const sites = groupNames.flatMap((name, group) => {
+  const datacenters = groupNames.flatMap((name, group) => {
     const nodes = mesh.hosts
       .filter(host => getGroup(host) === group)
       .map(host => ({ name: host.name, address: formatAddresses(host), isGateway: hubs.has(host) }))
@@ -25,7 +25,7 @@ export function buildMeshMap(mesh: StandaloneMesh, maxNamedTunnels: number) {
     tunnels: tunnels.slice(0, maxNamedTunnels).map(([name]) => name),
     ends: tunnels.slice(0, maxNamedTunnels).map(([, [a, b]]) => [a.name, b.name] as const),
   }))
-  return { cluster: mesh.name, isMesh: true as const, sites, links, keyspaces: [] }
+  return { cluster: mesh.name, isMesh: true as const, sites: datacenters, links, keyspaces: [] }
 }
 
 const formatAddresses = ({ addresses }: StandaloneHost): string => addresses.map(formatIpAddress).join(', ')

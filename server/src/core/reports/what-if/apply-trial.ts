@@ -23,7 +23,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { listRfChanges, listSizeChanges, type NumberChange, type Offer } from './offered-remedies.ts'
 import { findOffer } from './remedy-answers.ts'
 import { isSameControl } from './trial-controls.ts'
-import type { TriedCluster, TriedSite, TriedValues } from './tried-values.ts'
+import type { TriedCluster, TriedDatacenter, TriedValues } from './tried-values.ts'
 import { getTriedCluster, replaceCluster, tryValues } from './tried-values.ts'
 import type { OfferedRemedy } from './what-if-answer.ts'
 import type { ChangedControl, TrialControl, TriedRemedy, WhatIfQuestion } from './what-if-question.ts'
@@ -121,10 +121,10 @@ function keepSizes(values: TriedValues | undefined, { offer, changed }: TrialSte
     .filter(size => isResized(size.datacenter, changed) && !isAmong(size, changed))
   if (!values || kept.length === 0) return values
 
-  const resize = (site: TriedSite): TriedSite => {
-    const find = (value: string) => kept.find(size => size.value === value && size.datacenter === site.name)?.to
-    const nodes = Math.max(find('nodes') ?? site.nodes, find('racks') ? 0 : (site.racks ?? 0))
-    return { ...site, nodes, racks: site.racks && Math.min(find('racks') ?? site.racks, nodes) }
+  const resize = (datacenter: TriedDatacenter): TriedDatacenter => {
+    const find = (value: string) => kept.find(size => size.value === value && size.datacenter === datacenter.name)?.to
+    const nodes = Math.max(find('nodes') ?? datacenter.nodes, find('racks') ? 0 : (datacenter.racks ?? 0))
+    return { ...datacenter, nodes, racks: datacenter.racks && Math.min(find('racks') ?? datacenter.racks, nodes) }
   }
   return { ...values, sites: values.sites.map(resize) }
 }

@@ -7,7 +7,7 @@ import type { RequestOperation } from '../../analysis/requests/consistency-level
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
-import { isAssumedSite, listSingleLostNodes } from '../../simulation/assessment/assumed-nodes.ts'
+import { isAssumedDatacenter, listSingleLostNodes } from '../../simulation/assessment/assumed-nodes.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import type { RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { requestOperationNouns } from '../../simulation/wording/operation-nouns.ts'
@@ -54,7 +54,7 @@ const describeByTopic: { readonly [T in VerdictTopic]: (input: FailureTextReport
   doubt: input => ({
     clauses: [input.assessment.doubts.length > 0 ? 'the result is unknown' : describeResult(input).text],
   }),
-  'own-site': describeBriefOwnSite,
+  'own-datacenter': describeBriefOwnDatacenter,
   problem: describeBriefProblem,
 }
 
@@ -64,8 +64,8 @@ export const describeBriefResult = (input: FailureTextReportData): BriefResult =
 const toSentence = (clause: string): string => `${capitalize(clause)}.`
 
 /** Checks whether `its` can refer to these datacenters, because the failure is the loss of that one and no more. */
-const isOnlyLoss = ({ targets }: FailureTextReportData, sites: readonly string[]): boolean =>
-  sites.length === 1 && targets.length === 1 && targets[0] === `dc:${sites[0]}`
+const isOnlyLoss = ({ targets }: FailureTextReportData, datacenters: readonly string[]): boolean =>
+  datacenters.length === 1 && targets.length === 1 && targets[0] === `dc:${datacenters[0]}`
 
 function describeBriefSuccess(input: FailureTextReportData): BriefResult {
   const { subject, assessment } = input
@@ -78,7 +78,7 @@ function describeBriefSuccess(input: FailureTextReportData): BriefResult {
   if (switching.length > 0) {
     const clients = isOnlyLoss(input, switching)
       ? ['its clients']
-      : listDatacenterForms(switching).map(sites => `clients in ${sites}`)
+      : listDatacenterForms(switching).map(datacenters => `clients in ${datacenters}`)
     // With more datacenters, the terminal's sentence says to which one.
     const statesSwitch = subject.scenario.cluster.datacenters.length <= 2
     return { clauses: clients.map(who => `requests work if ${who} switch`), statesSwitch, asides }
@@ -96,13 +96,15 @@ function describeBriefSuccess(input: FailureTextReportData): BriefResult {
   return { clauses: clauses.map(clause => clause + clients), asides }
 }
 
-function describeBriefOwnSite(input: FailureTextReportData): BriefResult {
+function describeBriefOwnDatacenter(input: FailureTextReportData): BriefResult {
   const { trafficMovesTo } = input.assessment
   const { text } = describeResult(input)
   if (!trafficMovesTo) return { clauses: [text] }
 
-  const sites = unique(input.assessment.results.flatMap(request => (request.trafficMovesTo ? request.client : [])))
-  const application = isOnlyLoss(input, sites) ? 'its application' : msg`the application in ${sites}`
+  const datacenters = unique(
+    input.assessment.results.flatMap(request => (request.trafficMovesTo ? request.client : [])),
+  )
+  const application = isOnlyLoss(input, datacenters) ? 'its application' : msg`the application in ${datacenters}`
   return {
     clauses: [
       `${application} works if traffic moves to ${nameTrafficTargets(trafficMovesTo)}`,
@@ -162,7 +164,7 @@ function describeShortage(
 
   // A failure for all clients needs no place in the headline.
   const isEverywhere = clients.length === datacenters.length
-  const places = isEverywhere ? [''] : listDatacenterForms(clients).map(sites => ` in ${sites}`)
+  const places = isEverywhere ? [''] : listDatacenterForms(clients).map(dcs => ` in ${dcs}`)
   const brief = {
     clauses: subjects.flatMap(name => places.map(place => `${name} ${verb}${place}`)),
     place: !isEverywhere && clients.length === 1 ? clients[0] : undefined,
@@ -192,7 +194,7 @@ function findQuestion(
   const { cluster } = subject.scenario
   const { topology } = getClusterAnalysisInput(cluster)
   const split = listSingleLostNodes(topology, failure).map(node => topology.nodes[node]!.datacenter)
-  const assumed = unique(split).filter(name => isAssumedSite(cluster, name))
+  const assumed = unique(split).filter(name => isAssumedDatacenter(cluster, name))
   const datacenter = assumed.find(name => name === outcome.clientDatacenter) ?? assumed[0]
   if (datacenter === undefined) return [{ text: toSentence(outcome.because) }]
 

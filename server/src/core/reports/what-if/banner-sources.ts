@@ -48,12 +48,12 @@ export function listSourceSentences(
 }
 
 function phraseAssumedNodes(cluster: Cluster): readonly Phrase[] {
-  const sites = cluster.datacenters.filter(({ nodes }) => nodes.some(({ isAssumed }) => isAssumed))
-  const [first] = sites
+  const datacenters = cluster.datacenters.filter(({ nodes }) => nodes.some(({ isAssumed }) => isAssumed))
+  const [first] = datacenters
   if (!first) return [{ text: countAssumedNodes(cluster)! }]
 
-  const areAll = sites.every(({ nodes }) => nodes.every(({ isAssumed }) => isAssumed))
-  const text = sites.length < cluster.datacenters.length ? msg`nodes of ${sites}` : 'nodes'
+  const areAll = datacenters.every(({ nodes }) => nodes.every(({ isAssumed }) => isAssumed))
+  const text = datacenters.length < cluster.datacenters.length ? msg`nodes of ${datacenters}` : 'nodes'
   return [
     { text: areAll ? 'The ' : 'Some ' },
     { text, style: 'assumed', subject: 'nodes', datacenter: first.name },
@@ -115,8 +115,8 @@ function compareFactors(
   if (from.kind === 'simple' || to.kind === 'simple') return whole
 
   const names = unique([...from.rfByDatacenter.keys(), ...to.rfByDatacenter.keys()])
-  const [site, ...others] = names.filter(name => getDatacenterRf(from, name) !== getDatacenterRf(to, name))
-  if (site === undefined || others.length > 0) return whole
-  const place = datacenters.length > 1 ? ` in ${site}` : ''
-  return { tried: `RF ${getDatacenterRf(to, site)}${place}`, real: `RF ${getDatacenterRf(from, site)}` }
+  const [datacenter, ...others] = names.filter(name => getDatacenterRf(from, name) !== getDatacenterRf(to, name))
+  if (datacenter === undefined || others.length > 0) return whole
+  const place = datacenters.length > 1 ? ` in ${datacenter}` : ''
+  return { tried: `RF ${getDatacenterRf(to, datacenter)}${place}`, real: `RF ${getDatacenterRf(from, datacenter)}` }
 }

@@ -1,19 +1,19 @@
 /** Keeps the selected failure when the map changes. The panel's hosts share this file, so it imports little. */
 import type { ClusterMap, ClusterMapDatacenter, ClusterMapNode } from '../cluster-map.ts'
-import { listSiteNodes } from '../map-nodes.ts'
+import { listMapDatacenterNodes } from '../map-nodes.ts'
 
 /** Keeps the targets that still exist, because files may have changed since they were selected. */
 export function keepExistingTargets(
   lose: readonly string[],
-  { sites, links, snapshot }: ClusterMap,
+  { sites: datacenters, links, snapshot }: ClusterMap,
 ): readonly string[] {
   const targetIds = new Set<string>()
-  for (const site of sites) {
-    targetIds.add(`dc:${site.name}`).add(`link:${site.name}`)
-    for (const other of sites) targetIds.add(`link:${site.name}/${other.name}`)
-    for (const host of site.gateways) targetIds.add(`gateway:${host}`)
-    for (const rack of site.racks) {
-      targetIds.add(`rack:${site.name}/${rack.name}`)
+  for (const datacenter of datacenters) {
+    targetIds.add(`dc:${datacenter.name}`).add(`link:${datacenter.name}`)
+    for (const other of datacenters) targetIds.add(`link:${datacenter.name}/${other.name}`)
+    for (const host of datacenter.gateways) targetIds.add(`gateway:${host}`)
+    for (const rack of datacenter.racks) {
+      targetIds.add(`rack:${datacenter.name}/${rack.name}`)
       for (const { name, zone } of rack.nodes) targetIds.add(`node:${name}`).add(`gateway:${name}`).add(`zone:${zone}`)
     }
   }
@@ -29,11 +29,13 @@ const isStandIn = ({ isAssumed, isCounted }: ClusterMapNode): boolean => (isAssu
 type Targets = ReadonlyMap<string, string>
 
 /** Lists the datacenter itself, its racks, and its nodes that are no real hosts. */
-const listTargets = (site: ClusterMapDatacenter): readonly Targets[] => [
-  new Map([[site.name, `dc:${site.name}`]]),
-  new Map(site.racks.filter(({ name }) => name !== '').map(({ name }) => [name, `rack:${site.name}/${name}`])),
+const listTargets = (datacenter: ClusterMapDatacenter): readonly Targets[] => [
+  new Map([[datacenter.name, `dc:${datacenter.name}`]]),
   new Map(
-    listSiteNodes(site)
+    datacenter.racks.filter(({ name }) => name !== '').map(({ name }) => [name, `rack:${datacenter.name}/${name}`]),
+  ),
+  new Map(
+    listMapDatacenterNodes(datacenter)
       .filter(isStandIn)
       .map(({ name, shownName = name }) => [shownName, `node:${name}`]),
   ),
@@ -51,10 +53,10 @@ export function carryFailure(lose: readonly string[], from: ClusterMap | undefin
     for (const [shown, id] of lost) moved.set(id, after.get(shown) ?? free.shift())
   }
 
-  for (const site of from?.sites.filter(({ size }) => size && size.source !== 'files') ?? []) {
+  for (const datacenter of from?.sites.filter(({ size }) => size && size.source !== 'files') ?? []) {
     const isOnly = from!.sites.length === 1 && to.sites.length === 1
-    const next = to.sites.find(({ name }) => isOnly || name === site.name)
-    for (const [kind, targets] of listTargets(site).entries())
+    const next = to.sites.find(({ name }) => isOnly || name === datacenter.name)
+    for (const [kind, targets] of listTargets(datacenter).entries())
       move(targets, next ? listTargets(next)[kind]! : new Map())
   }
 

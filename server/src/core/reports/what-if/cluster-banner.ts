@@ -5,7 +5,7 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { canWork, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter } from '../../simulation/verdict/lost-datacenters.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
 import { nameKeyspaces } from '../../simulation/wording/request-names.ts'
 import type { ReportStatus, SimulationSummaryLine } from '../../simulation/wording/summary-lines.ts'
@@ -106,10 +106,10 @@ function describeOtherFailures({ assessment }: FailureTextReportData, { services
     request =>
       request.result === 'fails' && countsForVerdict(request) && !stated.includes(request) && !canWork(assessment),
   )
-  const stranded = stated.some(losesOnlyOwnSite)
+  const stranded = stated.some(losesOnlyOwnDatacenter)
     ? []
-    : unique(others.filter(losesOnlyOwnSite).map(({ client }) => client))
-  const requests = others.filter(request => !losesOnlyOwnSite(request) && request.source !== 'login')
+    : unique(others.filter(losesOnlyOwnDatacenter).map(({ client }) => client))
+  const requests = others.filter(request => !losesOnlyOwnDatacenter(request) && request.source !== 'login')
   const elsewhere = requests.filter(({ keyspace }) => !stated.some(request => request.keyspace === keyspace))
 
   const parts = [

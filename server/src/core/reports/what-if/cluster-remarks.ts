@@ -112,12 +112,12 @@ function remarkOnExtraReads(
   if (!alike) return []
 
   const { told, datacenter, nodes = [], isMean } = alike[0]!
-  const site = datacenters.find(({ name }) => name === datacenter)!
-  const left = site.nodes.filter(({ name }) => !down.includes(name))
+  const dc = datacenters.find(({ name }) => name === datacenter)!
+  const left = dc.nodes.filter(({ name }) => !down.includes(name))
   const isAll = nodes.length === left.length
-  const counted = `${isAll && left.length < site.nodes.length ? 'other ' : ''}${nodes.length} nodes`
-  const owner = datacenters.length > 1 ? `${site.name}'${site.name.endsWith('s') ? '' : 's'}` : 'the'
-  const several = isAll ? `${owner} ${counted}` : msg`${counted}${datacenters.length > 1 && ` in ${site.name}`}`
+  const counted = `${isAll && left.length < dc.nodes.length ? 'other ' : ''}${nodes.length} nodes`
+  const owner = datacenters.length > 1 ? `${dc.name}'${dc.name.endsWith('s') ? '' : 's'}` : 'the'
+  const several = isAll ? `${owner} ${counted}` : msg`${counted}${datacenters.length > 1 && ` in ${dc.name}`}`
 
   const keyspaces = unique(alike.flatMap(({ keyspace }) => keyspace ?? []))
   return [

@@ -94,7 +94,7 @@ function blameMistakes(faults: readonly Fault[], { assessment, subject }: Failur
 
   const clients = unique(results.map(({ client }) => client))
   const isEverywhere = clients.length === subject.scenario.cluster.datacenters.length
-  const places = isEverywhere ? [''] : listDatacenterForms(clients).map(sites => ` in ${sites}`)
-  const effects = [...victims, noun].flatMap(victim => places.map(sites => `${victim} fail${sites}`))
+  const places = isEverywhere ? [''] : listDatacenterForms(clients).map(datacenters => ` in ${datacenters}`)
+  const effects = [...victims, noun].flatMap(victim => places.map(datacenters => `${victim} fail${datacenters}`))
   return chooseHeadline(causes.flatMap(cause => effects.map(effect => `${capitalize(cause)} ${verb} ${effect}`)))
 }

@@ -25,7 +25,11 @@ import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-proje
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
 import { assumedKeyspaceName } from '../../simulation/scenario/scenario.ts'
 import { assessRequests, countsForVerdict, type RequestResult } from '../../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite, rankBySite, sortBySite } from '../../simulation/verdict/lost-sites.ts'
+import {
+  losesOnlyOwnDatacenter,
+  rankByDatacenter,
+  sortByDatacenter,
+} from '../../simulation/verdict/lost-datacenters.ts'
 import { describeUnmetDependency } from '../../simulation/wording/dependency-messages.ts'
 import { countPlacedReplicas } from '../../simulation/wording/failure-reason.ts'
 import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
@@ -134,8 +138,8 @@ export function buildKeyspaceAnswers(
     const replication = getClusterAnalysisInput(cluster).keyspaces.find(keyspace => keyspace.name === representative)!
       .replication as RingReplication
     const names = group.map(keyspace => keyspace.name)
-    const [failing] = sortBySite(own.filter(({ result }) => result === 'fails'))
-    const failsFor = failing && ([undefined, 'failover', 'own-site'] as const)[rankBySite(failing)]
+    const [failing] = sortByDatacenter(own.filter(({ result }) => result === 'fails'))
+    const failsFor = failing && ([undefined, 'failover', 'own-site'] as const)[rankByDatacenter(failing)]
     const label = names.length > 2 ? `${name} and ${names.length - 1} more` : names.join(', ')
 
     return {
@@ -143,8 +147,8 @@ export function buildKeyspaceAnswers(
       names,
       replication: formatReplication(replication),
       settings: getKeyspaceSettings(page.subject.scenario, name),
-      datacentersWithoutReplicas: cluster.datacenters.flatMap(site =>
-        replication.kind !== 'simple' && getDatacenterRf(replication, site.name) === 0 ? site.name : [],
+      datacentersWithoutReplicas: cluster.datacenters.flatMap(datacenter =>
+        replication.kind !== 'simple' && getDatacenterRf(replication, datacenter.name) === 0 ? datacenter.name : [],
       ),
       isSystem: system.has(name),
       ...(own.length > 0 && { result: findWorstVerdict(own.map(({ result }) => result)) }),
@@ -204,11 +208,11 @@ function buildRows(context: RowContext, outcomes: readonly ComparedOutcome[]): r
   })
 
   // Rows with the worst result of an expected request come first.
-  const worst = pickWorstResult(sortBySite(results))
-  const isSiteLost = results.some(losesOnlyOwnSite)
+  const worst = pickWorstResult(sortByDatacenter(results))
+  const isDatacenterLost = results.some(losesOnlyOwnDatacenter)
   const rank = ({ use, cells, level }: LevelRow): number => {
     const isWorst = worst?.result !== 'ok' && cells.some(cell => cell.isExpected && cell.result === worst?.result)
-    return isWorst ? -1 - Number(isSiteLost && level === worst!.level) : useOrder.indexOf(use)
+    return isWorst ? -1 - Number(isDatacenterLost && level === worst!.level) : useOrder.indexOf(use)
   }
   return rows.sort((a, b) => rank(a) - rank(b))
 }

@@ -43,7 +43,7 @@ export const getKeyspaceSettings = memoizeByKey((scenario: Scenario, name: strin
   const isUnnamed = entries.length === 1 && [unnamedDatacenter, unknownDatacenter].includes(entries[0]![0])
   const triedIn = !keyspace.isSystem && (substitute || isSketch(cluster)) ? 'replication' : 'values'
   return {
-    factors: entries.map(([site, { total }]) => [isUnnamed ? '' : site, total]),
+    factors: entries.map(([datacenter, { total }]) => [isUnnamed ? '' : datacenter, total]),
     isPerDatacenter: replication.kind !== 'simple' && !isUnnamed,
     isAssumed: assumedKeyspaces.has(name),
     triedIn:

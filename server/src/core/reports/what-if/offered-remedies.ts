@@ -11,7 +11,7 @@ import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Remedy } from '../../remedies/describe-remedy.ts'
 import { describeConditionsAndCost } from '../../remedies/finding-remedies.ts'
 import { type Factors, findFactors } from '../../remedies/remedy-change.ts'
-import { measureSite } from '../cluster-map.ts'
+import { measureDatacenter } from '../cluster-map.ts'
 import type { OfferedRemedy, WhatIfAnswer } from './what-if-answer.ts'
 import type { RemedyControl } from './what-if-question.ts'
 
@@ -99,7 +99,7 @@ export function listRfChanges(keyspace: Keyspace, replication: Factors = {}): re
 
 export function listSizeChanges(cluster: Cluster, addNodes: readonly AddedNode[] = []): readonly NumberChange[] {
   return [...groupBy(addNodes, ({ datacenter }) => datacenter)].flatMap(([datacenter, added]) => {
-    const { nodes = 0, racks = 0 } = measureSite(cluster, datacenter) ?? {}
+    const { nodes = 0, racks = 0 } = measureDatacenter(cluster, datacenter) ?? {}
     const changes: readonly NumberChange[] = [
       { value: 'nodes', datacenter, from: nodes, to: nodes + added.length },
       { value: 'racks', datacenter, from: racks, to: racks + listNewRacks(cluster, added).length },

@@ -5,7 +5,7 @@ import { msg } from '../../format/message-template.ts'
 import { capitalize, formatAlternatives } from '../../format/text-format.ts'
 import type { Scenario } from '../../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter } from '../../simulation/verdict/lost-datacenters.ts'
 import { findWeakestRow, type Scorecard, type ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { describeUnknownRoles } from '../../simulation/wording/dependency-messages.ts'
@@ -115,10 +115,12 @@ function describeRisk(scenario: Scenario, { kind, unit, assessment }: ScorecardR
 
   const clients = unique(results.map(({ client }) => client))
   const places =
-    clients.length < cluster.datacenters.length ? listDatacenterForms(clients).map(sites => ` in ${sites}`) : ['']
+    clients.length < cluster.datacenters.length
+      ? listDatacenterForms(clients).map(datacenters => ` in ${datacenters}`)
+      : ['']
   const victims = results[0]!.source === 'login' ? ['logins'] : keyspaces
   const effects =
-    kind === 'datacenter' && losesOnlyOwnSite(results[0]!)
+    kind === 'datacenter' && losesOnlyOwnDatacenter(results[0]!)
       ? ['stop its clients']
       : victims.flatMap(names => places.map(place => `break ${names}${place}`))
   const losses = [nameUnit(cluster, unit, clients.length === 1 ? clients[0] : undefined), `one ${kind}`]

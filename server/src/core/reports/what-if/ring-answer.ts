@@ -153,9 +153,9 @@ function listMarkedReplicas(
   replication: RingReplication,
 ): MarkedReplicas {
   const { simulated, topology } = getClusterAnalysisInput(page.subject.scenario.cluster)
-  const marks = topology.datacenters.flatMap(site => {
-    const { outcome, result } = chooseRequest(page, keyspace, site) ?? {}
-    const located = outcome && createRangeLocator(simulated, page.failure, replication, site)(outcome)
+  const marks = topology.datacenters.flatMap(datacenter => {
+    const { outcome, result } = chooseRequest(page, keyspace, datacenter) ?? {}
+    const located = outcome && createRangeLocator(simulated, page.failure, replication, datacenter)(outcome)
     if (!located) return []
 
     const isFailing = outcome.verdict !== 'survives'
@@ -228,17 +228,17 @@ interface ShownRequest {
 function chooseRequest(
   { assessment, outcomes, representatives }: FailureTextReportData,
   keyspace: string,
-  site: string | undefined,
+  datacenter: string | undefined,
 ): ShownRequest | undefined {
   const results = assessment.results.filter(result => result.keyspace === keyspace && result.operation !== 'truncate')
-  const own = keepBest(results, ({ client }) => client === site)
+  const own = keepBest(results, ({ client }) => client === datacenter)
   const worst = selectWorstResults(assessment).find(result => own.includes(result)) ?? pickWorstResult(own)
-  if (!worst || (site ?? worst.outcome.clientDatacenter) === worst.outcome.clientDatacenter) return worst
+  if (!worst || (datacenter ?? worst.outcome.clientDatacenter) === worst.outcome.clientDatacenter) return worst
 
   const outcome = outcomes.find(
     other =>
       other.keyspace === representatives.get(keyspace) &&
-      other.clientDatacenter === site &&
+      other.clientDatacenter === datacenter &&
       other.level === worst.level &&
       other.operation === worst.operation,
   )

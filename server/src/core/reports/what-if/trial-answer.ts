@@ -63,7 +63,7 @@ export function describeTrial(
   remedies: readonly string[],
 ): TrialAnswer | undefined {
   const simulated = scenario.cluster
-  const { replication, values: { sites, keyspaces } = { sites: [], keyspaces: [] } } = question
+  const { replication, values: { sites: datacenters, keyspaces } = { sites: [], keyspaces: [] } } = question
 
   const describeRf = (name: string | undefined): string | undefined => {
     const keyspace = simulated.keyspaces.find(other => other.name === name)
@@ -77,7 +77,7 @@ export function describeTrial(
 
   // Each change is a phrase, such as "east with 6 nodes in 3 racks" or "shop at QUORUM reads, ONE writes".
   const changes = [
-    ...sites.map(
+    ...datacenters.map(
       ({ name, nodes, racks }) =>
         `${name} with ${pluralize(nodes, 'node')}${racks ? ` in ${pluralize(racks, 'rack')}` : ''}`,
     ),
@@ -97,7 +97,7 @@ export function describeTrial(
     changes,
     marks,
     saves: [
-      ...(sites.length > 0 ? (['nodes'] as const) : []),
+      ...(datacenters.length > 0 ? (['nodes'] as const) : []),
       ...(statable.length > 0 ? (['replication'] as const) : []),
     ],
     needsKeyspaceName: statable.some(({ name }) => name === assumedKeyspaceName),

@@ -6,7 +6,7 @@ import { escapeMarkdownText, renderMarkdownText } from '../../format/escape.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
-import { losesOnlyOwnSite } from '../../simulation/verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter } from '../../simulation/verdict/lost-datacenters.ts'
 import { nameKeyspaces } from '../../simulation/wording/request-names.ts'
 import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
 import type { FailureTextReportData } from '../failure-report.ts'
@@ -60,8 +60,11 @@ function describeRemainingFailures({ results }: FailureTextReportData['assessmen
   const failing = results.filter(request => countsForVerdict(request) && getVerdictStatus(request) === 'FAIL')
   if (failing.length === 0) return undefined
 
-  const elsewhere = failing.filter(request => !losesOnlyOwnSite(request))
-  const sites = unique(failing.filter(losesOnlyOwnSite).map(({ client }) => client))
-  const parts = [elsewhere.length > 0 && nameKeyspaces(elsewhere), sites.length > 0 && msg`clients in ${sites}`]
+  const elsewhere = failing.filter(request => !losesOnlyOwnDatacenter(request))
+  const datacenters = unique(failing.filter(losesOnlyOwnDatacenter).map(({ client }) => client))
+  const parts = [
+    elsewhere.length > 0 && nameKeyspaces(elsewhere),
+    datacenters.length > 0 && msg`clients in ${datacenters}`,
+  ]
   return `Still failing: ${parts.filter(Boolean).join(', and ')}.`
 }

@@ -5,7 +5,7 @@ import { unique } from '../../collections/lists.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { canSimulate } from '../../model/cluster/complete-cluster.ts'
 import { buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
-import { measureSite } from '../cluster-map.ts'
+import { measureDatacenter } from '../cluster-map.ts'
 import { getKeyspaceSettings, type KeyspaceSettings } from './keyspace-settings.ts'
 import type { TrialControl } from './what-if-question.ts'
 
@@ -25,7 +25,7 @@ function compareClusters(original: Cluster, tried: Scenario): readonly TrialCont
 }
 
 function compareSizes(original: Cluster, tried: Cluster, datacenter: string): readonly TrialControl[] {
-  const [before, after] = [measureSite(original, datacenter), measureSite(tried, datacenter)]
+  const [before, after] = [measureDatacenter(original, datacenter), measureDatacenter(tried, datacenter)]
   // Assumed nodes follow the RF, and nobody has set their number.
   if (!after || after.source === 'assumed') return []
 
@@ -43,8 +43,8 @@ function compareSettings(
 
   // An RF for each datacenter is listed under an empty name, until the trial names the datacenter.
   const [old, now] = [new Map(before?.factors), new Map(after.factors)]
-  const sites = unique([...now.keys(), ...(after.isPerDatacenter && before?.isPerDatacenter ? old.keys() : [])])
-  const factors = sites.filter(name => (now.get(name) ?? 0) !== (old.get(name) ?? old.get('') ?? 0))
+  const datacenters = unique([...now.keys(), ...(after.isPerDatacenter && before?.isPerDatacenter ? old.keys() : [])])
+  const factors = datacenters.filter(name => (now.get(name) ?? 0) !== (old.get(name) ?? old.get('') ?? 0))
 
   const levels = after.levels.filter(({ kind, used, isAssumed }) => {
     const other = before?.levels.find(level => level.kind === kind)

@@ -23,7 +23,7 @@ import { removeYamlKey, setYamlValue } from '../../syntax/yaml/yaml-edits.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { findScope, toYamlScalar } from '../fact-request.ts'
 
-export interface TriedSite {
+export interface TriedDatacenter {
   readonly name: string
   readonly nodes: number
   readonly racks?: number | undefined
@@ -38,7 +38,7 @@ export interface TriedKeyspace extends TriedLevels {
 }
 
 export interface TriedValues {
-  readonly sites: readonly TriedSite[]
+  readonly sites: readonly TriedDatacenter[]
   /** The one that was changed last is at the end. */
   readonly keyspaces: readonly TriedKeyspace[]
 }
@@ -55,16 +55,16 @@ const getRecent = memoize((_: Snapshot) => new LruCache<string, Result<TriedClus
 export function tryValues(snapshot: Snapshot, cluster: string, values: TriedValues | undefined): Result<TriedCluster> {
   const [original] = selectNamedClusters(snapshot.clusters, cluster)
   if (!original || !values || values.sites.length + values.keyspaces.length === 0) return ok({ snapshot, cluster })
-  const { sites, keyspaces } = values
+  const { sites: datacenters, keyspaces } = values
   const compute = (): Result<TriedCluster> => {
     if (keyspaces.length === 0) {
       const path = original.config.file?.path ?? 'foretell.yaml'
       return stateValues(snapshot, original, path, values)
     }
-    const base = tryValues(snapshot, cluster, { sites, keyspaces: [] })
+    const base = tryValues(snapshot, cluster, { sites: datacenters, keyspaces: [] })
     return base.ok ? tryKeyspaces(base.value, keyspaces) : base
   }
-  const key = JSON.stringify([cluster, sites, keyspaces])
+  const key = JSON.stringify([cluster, datacenters, keyspaces])
   const result = getRecent(snapshot).get(key) ?? compute()
   getRecent(snapshot).set(key, result)
   return result
@@ -80,10 +80,10 @@ export function stateValues(
   path: string,
   values: TriedValues,
 ): Result<TriedCluster> {
-  const { sites } = values
+  const { sites: datacenters } = values
   const stated = snapshot.withTexts(new Map([[path, writeValues(snapshot, original, path, values)]]))
   const [cluster] = keepBest(
-    stated.clusters.filter(other => sites.every(({ name, nodes }) => other.stated?.sizes.get(name) === nodes)),
+    stated.clusters.filter(other => datacenters.every(({ name, nodes }) => other.stated?.sizes.get(name) === nodes)),
     ({ name }) => name === original.name,
     ({ name }) => !snapshot.clusters.some(other => other.name === name),
   )
@@ -93,7 +93,12 @@ export function stateValues(
     : err('These nodes and racks cannot be stated: your files show others, or foretell.yaml has an error.')
 }
 
-function writeValues(snapshot: Snapshot, cluster: Cluster, path: string, { sites, keyspaces }: TriedValues): string {
+function writeValues(
+  snapshot: Snapshot,
+  cluster: Cluster,
+  path: string,
+  { sites: datacenters, keyspaces }: TriedValues,
+): string {
   const scope = findScope(snapshot, cluster, path)
   const prefix = scope ? ['clusters', scope.name] : []
   let text = cluster.config.file?.text ?? ''
@@ -102,7 +107,7 @@ function writeValues(snapshot: Snapshot, cluster: Cluster, path: string, { sites
   }
   if (scope?.schemas.length && !cluster.config.own?.schemas.length)
     set(`[${scope.schemas.map(toYamlScalar).join(', ')}]`, 'schemas')
-  for (const { name, nodes, racks } of sites) {
+  for (const { name, nodes, racks } of datacenters) {
     set(nodes, 'datacenters', name, 'nodes')
     if (racks === undefined) text = removeYamlKey(text, [...prefix, 'datacenters', name, 'racks'])
     else set(racks, 'datacenters', name, 'racks')
@@ -126,16 +131,16 @@ function tryKeyspaces(base: TriedCluster, tried: readonly TriedKeyspace[]): Resu
     if (parsed && !parsed.ok) return parsed
     if (parsed) replications.set(name, parsed.value)
   }
-  const sites = cluster.datacenters.map(({ name }) => name)
+  const datacenters = cluster.datacenters.map(({ name }) => name)
   // In files, a map with a further datacenter would reopen the list of members.
-  const known = [...sites, ...cluster.keyspaces.flatMap(listPossibleKeyspaces).flatMap(listMapDatacenters)]
+  const known = [...datacenters, ...cluster.keyspaces.flatMap(listPossibleKeyspaces).flatMap(listMapDatacenters)]
   const further = [...replications.values()]
     .flatMap(requested => (requested.kind === 'networkTopology' ? [...requested.rfByDatacenter.keys()] : []))
     .find(name => !known.includes(name))
   if (further !== undefined && isClusterComplete(cluster)) return err(`Datacenter ${further} has no nodes.`)
   const keyspaces = cluster.keyspaces.map(keyspace => {
     const requested = replications.get(keyspace.name)
-    const replication = requested && toCqlReplication(requested, keyspace.replication.span, sites)
+    const replication = requested && toCqlReplication(requested, keyspace.replication.span, datacenters)
     return replication ? { ...keyspace, replication, rivals: undefined } : keyspace
   })
   const triedLevels = new Map(tried.filter(({ read, write }) => read ?? write).map(entry => [entry.name, entry]))

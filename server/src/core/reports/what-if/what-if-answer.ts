@@ -22,7 +22,7 @@ import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
 import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
 import { awaitsLogin, lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
-import { describeOwnSiteClients, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
+import { describeOwnDatacenterClients, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { listVerdictDetails, type VerdictText } from '../../simulation/wording/verdict-text.ts'
 import type { FactBlock } from '../fact-request.ts'
 import { askForFacts } from '../fact-request.ts'
@@ -198,7 +198,7 @@ function describeFailure(
   const { scenario } = page.subject
 
   const notices = page.lines.filter(({ status, isSnapshotSource }) => status === 'NOTE' && !isSnapshotSource)
-  const ownSite = describeOwnSiteClients(page.assessment)?.says
+  const ownDatacenter = describeOwnDatacenterClients(page.assessment)?.says
   // With nothing down, the doubt about logins is the same for every statement.
   const isOnlyDoubt = page.targets.length === 0 && lacksOnlyLogins(page.assessment)
   const statements = isOnlyDoubt ? [] : listShownStatements(page.assessment)
@@ -223,10 +223,10 @@ function describeFailure(
     ...(caveat && { caveat }),
     services,
     lines,
-    ...(ownSite && { ownSite }),
+    ...(ownDatacenter && { ownSite: ownDatacenter }),
     ...(statements.length > 0 && { statements }),
     closing: joinSentences(
-      pointToRows(services, lines, ownSite !== undefined) || (!caveat && describeUnaffected(page)),
+      pointToRows(services, lines, ownDatacenter !== undefined) || (!caveat && describeUnaffected(page)),
     ),
     recovery: joinSentences(
       isAnythingDown(page.failure) && summarizeRecovery(page.subject, page.failure),
@@ -269,12 +269,16 @@ function splitProblems(
 }
 
 /** The rows may be out of view, so the verdict says if they have more bad news than its headline. */
-function pointToRows(services: readonly ServiceAnswer[], lines: WhatIfAnswer['lines'], isSiteLost = false): string {
+function pointToRows(
+  services: readonly ServiceAnswer[],
+  lines: WhatIfAnswer['lines'],
+  isDatacenterLost = false,
+): string {
   const names = services.map(({ name }) => name)
   const count = lines.filter(({ status }) => status !== 'NOTE' && (status !== 'OK' || services.length === 0)).length
   return joinSentences(
     (names.length > 1 || services[0]?.isClient === true) &&
-      `Affected: ${formatList(names, 4)}${isSiteLost ? ", besides the lost site's own clients" : ''}.`,
+      `Affected: ${formatList(names, 4)}${isDatacenterLost ? ", besides the lost datacenter's own clients" : ''}.`,
     count > 0 && msg`Below the map: ${count} more [result|results] to check.`,
   )
 }

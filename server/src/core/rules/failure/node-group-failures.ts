@@ -7,7 +7,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { hasAllMembers, isClusterComplete } from '../../model/cluster/knowledge.ts'
 import type { Node } from '../../model/node/node.ts'
 import { assessRequest } from '../../simulation/assessment/assess-request.ts'
-import { needsOneSite } from '../../simulation/assessment/deciding-sites.ts'
+import { needsOneDatacenter } from '../../simulation/assessment/deciding-datacenters.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
 import { createNodeFailure } from '../../simulation/scenario/cluster-projection.ts'
@@ -37,7 +37,8 @@ export const listTolerantRequests: (cluster: Cluster) => readonly TolerantReques
 })
 
 const areReplicasKnown = (cluster: Cluster, request: ExpectedRequest): boolean =>
-  isClusterComplete(cluster) || (needsOneSite(request, request.replication) && hasAllMembers(cluster, request.client))
+  isClusterComplete(cluster) ||
+  (needsOneDatacenter(request, request.replication) && hasAllMembers(cluster, request.client))
 
 export const hasAssumedLevel = ({ workload }: ExpectedRequest): boolean => workload?.levelsAssumed ?? false
 

@@ -297,13 +297,13 @@ function findShortages({ cluster, replication, level }: ReplicaAdviceQuery): Sho
     const client = datacenter?.name
     if (client === undefined && isLocalLevel(level))
       return findShortages({ cluster, keyspace: authKeyspaceName, replication, level: toNonLocalLevel(level) })
-    const sites = client === undefined ? cluster.datacenters.map(({ name }) => name) : []
+    const datacenters = client === undefined ? cluster.datacenters.map(({ name }) => name) : []
     const login: ClientRequest = {
       replication,
       operation: 'read',
       level,
-      client: client ?? sites[0] ?? '',
-      failover: sites.slice(1),
+      client: client ?? datacenters[0] ?? '',
+      failover: datacenters.slice(1),
     }
     // When the only node of a datacenter is down, no coordinator is left there to log in to.
     const failures = (datacenter ?? cluster).nodes.length > 1 ? listFailurePoints(cluster, [login], 'node', client) : []

@@ -78,12 +78,14 @@ server_encryption_options:
 
     const plaintextNodes = cluster.nodes.filter(node => knownValue(getInternodeEncryption(node)) === 'none')
     // The other datacenters are known only from the maps, and a tunnel to them may be in files that are missing too.
-    const isOneSite = cluster.datacenters.length < 2
-    if (isOneSite && cluster.mesh) return
+    const isOneDatacenter = cluster.datacenters.length < 2
+    if (isOneDatacenter && cluster.mesh) return
 
     // Only traffic between datacenters is reported, so nodes without encryption must be in at least two of them.
     const plaintextDatacenters = new Set(
-      isOneSite ? listDistinctDatacenters(cluster) : plaintextNodes.flatMap(node => getNodeDatacenter(node) ?? []),
+      isOneDatacenter
+        ? listDistinctDatacenters(cluster)
+        : plaintextNodes.flatMap(node => getNodeDatacenter(node) ?? []),
     )
     if (plaintextDatacenters.size < 2) return
 
@@ -91,7 +93,7 @@ server_encryption_options:
     const [first, ...rest] = listSpansByFile(exposedNodes, node => findFactSpan(getInternodeEncryption(node)))
     if (!first) return
     const findExample = (name: string) => exposedNodes.find(node => getNodeDatacenter(node) === name)
-    const examples = isOneSite
+    const examples = isOneDatacenter
       ? exposedNodes.slice(0, 2)
       : [...plaintextDatacenters].flatMap(name => findExample(name) ?? []).slice(0, 2)
 
@@ -100,7 +102,7 @@ server_encryption_options:
 
     yield {
       span: first.span,
-      effect: isOverlay || isOneSite ? 'informs' : 'exposes',
+      effect: isOverlay || isOneDatacenter ? 'informs' : 'exposes',
       headline: `Cassandra does not encrypt the traffic between datacenters ${formatList([...plaintextDatacenters], 4)}`,
       detail: joinTexts(
         text`For example, [node|nodes] ${examples} [has|have] \`internode_encryption: none\`.`,

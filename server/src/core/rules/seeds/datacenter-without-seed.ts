@@ -80,19 +80,19 @@ seed_provider:
 /** One seed cannot serve two datacenters, whichever host it is. */
 function* checkSample(cluster: Cluster): Generator<Violation> {
   const seeds = listSampleSeeds(cluster)
-  const sites = listDistinctDatacenters(cluster).filter(
+  const datacenters = listDistinctDatacenters(cluster).filter(
     name => cluster.config.datacenters.get(name)?.state === undefined,
   )
-  if (!seeds || seeds.length >= sites.length) return
+  if (!seeds || seeds.length >= datacenters.length) return
 
   const places: readonly (string | undefined)[] = seeds.map(({ target }) =>
     typeof target === 'string' ? undefined : getNodeDatacenter(target),
   )
-  const others = sites.filter(name => !places.includes(name))
+  const others = datacenters.filter(name => !places.includes(name))
   yield {
     span: seeds[0]!.entry.span,
     headline: places.includes(undefined)
-      ? `${pluralize(sites.length, 'datacenter')} share ${pluralize(seeds.length, 'seed')}, so not each has a local seed`
+      ? `${pluralize(datacenters.length, 'datacenter')} share ${pluralize(seeds.length, 'seed')}, so not each has a local seed`
       : text`[Datacenter|Datacenters] ${others} [has|have] no local seed`,
     detail: joinSentences(
       'That holds if the hosts without files have the same seed list.',

@@ -53,7 +53,9 @@ cassandra: "4.1"
     const [first, ...rest] = listSpansByFile(affectedNodes, node => findFactSpan(node.tokenCount))
     if (!first) return
     const tokens = knownValue(first.nodes[0]!.tokenCount)!
-    const maxNeighbors = Math.max(...completeCluster(cluster).datacenters.map(site => countMaxNeighbors(site, tokens)))
+    const maxNeighbors = Math.max(
+      ...completeCluster(cluster).datacenters.map(datacenter => countMaxNeighbors(datacenter, tokens)),
+    )
     if (maxNeighbors < 2) return
     yield {
       span: first.span,

@@ -17,7 +17,7 @@ import type { Dependency } from '../requests/dependencies.ts'
 import { listDependencies } from '../requests/dependencies.ts'
 import { type ClientRequest, canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
-import { isAssumedSite, listSingleLostNodes, mayHaveCoordinators } from './assumed-nodes.ts'
+import { isAssumedDatacenter, listSingleLostNodes, mayHaveCoordinators } from './assumed-nodes.ts'
 import { type DriverDoubt, dependsOnChosenNodes, findCoordinatingDatacenter } from './driver-failover.ts'
 import type { ExplainedOutcome } from './simulate-failure.ts'
 import { findOutcome, getSimulatedCluster, type SimulatedFailure } from './simulated-failure.ts'
@@ -60,7 +60,7 @@ export function assessRequest(simulated: SimulatedFailure, request: ClientReques
   const hasLeft = assessment.outcome.clientDatacenter !== client && !failure.datacenters?.includes(client)
   const dependsOnNodes =
     mayCoordinate(client) ||
-    (hasLeft && request.loadBalancing !== undefined && isAssumedSite(basis.cluster, client)) ||
+    (hasLeft && request.loadBalancing !== undefined && isAssumedDatacenter(basis.cluster, client)) ||
     (assessment.result === 'fails' && failover.some(mayCoordinate))
   if (!dependsOnNodes || (assessment.result === 'ok' && worksFromAnywhere(simulated, request))) return assessment
 
@@ -231,9 +231,10 @@ const toReadRepair = (read: ClientRequest): ClientRequest => ({
 /** Partners are known only if the nodes and racks are, wherever the failure takes some of the nodes. */
 function chooseViewJudge({ basis: { cluster }, failure }: SimulatedFailure): typeof judgeViews {
   const { topology } = getClusterAnalysisInput(cluster)
-  const { sites } = getKnowledge(cluster)
+  const { datacenters } = getKnowledge(cluster)
   const split = listSingleLostNodes(topology, failure).map(node => topology.nodes[node]!.datacenter)
-  const isKnown = (site: string): boolean => !isAssumedSite(cluster, site) && sites.get(site)?.racks !== 'some'
+  const isKnown = (datacenter: string): boolean =>
+    !isAssumedDatacenter(cluster, datacenter) && datacenters.get(datacenter)?.racks !== 'some'
   const canPair = split.length === 0 ? !cluster.hasAssumedNodes : unique(split).every(isKnown)
   return canPair ? judgeViews : judgeAssumedViews
 }

@@ -28,7 +28,7 @@ export const dependsOnRealNodes = (cluster: Cluster, kind: FailureKind): boolean
   getPreparation(cluster).hasAssumedNodes === true && kind !== 'node' && kind !== 'datacenter' && kind !== 'link'
 
 /** Checks for a datacenter of a completed cluster whose real nodes may be more than the simulated ones. */
-export const isAssumedSite = (cluster: Cluster, name: string): boolean =>
+export const isAssumedDatacenter = (cluster: Cluster, name: string): boolean =>
   getPreparation(cluster).hasAssumedNodes === true && !hasAllMembers(cluster, name)
 
 /** Lists the nodes that are down by themselves, and not with their whole datacenter. */
@@ -39,7 +39,8 @@ export const listSingleLostNodes = (
 
 /** Checks whether all assumed nodes of a datacenter are down, which says nothing about the other real ones. */
 export const mayHaveCoordinators = (cluster: Cluster, failure: Failure, datacenter: string): boolean =>
-  isAssumedSite(cluster, datacenter) && lostEveryNode(getClusterAnalysisInput(cluster).topology, failure, datacenter)
+  isAssumedDatacenter(cluster, datacenter) &&
+  lostEveryNode(getClusterAnalysisInput(cluster).topology, failure, datacenter)
 
 const lostEveryNode = (topology: ClusterTopology, failure: Failure, datacenter: string): boolean =>
   !failure.datacenters?.includes(datacenter) && lacksCoordinators(topology, failure, datacenter)
@@ -107,8 +108,8 @@ export function hasEnoughReplicas(
   { cluster: { topology }, replication, failure, findOutcomeIn }: LimitedRequest,
   countTaken: (datacenter: string, lost: readonly number[]) => number,
 ): boolean {
-  const bySite = groupBy(listSingleLostNodes(topology, failure), node => topology.nodes[node]!.datacenter)
-  const taken = [...bySite].map(([name, lost]) => {
+  const lostByDatacenter = groupBy(listSingleLostNodes(topology, failure), node => topology.nodes[node]!.datacenter)
+  const taken = [...lostByDatacenter].map(([name, lost]) => {
     const count = countTaken(name, lost)
     const isLimited = replication.kind === 'networkTopology'
     return { name, replicas: isLimited ? Math.min(count, getDatacenterRf(replication, name)) : count }

@@ -23,7 +23,7 @@ import { downgradeForUnplacedNodes } from '../scenario/assumed-datacenter.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { chooseRepresentativeKeyspaces, type KeyspaceRepresentatives } from '../scenario/representative-keyspaces.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { limitToKnowledge } from './deciding-sites.ts'
+import { limitToKnowledge } from './deciding-datacenters.ts'
 import { type ExplainedOutcome, type Simulation, simulateFailureTask, type UnknownFact } from './simulate-failure.ts'
 
 export interface ScenarioSimulation extends Simulation {
@@ -74,7 +74,9 @@ export function findOutcome(
 }
 
 /** Two clusters with the same topology may differ in what is known about it. */
-const identifySites = memoize((sites: ReadonlyMap<string, unknown>): string => JSON.stringify([...sites]))
+const identifyDatacenters = memoize((datacenters: ReadonlyMap<string, unknown>): string =>
+  JSON.stringify([...datacenters]),
+)
 
 const getOutcomeCache = memoizeWithKey(
   (_basis: OutcomeBasis, _failure: Failure, _onlyCertain: boolean, _replication: Replication) =>
@@ -84,7 +86,7 @@ const getOutcomeCache = memoizeWithKey(
     basis.hasUnplacedNodes ?? false,
     basis.savedState?.isPartial,
     basis.cluster.hasAssumedNodes,
-    identifySites(getKnowledge(basis.cluster).sites),
+    identifyDatacenters(getKnowledge(basis.cluster).datacenters),
     onlyCertain,
     getReplicationKey(replication),
     failure,

@@ -25,12 +25,12 @@ export function describeWayBack(
   const moved = local
     .filter(({ loadBalancing, client, outcome }) => loadBalancing && outcome.clientDatacenter !== client)
     .filter(request => listSurvivors(request).length > 0)
-  const sites = unique(moved.map(({ client }) => client))
+  const datacenters = unique(moved.map(({ client }) => client))
   const unsent = local.filter(request => needsOnly(scenario, request, down))
   const [writers, survivors] = [unique(unsent.map(({ client }) => client)), unique(unsent.flatMap(listSurvivors))]
   return [
-    sites.length > 0 &&
-      msg`A driver that fails over returns to ${sites} by itself, before the repair, so start those nodes with \`-Dcassandra.start_native_transport=false\`, and run \`nodetool enablebinary\` once they have caught up.`,
+    datacenters.length > 0 &&
+      msg`A driver that fails over returns to ${datacenters} by itself, before the repair, so start those nodes with \`-Dcassandra.start_native_transport=false\`, and run \`nodetool enablebinary\` once they have caught up.`,
     survivors.length > 0 &&
       msg`If ${writers} never [returns|return], writes that [it|they] acknowledged but had not yet sent to ${survivors} are lost.`,
   ].filter(sentence => sentence !== false)

@@ -34,21 +34,21 @@ import { doubtFrom, failAt, findWeakest, noSuchFailure } from './tolerance.ts'
 export function boundByCutSets(query: ToleranceQuery, kind: FailureKind): Tolerance {
   const { basis, request, knownNodesOnly } = query
   if (!knownNodesOnly && !hasAllUnits(basis.cluster, kind)) return doubtFrom({ size: 0 })
-  const own = listSiteUnits(query, [request.client], kind)
+  const own = listDatacenterUnits(query, [request.client], kind)
   const parts = boundParts(query, request.client, kind).map(part => confirmFailure(query, kind, part, own))
   const local = findWeakest(parts)
   return own && own.length < local.fails.size ? findWeakest([local, boundWithoutOwnNodes(query, kind, own)]) : local
 }
 
 /** Bounds the replicas and each dependency, for the coordinators of one datacenter. */
-function boundParts(query: ToleranceQuery, site: string, kind: FailureKind): readonly Tolerance[] {
+function boundParts(query: ToleranceQuery, datacenter: string, kind: FailureKind): readonly Tolerance[] {
   const { basis, request, dependencies } = query
   const cluster = getSimulatedCluster(basis)
   const doubted = listDoubtedClusters(cluster).at(-1)?.cluster
-  const withDoubts = doubted ? boundParts({ ...query, basis: { ...basis, simulated: doubted } }, site, kind) : []
+  const withDoubts = doubted ? boundParts({ ...query, basis: { ...basis, simulated: doubted } }, datacenter, kind) : []
   const bound = (role?: RoleRead): Tolerance => {
     const { replication, level } = role ?? request
-    const row = findRow(cluster, findDownNodeIndexes(basis), role ?? request, site)
+    const row = findRow(cluster, findDownNodeIndexes(basis), role ?? request, datacenter)
     // A failed link cuts off at most all other datacenters, unless gateways route local traffic over it.
     const isLocal = isLocalLevel(level) && replication.kind !== 'simple' && !dependsOnPaths(cluster)
     const name = cutSetKinds[kind === 'link' && isLocal ? 'datacenter' : kind]
@@ -60,7 +60,7 @@ function boundParts(query: ToleranceQuery, site: string, kind: FailureKind): rea
   }
   return [
     bound(),
-    boundPendingReplicas(query, site, kind),
+    boundPendingReplicas(query, datacenter, kind),
     ...listDependencies(basis, request, dependencies).map(dependency =>
       dependency.kind === 'role' ? bound(dependency) : boundViews(query, kind),
     ),
@@ -69,18 +69,18 @@ function boundParts(query: ToleranceQuery, site: string, kind: FailureKind): rea
 }
 
 /** A node costs a write one acknowledgment, whether it is a replica or a pending one. A larger unit can cost more. */
-function boundPendingReplicas({ basis, request }: ToleranceQuery, site: string, kind: FailureKind): Tolerance {
+function boundPendingReplicas({ basis, request }: ToleranceQuery, datacenter: string, kind: FailureKind): Tolerance {
   const cluster = getSimulatedCluster(basis)
   const failure = addDownNodes(basis, noFailure)
-  const changes = listRequestChanges(basis, { ...request, client: site, failover: [] }, failure)
+  const changes = listRequestChanges(basis, { ...request, client: datacenter, failover: [] }, failure)
   if (changes.length === 0 || (isMeshKind(kind) && !cluster.network)) return doubtFrom(noSuchFailure)
   if (kind !== 'node' || dependsOnPaths(cluster) || (changes.length > 1 && isSerialLevel(request.level)))
     return doubtFrom({ size: 0 })
-  const resolved = resolveClientRequest(cluster, request.replication, { ...request, datacenter: site })!
+  const resolved = resolveClientRequest(cluster, request.replication, { ...request, datacenter: datacenter })!
   const deadReplacements = (failure.replacements ?? []).flatMap(({ node, isUp }) => (isUp ? [] : node))
   const lost = [...failure.hosts, ...deadReplacements].filter(node => servesRequest(cluster, resolved, node))
   if (lost.length === 0) return doubtFrom(noSuchFailure)
-  const healthy = findRow(cluster, noFailure.hosts, request, site)?.smallestFatal.nodes
+  const healthy = findRow(cluster, noFailure.hosts, request, datacenter)?.smallestFatal.nodes
   return doubtFrom({ size: Math.max(0, (healthy?.size ?? healthy?.atLeast ?? 0) - lost.length) })
 }
 
@@ -112,20 +112,20 @@ const findRow = memoizeWithKey(
       level,
       commitLevel,
     }: Pick<ClientRequest, 'replication' | 'operation' | 'level' | 'commitLevel'>,
-    site: string,
+    datacenter: string,
   ): ResilienceRow | undefined => {
     const filter = {
       operations: [operation],
       levels: [level],
       ...(commitLevel && { commitLevels: [commitLevel] }),
-      clientDatacenters: [site],
+      clientDatacenters: [datacenter],
     }
     return computeResilienceRows(cluster, [{ name: '', replication }], filter, down)[0]
   },
-  (cluster, down, { replication, operation, level, commitLevel }, site) => [
+  (cluster, down, { replication, operation, level, commitLevel }, datacenter) => [
     cluster,
     down,
-    [getReplicationKey(replication), operation, level, commitLevel, site].join(),
+    [getReplicationKey(replication), operation, level, commitLevel, datacenter].join(),
   ],
 )
 
@@ -168,11 +168,11 @@ function boundWithoutOwnNodes(query: ToleranceQuery, kind: FailureKind, own: rea
   const { client, failover, loadBalancing } = request
   // The real datacenter may have more nodes than are assumed.
   if (query.basis.cluster.hasAssumedNodes && kind === 'node') return doubtFrom({ size: own.length })
-  const all = listSiteUnits(query, [client, ...failover], kind)
+  const all = listDatacenterUnits(query, [client, ...failover], kind)
   const fails = all ? { size: all.length, units: all, ...(all.length <= upTo && tryUnits(query, all)) } : noSuchFailure
   if (failover.length === 0) return failAt(fails)
   if (loadBalancing && hasUnknownFailover(loadBalancing)) return { mayFail: { size: own.length }, fails }
-  const elsewhere = findWeakest(failover.flatMap(site => boundParts(query, site, kind))).mayFail.size
+  const elsewhere = findWeakest(failover.flatMap(datacenter => boundParts(query, datacenter, kind))).mayFail.size
   // The few remote nodes that a driver has chosen may be the next to fail.
   const chosen = loadBalancing && !loadBalancing.choosesLiveNodes && knownValue(loadBalancing.maxNodesPerRemoteDc)
   const withChosen = chosen && kind !== 'datacenter' ? own.length + (kind === 'node' ? chosen : 1) : fails.size
@@ -180,15 +180,15 @@ function boundWithoutOwnNodes(query: ToleranceQuery, kind: FailureKind, own: rea
 }
 
 /** Lists the units that hold all live nodes of some datacenters. Undefined if cut sets of this kind cannot. */
-function listSiteUnits(
+function listDatacenterUnits(
   { basis, units }: ToleranceQuery,
-  sites: readonly string[],
+  datacenters: readonly string[],
   kind: FailureKind,
 ): readonly FailureUnit[] | undefined {
   const { topology, network } = getSimulatedCluster(basis)
   const down = findDownNodeIndexes(basis)
-  const indexes = sites
-    .flatMap(site => topology.nodesByDatacenter[topology.datacenters.indexOf(site)] ?? [])
+  const indexes = datacenters
+    .flatMap(dc => topology.nodesByDatacenter[topology.datacenters.indexOf(dc)] ?? [])
     .filter(node => !down.has(node))
   const nodes = indexes.map(node => topology.nodes[node]!)
 

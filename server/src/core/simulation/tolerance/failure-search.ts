@@ -9,7 +9,7 @@ import { sumBy } from '../../collections/lists.ts'
 import { hasAllRacks, hasAllUnits, isClusterComplete } from '../../model/cluster/knowledge.ts'
 import type { RequestAssessment } from '../assessment/assess-request.ts'
 import { assessRequest, needsAssumedRole } from '../assessment/assess-request.ts'
-import { dependsOnRealNodes, isAssumedSite } from '../assessment/assumed-nodes.ts'
+import { dependsOnRealNodes, isAssumedDatacenter } from '../assessment/assumed-nodes.ts'
 import { addDownNodes } from '../assessment/down-node-impact.ts'
 import { getSimulatedCluster } from '../assessment/simulated-failure.ts'
 import type { UnitFailure } from '../assessment/single-failures.ts'
@@ -126,7 +126,7 @@ function tryFailure(query: ToleranceQuery, units: readonly FailureUnit[], own: F
   // A rack may have more nodes than are known. That can undo a success, but not a failure.
   const mayHaveMoreNodes = (unit: FailureUnit): boolean =>
     unit.kind === 'rack'
-      ? isAssumedSite(cluster, unit.datacenter) || (!knownNodesOnly && !hasAllRacks(cluster, unit.datacenter))
+      ? isAssumedDatacenter(cluster, unit.datacenter) || (!knownNodesOnly && !hasAllRacks(cluster, unit.datacenter))
       : dependsOnRealNodes(cluster, unit.kind)
   const dependency = assessment.unmet?.dependency
   const isUnproven = assessment.result === 'ok' && units.some(mayHaveMoreNodes)

@@ -239,11 +239,16 @@ function listRowRequests(
     request => request.level === level && (clientDatacenter ?? request.client) === request.client,
   )
   if (expected.length > 0) return expected
-  const sites = clientDatacenter === null ? keyspace.cluster!.datacenters.map(({ name }) => name) : [clientDatacenter]
+  const datacenters =
+    clientDatacenter === null ? keyspace.cluster!.datacenters.map(({ name }) => name) : [clientDatacenter]
   const use: WorkloadUse = { level, kinds: isSerialLevel(level) ? ['read'] : ['read', 'write'], span: undefined }
-  return listWorkloadRequests({ ...createDefaultWorkload(keyspace), uses: [use], clients: sites }, replication).map(
-    request => ({ ...request, failover: isLocalLevel(level) ? [] : sites.filter(name => name !== request.client) }),
-  )
+  return listWorkloadRequests(
+    { ...createDefaultWorkload(keyspace), uses: [use], clients: datacenters },
+    replication,
+  ).map(request => ({
+    ...request,
+    failover: isLocalLevel(level) ? [] : datacenters.filter(name => name !== request.client),
+  }))
 }
 
 /** Judges the worst single failure of a kind. As in the scorecard, nothing is tolerated unless all nodes are known. */

@@ -35,8 +35,8 @@ import type { Scenario } from '../scenario/scenario.ts'
 import { listHostsWithAssumedKeys } from './assumed-keys.ts'
 import { listClusterGaps, type WorkspaceContext } from './cluster-gaps.ts'
 import { canAddReplicas, canChangeReplication } from './gap-scope.ts'
-import type { AskedRequests } from './needed-sites.ts'
-import { listNeededSites } from './needed-sites.ts'
+import type { AskedRequests } from './needed-datacenters.ts'
+import { listNeededDatacenters } from './needed-datacenters.ts'
 import { listSplitDoubts, listTunnelDoubts, type NetworkDoubt } from './network-doubts.ts'
 import { settleGaps } from './settle-gaps.ts'
 
@@ -115,8 +115,8 @@ function mayLackNodes(asked: AskedRequests): boolean {
   const { cluster, isStrict } = asked.scenario
   // The outcomes on a completed cluster already hold for any number of nodes.
   if (cluster.hasAssumedNodes || getKnowledge(cluster).extent !== 'open') return false
-  const needed = isStrict ? 'all' : listNeededSites(asked)
-  return needed === 'all' || !needed.every(site => hasAllMembers(cluster, site))
+  const needed = isStrict ? 'all' : listNeededDatacenters(asked)
+  return needed === 'all' || !needed.every(datacenter => hasAllMembers(cluster, datacenter))
 }
 
 /** Finds what is enough for an answer, but not for a program to act on. */

@@ -7,11 +7,11 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import type { PossibleGateway } from '../../model/cluster/member-routes.ts'
 import type { Node } from '../../model/node/node.ts'
-import { dependsOnRealNodes, isAssumedSite } from '../assessment/assumed-nodes.ts'
+import { dependsOnRealNodes, isAssumedDatacenter } from '../assessment/assumed-nodes.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { createMissingNodesDoubt, type Doubt } from './doubts.ts'
-import type { AskedRequests } from './needed-sites.ts'
-import { listNeededSites } from './needed-sites.ts'
+import type { AskedRequests } from './needed-datacenters.ts'
+import { listNeededDatacenters } from './needed-datacenters.ts'
 
 interface Question extends AskedRequests {
   readonly doubts: readonly Doubt[]
@@ -26,13 +26,15 @@ export function findUnitDoubt(question: Question, kinds: readonly FailureKind[],
 
   const { nodes } = getClusterAnalysisInput(cluster).topology
   const hit = failure && new Set([...failure.hosts].map(host => nodes[host]?.datacenter))
-  const needed = isStrict ? 'all' : listNeededSites(question)
-  const sites = cluster.datacenters.filter(
+  const needed = isStrict ? 'all' : listNeededDatacenters(question)
+  const datacenters = cluster.datacenters.filter(
     ({ name }) => !hit || (hit.has(name) && (needed === 'all' || needed.includes(name))),
   )
-  if (sites.some(({ name }) => isAssumedSite(cluster, name))) return createMissingNodesDoubt(cluster)
+  if (datacenters.some(({ name }) => isAssumedDatacenter(cluster, name))) return createMissingNodesDoubt(cluster)
 
-  const unracked = sites.flatMap(site => site.nodes.filter(({ location }) => location.rack.kind !== 'known'))
+  const unracked = datacenters.flatMap(datacenter =>
+    datacenter.nodes.filter(({ location }) => location.rack.kind !== 'known'),
+  )
   return unracked.length > 0 ? { reason: 'unknown-racks', nodes: unracked.map(({ name }) => name) } : undefined
 }
 
@@ -44,9 +46,9 @@ export function findGatewayDoubt(question: Question, lost: Failure | readonly Fa
     return undefined
 
   // An answer states that it assumes the unknown parts of the network, so it needs a sign in the files.
-  const crossesSites = listNeededSites(question) === 'all'
+  const crossesDatacenters = listNeededDatacenters(question) === 'all'
   const matters = ({ carries }: PossibleGateway): boolean =>
-    isStrict || carries === 'all' || (carries === 'remote' && crossesSites)
+    isStrict || carries === 'all' || (carries === 'remote' && crossesDatacenters)
 
   const findLoss = createLossLookup(cluster, lost)
   const cutsOthers = ({ node, carries }: PossibleGateway): boolean => {
@@ -71,10 +73,10 @@ function createLossLookup(
   }
 
   const { nodes } = getClusterAnalysisInput(cluster).topology
-  const sites = new Map([...lost.hosts].map(host => [nodes[host]?.name, nodes[host]?.datacenter]))
+  const datacenters = new Map([...lost.hosts].map(host => [nodes[host]?.name, nodes[host]?.datacenter]))
   return ({ name }) => {
-    const site = sites.get(name)
-    if (site === undefined) return undefined
-    return lost.datacenters?.includes(site) ? 'with-datacenter' : 'alone'
+    const datacenter = datacenters.get(name)
+    if (datacenter === undefined) return undefined
+    return lost.datacenters?.includes(datacenter) ? 'with-datacenter' : 'alone'
   }
 }

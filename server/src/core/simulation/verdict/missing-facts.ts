@@ -22,7 +22,7 @@ import { assumedKeyspaceName } from '../scenario/scenario.ts'
 import type { AssessedCluster } from './assess-failure.ts'
 import type { Doubt } from './doubts.ts'
 import { canChangeReplication, mayChangeMembers } from './gap-scope.ts'
-import { listNeededSites } from './needed-sites.ts'
+import { listNeededDatacenters } from './needed-datacenters.ts'
 import { isSplitDoubt } from './network-doubts.ts'
 import { maySetLevels } from './settle-gaps.ts'
 
@@ -68,7 +68,7 @@ export function listMissingFacts(
   // The questions are about the datacenters of production. The replication maps may name some that no file shows.
   const isProduction = takesStatedFacts(cluster)
   const mapped = cluster.keyspaces.filter(keyspace => !isDevelopmentKeyspace(keyspace)).flatMap(listMapDatacenters)
-  const sites = unique([
+  const datacenters = unique([
     ...(isProduction ? cluster.datacenters.map(({ name }): string => name) : []),
     ...(isClusterComplete(cluster) ? [] : mapped),
   ]).filter(name => name !== unnamedDatacenter && !containsPlaceholder(name))
@@ -78,7 +78,7 @@ export function listMissingFacts(
       ? doubt.entries.filter(entry => canBeSettled(entry, cluster))
       : [],
   )
-  const context = { cluster, subject, sites, gaps, isProduction }
+  const context = { cluster, subject, datacenters, gaps, isProduction }
 
   // Files that were not analyzed may set up nodes with authentication, although no known node has it.
   const { possibleLogins, assumesNoLogins, savedState } = subject?.scenario ?? {}
@@ -87,7 +87,7 @@ export function listMissingFacts(
     gaps.some(({ affects }) => affects.includes('authentication') && affects.includes('membership'))
 
   return [
-    ...askForNodes(context, meshes, subject && isOneFailure ? listNeededSites(subject) : 'all'),
+    ...askForNodes(context, meshes, subject && isOneFailure ? listNeededDatacenters(subject) : 'all'),
     ...askForReplication(context),
     ...askForLevels(context),
     ...(possibleLogins || mayEnableLogins
@@ -128,7 +128,7 @@ function canBeSettled(entry: NotAnalyzed, { observed }: Cluster): boolean {
 interface Context {
   readonly cluster: Cluster
   readonly subject: AssessedCluster | undefined
-  readonly sites: readonly string[]
+  readonly datacenters: readonly string[]
   readonly gaps: readonly NotAnalyzed[]
   /** Otherwise the files have only a node for developers, and everything about production is missing. */
   readonly isProduction: boolean
@@ -140,7 +140,7 @@ const lacksMemory = ({ config, deployed, jvmOptions, environmentScript }: Node):
   config.memoryBytes === undefined && !deployed?.container && (jvmOptions.length > 0 || environmentScript !== undefined)
 
 function askForNodes(
-  { cluster, subject, sites, isProduction }: Context,
+  { cluster, subject, datacenters: dcs, isProduction }: Context,
   meshes: readonly StandaloneMesh[],
   needed: readonly string[] | 'all',
 ): readonly UnstatedFact[] {
@@ -157,12 +157,12 @@ function askForNodes(
   const isUnknown = (name: string): boolean => {
     const datacenter = cluster.datacenters.find(other => other.name === name)
     if (!datacenter || countAllRacks(datacenter) === undefined) return true
-    return hasUnreadSetup === true && getKnowledge(cluster).sites.get(name)?.members !== 'stated'
+    return hasUnreadSetup === true && getKnowledge(cluster).datacenters.get(name)?.members !== 'stated'
   }
-  const datacenters = sites.filter(name => (needed === 'all' || needed.includes(name)) && isUnknown(name))
+  const datacenters = dcs.filter(name => (needed === 'all' || needed.includes(name)) && isUnknown(name))
   if (
     datacenters.length === 0 &&
-    (isClusterComplete(cluster) || (needed !== 'all' && needed.every(name => sites.includes(name))))
+    (isClusterComplete(cluster) || (needed !== 'all' && needed.every(name => dcs.includes(name))))
   )
     return []
 
@@ -191,7 +191,7 @@ const toAskedName = (name: string): string | null =>
 const isRealName = (cluster: Cluster, name: string): boolean =>
   name !== assumedKeyspaceName || listUserKeyspaceNames(cluster).length === 0
 
-function askForReplication({ cluster, subject, sites, gaps, isProduction }: Context): readonly UnstatedFact[] {
+function askForReplication({ cluster, subject, datacenters, gaps, isProduction }: Context): readonly UnstatedFact[] {
   const { scenario, expected } = subject ?? {}
   const { keyspaces } = scenario?.cluster ?? cluster
 
@@ -224,13 +224,13 @@ function askForReplication({ cluster, subject, sites, gaps, isProduction }: Cont
   return unique(asked.map(toAskedName)).map(keyspace => ({
     fact: 'replication',
     keyspace,
-    datacenters: sites,
+    datacenters: datacenters,
     ...(isSimple(keyspace) && { strategy: 'SimpleStrategy' }),
   }))
 }
 
 /** Workloads narrow the gate to their keyspaces, so one missing level is asked for all of them. */
-function askForLevels({ cluster, subject, sites, gaps }: Context): readonly UnstatedFact[] {
+function askForLevels({ cluster, subject, datacenters, gaps }: Context): readonly UnstatedFact[] {
   const isUnread = !subject || gaps.some(entry => isAboutClients(entry) || maySetLevels(entry))
   if (!isUnread && !subject.expected.requests.some(({ source }) => source === 'default')) return []
   const names = listUserKeyspaceNames(subject?.scenario.cluster ?? cluster).filter(name => isRealName(cluster, name))
@@ -241,7 +241,7 @@ function askForLevels({ cluster, subject, sites, gaps }: Context): readonly Unst
     'read',
     'write',
     ...(hasTransactions ? (['serial'] as const) : []),
-    ...(sites.length > 1 ? (['clients'] as const) : []),
+    ...(datacenters.length > 1 ? (['clients'] as const) : []),
   ] as const
   const unstated = (names.length > 0 ? names : [assumedKeyspaceName]).filter(
     name => listLevelWorkloads(cluster, name).length === 0 && !subject?.selection.ignoredKeyspaces?.includes(name),

@@ -100,8 +100,12 @@ const indexSenders = memoize((cluster: Cluster) =>
  * staging is another, because it takes no traffic from production.
  */
 function identifyApplication({ datacenters }: Cluster, client: Client): string {
-  const hideSites = (text: string): string => datacenters.reduce((rest, site) => rest.replaceAll(site.name, '*'), text)
-  return [hideSites(getApplicationKey(client)), ...listOtherEnvironments(`${client.name} ${client.variant}`)].join()
+  const hideDatacenters = (text: string): string =>
+    datacenters.reduce((rest, datacenter) => rest.replaceAll(datacenter.name, '*'), text)
+  return [
+    hideDatacenters(getApplicationKey(client)),
+    ...listOtherEnvironments(`${client.name} ${client.variant}`),
+  ].join()
 }
 
 /** Checks whether a request comes from the application of a client, in any of its datacenters. */

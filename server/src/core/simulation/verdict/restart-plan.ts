@@ -288,13 +288,13 @@ function describeMissingInput(cluster: Cluster): string | undefined {
 function describeUnknownLayout(cluster: Cluster): string | undefined {
   const { nodesWithoutDatacenter } = cluster
   if (nodesWithoutDatacenter.length > 0) return msg`the datacenter of ${nodesWithoutDatacenter} is unknown`
-  const { sites, extent, routes } = getKnowledge(cluster)
+  const { datacenters, extent, routes } = getKnowledge(cluster)
   if (extent === 'open') return 'the cluster may have more nodes than the files show'
   if (routes.possibleGateways.length > 0) return 'a node may forward the WireGuard traffic of others'
 
   // Without tokens, one rack for all nodes is the worst case. One further rack beside known ones is not.
   const hasTokens = getClusterAnalysisInput(cluster).simulated.ring !== undefined
-  const unracked = [...sites].flatMap(([name, { racks }]) =>
+  const unracked = [...datacenters].flatMap(([name, { racks }]) =>
     racks === 'some' || (racks === 'none' && hasTokens) ? name : [],
   )
   return unracked.length > 0 ? msg`the racks of some nodes in ${unracked} are unknown` : undefined

@@ -24,7 +24,7 @@ import {
   type RequestResult,
 } from './assess-failure.ts'
 import type { Doubt } from './doubts.ts'
-import { listSitesLeftByDrivers, losesOnlyOwnSite, rankBySite } from './lost-sites.ts'
+import { listDatacentersLeftByDrivers, losesOnlyOwnDatacenter, rankByDatacenter } from './lost-datacenters.ts'
 import { combineMovedTraffic, type MovedTraffic } from './moved-traffic.ts'
 import { findAssumedNetworkDoubt, isSplitDoubt } from './network-doubts.ts'
 import { hasOnlyLoginProblems, lacksOnlyLogins } from './unknown-logins.ts'
@@ -115,7 +115,7 @@ function isWorstOfKind({ result, results, trafficMovesTo }: Assessment, kind: Fa
   if (trafficMovesTo || !(seeksNew ? results.some(isNewFailure) : result === 'fails')) return false
 
   // That a client in dublin stops with dublin is no news. That it also stops without madrid is.
-  return kind !== 'datacenter' || results.some(request => request.result === 'fails' && rankBySite(request) === 0)
+  return kind !== 'datacenter' || results.some(request => request.result === 'fails' && rankByDatacenter(request) === 0)
 }
 
 function findFailingDefaults(subject: AssessedCluster, failures: readonly UnitFailure[]): readonly RequestResult[] {
@@ -128,7 +128,7 @@ function findFailingDefaults(subject: AssessedCluster, failures: readonly UnitFa
 
 /** Checks whether a request fails whose own datacenter is up, or that a failover does not save. */
 export const failsElsewhere = ({ results }: Assessment): boolean =>
-  results.some(request => isNewFailure(request) && !losesOnlyOwnSite(request))
+  results.some(request => isNewFailure(request) && !losesOnlyOwnDatacenter(request))
 
 /**
  * Finds the smallest failure that breaks a request, even if its traffic moves. A datacenter that takes only its own
@@ -179,7 +179,7 @@ export const mayBeNewFailure = (result: RequestResult): boolean =>
 type AssessedUnit = Pick<ScorecardRow, 'unit' | 'assessment'>
 
 const restsOnDriver = ({ unit, assessment }: AssessedUnit): boolean =>
-  unit?.kind === 'datacenter' && listSitesLeftByDrivers(assessment.results).length > 0
+  unit?.kind === 'datacenter' && listDatacentersLeftByDrivers(assessment.results).length > 0
 
 /** Of the failures with an unknown result, one that may break a request tells the most. */
 function rankAssessment({ assessment }: AssessedUnit): number {
@@ -190,8 +190,12 @@ function rankAssessment({ assessment }: AssessedUnit): number {
   if (trafficMovesTo) return 5 + Number(assumesOrdinaryRole)
 
   // Worst is a new failure of clients whose own datacenter is up, because no failover helps them.
-  const siteRanks = results.filter(isNewFailure).map(rankBySite)
-  return 7 + Number(results.some(mayBeNewFailure)) + [2, 1, 0].filter(rank => siteRanks.some(own => own <= rank)).length
+  const datacenterRanks = results.filter(isNewFailure).map(rankByDatacenter)
+  return (
+    7 +
+    Number(results.some(mayBeNewFailure)) +
+    [2, 1, 0].filter(rank => datacenterRanks.some(own => own <= rank)).length
+  )
 }
 
 /** Rings are sampled only if no failure is certain to break a request, and only where the tokens decide. */

@@ -52,7 +52,7 @@ export function settleGaps(
   }
   const entries = gaps.filter(entry => entry.affects.some(aspect => isUndecided(entry, aspect)))
 
-  const settled: readonly Aspect[] = areAllSitesStated(cluster)
+  const settled: readonly Aspect[] = areAllDatacentersStated(cluster)
     ? ['replication', 'membership', 'locations']
     : ['replication']
   const setups = gaps
@@ -72,9 +72,9 @@ export const maySetLevels = ({ kind, affects, maySet }: NotAnalyzed): boolean =>
     ? !!maySet?.includes('clients')
     : kind === undefined && allAspects.every(aspect => affects.includes(aspect))
 
-const areAllSitesStated = (cluster: Cluster): boolean =>
+const areAllDatacentersStated = (cluster: Cluster): boolean =>
   cluster.nodesWithoutDatacenter.length === 0 &&
-  [...getKnowledge(cluster).sites.values()].every(({ members }) => members === 'stated')
+  [...getKnowledge(cluster).datacenters.values()].every(({ members }) => members === 'stated')
 
 /**
  * An `ordinary` setup only starts nodes. One that is `listed` may do anything to nodes, but foretell.yaml or an
@@ -82,7 +82,7 @@ const areAllSitesStated = (cluster: Cluster): boolean =>
  */
 function createSetupClassifier(cluster: Cluster): (entry: NotAnalyzed) => 'ordinary' | 'listed' | undefined {
   const templates = new Set(cluster.templates.flatMap(({ files }) => files.map(({ path }) => path)))
-  const areListed = areAllSitesStated(cluster)
+  const areListed = areAllDatacentersStated(cluster)
   const areStated =
     isClusterComplete(cluster) && cluster.datacenters.every(({ name }) => cluster.stated?.sizes.has(name))
 

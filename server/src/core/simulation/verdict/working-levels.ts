@@ -15,7 +15,7 @@ export interface WorkingLevels {
   /** The levels that fail, or may. */
   readonly others: readonly ConsistencyLevel[]
   /** Some datacenter has no node left, and the levels hold only for the clients of the others. */
-  readonly losesSite: boolean
+  readonly losesDatacenter: boolean
 }
 
 /** The common ones first. A serial level needs the same replicas as its quorum. */
@@ -64,5 +64,9 @@ export function findWorkingLevels(
   )
 
   if (live.length === 0 || working.length === 0) return undefined
-  return { working, others: levels.filter(level => !working.includes(level)), losesSite: live.length < all.length }
+  return {
+    working,
+    others: levels.filter(level => !working.includes(level)),
+    losesDatacenter: live.length < all.length,
+  }
 }

@@ -146,12 +146,12 @@ function describeNotAnalyzed({ entries }: Extract<Doubt, { reason: 'not-analyzed
 /** Returns a clause such as `the known replicas of keyspace shop are enough for every level but ALL`. */
 export function describeWorkingLevels(levels: WorkingLevels | undefined, keyspaces: string): string | undefined {
   if (!levels) return undefined
-  const { working, others, losesSite } = levels
+  const { working, others, losesDatacenter } = levels
   const names =
     working.includes('QUORUM') && working.includes('LOCAL_QUORUM')
       ? msg`every level${others.length > 0 && ` but ${formatList(others, 8)}`}`
       : formatList(working, 8)
-  return msg`the known replicas of ${keyspaces} are enough for ${names}${losesSite && ' in the surviving datacenters'}`
+  return msg`the known replicas of ${keyspaces} are enough for ${names}${losesDatacenter && ' in the surviving datacenters'}`
 }
 
 const describeNodeDoubt = {

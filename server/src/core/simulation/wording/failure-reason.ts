@@ -116,6 +116,6 @@ function describeQuota(needed: number, total: number): string {
 export function explainStranding(results: readonly RequestResult[]): string {
   const { client, loadBalancing, failover } = results[0]!
   if (failover.length > 0) return 'No node is up in their own datacenter, or in any that they fail over to.'
-  const site = results.every(other => other.client === client) ? client : 'their own datacenter'
-  return `${loadBalancing ? 'Their driver connects' : 'They connect'} only to ${site}, where no node is up.`
+  const datacenter = results.every(other => other.client === client) ? client : 'their own datacenter'
+  return `${loadBalancing ? 'Their driver connects' : 'They connect'} only to ${datacenter}, where no node is up.`
 }

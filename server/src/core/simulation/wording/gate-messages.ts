@@ -16,7 +16,7 @@ import { refusesClients } from '../assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { Scenario, ScenarioOptions } from '../scenario/scenario.ts'
 import { countsForVerdict, type RequestResult } from '../verdict/assess-failure.ts'
-import { listSitesLeftByDrivers, sortBySite } from '../verdict/lost-sites.ts'
+import { listDatacentersLeftByDrivers, sortByDatacenter } from '../verdict/lost-datacenters.ts'
 import type { GateInput, GateObstacle } from '../verdict/outage-gate.ts'
 import { describeReplacedRequests } from './default-level-messages.ts'
 import {
@@ -35,7 +35,7 @@ type Sentences = readonly (string | false)[]
 export function describeGateProblems(input: GateInput, obstacles: readonly GateObstacle[]): readonly string[] {
   const { subject, assessment } = input
   const hasOneDatacenter = subject.scenario.cluster.datacenters.length === 1
-  const failing = sortBySite(assessment.results).filter(
+  const failing = sortByDatacenter(assessment.results).filter(
     result => result.result !== 'ok' && !result.chronic && countsForVerdict(result),
   )
   const chronic = describeChronicFailures(assessment)
@@ -158,11 +158,16 @@ export function listPassNotes({ subject, assessment, failure }: GateInput, { all
   ]
 }
 
-/** A driver can only fail over while its process runs, and a lost site often takes the application with it. */
+/** A driver can only fail over while its process runs, and a lost datacenter often takes the application with it. */
 export function describeDriverFailover({ subject, assessment, failure }: GateInput): string | false {
   const { topology } = getClusterAnalysisInput(subject.scenario.cluster)
-  const sites = listSitesLeftByDrivers(assessment.results).filter(name => isDatacenterDown(topology, failure, name))
-  return sites.length > 0 && msg`The driver fails over, which helps only if the application in ${sites} keeps running.`
+  const datacenters = listDatacentersLeftByDrivers(assessment.results).filter(name =>
+    isDatacenterDown(topology, failure, name),
+  )
+  return (
+    datacenters.length > 0 &&
+    msg`The driver fails over, which helps only if the application in ${datacenters} keeps running.`
+  )
 }
 
 /** Lists the ways to get a more exact or a narrower check. */

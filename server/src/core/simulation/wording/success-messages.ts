@@ -64,8 +64,10 @@ export function nameWorkingClients(
 ): string {
   if (selection.clientDatacenters) return msg` for clients in ${selection.clientDatacenters}`
 
-  const listSites = (some: readonly RequestResult[]) => unique(some.map(({ outcome }) => outcome.clientDatacenter))
-  if (requests.some(isAssumedToSwitch) && areRequestsAlike(requests)) return msg` for clients in ${listSites(requests)}`
+  const listDatacenters = (some: readonly RequestResult[]) =>
+    unique(some.map(({ outcome }) => outcome.clientDatacenter))
+  if (requests.some(isAssumedToSwitch) && areRequestsAlike(requests))
+    return msg` for clients in ${listDatacenters(requests)}`
 
   const clients = unique(requests.map(({ client }) => client))
   const isForSome = clients.length > 0 && clients.length < scenario.cluster.datacenters.length

@@ -1,6 +1,7 @@
 /**
- * The lines of foretell.yaml that declare that traffic moves away from a lost site. They name no level: a workload with
- * levels would replace the defaults of drivers, and take the keyspaces without a workload out of the gate.
+ * The lines of foretell.yaml that declare that traffic moves away from a lost datacenter. They name no level: a
+ * workload with levels would replace the defaults of drivers, and take the keyspaces without a workload out of the
+ * gate.
  */
 
 import { groupBy } from '../../collections/group-by.ts'
@@ -58,24 +59,28 @@ export function declareMovedTraffic({ subject, assessment }: GateInput): Traffic
 
 const mustMove = (result: RequestResult): boolean => result.trafficMovesTo !== undefined || isAssumedToSwitch(result)
 
-/** A workload applies to all applications of a keyspace in its `clients`, so it names only sites that all can leave. */
+/**
+ * A workload applies to all applications of a keyspace in its `clients`, so it names only datacenters that all can
+ * leave.
+ */
 function findRoute(cluster: Cluster, results: readonly RequestResult[]): Route | undefined {
   const real = results.some(({ trafficMovesTo }) => trafficMovesTo)
     ? results.filter(({ isDeclared }) => isDeclared)
     : results
-  const bySite = groupBy(real, ({ client }) => client)
-  const applications = [...bySite.values()].map(own =>
+  const byDatacenter = groupBy(real, ({ client }) => client)
+  const applications = [...byDatacenter.values()].map(own =>
     unique(own.flatMap(result => listApplications(cluster, result).map(({ id }) => id)))
       .toSorted()
       .join(),
   )
-  if (unique(applications).length === 1) return { clients: [...bySite.keys()], failover: [...bySite.keys()] }
+  if (unique(applications).length === 1)
+    return { clients: [...byDatacenter.keys()], failover: [...byDatacenter.keys()] }
   // `clients` would also move an application whose datacenter is undecided, and so hide it in the others.
   const isUndecided = ({ workload, isLocationAssumed }: RequestResult): boolean =>
     workload?.config?.levelsFrom !== undefined &&
     (isLocationAssumed || hasAssumedDatacenter(workload.config.levelsFrom))
   const moving = real.filter(mustMove)
-  const failover = [...bySite.keys()].filter(name =>
+  const failover = [...byDatacenter.keys()].filter(name =>
     moving.every(({ trafficMovesTo, outcome }) => (trafficMovesTo ?? [outcome.clientDatacenter]).includes(name)),
   )
   return failover.length === 0 || real.some(isUndecided)

@@ -161,10 +161,10 @@ function describeAssumedLevels(
     assumed.some(request => known.some(other => other[key] === request[key]))
       ? []
       : unique(assumed.map(request => request[key]))
-  const [keyspaces, sites] = [listOwn('keyspace'), listOwn('client')]
+  const [keyspaces, datacenters] = [listOwn('keyspace'), listOwn('client')]
   const clients =
     (keyspaces.length > 0 && `clients of ${nameKeyspaces(assumed)}`) ||
-    (sites.length > 0 && msg`clients in ${sites}`) ||
+    (datacenters.length > 0 && msg`clients in ${datacenters}`) ||
     'other clients'
   return ['level', msg`${clients} use ${levels}`, 'the consistency level of every client']
 }
@@ -190,10 +190,13 @@ const hasAssumedDatacenter = ({ cluster, hasUnplacedNodes }: Scenario): boolean 
 /** Where some racks of a datacenter are known, the results hold wherever its other nodes are. */
 function describeAssumedRacks(cluster: Cluster): string | false {
   if (!getClusterAnalysisInput(cluster).unknown.some(({ kind }) => kind === 'rack')) return false
-  const sites = [...getKnowledge(cluster).sites].flatMap(([name, { racks }]) => (racks === 'none' ? name : []))
+  const datacenters = [...getKnowledge(cluster).datacenters].flatMap(([name, { racks }]) =>
+    racks === 'none' ? name : [],
+  )
   const place =
-    cluster.datacenters.length > 1 && ` in ${sites.length > 1 ? 'each of ' : ''}${formatList(sites, sites.length)}`
-  return sites.length > 0 && msg`there is one rack${place}`
+    cluster.datacenters.length > 1 &&
+    ` in ${datacenters.length > 1 ? 'each of ' : ''}${formatList(datacenters, datacenters.length)}`
+  return datacenters.length > 0 && msg`there is one rack${place}`
 }
 
 /** Lists what only a success rests on. A failure stays one without these. */
@@ -202,7 +205,7 @@ function listSuccessAssumptions(
   failure: Failure | undefined,
 ): readonly Candidate[] {
   const { topology, network, isNetworkKnown } = getClusterAnalysisInput(cluster)
-  const lostSites = topology.datacenters.filter(name => failure && isDatacenterDown(topology, failure, name))
+  const lostDatacenters = topology.datacenters.filter(name => failure && isDatacenterDown(topology, failure, name))
   const lost = new Set([...(failure?.hosts ?? [])].map(host => topology.nodes[host]?.name))
   const assumedUp = (savedState?.assumedUp ?? []).filter(({ name }) => !lost.has(name))
   const settings = listAssumedClientSettings(cluster)
@@ -215,7 +218,7 @@ function listSuccessAssumptions(
 
   return [
     ...settings.map((text): Candidate => ['client', text]),
-    ['nodes', describeNeededNodes(cluster, lostSites)],
+    ['nodes', describeNeededNodes(cluster, lostDatacenters)],
     ['nodes', describeUnreadSetups(doubts), 'how the nodes are started'],
     ['state', assumedUp.length > 0 && msg`${assumedUp} [is|are] up`],
     ['state', !!errorFiles && msg`the error in ${errorFiles.map(nameSavedFile)} does not affect these requests`],

@@ -18,7 +18,7 @@ import {
   countsForVerdict,
   type RequestResult,
 } from '../verdict/assess-failure.ts'
-import { losesOnlyOwnSite, rankBySite } from '../verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter, rankByDatacenter } from '../verdict/lost-datacenters.ts'
 import { combineMovedTraffic } from '../verdict/moved-traffic.ts'
 import { awaitsLogin } from '../verdict/unknown-logins.ts'
 import {
@@ -39,14 +39,14 @@ export const isOtherwiseCertain = ({ doubts, results }: Assessment): boolean =>
   doubts.length === 0 && !results.some(request => request.result === 'unknown' && countsForVerdict(request))
 
 /** Says in one sentence which clients only lose their own datacenter, unless the verdict is about them. */
-export function describeOwnSiteClients(
+export function describeOwnDatacenterClients(
   assessment: Assessment,
 ): Pick<SimulationSummaryLine, 'status' | 'says'> | undefined {
-  const stranded = assessment.results.filter(request => losesOnlyOwnSite(request) && countsForVerdict(request))
-  const sites = distinct(stranded.map(({ client }) => client))
-  if (sites.length === 0 || selectWorstResults(assessment).some(losesOnlyOwnSite)) return undefined
+  const stranded = assessment.results.filter(request => losesOnlyOwnDatacenter(request) && countsForVerdict(request))
+  const datacenters = distinct(stranded.map(({ client }) => client))
+  if (datacenters.length === 0 || selectWorstResults(assessment).some(losesOnlyOwnDatacenter)) return undefined
   const { trafficMovesTo } = combineMovedTraffic(stranded)
-  const lost = msg`Clients in ${sites} that do not fail over cannot reach ${nameKeyspaces(stranded)}`
+  const lost = msg`Clients in ${datacenters} that do not fail over cannot reach ${nameKeyspaces(stranded)}`
   return trafficMovesTo
     ? { status: 'WARN', says: `${lost}, but their application ${describeTrafficMove(trafficMovesTo)}.` }
     : { status: 'FAIL', says: `${lost}.` }
@@ -105,12 +105,12 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
     .filter(({ result }) => result === worst)
     .sort(
       (a, b) =>
-        Number(losesOnlyOwnSite(a)) - Number(losesOnlyOwnSite(b)) ||
+        Number(losesOnlyOwnDatacenter(a)) - Number(losesOnlyOwnDatacenter(b)) ||
         Number(canWork(a)) - Number(canWork(b)) ||
         Number(awaitsLogin(a)) - Number(awaitsLogin(b)) ||
         Number(a.operation === 'truncate') - Number(b.operation === 'truncate') ||
         Number(a.source === 'login') - Number(b.source === 'login') ||
-        rankBySite(a) - rankBySite(b) ||
+        rankByDatacenter(a) - rankByDatacenter(b) ||
         Number(b.isDeclared) - Number(a.isDeclared) ||
         getAvailableShare(a) - getAvailableShare(b) ||
         Number(isReadRepair(a.unmet?.dependency)) - Number(isReadRepair(b.unmet?.dependency)) ||
@@ -132,7 +132,7 @@ export function selectWorstResults({ results }: Assessment): readonly RequestRes
 /** Is equal for requests that fail in the same way. `isGeneral` leaves out how much of the data is affected. */
 function identifyEffect(request: RequestResult, isGeneral = false): string {
   const { source, operation, level, result, hasNoCoordinator, outcome, unmet } = request
-  if (losesOnlyOwnSite(request)) return `own site ${canWork(request)}`
+  if (losesOnlyOwnDatacenter(request)) return `own datacenter ${canWork(request)}`
   if (unmet) return JSON.stringify([result, identifyUnmetDependency(unmet)])
   return JSON.stringify([
     source === 'login',

@@ -11,7 +11,7 @@ import { unique } from '../../collections/lists.ts'
 import { getShownName, joinSentences, msg } from '../../format/message-template.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import { type AssessedCluster, type Assessment, canWork, countsForVerdict } from '../verdict/assess-failure.ts'
-import { losesOnlyOwnSite } from '../verdict/lost-sites.ts'
+import { losesOnlyOwnDatacenter } from '../verdict/lost-datacenters.ts'
 import type { GateInput } from '../verdict/outage-gate.ts'
 import { awaitsLogin, hasOnlyLoginProblems, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
 import { findWorkingLevels } from '../verdict/working-levels.ts'
@@ -88,7 +88,7 @@ function listConditions(input: GateInput): readonly VerdictCondition[] {
 }
 
 /** What a verdict is about. With `doubt`, no request is known to have a problem, but the input is in doubt. */
-export type VerdictTopic = 'success' | 'logins' | 'doubt' | 'own-site' | 'problem'
+export type VerdictTopic = 'success' | 'logins' | 'doubt' | 'own-datacenter' | 'problem'
 
 export function findVerdictTopic(assessment: Assessment): VerdictTopic {
   if (assessment.result === 'ok') return 'success'
@@ -96,7 +96,7 @@ export function findVerdictTopic(assessment: Assessment): VerdictTopic {
 
   const [first] = selectWorstResults(assessment)
   if (!first || (hasOnlyLoginProblems(assessment) && assessment.doubts.length > 0)) return 'doubt'
-  return losesOnlyOwnSite(first) && first.chronic !== 'same' ? 'own-site' : 'problem'
+  return losesOnlyOwnDatacenter(first) && first.chronic !== 'same' ? 'own-datacenter' : 'problem'
 }
 
 interface ResultClause {
@@ -114,8 +114,8 @@ export function describeResult(input: GateInput): ResultClause {
       return { text: `${describeEnoughReplicas(subject, assessment).text}, but logins may fail` }
     case 'doubt':
       return describeKnownPart(input)
-    case 'own-site':
-      return describeOnlyOwnSite(subject, assessment)
+    case 'own-datacenter':
+      return describeOnlyOwnDatacenter(subject, assessment)
     case 'problem':
       return describeProblem(input)
   }
@@ -158,20 +158,20 @@ function describeKnownPart({ subject, assessment, failure }: GateInput): ResultC
   return { text: `${known ? `${known}, but the` : 'the'} result is unknown${chosen}` }
 }
 
-function describeOnlyOwnSite({ selection: { levels } }: AssessedCluster, assessment: Assessment): ResultClause {
-  const stranded = assessment.results.filter(request => losesOnlyOwnSite(request) && countsForVerdict(request))
-  const sites = unique(stranded.map(({ client }) => client))
+function describeOnlyOwnDatacenter({ selection: { levels } }: AssessedCluster, assessment: Assessment): ResultClause {
+  const stranded = assessment.results.filter(request => losesOnlyOwnDatacenter(request) && countsForVerdict(request))
+  const datacenters = unique(stranded.map(({ client }) => client))
   const level = levels && msg` at ${levels}`
   if (assessment.trafficMovesTo)
     return {
-      text: msg`the application in ${sites} ${describeTrafficMove(assessment.trafficMovesTo)}${level && `,${level}`}`,
+      text: msg`the application in ${datacenters} ${describeTrafficMove(assessment.trafficMovesTo)}${level && `,${level}`}`,
       reason: `Until then, it cannot reach ${nameKeyspaces(stranded)}, because it connects only to its own datacenter.`,
     }
 
   const isAdded = assessment.results.some(request => request.chronic && countsForVerdict(request))
   const fail = `${isOtherwiseCertain(assessment) ? '' : 'are known to '}${isAdded ? 'start to ' : ''}fail`
   return {
-    text: msg`only the clients in ${sites} ${fail}${level}`,
+    text: msg`only the clients in ${datacenters} ${fail}${level}`,
     reason: `They cannot reach ${nameKeyspaces(stranded)}. ${explainStranding(stranded)}`,
   }
 }

@@ -4,7 +4,7 @@ import type { JSX } from 'preact'
 import { useRef } from 'preact/hooks'
 import { pluralize } from '../../../server/src/core/format/text-format.ts'
 import type { ClusterMapDatacenter } from '../../../server/src/core/reports/cluster-map.ts'
-import { listSiteNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { joinClasses } from '../parts/basics.tsx'
 import { Icon, toneBySign } from '../parts/icons.tsx'
 import { Menu } from '../parts/menu.tsx'
@@ -20,40 +20,45 @@ import { Racks, TargetButton } from './racks.tsx'
 /** In pixels. A narrower card has no room for "3 replicas reachable, 2 needed". */
 const minRoomyWidth = 260
 
-interface SiteCardProps {
-  readonly site: ClusterMapDatacenter
+interface DatacenterCardProps {
+  readonly datacenter: ClusterMapDatacenter
   readonly index: number
   readonly layout: MapLayout
   readonly marks: NodeMarks
 }
 
-export function SiteCard({ site, index, layout, marks }: SiteCardProps): JSX.Element {
+export function DatacenterCard({ datacenter, index, layout, marks }: DatacenterCardProps): JSX.Element {
   const view = useView()
   const { arrangement } = layout
   const isCompact = view.isNarrow && (arrangement === 'stack' || arrangement === 'grid')
-  const factor = findCardFactor(view, site)
-  const clients = describeClients(view, site)
+  const factor = findCardFactor(view, datacenter)
+  const clients = describeClients(view, datacenter)
 
   // Trying a size makes it a stated one, but its steppers must not move into the menu for that.
   const wasAssumed = useRef(false)
-  wasAssumed.current = site.size?.source === 'assumed' || (wasAssumed.current && isTrying(view.state))
+  wasAssumed.current = datacenter.size?.source === 'assumed' || (wasAssumed.current && isTrying(view.state))
   const hasSizeRow = wasAssumed.current && !isCompact
-  const hasMenu = !!site.size && (isCompact || (!hasSizeRow && site.size.source !== 'files'))
+  const hasMenu = !!datacenter.size && (isCompact || (!hasSizeRow && datacenter.size.source !== 'files'))
 
-  const name = site.name || 'unknown datacenter'
-  const label = `datacenter ${name}, ${pluralize(listSiteNodes(site).length, 'node')}`
+  const name = datacenter.name || 'unknown datacenter'
+  const label = `datacenter ${name}, ${pluralize(listMapDatacenterNodes(datacenter).length, 'node')}`
   const classes = joinClasses(
-    'site',
+    'card',
     clients.sign && view.answer?.banner.status !== 'AT RISK' && toneBySign[clients.sign],
     arrangement === 'pair' && index === 1 && 'mirrored',
     isCompact && 'compact',
-    site.gateways.length > 0 && 'has-gateways',
+    datacenter.gateways.length > 0 && 'has-gateways',
   )
 
   return (
-    <section class={classes} aria-label={`datacenter ${name}`} data-site={site.name} style={{ '--index': index }}>
-      <div class="site-head">
-        {site.name === '' ? (
+    <section
+      class={classes}
+      aria-label={`datacenter ${name}`}
+      data-datacenter={datacenter.name}
+      style={{ '--index': index }}
+    >
+      <div class="card-head">
+        {datacenter.name === '' ? (
           <b class="datacenter">{name}</b>
         ) : (
           <TargetButton id={`dc:${name}`} kind="datacenter" label={label}>
@@ -62,20 +67,24 @@ export function SiteCard({ site, index, layout, marks }: SiteCardProps): JSX.Ele
           </TargetButton>
         )}
         {hasMenu && (
-          <SiteMenu site={site} factor={isCompact ? factor : undefined} isBare={isCompact && arrangement === 'grid'} />
+          <DatacenterMenu
+            datacenter={datacenter}
+            factor={isCompact ? factor : undefined}
+            isBare={isCompact && arrangement === 'grid'}
+          />
         )}
         {hasSizeRow && (
           <div class="sizes">
-            <SizeSteppers site={site} />
+            <SizeSteppers datacenter={datacenter} />
           </div>
         )}
-        {factor !== undefined && !isCompact && <FactorStepper site={factor} label="RF" />}
+        {factor !== undefined && !isCompact && <FactorStepper datacenter={factor} label="RF" />}
       </div>
-      <Quorum site={site} clients={clients} isRoomy={layout.rackWidth > minRoomyWidth} />
-      <Racks site={site} layout={layout} marks={marks} />
-      {site.gateways.length > 0 && (
+      <Quorum datacenter={datacenter} clients={clients} isRoomy={layout.rackWidth > minRoomyWidth} />
+      <Racks datacenter={datacenter} layout={layout} marks={marks} />
+      {datacenter.gateways.length > 0 && (
         <div class="gateways">
-          {site.gateways.map(host => (
+          {datacenter.gateways.map(host => (
             <Gateway key={host} name={host} />
           ))}
         </div>
@@ -84,31 +93,31 @@ export function SiteCard({ site, index, layout, marks }: SiteCardProps): JSX.Ele
   )
 }
 
-interface SiteMenuProps {
-  readonly site: ClusterMapDatacenter
+interface DatacenterMenuProps {
+  readonly datacenter: ClusterMapDatacenter
   /** Set if the card has no room for the RF. */
   readonly factor: string | undefined
   /** Shows only an arrow. */
   readonly isBare: boolean
 }
 
-function SiteMenu({ site, factor, isBare }: SiteMenuProps): JSX.Element {
+function DatacenterMenu({ datacenter, factor, isBare }: DatacenterMenuProps): JSX.Element {
   const view = useView()
   const hasFactor = factor !== undefined
   const rf = view.selected?.keyspace.settings?.factors.find(([name]) => name === factor)?.[1] ?? 0
-  const text = `${hasFactor ? `RF ${rf}, ` : ''}${pluralize(site.size!.nodes, 'node')}`
+  const text = `${hasFactor ? `RF ${rf}, ` : ''}${pluralize(datacenter.size!.nodes, 'node')}`
 
   const sizes = ['nodes', 'racks'] as const
   const isTried =
-    sizes.some(key => isTriedValue(view, key, site.name)) || (hasFactor && isTriedValue(view, 'rf', factor))
-  const isAsked = sizes.some(key => isAskedValue(view, key, site.name))
+    sizes.some(key => isTriedValue(view, key, datacenter.name)) || (hasFactor && isTriedValue(view, 'rf', factor))
+  const isAsked = sizes.some(key => isAskedValue(view, key, datacenter.name))
 
   return (
     <Menu
-      name={`Size of ${site.name}: ${text}`}
+      name={`Size of ${datacenter.name}: ${text}`}
       class={joinClasses(
         'size-menu',
-        site.size!.source === 'assumed' && 'assumed',
+        datacenter.size!.source === 'assumed' && 'assumed',
         isTried && 'tried',
         isAsked && 'asked',
       )}
@@ -118,8 +127,8 @@ function SiteMenu({ site, factor, isBare }: SiteMenuProps): JSX.Element {
     >
       {() => (
         <div class="form">
-          <SizeSteppers site={site} />
-          {hasFactor && <FactorStepper site={factor} label="RF" />}
+          <SizeSteppers datacenter={datacenter} />
+          {hasFactor && <FactorStepper datacenter={factor} label="RF" />}
         </div>
       )}
     </Menu>

@@ -12,7 +12,7 @@ import { getKnowledge, hasAllRacks } from '../../model/cluster/knowledge.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import {
   hasEnoughReplicas,
-  isAssumedSite,
+  isAssumedDatacenter,
   type LimitedRequest,
   limitToReplicationMap,
   listSingleLostNodes,
@@ -21,7 +21,7 @@ import {
 import type { ExplainedOutcome } from './simulate-failure.ts'
 
 /** Checks whether only the replicas in the coordinator's own datacenter count. */
-export const needsOneSite = (
+export const needsOneDatacenter = (
   { operation, level, commitLevel = level }: Pick<ExplainedOutcome, 'operation' | 'level' | 'commitLevel'>,
   { kind }: Replication,
 ): boolean => kind === 'networkTopology' && operation !== 'truncate' && [level, commitLevel].every(isLocalLevel)
@@ -32,21 +32,24 @@ export function limitToKnowledge(
   request: LimitedRequest,
 ): ExplainedOutcome {
   if (!cluster.hasAssumedNodes && hasAllRacks(cluster)) return outcome
-  const sites = listDecidingSites(outcome, request)
+  const datacenters = listDecidingDatacenters(outcome, request)
 
   // Where the failure splits no datacenter, the map alone gives the exact outcome.
-  const isExact = sites !== 'all' && sites.length > 0 && !sites.some(site => isAssumedSite(cluster, site))
+  const isExact =
+    datacenters !== 'all' &&
+    datacenters.length > 0 &&
+    !datacenters.some(datacenter => isAssumedDatacenter(cluster, datacenter))
   if (cluster.hasAssumedNodes && !isExact) return limitToReplicationMap(outcome, request)
 
-  const deciding = sites === 'all' ? request.cluster.topology.datacenters : sites
+  const deciding = datacenters === 'all' ? request.cluster.topology.datacenters : datacenters
   return limitToKnownRacks(cluster, outcome, request, deciding)
 }
 
 /** `all` includes the datacenters and nodes that nobody knows of. */
-function listDecidingSites(outcome: ExplainedOutcome, request: LimitedRequest): readonly string[] | 'all' {
+function listDecidingDatacenters(outcome: ExplainedOutcome, request: LimitedRequest): readonly string[] | 'all' {
   const { cluster, replication, failure } = request
   const { topology, network } = cluster
-  const isLocal = needsOneSite(outcome, replication)
+  const isLocal = needsOneDatacenter(outcome, replication)
   if (replication.kind !== 'networkTopology') return 'all'
   if (isLocal && outcome.verdict !== 'survives') return [outcome.clientDatacenter]
 
@@ -69,28 +72,29 @@ function limitToKnownRacks(
 ): ExplainedOutcome {
   const { replication, failure } = request
   const { topology } = request.cluster
-  if (replication.kind !== 'networkTopology' || deciding.every(site => hasAllRacks(cluster, site))) return outcome
+  if (replication.kind !== 'networkTopology' || deciding.every(datacenter => hasAllRacks(cluster, datacenter)))
+    return outcome
   if (listSingleLostNodes(topology, failure).length < 2) return outcome
 
   const listRacks = (nodes: readonly number[]): readonly string[] => nodes.map(node => topology.nodes[node]!.rack)
   const countKnown = (racks: readonly string[]): number => new Set(racks.filter(rack => rack !== '')).size
-  const listOwners = (site: string): readonly number[] =>
-    topology.ownersByDatacenter[topology.indexByDatacenter.get(site)!]!
+  const listOwners = (datacenter: string): readonly number[] =>
+    topology.ownersByDatacenter[topology.indexByDatacenter.get(datacenter)!]!
 
   // With a known rack for each replica, no rack holds two replicas of a range.
-  const countAtMost = (site: string, lost: readonly number[]): number => {
-    if (countKnown(listRacks(listOwners(site))) < getDatacenterRf(replication, site)) return lost.length
+  const countAtMost = (datacenter: string, lost: readonly number[]): number => {
+    if (countKnown(listRacks(listOwners(datacenter))) < getDatacenterRf(replication, datacenter)) return lost.length
     return countKnown(listRacks(lost)) + listRacks(lost).filter(rack => rack === '').length
   }
   // The replicas that do not fit on the remaining nodes must be on lost ones.
-  const countAtLeast = (site: string, lost: readonly number[]): number => {
-    const { length } = listOwners(site)
-    const displaced = Math.min(getDatacenterRf(replication, site), length) - (length - lost.length)
+  const countAtLeast = (datacenter: string, lost: readonly number[]): number => {
+    const { length } = listOwners(datacenter)
+    const displaced = Math.min(getDatacenterRf(replication, datacenter), length) - (length - lost.length)
     return Math.max(1, displaced, countKnown(listRacks(lost)))
   }
 
   // If no rack of a datacenter is known, answers assume a single one. That is the worst case, and they say so.
-  const isPartlyKnown = deciding.some(site => getKnowledge(cluster).sites.get(site)?.racks === 'some')
+  const isPartlyKnown = deciding.some(datacenter => getKnowledge(cluster).datacenters.get(datacenter)?.racks === 'some')
   const isCertain =
     outcome.verdict === 'survives'
       ? hasEnoughReplicas(outcome, request, countAtMost)
