@@ -32,6 +32,7 @@ const words = process.argv.slice(2).filter(word => !word.startsWith('-'))
 const documentationPictures = {
   hover: 'keyspace-hover',
   warning: 'rf-warning',
+  'broken-route': 'broken-route',
   'lost-site': 'without-dublin',
   simulate: 'panel-with-remedy',
   'panel-faults': 'panel-faults',
@@ -89,7 +90,7 @@ const {
   writeSchema,
   writeTable,
 } = await loadSources('test/e2e/scenarios/schema-alone.ts')
-const { gettingStarted } = await loadSources('test/e2e/scenarios/getting-started.ts')
+const { gettingStarted, mendRoute } = await loadSources('test/e2e/scenarios/getting-started.ts')
 const code = await loadSources('test/e2e/scenarios/service-code.ts')
 const oneFile = await loadSources('test/e2e/scenarios/one-file.ts')
 const controls = await loadSources('test/e2e/scenarios/panel-controls.ts')
@@ -196,6 +197,7 @@ const scenarios = {
   'schema-alone': { write: writeSchema, run: schemaAlone },
   'stated-cluster': { write: writeSchema, settings: { 'git.enabled': true }, run: stateTheCluster },
   'schema-one-host': { write: copyOf('samples/one-host'), settings: forPictures, run: gettingStarted },
+  readme: { write: copyOf('samples/site-gateways'), run: mendRoute },
   'schema-production': { write: writeDevelopmentSchema, run: askAboutProduction },
   'schema-missing': { write: writeTable, run: nothingToSimulate },
   typo: { write: writeTypoWorkspace, run: typo },

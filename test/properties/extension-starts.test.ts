@@ -1,6 +1,5 @@
 /** Tests that the extension starts wherever `check` warns, at the latest when the file with the warning is opened. */
 
-import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { isErrorOrWarning } from '../../server/src/core/findings/finding.ts'
@@ -13,6 +12,7 @@ import {
 import { buildSnapshot, describeFinding } from '../support/check.ts'
 import { type Fixture, parseFixture } from '../support/fixture.ts'
 import { readFolder } from '../support/read-corpus.ts'
+import { sampleNames } from '../support/sample-names.ts'
 
 function listUnseenWarnings(fixture: Fixture): readonly string[] {
   const { files } = fixture
@@ -29,7 +29,7 @@ test('the examples of every rule', () => {
   expect(examples.map(parseFixture).flatMap(listUnseenWarnings)).toEqual([])
 })
 
-test.each(readdirSync('samples'))('samples/%s, and each of its files alone', name => {
+test.each(sampleNames)('samples/%s, and each of its files alone', name => {
   const all = readFolder(join('samples', name)).filter(({ path }) => !path.endsWith('expected.txt'))
   const workspaces = [all, ...all.map(file => [file])]
   expect(workspaces.flatMap(files => listUnseenWarnings({ ...parseFixture(''), files }))).toEqual([])

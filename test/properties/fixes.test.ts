@@ -5,13 +5,13 @@
  * npx vitest run test/properties/fixes.test.ts` tests one rule or group everywhere, and `FIXES=all` tests every fix in every
  * example.
  */
-import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { describeFixturesAndCorpus } from '../support/corpus-suites.ts'
 import { readFolder } from '../support/read-corpus.ts'
+import { sampleNames } from '../support/sample-names.ts'
 import { share } from '../support/test-size.ts'
 import { findFixProblems, findFixProblemsInExample } from './fix-checks.ts'
 
@@ -31,7 +31,7 @@ describe('fixes cause no new problems', () => {
   test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (id, { invalid }) =>
     expect(findFixProblemsInExample(invalid, ruleOrGroup ?? id)).toEqual([]),
   )
-  test.each(share(readdirSync('samples')))('samples/%s', name => {
+  test.each(share(sampleNames))('samples/%s', name => {
     const files = readFolder(join('samples', name)).filter(({ path }) => path !== 'expected.txt')
     expect(findFixProblems(toFixture(files), ruleOrGroup)).toEqual([])
   })

@@ -12,6 +12,7 @@ import { detectFileEncryption } from '../../server/src/core/syntax/encrypted-fil
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { buildSnapshot } from '../support/check.ts'
 import { type Fixture, parseFixture } from '../support/fixture.ts'
+import { sampleNames } from '../support/sample-names.ts'
 import { share } from '../support/test-size.ts'
 
 const samplesFolder = join(import.meta.dirname, '../../samples')
@@ -26,7 +27,7 @@ function readSample(name: string): Fixture {
 }
 
 const workspaces = share([
-  ...readdirSync(samplesFolder).map(name => [name, () => readSample(name)] as const),
+  ...sampleNames.map(name => [name, () => readSample(name)] as const),
   ...allRules.map(({ id, invalid }) => [id, () => parseFixture(invalid)] as const),
 ])
 

@@ -1,5 +1,4 @@
 /** Every `foretell` command in the help of a finding, in a remedy or in `explain` runs as printed. */
-import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { formatPlanCommand } from '../../server/src/core/format/plan-link.ts'
 import { knownErrors } from '../../server/src/core/help/errors/tables/all-errors.ts'
@@ -11,15 +10,12 @@ import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { analyzeFixture } from '../support/check.ts'
 import { parseFixture } from '../support/fixture.ts'
+import { sampleNames } from '../support/sample-names.ts'
 import { share } from '../support/test-size.ts'
 import { runCommand } from '../unit/cli/run-command.ts'
 import { readSampleFiles } from '../unit/plans/plan-fixtures.ts'
 
 type Files = ReadonlyMap<string, string>
-
-const samples = readdirSync(new URL('../../samples', import.meta.url), { withFileTypes: true })
-  .filter(entry => entry.isDirectory())
-  .map(({ name }) => name)
 
 const readSample = (name: string): Files => new Map(readSampleFiles(name).map(({ path, text }) => [path, text]))
 
@@ -78,7 +74,7 @@ describe('on the samples', () => {
   const errors = ['Cannot achieve consistency level LOCAL_QUORUM', 'Cannot achieve consistency level QUORUM']
   const runs = [['check'], ['resilience'], ...errors.map(message => ['explain', message])]
 
-  test.each(share(samples))('%s', { timeout: 120_000 }, async sample => {
+  test.each(share(sampleNames))('%s', { timeout: 120_000 }, async sample => {
     const files = readSample(sample)
     let text = ''
     for (const args of runs) {

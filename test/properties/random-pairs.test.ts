@@ -4,7 +4,6 @@
  * Covers every pair of samples, and random pairs of samples, rule examples and repositories from the fixtures and the
  * corpus. `PAIRS=500 SEED=7 npx vitest run test/properties/random-pairs.test.ts` runs more pairs.
  */
-import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
@@ -14,6 +13,7 @@ import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { buildSnapshot } from '../support/check.ts'
 import { type Fixture, parseFixture } from '../support/fixture.ts'
 import { availableCollections, corpus, type NamedWorkspace, readFolder } from '../support/read-corpus.ts'
+import { sampleNames } from '../support/sample-names.ts'
 import { listFindingsInFolder, moveIntoFolder } from '../support/side-by-side.ts'
 import { share } from '../support/test-size.ts'
 
@@ -21,7 +21,7 @@ const pairCount = Number(process.env.PAIRS ?? 10)
 const seed = Number(process.env.SEED ?? 20261128)
 
 const root = join(import.meta.dirname, '../..')
-const samples = readdirSync(join(root, 'samples')).map((name): NamedWorkspace => {
+const samples = sampleNames.map((name): NamedWorkspace => {
   const files = readFolder(join(root, 'samples', name)).filter(({ path }) => path !== 'expected.txt')
   return { name: `samples/${name}`, files }
 })

@@ -1,6 +1,5 @@
 /** Tests that `diff` accepts what `--fix` writes: every safe fix of every rule example and sample, applied alone. */
 
-import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { reviewRevisions } from '../../server/src/core/change-review/review-revisions.ts'
@@ -11,6 +10,7 @@ import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { buildSnapshot, describeFinding } from '../support/check.ts'
 import { type Fixture, parseFixture } from '../support/fixture.ts'
 import { readFolder } from '../support/read-corpus.ts'
+import { sampleNames } from '../support/sample-names.ts'
 
 function listObjections(fixture: Fixture): readonly string[] {
   const before = buildSnapshot(fixture)
@@ -29,7 +29,7 @@ test.each(allRules.map(rule => [rule.id, rule] as const))('%s', (_, { invalid, m
   expect([invalid, ...moreInvalid, valid].map(parseFixture).flatMap(listObjections)).toEqual([])
 })
 
-test.each(readdirSync('samples'))('samples/%s', name => {
+test.each(sampleNames)('samples/%s', name => {
   const files = readFolder(join('samples', name)).filter(({ path }) => path !== 'expected.txt')
   expect(listObjections({ ...parseFixture(''), files })).toEqual([])
 })

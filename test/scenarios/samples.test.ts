@@ -8,13 +8,10 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { sampleNames } from '../support/sample-names.ts'
 import { captureTranscript } from '../unit/cli/run-command.ts'
 
 const samplesFolder = join(import.meta.dirname, '../../samples')
-const samples = readdirSync(samplesFolder, { withFileTypes: true })
-  .filter(entry => entry.isDirectory())
-  .map(entry => entry.name)
-  .sort()
 
 function readSampleFiles(sample: string): Map<string, string> {
   const root = join(samplesFolder, sample)
@@ -33,7 +30,7 @@ async function recordSampleTranscript(sample: string, commands: readonly string[
   return parts.join('\n')
 }
 
-describe.each(samples)('samples/%s', sample => {
+describe.each(sampleNames)('samples/%s', sample => {
   const path = join(samplesFolder, sample, 'expected.txt')
   const expected = readFileSync(path, 'utf8')
   const commands = [...expected.matchAll(/^\$ foretell (.+)$/gm)].map(match => match[1]!)
@@ -47,7 +44,7 @@ describe.each(samples)('samples/%s', sample => {
 })
 
 test('the samples include both healthy and broken clusters', () => {
-  const checks = samples
+  const checks = sampleNames
     .flatMap(sample => readFileSync(join(samplesFolder, sample, 'expected.txt'), 'utf8').split(/^\$ foretell /m))
     .filter(transcript => transcript.startsWith('check'))
   expect(new Set(checks.map(transcript => transcript.includes('(exit status 1)')))).toEqual(new Set([true, false]))

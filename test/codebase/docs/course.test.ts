@@ -48,9 +48,9 @@ test.each<[string, string?]>([
   else expect(updatedPage).toBe(page)
 })
 
-test('in docs/getting-started.md, the assertion fails until the remedy is applied', () => {
+test('in docs/getting-started.md, the assertion fails, and the cluster ends without a warning', () => {
   const page = readFileSync('docs/getting-started.md', 'utf8')
-  const checks = [...page.matchAll(/^\$ foretell check --select assertions[\s\S]*?^```$/gm)]
+  const checks = [...page.matchAll(/^\$ foretell check --(?:select assertions|fail-on warning)[\s\S]*?^```$/gm)]
   expect(checks.map(([transcript]) => transcript.includes('(exit status 1)'))).toEqual([true, false])
 })
 

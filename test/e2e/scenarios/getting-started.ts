@@ -1,11 +1,13 @@
-/** Follows docs/getting-started.md in samples/one-host, and takes its pictures. */
+/** Follows docs/getting-started.md in samples/one-host and the README in samples/site-gateways, and takes their pictures. */
 import assert from 'node:assert/strict'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { measure } from '../measure.ts'
 import { openInExplorer } from './cluster-view.ts'
 import { findWholeHover } from './remedies.ts'
 import type { Stage } from './stage-types.ts'
 
-export async function gettingStarted({ editor, step, picture, whatIf, verdict }: Stage): Promise<void> {
+export async function gettingStarted({ editor, folder, step, picture, whatIf, verdict }: Stage): Promise<void> {
   const { page, goTo, runCommand } = editor
   const lens = (hasText: string) => page.locator('.codelens-decoration a', { hasText })
   const failingLens = lens('fails with one node')
@@ -75,5 +77,44 @@ export async function gettingStarted({ editor, step, picture, whatIf, verdict }:
     await page.locator('.markers-panel .monaco-list-row', { hasText: 'higher replication factor' }).first().waitFor()
     await picture('fixed')
     await runCommand('File: Revert File')
+  })
+  await step('the assertion fails until the migration is added', async () => {
+    const failedAssertion = page.locator('.markers-panel .monaco-list-row', { hasText: 'survives any 1 node' })
+    copyFromPage('foretell.yaml', folder)
+    await failedAssertion.first().waitFor()
+
+    copyFromPage('schema_001_alter_replication.cql', folder)
+    await failedAssertion.first().waitFor({ state: 'detached' })
+    await verdict('ok')
+    await picture('healthy')
+  })
+}
+
+/** Writes the code block that starts with the name of the file in a comment. */
+function copyFromPage(name: string, folder: string): void {
+  const blocks = readFileSync('docs/getting-started.md', 'utf8').split(/^```\w*\n/m)
+  writeFileSync(join(folder, name), blocks.find(block => block.split('\n')[0]!.endsWith(` ${name}`))!)
+}
+
+export async function mendRoute({ editor, step, status, picture, resizePanel, verdict, whatIf }: Stage): Promise<void> {
+  const viewport = editor.page.viewportSize()!
+  const fault = whatIf.locator('main[aria-busy="false"] .step.fault')
+
+  await step('the missing route is marked on the map', async () => {
+    await status('Comparing with HEAD')
+    await editor.runCommand('View: Toggle Primary Side Bar Visibility')
+    await editor.showMap()
+    await fault.waitFor()
+    await resizePanel(860, 860)
+    await whatIf.locator('.tunnel-mark').waitFor()
+    await picture('broken-route', [whatIf.locator('.verdict'), fault])
+    await editor.page.setViewportSize(viewport)
+  })
+  await step('Apply fix gives a green OK', async () => {
+    await fault.getByRole('button', { name: 'Apply fix' }).click()
+    await verdict('ok')
+    await editor.runCommand('File: Save All Files')
+    await editor.page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
+    await picture('mended-route')
   })
 }

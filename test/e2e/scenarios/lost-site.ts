@@ -1,4 +1,4 @@
-/** In a repository with several clusters, the name of a site leads to the service that fails without it. */
+/** In a repository with several clusters, the name of a datacenter leads to the service that fails without it. */
 import assert from 'node:assert/strict'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -31,7 +31,7 @@ export async function run({ editor, step, picture, status, whatIf }: Stage): Pro
     await rows.filter({ hasText: 'node of archive' }).click()
     await rows.filter({ hasText: 'requests succeed' }).waitFor()
   })
-  await step('the first row for a site names the service that fails', async () => {
+  await step('the first row for a datacenter names the service that fails', async () => {
     await typeInPalette('fra')
     await rows.filter({ hasText: 'only the clients in fra' }).waitFor()
     assert.match(await rows.first().innerText(), /FAIL\s+core.*services\/shipping.*shipments fails for clients in ams/s)

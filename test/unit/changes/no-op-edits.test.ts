@@ -2,19 +2,19 @@
  * Tests that the diff is empty for edits that do not affect a running cluster, on every sample and on whole
  * repositories.
  */
-import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { describeFixturesAndCorpus } from '../../support/corpus-suites.ts'
 import { readFolder } from '../../support/read-corpus.ts'
+import { sampleNames } from '../../support/sample-names.ts'
 import { share } from '../../support/test-size.ts'
 import { noOpEdits } from './no-op-edits.ts'
 
 describe('reports nothing for any no-op edit', () => {
   // Skips `stolen-prefix`, because the order of peers matters when two of them claim the same prefix.
-  test.each(share(readdirSync('samples')))('samples/%s', name =>
+  test.each(share(sampleNames))('samples/%s', name =>
     expectNoChanges(
       readFolder(`samples/${name}`).filter(
         ({ path }) => !path.includes('stolen-prefix') && !path.endsWith('expected.txt'),

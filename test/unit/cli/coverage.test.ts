@@ -1,11 +1,11 @@
 /** Tests that every command says what was not analyzed, and gives no all-clear then. */
 
-import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { nodeAspects } from '../../../server/src/core/source/not-analyzed.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { healthyCluster } from '../../support/fixture.ts'
 import { readFolder } from '../../support/read-corpus.ts'
+import { sampleNames } from '../../support/sample-names.ts'
 import { runCommand } from './run-command.ts'
 
 const terraform = 'resource "aws_instance" "cassandra" {\n  count = 6\n}\n'
@@ -119,6 +119,6 @@ test.each([
   expect(listNotAnalyzed(path, text)).toEqual([])
 })
 
-test.each(readdirSync('samples'))('samples/%s has complete coverage', name => {
+test.each(sampleNames)('samples/%s has complete coverage', name => {
   expect(getCoverage(readFolder(`samples/${name}`))).toEqual({ complete: true, notAnalyzed: [] })
 })

@@ -12,6 +12,7 @@ import { afterEach, describe, expect, onTestFinished, test } from 'vitest'
 import { runCli } from '../../scenarios/cases/run-cli.ts'
 import { healthyCluster } from '../../support/fixture.ts'
 import { createLink } from '../../support/platform.ts'
+import { sampleNames } from '../../support/sample-names.ts'
 import { share } from '../../support/test-size.ts'
 
 interface JsonFinding {
@@ -30,7 +31,7 @@ const samples = join(import.meta.dirname, '../../../samples')
 const createPathFilter = (paths: readonly string[]) => (file: string) =>
   paths.some(path => file === path || file.startsWith(`${path}/`))
 
-describe.each(share(readdirSync(samples)))('samples/%s', name => {
+describe.each(share(sampleNames))('samples/%s', name => {
   const folder = join(samples, name)
   const files = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter(entry => entry.isFile() && entry.name !== 'expected.txt')

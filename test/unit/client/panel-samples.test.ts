@@ -1,13 +1,13 @@
 /** In every sample, the what-if page never looks more reassuring than its verdict. */
 
-import { readdirSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { ClusterMap } from '../../../server/src/core/reports/cluster-map.ts'
 import { listMapNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { readFolder } from '../../support/read-corpus.ts'
+import { sampleNames } from '../../support/sample-names.ts'
 import { openPage } from './open-page.ts'
 
-const samples = readdirSync('samples').filter(name => name !== 'course')
+const samples = sampleNames.filter(name => name !== 'course')
 
 function listFailures(map: ClusterMap): readonly (readonly string[])[] {
   const nodes = listMapNodes(map).flatMap(({ name }) => (map.snapshot?.down.includes(name) ? [] : `node:${name}`))

@@ -1,5 +1,4 @@
 /** Tests which workspaces make the extension start its server. */
-import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import {
@@ -8,6 +7,7 @@ import {
   selectEvidenceCandidates,
 } from '../../../server/src/core/syntax/workspace-evidence.ts'
 import { readFolder } from '../../support/read-corpus.ts'
+import { sampleNames } from '../../support/sample-names.ts'
 
 test.each([
   ['deploy/cluster.yaml', 'kind: K8ssandraCluster\n'],
@@ -50,7 +50,7 @@ test.each([
   expect(isEvidenceWhenOpened({ path, text })).toBe(false)
 })
 
-test.each(readdirSync('samples'))('samples/%s starts the server without its foretell.yaml', name => {
+test.each(sampleNames)('samples/%s starts the server without its foretell.yaml', name => {
   const files = readFolder(join('samples', name)).filter(({ path }) => !/foretell\.yaml|expected\.txt/.test(path))
   const candidates = selectEvidenceCandidates(files.map(({ path }) => path))
   expect(files.some(file => candidates.includes(file.path) && isEvidenceOfClusterOrMesh(file))).toBe(true)

@@ -13,6 +13,7 @@ import type { RenameTarget } from '../../../../server/src/core/refactorings/rena
 import type { SourceFile } from '../../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../../server/src/core/workspace/workspace.ts'
+import { sampleNames } from '../../../support/sample-names.ts'
 import { share, sparse } from '../../../support/test-size.ts'
 
 const samplesFolder = join(import.meta.dirname, '../../../../samples')
@@ -43,7 +44,7 @@ const revisionSamples = new Set(['adding-a-datacenter', 'rolling-upgrade', 'upgr
 /** This sample has only saved output, which is never edited. */
 const savedOutputSample = 'running-cluster'
 
-test.each(readdirSync(samplesFolder).filter(sample => !revisionSamples.has(sample) && sample !== savedOutputSample))(
+test.each(sampleNames.filter(sample => !revisionSamples.has(sample) && sample !== savedOutputSample))(
   'samples/%s',
   sample => {
     const snapshot = analyzeFiles(readSample(sample))
