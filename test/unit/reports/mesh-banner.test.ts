@@ -23,13 +23,14 @@ function read(fixture: string, ...lose: string[]): readonly string[] {
 test('a cut tunnel isolates a spoke, and the contact of the others rests on forwarding', () => {
   expect(read(star, 'tunnel:hub/nas')).toEqual([
     'FAIL With its tunnel cut, nas loses all contact',
-    '3 other pairs have contact. Foretell assumed that hub forwards packets.',
+    '3 other pairs of hosts have contact.',
+    'Foretell assumed that hub forwards packets.',
     'This covers 10.20.1.0/24, not networks behind the hosts.',
   ])
 
   const { isolated, banner } = ask(star, 'tunnel:hub/nas')
   expect(isolated).toEqual(['nas'])
-  expect(banner!.sentences[0]).toContainEqual({ text: 'hub forwards packets', style: 'assumed', subject: 'network' })
+  expect(banner!.sentences[1]).toContainEqual({ text: 'hub forwards packets', style: 'assumed', subject: 'network' })
 })
 
 test('the remark on a hub has the failure that shows it, and is gone once that is played', () => {
@@ -42,7 +43,7 @@ test('the remark on a hub has the failure that shows it, and is gone once that i
 })
 
 test.each([
-  [['node:db1'], 'OK With db1 down, all 3 other hosts have contact'],
+  [['node:db1'], 'OK With db1 down, all 3 remaining hosts have contact'],
   [['tunnel:db1/db2'], 'FAIL With tunnel db1/db2 cut, db1 and db2 lose contact'],
   [['node:db1', 'node:db2', 'node:db3', 'node:db4'], 'FAIL Every host of the mesh is down'],
 ])('a full mesh without %j', (lose, headline) => {
@@ -51,7 +52,7 @@ test.each([
 
 test('a pair that the files separate stays in the verdict during another failure', () => {
   const broken = exampleMesh(4, { 3: { peers: { 2: undefined } } })
-  expect(read(broken).slice(0, 2)).toEqual(['FAIL db2 and db3 have no contact', '5 other pairs have contact.'])
+  expect(read(broken).slice(0, 2)).toEqual(['FAIL db2 and db3 have no contact', '5 other pairs of hosts have contact.'])
   expect(read(broken, 'tunnel:db1/db4')[1]).toBe('Even before this failure, db2 and db3 have no contact.')
 })
 

@@ -45,6 +45,7 @@ import {
 } from '../simulation/verdict/assess-failure.ts'
 import type { UnstatedFact } from '../simulation/verdict/missing-facts.ts'
 import { combineMovedTraffic, type MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
+import { describeSituation } from '../simulation/wording/situation.ts'
 import type { SimulationSummaryLine } from '../simulation/wording/summary-lines.ts'
 import { describeVerdict, type VerdictText } from '../simulation/wording/verdict-text.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
@@ -52,7 +53,7 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import type { FactRequest } from './fact-request.ts'
 import { requestFacts } from './fact-request.ts'
 import { type FailingStatement, listFailingStatements } from './failing-statements.ts'
-import { describeSituation, listSummaryLines, selectShownLines } from './failure-summary.ts'
+import { listSummaryLines, selectShownLines } from './failure-summary.ts'
 import { buildOutageGate, type GatedFailure, type OutageGate } from './gate-report.ts'
 import { addLostMembers } from './lost-members.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
@@ -308,7 +309,7 @@ function* simulateCluster(
     cluster: cluster.name,
     result: assessment.result,
     ...combineMovedTraffic([assessment]),
-    ...describeVerdict(describeSituation(request.targets, scenario, forSeconds), { subject, assessment, failure }),
+    ...describeVerdict(describeSituation(request.targets, scenario, forSeconds).text, { subject, assessment, failure }),
     missingFacts: request.missing.facts,
     ...reportNodeSource(scenario),
     ...reportAnswerAssumptions(scenario),

@@ -1,17 +1,13 @@
 /** The lines below the verdict of a simulation: its notes, its doubts, and the result of each group of requests. */
 
 import { noFailure } from '../analysis/network/reachability.ts'
-import { formatDuration } from '../format/duration.ts'
 import { msg } from '../format/message-template.ts'
-import { formatList } from '../format/text-format.ts'
 import { superuserReadLevel } from '../model/keyspace/logins.ts'
 import { assessRequest } from '../simulation/assessment/assess-request.ts'
 import { findOutcome } from '../simulation/assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
-import { failureTargetNouns } from '../simulation/scenario/failure-targets.ts'
 import type { LoginScenario } from '../simulation/scenario/login-scenario.ts'
 import { formatReplication } from '../simulation/scenario/replication-option.ts'
-import type { Scenario } from '../simulation/scenario/scenario.ts'
 import {
   assessRequests,
   canWork,
@@ -30,7 +26,6 @@ import {
   summarizeWorkloads,
   summaryLineStatuses,
 } from '../simulation/wording/summary-lines.ts'
-import { formatUnitName, toShownUnit } from '../simulation/wording/unit-names.ts'
 import type { GatedFailure } from './gate-report.ts'
 import { describeRestartErrors } from './restart-errors.ts'
 
@@ -123,25 +118,4 @@ function describePossibleLogins({ replication, isAssumed }: LoginScenario): stri
 /** Leaves out the lines about logins in a datacenter that is down. */
 export function selectShownLines(lines: readonly SimulationSummaryLine[]): readonly SimulationSummaryLine[] {
   return lines.filter(({ results }) => results.length === 0 || results.some(countsForVerdict))
-}
-
-/** Returns a phrase such as `With rack east/a down for 6 h and db4 already down`. */
-export function describeSituation(
-  targets: readonly string[],
-  { savedState, cluster }: Scenario,
-  forSeconds: number | undefined,
-): string {
-  const down = (savedState?.down ?? []).filter(({ name }) => !targets.includes(`node:${name}`))
-  if (targets.length === 0) return down.length > 0 ? msg`With [node|nodes] ${down} down now` : 'With all nodes up'
-  const isolated = targets.filter(target => cluster.datacenters.some(({ name }) => target === `link:${name}`))
-  const parts = Object.entries(failureTargetNouns).flatMap(([kind, noun]) => {
-    const names = targets
-      .filter(target => target.startsWith(`${kind}:`) && !isolated.includes(target))
-      .map(target => target.slice(kind.length + 1))
-      .map(name => (kind === 'node' ? formatUnitName(toShownUnit(cluster, { kind, name })) : name))
-    return names.length > 0 ? `${noun}${names.length > 1 ? 's' : ''} ${formatList(names, 6)}` : []
-  })
-  parts.push(...isolated.map(target => `every link of ${target.slice('link:'.length)}`))
-  const duration = forSeconds !== undefined && ` for ${formatDuration(forSeconds * 1000, 'rounded')}`
-  return msg`With ${formatList(parts, 5)} down${duration}${down.length > 0 && msg` and ${down} already down`}`
 }

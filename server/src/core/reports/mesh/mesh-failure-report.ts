@@ -5,11 +5,13 @@ import { capitalize, formatList, pluralize } from '../../format/text-format.ts'
 import { isPeerOnly, type StandaloneHost, type StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import { type HostPair, listHostPairs } from '../../simulation/mesh/mesh-contacts.ts'
 import {
+  getMeshTunnels,
   listIsolatedHosts,
   losesContact,
   type MeshFailure,
   mayHaveOtherTunnels,
 } from '../../simulation/mesh/mesh-failure.ts'
+import { formatOutage } from '../../simulation/wording/situation.ts'
 import { summaryLineStatuses } from '../../simulation/wording/summary-lines.ts'
 import type { Coverage } from '../../source/not-analyzed.ts'
 import { buildReportListBlock, buildStatusLinesBlock, type ReportBlock } from '../document.ts'
@@ -20,7 +22,10 @@ import {
   describePairs,
   formatHosts,
   listMeshAssumptions,
+  type MeshResult,
   type MeshSummaryLine,
+  namePairs,
+  toSummaryLines,
 } from './mesh-summary.ts'
 
 export interface MeshFailureReport {
@@ -49,30 +54,8 @@ export function buildMeshFailureReport(
   failure: MeshFailure,
   coverage: Coverage,
 ): MeshFailureReport {
-  const pairs = listHostPairs(mesh).filter(({ a, b }) => !failure.hosts.has(a) && !failure.hosts.has(b))
-  const withoutTunnels = listIsolatedHosts(mesh, failure)
-  const isolated = new Set(withoutTunnels.filter(host => !mayHaveOtherTunnels(host)))
-  const isIsolated = ({ a, b }: HostPair) => isolated.has(a) || isolated.has(b)
-
-  // A host without any tunnel has no contact, even where the files left it unknown before.
-  const separated = new Set(
-    pairs.filter(pair => losesContact(pair, failure) || (pair.contact.kind === 'unknown' && isIsolated(pair))),
-  )
-  const unaffected = pairs.filter(pair => !separated.has(pair))
-
-  // One line covers an isolated host, so its pairs get none.
-  const lines = [
-    ...describeLosses(
-      [...isolated],
-      [...separated].filter(pair => !isIsolated(pair)),
-    ),
-    ...describeExistingGaps(
-      unaffected.filter(pair => !isIsolated(pair)),
-      coverage,
-    ),
-    ...describeUnknownTunnels(withoutTunnels.filter(mayHaveOtherTunnels)),
-    ...describeContacts(mesh, failure, pairs.length, unaffected),
-  ]
+  const { pairs, isolated, separated, unaffected, results } = assessContacts(mesh, failure)
+  const lines = toSummaryLines(results, coverage)
 
   return {
     mesh: mesh.name,
@@ -85,6 +68,61 @@ export function buildMeshFailureReport(
   }
 }
 
+interface MeshContacts {
+  /** The pairs of hosts that are up. Each is either separated by the failure or unaffected. */
+  readonly pairs: readonly HostPair[]
+  readonly separated: ReadonlySet<HostPair>
+  readonly unaffected: readonly HostPair[]
+  readonly isolated: ReadonlySet<StandaloneHost>
+  /** The worst is first. */
+  readonly results: readonly MeshResult[]
+}
+
+export function assessContacts(mesh: StandaloneMesh, failure: MeshFailure): MeshContacts {
+  const pairs = listHostPairs(mesh).filter(({ a, b }) => !failure.hosts.has(a) && !failure.hosts.has(b))
+  const withoutTunnels = listIsolatedHosts(mesh, failure)
+  const isolated = new Set(withoutTunnels.filter(host => !mayHaveOtherTunnels(host)))
+  const isIsolated = ({ a, b }: HostPair) => isolated.has(a) || isolated.has(b)
+
+  // A host without any tunnel has no contact, even where the files left it unknown before.
+  const separated = new Set(
+    pairs.filter(pair => losesContact(pair, failure) || (pair.contact.kind === 'unknown' && isIsolated(pair))),
+  )
+  const unaffected = pairs.filter(pair => !separated.has(pair))
+
+  // One line covers an isolated host, so its pairs get none.
+  const outage = describeOutage(mesh, failure, [...isolated])
+  const doubtful = withoutTunnels.filter(mayHaveOtherTunnels)
+  const all: readonly MeshResult[] = [
+    ...describeLosses(
+      [...isolated],
+      [...separated].filter(pair => !isIsolated(pair)),
+      outage,
+    ),
+    ...describeExistingGaps(unaffected.filter(pair => !isIsolated(pair))),
+    {
+      status: 'UNKNOWN',
+      sentences: describeUnknownTunnels(doubtful),
+      brief: msg`${outage}${doubtful} may lose all contact`,
+    },
+    ...describeContacts(mesh, failure, { pairs, unaffected }, outage),
+  ]
+  return { pairs, separated, unaffected, isolated, results: all.filter(({ sentences }) => sentences.length > 0) }
+}
+
+/** Returns the start of a brief result, such as `With hub down, `. Empty if nothing is down. */
+function describeOutage(mesh: StandaloneMesh, failure: MeshFailure, isolated: readonly StandaloneHost[]): string {
+  const [hosts, tunnels] = [[...failure.hosts].map(({ name }) => name).sort(), [...failure.tunnels]]
+  if (hosts.length + tunnels.length === 0) return ''
+
+  const isOwn = (tunnel: string): boolean => getMeshTunnels(mesh).get(tunnel)!.includes(isolated[0]!)
+  if (hosts.length === 0 && isolated.length === 1 && tunnels.every(isOwn))
+    return `${formatOutage([], [tunnels.length === 1 ? 'its tunnel' : 'its tunnels'])}, `
+
+  const cut = tunnels.length > 1 ? [`${tunnels.length} tunnels`] : tunnels.map(name => `tunnel ${name}`)
+  return `${formatOutage(hosts.length > 2 ? [`${hosts.length} hosts`] : hosts, cut)}, `
+}
+
 function toReportedPair({ a, b, contact }: HostPair, isSeparated: boolean): readonly ReportedHostPair[] {
   const between = [a.name, b.name] as const
   if (isSeparated) return [{ between, cause: 'failure', because: 'a host or tunnel on their route is down' }]
@@ -95,52 +133,66 @@ function toReportedPair({ a, b, contact }: HostPair, isSeparated: boolean): read
   return [{ between, cause: 'not-configured', because: 'their AllowedIPs do not include each other' }]
 }
 
-function describeLosses(isolated: readonly StandaloneHost[], pairs: readonly HostPair[]): readonly MeshSummaryLine[] {
+function describeLosses(
+  isolated: readonly StandaloneHost[],
+  pairs: readonly HostPair[],
+  outage: string,
+): readonly MeshResult[] {
   const describeSubject = (hosts: readonly StandaloneHost[]) =>
     `${capitalize(formatHosts(hosts))} ${hosts.length === 1 ? 'loses' : 'lose'} contact with`
   const reason = isolated.length === 1 ? 'It has no other tunnel.' : 'They have no other tunnels.'
   return [
-    ...(isolated.length > 0 ? [`${describeSubject(isolated)} every other host. ${reason}`] : []),
-    ...describePairs(
-      pairs,
-      (hosts, partners) => `${describeSubject(hosts)} ${formatHosts(partners)}. WireGuard does not use another route.`,
-    ),
-  ].map(says => ({ status: 'FAIL', says }))
+    {
+      status: 'FAIL',
+      sentences: isolated.length > 0 ? [`${describeSubject(isolated)} every other host. ${reason}`] : [],
+      brief: msg`${outage}${isolated} [loses|lose] all contact`,
+    },
+    {
+      status: 'FAIL',
+      sentences: describePairs(
+        pairs,
+        (hosts, partners) =>
+          `${describeSubject(hosts)} ${formatHosts(partners)}. WireGuard does not use another route.`,
+      ),
+      brief: `${isolated.length > 0 ? 'Also, ' : outage}${namePairs(pairs)} lose contact`,
+    },
+  ]
 }
 
-export function describeUnknownTunnels(hosts: readonly StandaloneHost[]): readonly MeshSummaryLine[] {
+export function describeUnknownTunnels(hosts: readonly StandaloneHost[]): readonly string[] {
   const rest = hosts.length === 1 ? 'It may have others in its own' : 'They may have others in their own'
   const says = `No tunnel in these files is left for ${formatHosts(hosts)}. ${rest} configuration.`
-  return hosts.length > 0 ? [{ status: 'UNKNOWN', says }] : []
+  return hosts.length > 0 ? [says] : []
 }
 
 function describeContacts(
   mesh: StandaloneMesh,
   failure: MeshFailure,
-  pairCount: number,
-  unaffected: readonly HostPair[],
-): readonly MeshSummaryLine[] {
+  { pairs, unaffected }: Pick<MeshContacts, 'pairs' | 'unaffected'>,
+  outage: string,
+): readonly MeshResult[] {
   const hosts = mesh.hosts.filter(host => !failure.hosts.has(host))
+  const allDown = 'Every host of the mesh is down'
+  if (hosts.length === 0) return [{ status: 'FAIL', sentences: [`${allDown}.`], brief: allDown }]
+
+  const succeed = (clause: string, brief = clause): readonly MeshResult[] => [
+    { status: 'OK', sentences: [`${capitalize(clause)}. ${describeCoveredAddresses(mesh)}`], brief },
+  ]
   const count = unaffected.filter(({ contact }) => contact.kind === 'connected').length
-  if (hosts.length === 0) return [{ status: 'FAIL', says: 'Every host of the mesh is down.' }]
   if (count === 0) return []
-  const hasFailure = failure.hosts.size + failure.tunnels.size > 0
-  if (count < pairCount)
-    return [
-      {
-        status: 'OK',
-        says: msg`${count} other [pair of hosts has|pairs of hosts have] contact. ${describeCoveredAddresses(mesh)}`,
-      },
-    ]
+  if (count < pairs.length) return succeed(msg`${count} other [pair of hosts has|pairs of hosts have] contact`)
+
+  // Contact between two hosts without files is not analyzed.
   const withFiles = hosts.filter(host => !isPeerOnly(host))
-  const quantifier = hosts.length === 2 ? 'Both' : `All ${hosts.length}`
-  const subject = `${quantifier}${failure.hosts.size > 0 ? ' remaining' : ''} hosts`
-  const verb = `can ${hasFailure ? 'still ' : ''}reach`
-  const says =
-    hosts.length - withFiles.length > 1
-      ? `${capitalize(formatHosts(withFiles))} ${verb} every other host that is up.`
-      : `${subject} ${verb} each other.`
-  return [{ status: 'OK', says: `${says} ${describeCoveredAddresses(mesh)}` }]
+  const verb = `can ${outage ? 'still ' : ''}reach`
+  if (hosts.length - withFiles.length > 1)
+    return succeed(
+      `${formatHosts(withFiles)} ${verb} every other host that is up`,
+      msg`${outage}${withFiles} [reaches|reach] every other host`,
+    )
+
+  const subject = `${hosts.length === 2 ? 'both' : `all ${hosts.length}`}${failure.hosts.size > 0 ? ' remaining' : ''} hosts`
+  return succeed(`${subject} ${verb} each other`, capitalize(`${outage}${subject} have contact`))
 }
 
 const maxLinesPerStatus = 6

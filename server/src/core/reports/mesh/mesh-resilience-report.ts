@@ -15,6 +15,7 @@ import {
   formatHosts,
   listMeshAssumptions,
   type MeshSummaryLine,
+  toSummaryLines,
 } from './mesh-summary.ts'
 
 export interface MeshResilience {
@@ -37,7 +38,7 @@ export function buildMeshResilience(mesh: StandaloneMesh, coverage: Coverage): M
   const pairs = listHostPairs(mesh)
   const points = listSinglePointsOfFailure(mesh)
   const hostLines = points.flatMap(describeCriticalHost)
-  const lines: MeshSummaryLine[] = [...describeExistingGaps(pairs, coverage), ...hostLines]
+  const lines: MeshSummaryLine[] = [...toSummaryLines(describeExistingGaps(pairs), coverage), ...hostLines]
   if (hostLines.length === 0 && pairs.some(({ contact }) => contact.kind === 'connected')) {
     const hasUnknownPairs =
       mesh.hosts.filter(isPeerOnly).length > 1 ||

@@ -13,6 +13,7 @@ import { isPeerOnly, type StandaloneHost, type StandaloneMesh } from '../../mode
 import { type ContactProblem, type HostPair, listHubs } from '../../simulation/mesh/mesh-contacts.ts'
 import { mayHaveOtherTunnels } from '../../simulation/mesh/mesh-failure.ts'
 import type { Coverage } from '../../source/not-analyzed.ts'
+import { compareNaturally } from '../../strings/compare-strings.ts'
 import { formatCoverageWarning } from '../coverage-text.ts'
 import type { ReportStatus } from '../document.ts'
 
@@ -20,6 +21,29 @@ export interface MeshSummaryLine {
   readonly status: ReportStatus
   readonly says: string
 }
+
+/** What becomes of one kind of pairs. */
+export interface MeshResult {
+  readonly status: ReportStatus
+  /** Each is a line of the terminal. Empty if there is no such pair. */
+  readonly sentences: readonly string[]
+  /** All the sentences in one clause, for the panel. */
+  readonly brief: string
+  /** Set if it holds without any failure too. */
+  readonly isExisting?: true
+}
+
+/** Returns the lines of some results, and one about the input that was not analyzed. */
+export function toSummaryLines(results: readonly MeshResult[], coverage: Coverage): readonly MeshSummaryLine[] {
+  const warning = formatCoverageWarning(coverage, ['network'])
+  const lines = results.flatMap(({ status, sentences }) => sentences.map(says => ({ status, says })))
+  return warning ? [{ status: 'NOTE', says: warning }, ...lines] : lines
+}
+
+export const namePairs = (pairs: readonly HostPair[]): string =>
+  pairs.length === 1
+    ? formatList([pairs[0]!.a.name, pairs[0]!.b.name].sort(compareNaturally))
+    : `${pairs.length} pairs of hosts`
 
 const maxNames = 6
 /** Grouping is quadratic, and nobody reads more lines about one cause. The JSON lists every pair. */
@@ -82,7 +106,7 @@ export function describeContactProblem(problem: ContactProblem): string {
 }
 
 /** Describes the pairs that have no contact, or may have none, even without a failure. */
-export function describeExistingGaps(pairs: readonly HostPair[], coverage: Coverage): readonly MeshSummaryLine[] {
+export function describeExistingGaps(pairs: readonly HostPair[]): readonly MeshResult[] {
   const broken = groupBy(pairs, ({ contact }) =>
     contact.kind === 'broken' ? describeContactProblem(contact.problem) : '',
   )
@@ -96,8 +120,10 @@ export function describeExistingGaps(pairs: readonly HostPair[], coverage: Cover
         ),
   )
 
+  const select = (...kinds: HostPair['contact']['kind'][]) =>
+    pairs.filter(({ contact }) => kinds.includes(contact.kind))
   const describeKind = (kind: 'not-configured' | 'unknown', describe: (subject: string) => string) => {
-    const matching = pairs.filter(({ contact }) => contact.kind === kind)
+    const matching = select(kind)
     if (matching.length === 0) return []
     const example = `${matching[0]!.a.name} and ${matching[0]!.b.name}`
     return [describe(matching.length === 1 ? example : `${matching.length} pairs of hosts, such as ${example}`)]
@@ -113,14 +139,16 @@ export function describeExistingGaps(pairs: readonly HostPair[], coverage: Cover
     ),
   )
 
-  const warning = formatCoverageWarning(coverage, ['network'])
-  const toLines = (status: ReportStatus, texts: readonly string[]) => texts.map(says => ({ status, says }))
-  return [
-    ...toLines('NOTE', warning ? [warning] : []),
-    ...toLines('FAIL', failures),
-    ...toLines('WARN', [...notConfigured, ...pairs.flatMap(describeLanTunnel)]),
-    ...toLines('UNKNOWN', unknown),
-  ]
+  const results = [
+    ['FAIL', failures, `${namePairs(select('broken'))} have no contact`],
+    [
+      'WARN',
+      [...notConfigured, ...pairs.flatMap(describeLanTunnel)],
+      `${namePairs(select('not-configured', 'lans-only'))} are not set up to reach each other`,
+    ],
+    ['UNKNOWN', unknown, `Contact is unknown between ${namePairs(select('unknown'))}`],
+  ] as const
+  return results.map(([status, sentences, brief]) => ({ status, sentences, brief, isExisting: true }))
 }
 
 const formatNetworks = (networks: readonly IpPrefix[]): string =>
@@ -137,13 +165,14 @@ function describeLanTunnel({ a, b, contact }: HostPair): readonly string[] {
 }
 
 /** Says what an OK is about, because the networks behind the hosts are not simulated. */
-export function describeCoveredAddresses(mesh: StandaloneMesh): string {
+export function describeCoveredAddresses(mesh: StandaloneMesh, isBrief = false): string {
   const { covered, excluded } = nameCoveredNetworks(mesh)
-  return `This covers the tunnel addresses${covered ? ` in ${covered}` : ''}, not ${excluded}.`
+  const addresses = `the tunnel addresses${covered ? ` in ${covered}` : ''}`
+  return `This covers ${(isBrief && covered) || addresses}, not ${excluded}.`
 }
 
 /** Names the networks of the tunnel addresses, if any is known, and the other networks that the tunnels carry. */
-export const nameCoveredNetworks = memoize(({ hosts, hostByPeer }: StandaloneMesh) => {
+const nameCoveredNetworks = memoize(({ hosts, hostByPeer }: StandaloneMesh) => {
   const assigned = hosts.flatMap(({ interfaces }) => interfaces.flatMap(({ addresses }) => addresses))
   const subnets = assigned.map(({ network }) => network).filter(isShareableSubnet)
   const addresses = hosts.flatMap(host => host.addresses)

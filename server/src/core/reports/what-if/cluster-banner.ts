@@ -10,11 +10,10 @@ import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-mess
 import { nameKeyspaces } from '../../simulation/wording/request-names.ts'
 import type { ReportStatus, SimulationSummaryLine } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
-import { listBriefReasons, type VerdictText } from '../../simulation/wording/verdict-text.ts'
+import { shortenVerdict, type VerdictText } from '../../simulation/wording/verdict-text.ts'
 import type { FailureTextReportData } from '../failure-report.ts'
 import type { Banner, Phrase } from './banner.ts'
-import { chooseHeadline, listSituationForms, toTargetUnit } from './banner-names.ts'
-import { type BriefResult, describeBriefResult } from './banner-result.ts'
+import { findQuestion } from './banner-question.ts'
 import { describeTriedFactors, listSourceSentences, phraseAssumptions } from './banner-sources.ts'
 import type { WhatIfScorecard } from './scorecard-answer.ts'
 import type { ServiceAnswer } from './service-answers.ts'
@@ -37,7 +36,8 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
   // With nothing taken down and nothing wrong, the news is what a single failure would do.
   const forecast = outlook?.forecast
   const doubtsLogins = forecast && assessment.result !== 'ok'
-  const result = describeBriefResult(page)
+  const result = shortenVerdict(targets, page)
+  const question = findQuestion(page)
 
   const tried = original && describeTriedFactors(original, subject.scenario)
   const own = answer.decidingAssumptions
@@ -48,13 +48,13 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
     ...(tried?.assumptions ?? []),
   ]
   const namesNodes =
-    assumptions.some(({ kind }) => kind === 'nodes') || !!result.question?.some(({ subject }) => subject === 'nodes')
+    assumptions.some(({ kind }) => kind === 'nodes') || !!question?.some(({ subject }) => subject === 'nodes')
 
   // The panel folds what does not fit, so the reason and what could change the result come first.
   const sentences: readonly Sentence[] = [
-    ...(forecast?.details ?? result.details ?? []),
-    ...listBriefReasons(page),
-    result.question,
+    ...(forecast?.details ?? [toSentence(result.detail)]),
+    ...result.reasons,
+    question,
     doubtsLogins ? 'Logins may fail even with all nodes up.' : answer.doubt && describeDoubt(page, answer.doubt),
     ...answer.conditions.map(({ kind, text }) => !(kind === 'switch' && result.statesSwitch && !forecast) && text),
     phraseAssumptions(assumptions),
@@ -62,7 +62,7 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
     describeOtherFailures(page, answer),
     ...unique([answer.caveat?.says, ...(outlook?.warnings ?? [])]),
     !forecast && outlook?.weakestPoint,
-    ...((!doubtsLogins && result.asides) || []),
+    !doubtsLogins && toSentence(result.aside),
     countFurtherLines(answer),
     ...listSourceSentences(subject.scenario, namesNodes),
   ]
@@ -71,7 +71,7 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
   const hasWarning = answer.status === 'OK' && answer.caveat?.status === 'WARN'
   return {
     status: forecast?.status ?? (hasWarning ? 'WARN' : answer.status),
-    headline: forecast?.headline ?? buildHeadline(page, result),
+    headline: forecast?.headline ?? result.headline,
     sentences: sentences.flatMap(sentence => {
       if (!sentence || sentence.length === 0) return []
       return [typeof sentence === 'string' ? [{ text: sentence }] : sentence]
@@ -79,19 +79,7 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
   }
 }
 
-function buildHeadline({ subject, targets }: FailureTextReportData, { clauses, place }: BriefResult): string {
-  const { cluster, savedState } = subject.scenario
-  const dead = (savedState?.down ?? []).map(({ name }) => `node:${name}`).filter(target => !targets.includes(target))
-  const listForms = (down: readonly string[], also = false): readonly string[] =>
-    listSituationForms(cluster, down.map(toTargetUnit), place, also)
-
-  let situations: readonly string[] = ['With all nodes up']
-  if (targets.length > 0) situations = listForms(targets, dead.length > 0)
-  else if (dead.length > 0) situations = listForms(dead).map(situation => `${situation} now`)
-
-  // The map shows what is down, so those names give way first.
-  return chooseHeadline(clauses.flatMap(clause => situations.map(situation => `${situation}, ${clause}`)))
-}
+const toSentence = (clause: string | false | undefined): Sentence => clause && `${capitalize(clause)}.`
 
 /** The help of the first doubt is a next step, so the remarks have it. */
 function describeDoubt({ assessment }: FailureTextReportData, whole: string): string {

@@ -14,11 +14,11 @@ import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { countAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
+import { toTargetUnit } from '../../simulation/wording/situation.ts'
 import { describeWorstProblem, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
 import type { ClusterFailureReport, FailureTextReportData } from '../failure-report.ts'
 import type { Remark } from './banner.ts'
-import { toTargetUnit } from './banner-names.ts'
 
 /** `open` is set if the panel's verdict is unknown. */
 export function listClusterRemarks(

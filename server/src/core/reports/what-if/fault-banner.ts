@@ -4,10 +4,10 @@ import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
+import { chooseHeadline, listKeyspaceForms, listPlaceForms } from '../../simulation/wording/brief-forms.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { FailureTextReportData } from '../failure-report.ts'
 import type { Banner } from './banner.ts'
-import { chooseHeadline, listDatacenterForms, listKeyspaceForms } from './banner-names.ts'
 import type { ClusterFaults, UnstartableNodes } from './cluster-faults.ts'
 import type { Fault } from './find-faults.ts'
 
@@ -93,8 +93,7 @@ function blameMistakes(faults: readonly Fault[], { assessment, subject }: Failur
   const victims = isPartial || source === 'login' || faults[0]!.keyspaces.length > 0 ? [] : listKeyspaceForms(results)
 
   const clients = unique(results.map(({ client }) => client))
-  const isEverywhere = clients.length === subject.scenario.cluster.datacenters.length
-  const places = isEverywhere ? [''] : listDatacenterForms(clients).map(datacenters => ` in ${datacenters}`)
+  const places = listPlaceForms(subject.scenario.cluster, clients)
   const effects = [...victims, noun].flatMap(victim => places.map(datacenters => `${victim} fail${datacenters}`))
   return chooseHeadline(causes.flatMap(cause => effects.map(effect => `${capitalize(cause)} ${verb} ${effect}`)))
 }

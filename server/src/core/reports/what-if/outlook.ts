@@ -8,6 +8,7 @@ import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts
 import { losesOnlyOwnDatacenter } from '../../simulation/verdict/lost-datacenters.ts'
 import { findWeakestRow, type Scorecard, type ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
+import { chooseHeadline, listKeyspaceForms, listPlaceForms } from '../../simulation/wording/brief-forms.ts'
 import { describeUnknownRoles } from '../../simulation/wording/dependency-messages.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
 import {
@@ -15,11 +16,12 @@ import {
   listScorecardDoubts,
   type ScorecardText,
 } from '../../simulation/wording/scorecard-messages.ts'
+import { listOutageForms } from '../../simulation/wording/situation.ts'
+import { nameUnit } from '../../simulation/wording/unit-names.ts'
 import type { VerdictAssumption } from '../../simulation/wording/verdict-assumptions.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
 import type { Banner } from './banner.ts'
-import { chooseHeadline, listDatacenterForms, listKeyspaceForms, listSituationForms, nameUnit } from './banner-names.ts'
 import { findOpenQuestion, type OpenQuestion } from './cluster-remarks.ts'
 
 export interface Outlook {
@@ -114,10 +116,7 @@ function describeRisk(scenario: Scenario, { kind, unit, assessment }: ScorecardR
   }
 
   const clients = unique(results.map(({ client }) => client))
-  const places =
-    clients.length < cluster.datacenters.length
-      ? listDatacenterForms(clients).map(datacenters => ` in ${datacenters}`)
-      : ['']
+  const places = listPlaceForms(cluster, clients)
   const victims = results[0]!.source === 'login' ? ['logins'] : keyspaces
   const effects =
     kind === 'datacenter' && losesOnlyOwnDatacenter(results[0]!)
@@ -133,6 +132,6 @@ function buildHeadline({ cluster, savedState }: Scenario, clauses: readonly stri
   const down = (savedState?.down ?? []).map(({ name }) => ({ kind: 'node', name }) as const)
   if (down.length === 0) return chooseHeadline(clauses.map(capitalize))
 
-  const situations = listSituationForms(cluster, down)
+  const situations = listOutageForms(cluster, down)
   return chooseHeadline(clauses.flatMap(clause => situations.map(situation => `${situation}, ${clause}`)))
 }

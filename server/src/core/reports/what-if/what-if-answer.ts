@@ -29,7 +29,7 @@ import { askForFacts } from '../fact-request.ts'
 import { type FailingStatement, listShownStatements } from '../failing-statements.ts'
 import { describeUnaffected, listChronicLine, selectFurtherProblems } from '../failure-document.ts'
 import type { ClusterFailureReport, ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
-import { buildMeshBanner, listMeshRemarks } from '../mesh/mesh-banner.ts'
+import { buildMeshBanner, listMeshRemarks, noMeshResult } from '../mesh/mesh-banner.ts'
 import type { MeshFailureReport } from '../mesh/mesh-failure-report.ts'
 import { listOutageAdvice, type OutageAdvice } from '../outage-advice.ts'
 import { describeUnknownFacts } from '../scenario-lines.ts'
@@ -314,7 +314,7 @@ export function buildMeshAnswer(
     lose,
     result,
     status: getVerdictStatus({ result }),
-    headline: worst?.says ?? 'The files do not show which hosts have contact.',
+    headline: worst?.says ?? `${noMeshResult}.`,
     conditions: [],
     decidingAssumptions: [],
     details: [],

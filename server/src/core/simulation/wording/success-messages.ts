@@ -9,6 +9,7 @@ import {
   isAssumedToSwitch,
   type RequestResult,
 } from '../verdict/assess-failure.ts'
+import { type BriefClause, listDatacenterForms, listKeyspaceForms, type Shorten } from './brief-forms.ts'
 import { areRequestsAlike, nameKeyspaces, nameRequests } from './request-names.ts'
 
 export interface SuccessClause {
@@ -16,20 +17,48 @@ export interface SuccessClause {
 }
 
 /** TRUNCATE has no level. */
-export const listLeveledRequests = ({ results }: Assessment): readonly RequestResult[] =>
+const listLeveledRequests = ({ results }: Assessment): readonly RequestResult[] =>
   results.filter(({ source, operation }) => source !== 'login' && operation !== 'truncate')
 
 /** Returns a clause such as `LOCAL_QUORUM on keyspace shop works for clients in london`. */
-export function describeSuccess(subject: AssessedCluster, assessment: Assessment): SuccessClause {
+export function describeSuccess(
+  subject: AssessedCluster,
+  assessment: Assessment,
+): SuccessClause & { readonly shorten: Shorten } {
+  const shorten: Shorten = lost => shortenSuccess(subject, assessment, lost)
   const requests = listLeveledRequests(assessment)
-  if (requests.length === 0) return { text: 'requests succeed' }
+  if (requests.length === 0) return { text: 'requests succeed', shorten }
 
   const named = areRequestsAlike(requests) && nameRequests(requests)
   const end = nameWorkingClients(subject, requests) + nameOmittedKeyspaces(subject)
-  if (named) return { text: `${named.text} ${named.isPlural ? 'work' : 'works'}${end}` }
+  if (named) return { text: `${named.text} ${named.isPlural ? 'work' : 'works'}${end}`, shorten }
 
   const level = findCommonLevels(subject, requests)
-  return { text: msg`${level && `${level} `}requests to ${nameKeyspaces(requests)} succeed${end}` }
+  return { text: msg`${level && `${level} `}requests to ${nameKeyspaces(requests)} succeed${end}`, shorten }
+}
+
+function shortenSuccess(subject: AssessedCluster, assessment: Assessment, lost: string | undefined): BriefClause {
+  const { leftOut } = subject.expected
+  const aside = leftOut.length > 0 && `this does not cover ${nameKeyspaces(leftOut)}, for which no workload is listed`
+
+  const switching = unique(listSwitchingRequests(assessment).map(({ client }) => client))
+  if (switching.length > 0) {
+    const clients = switching.every(name => name === lost)
+      ? ['its clients']
+      : listDatacenterForms(switching).map(names => `clients in ${names}`)
+    // With more datacenters, `describeSwitch` says to which one.
+    const statesSwitch = subject.scenario.cluster.datacenters.length <= 2
+    return { forms: clients.map(who => `requests work if ${who} switch`), statesSwitch, aside }
+  }
+
+  const requests = listLeveledRequests(assessment)
+  const count = unique(requests.map(({ keyspace }) => keyspace)).length
+  const names =
+    count > 1 && leftOut.length === 0
+      ? [count === 2 ? 'both keyspaces' : `all ${count} keyspaces`]
+      : listKeyspaceForms(requests).slice(0, count)
+  const forms = [...names.map(name => `${name} ${count === 1 ? 'works' : 'work'}`), 'requests work']
+  return { forms: forms.map(form => form + nameWorkingClients(subject, requests)), aside }
 }
 
 /** Returns a clause such as `keyspace shop has enough replicas for LOCAL_QUORUM`. A scorecard names no place. */
@@ -58,10 +87,7 @@ function findCommonLevels({ selection }: AssessedCluster, requests: readonly Req
 }
 
 /** Names the datacenters, unless the result holds for clients in all of them. */
-export function nameWorkingClients(
-  { scenario, selection }: AssessedCluster,
-  requests: readonly RequestResult[],
-): string {
+function nameWorkingClients({ scenario, selection }: AssessedCluster, requests: readonly RequestResult[]): string {
   if (selection.clientDatacenters) return msg` for clients in ${selection.clientDatacenters}`
 
   const listDatacenters = (some: readonly RequestResult[]) =>
@@ -79,7 +105,7 @@ function nameOmittedKeyspaces({ selection, expected }: AssessedCluster): string 
   return omitted.length > 0 ? ` (not counting ${nameKeyspaces(omitted)})` : ''
 }
 
-export const listSwitchingRequests = ({ results }: Assessment): readonly RequestResult[] =>
+const listSwitchingRequests = ({ results }: Assessment): readonly RequestResult[] =>
   results.filter(request => request.source !== 'login' && isAssumedToSwitch(request))
 
 /** Says what the clients that no file declares must do. */

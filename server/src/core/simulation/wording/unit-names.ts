@@ -2,8 +2,9 @@
 
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { FailureUnit } from '../../analysis/network/reachability.ts'
+import { unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { getShownName } from '../../format/message-template.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
+import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 
 export function formatUnitName(unit: FailureUnit): string {
   if (unit.kind === 'rack') return `${unit.datacenter}/${unit.rack}`
@@ -29,4 +30,22 @@ export function toFailureUnit(unit: FailureKind, name: string): FailureUnit {
   if (unit === 'tunnel' || unit === 'link')
     return { kind: unit, between: [name.slice(0, slash), name.slice(slash + 1)] }
   return { kind: unit, name }
+}
+
+/** The reader knows the datacenter of a rack if there is only one, or if the headline ends with it as `place`. */
+export function nameUnit(cluster: Cluster, unit: FailureUnit, place?: string): string {
+  switch (unit.kind) {
+    case 'node':
+      return formatUnitName(toShownUnit(cluster, unit))
+    case 'datacenter':
+      return unit.name === unnamedDatacenter || unit.name === unknownDatacenter ? 'the datacenter' : unit.name
+    case 'rack': {
+      const name = unit.rack.toLowerCase().startsWith('rack') ? unit.rack : `rack ${unit.rack}`
+      return cluster.datacenters.length === 1 || unit.datacenter === place ? name : `${name} of ${unit.datacenter}`
+    }
+    case 'link':
+      return unit.between.length === 1 ? `every link of ${unit.between[0]}` : `link ${formatUnitName(unit)}`
+    default:
+      return `${unit.kind} ${formatUnitName(unit)}`
+  }
 }

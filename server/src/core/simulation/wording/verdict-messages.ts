@@ -1,12 +1,13 @@
 /** Selects the requests that a verdict is about, and says what becomes of them. */
 
 import { hasHiddenTimeouts } from '../../analysis/failure/outcome.ts'
-import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { isLocalLevel, type RequestOperation } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatUnavailableShare } from '../../format/percent.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { hasRemoteNodes } from '../../model/client/client-routing.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { UnmetDependency } from '../assessment/assess-request.ts'
 import { findWorstVerdict, needsAssumedRole } from '../assessment/assess-request.ts'
 import { describeDriverDoubt } from '../assessment/driver-failover.ts'
@@ -21,6 +22,7 @@ import {
 import { losesOnlyOwnDatacenter, rankByDatacenter } from '../verdict/lost-datacenters.ts'
 import { combineMovedTraffic } from '../verdict/moved-traffic.ts'
 import { awaitsLogin } from '../verdict/unknown-logins.ts'
+import { type BriefClause, listKeyspaceForms, listPlaceForms } from './brief-forms.ts'
 import {
   describeDependencyEffect,
   explainDependency,
@@ -29,6 +31,7 @@ import {
 } from './dependency-messages.ts'
 import { explainShortage, explainStranding, type ReasonContext } from './failure-reason.ts'
 import { routeDoubtCauses } from './network-messages.ts'
+import { requestOperationNouns } from './operation-nouns.ts'
 import { nameKeyspaces, nameRequests } from './request-names.ts'
 import { describeOperations, describeTrafficMove, type SimulationSummaryLine } from './summary-lines.ts'
 import { describeTimeouts } from './timeout-messages.ts'
@@ -184,12 +187,8 @@ export interface Problem {
   readonly cause?: string | undefined
   /** Set if the effect says how much of the data is affected. */
   readonly hasShare?: boolean
-  /** Set if the effect is only that the requests lack replicas, so that a front end can word it more briefly. */
-  readonly shortage?: {
-    /** Such as `about 67 %` or `part`. Not set if all of the data is affected, or if the result is unknown. */
-    readonly share?: string | false
-    readonly dependsOnTokens?: true
-  }
+  /** Set if the effect is only that the requests lack replicas. */
+  readonly shortage?: { readonly dependsOnTokens?: true }
 }
 
 export const formatProblem = ({ effect, cause }: Problem): string => (cause ? `${effect}, because ${cause}` : effect)
@@ -285,11 +284,58 @@ function describeFailingLevel(
   return {
     effect: msg`${text} ${verb}${where}${hasShare && ` for ${share} of the data`}${pending}`,
     hasShare,
-    ...(!pending && { shortage: { share } }),
+    ...(!pending && { shortage: {} }),
   }
 }
 
-export function conjugateFailure({ outcome, result }: RequestResult, isPlural: boolean): string {
+/** Shortens the effect of `describeWorstProblem`. Unless only replicas are lacking, the whole effect is the detail. */
+export function shortenProblem({ effect, shortage }: Problem, cluster: Cluster, assessment: Assessment): BriefClause {
+  const results = selectWorstResults(assessment)
+  const { source, result, outcome, unmet } = results[0]!
+  if (source === 'login') return { forms: [effect] }
+
+  // A failure has its level in the reason, which an unknown result lacks. An assumed level has its own sentence.
+  const lacksLevel = result === 'unknown' && results.some(request => request.source !== 'default')
+  if (shortage) return { ...shortenShortage(cluster, results), detail: lacksLevel && effect }
+
+  const some = (unmet ?? outcome).verdict === 'fails' || result === 'unknown' ? '' : 'some '
+  const forms = listKeyspaceForms(results).map(keyspaces =>
+    outcome.freshness === 'empty'
+      ? `reads of ${keyspaces} can miss rows`
+      : `${some}requests to ${keyspaces} ${result === 'unknown' ? 'may fail' : 'fail'}`,
+  )
+  return { forms, detail: effect }
+}
+
+const prepositions: { readonly [O in RequestOperation]?: string } = {
+  write: 'to',
+  counter: 'to',
+  batch: 'to',
+  lwt: 'on',
+}
+
+function shortenShortage(cluster: Cluster, results: readonly RequestResult[]): BriefClause {
+  const first = results[0]!
+  const operations = distinct(results.map(({ operation }) => operation))
+  const nouns = operations.map(operation => requestOperationNouns[operation])
+  const named = `${formatList(nouns, nouns.length)} ${prepositions[operations.at(-1)!] ?? 'of'}`
+
+  // A keyspace fails if its reads and writes do. Otherwise the headline names the operations, if it has the room.
+  const isWhole = operations.includes('read') && operations.includes('write')
+  const isSingular = isWhole && results.every(({ keyspace }) => keyspace === first.keyspace)
+  const subjects = listKeyspaceForms(results).flatMap(keyspaces =>
+    isWhole ? keyspaces : [`${named} ${keyspaces}`, `requests to ${keyspaces}`],
+  )
+  const verb = msg`${first.chronic === 'same' && 'still '}${conjugateFailure(first, !isSingular)}`
+
+  const clients = distinct(results.map(({ client }) => client))
+  return {
+    forms: subjects.flatMap(name => listPlaceForms(cluster, clients).map(place => `${name} ${verb}${place}`)),
+    place: clients.length === 1 ? clients[0] : undefined,
+  }
+}
+
+function conjugateFailure({ outcome, result }: RequestResult, isPlural: boolean): string {
   const timesOut = outcome.failsWith === 'timeout' && outcome.verdict !== 'survives'
   const [base, singular] = timesOut ? ['time out', 'times out'] : ['fail', 'fails']
   if (result === 'unknown') return `may ${base}`

@@ -15,15 +15,23 @@ import { losesOnlyOwnDatacenter } from '../verdict/lost-datacenters.ts'
 import type { GateInput } from '../verdict/outage-gate.ts'
 import { awaitsLogin, hasOnlyLoginProblems, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
 import { findWorkingLevels } from '../verdict/working-levels.ts'
+import { type BriefClause, chooseHeadline, type Shorten } from './brief-forms.ts'
 import { describeIndexQueries, describeUnknownRoles } from './dependency-messages.ts'
 import { describeDoubts, describeSplit, describeWorkingLevels, formatDoubt } from './doubt-messages.ts'
 import { explainStranding, type ReasonContext } from './failure-reason.ts'
 import { describeDriverFailover } from './gate-messages.ts'
 import { nameKeyspaces } from './request-names.ts'
+import { describeSituation, toTargetUnit } from './situation.ts'
 import { describeEnoughReplicas, describeScope, describeSuccess, describeSwitch } from './success-messages.ts'
-import { describeTrafficMove } from './summary-lines.ts'
+import { describeTrafficMove, nameTrafficTargets } from './summary-lines.ts'
 import { formatAssumptions, listVerdictAssumptions, type VerdictAssumption } from './verdict-assumptions.ts'
-import { describeWorstProblem, explainProblem, isOtherwiseCertain, selectWorstResults } from './verdict-messages.ts'
+import {
+  describeWorstProblem,
+  explainProblem,
+  isOtherwiseCertain,
+  selectWorstResults,
+  shortenProblem,
+} from './verdict-messages.ts'
 
 export interface VerdictText {
   /** The failure, the requests and the result. */
@@ -70,11 +78,26 @@ function listFurtherReasons({ result, results, doubts }: Assessment): readonly (
   return [result === 'fails' && split && formatDoubt(split), describeIndexQueries(results)]
 }
 
-/** Lists the sentences of `reason` for a headline that has no room for the share of the data, as in the panel. */
-export function listBriefReasons(input: GateInput): readonly (string | false | undefined)[] {
-  const { reason } =
-    findVerdictTopic(input.assessment) === 'problem' ? describeProblem(input, true) : describeResult(input)
-  return [reason, ...listFurtherReasons(input.assessment)]
+interface BriefVerdict extends Omit<BriefClause, 'forms' | 'place'> {
+  readonly headline: string
+  /** The sentences of `reason`, with the share of the data, for which the headline has no room. */
+  readonly reasons: readonly (string | false | undefined)[]
+}
+
+/** Returns the headline and the reason of `describeVerdict` for one line above a map, as in the panel. */
+export function shortenVerdict(targets: readonly string[], input: GateInput): BriefVerdict {
+  const { text, reason, shorten } = describeResult(input, true)
+  const [unit, other] = targets.map(toTargetUnit)
+  const lost = unit?.kind === 'datacenter' && !other ? unit.name : undefined
+  const { forms, place, ...rest }: BriefClause = shorten?.(lost) ?? { forms: [text] }
+
+  // The map shows what is down, so those names give way first.
+  const situations = describeSituation(targets, input.subject.scenario).shorten(place)
+  return {
+    ...rest,
+    headline: chooseHeadline(forms.flatMap(form => situations.map(situation => `${situation}, ${form}`))),
+    reasons: [reason, ...listFurtherReasons(input.assessment)],
+  }
 }
 
 function listConditions(input: GateInput): readonly VerdictCondition[] {
@@ -88,7 +111,7 @@ function listConditions(input: GateInput): readonly VerdictCondition[] {
 }
 
 /** What a verdict is about. With `doubt`, no request is known to have a problem, but the input is in doubt. */
-export type VerdictTopic = 'success' | 'logins' | 'doubt' | 'own-datacenter' | 'problem'
+type VerdictTopic = 'success' | 'logins' | 'doubt' | 'own-datacenter' | 'problem'
 
 export function findVerdictTopic(assessment: Assessment): VerdictTopic {
   if (assessment.result === 'ok') return 'success'
@@ -102,26 +125,30 @@ export function findVerdictTopic(assessment: Assessment): VerdictTopic {
 interface ResultClause {
   readonly text: string
   readonly reason?: string | false
+  /** Not set if the text is short enough. */
+  readonly shorten?: Shorten
 }
 
 /** Returns what follows the situation in the headline. */
-export function describeResult(input: GateInput): ResultClause {
+function describeResult(input: GateInput, isBrief = false): ResultClause {
   const { subject, assessment } = input
   switch (findVerdictTopic(assessment)) {
     case 'success':
       return describeSuccess(subject, assessment)
-    case 'logins':
-      return { text: `${describeEnoughReplicas(subject, assessment).text}, but logins may fail` }
+    case 'logins': {
+      const [aside, doubt] = [describeEnoughReplicas(subject, assessment).text, 'logins may fail']
+      return { text: `${aside}, but ${doubt}`, shorten: () => ({ forms: [doubt], aside }) }
+    }
     case 'doubt':
       return describeKnownPart(input)
     case 'own-datacenter':
       return describeOnlyOwnDatacenter(subject, assessment)
     case 'problem':
-      return describeProblem(input)
+      return describeProblem(input, isBrief)
   }
 }
 
-function describeProblem(input: GateInput, isBrief = false): ResultClause {
+function describeProblem(input: GateInput, isBrief: boolean): ResultClause {
   const { subject, assessment } = input
   const first = selectWorstResults(assessment)[0]!
   const problem = describeWorstProblem(subject, assessment)!
@@ -137,7 +164,11 @@ function describeProblem(input: GateInput, isBrief = false): ResultClause {
     assessment.result === 'fails' && first.result === 'unknown' && 'Other requests fail in any case.',
     isChronic && 'The outage breaks nothing else.',
   )
-  return { text: isChronic ? `${effect}, just as with all nodes up` : effect, reason }
+  return {
+    text: isChronic ? `${effect}, just as with all nodes up` : effect,
+    reason,
+    shorten: () => shortenProblem(problem, subject.scenario.cluster, assessment),
+  }
 }
 
 function getReasonContext({ subject: { scenario }, failure }: GateInput): ReasonContext {
@@ -155,17 +186,25 @@ function describeKnownPart({ subject, assessment, failure }: GateInput): ResultC
 
   const working = findWorkingLevels(subject, assessment, [failure])
   const known = describeWorkingLevels(working, nameKeyspaces(subject.expected.requests))
-  return { text: `${known ? `${known}, but the` : 'the'} result is unknown${chosen}` }
+  const unknown = `the result is unknown${chosen}`
+  return { text: known ? `${known}, but ${unknown}` : unknown, shorten: () => ({ forms: [unknown] }) }
 }
 
 function describeOnlyOwnDatacenter({ selection: { levels } }: AssessedCluster, assessment: Assessment): ResultClause {
   const stranded = assessment.results.filter(request => losesOnlyOwnDatacenter(request) && countsForVerdict(request))
   const datacenters = unique(stranded.map(({ client }) => client))
   const level = levels && msg` at ${levels}`
-  if (assessment.trafficMovesTo)
+  const { trafficMovesTo } = assessment
+  const application = msg`the application in ${datacenters}`
+  if (trafficMovesTo)
     return {
-      text: msg`the application in ${datacenters} ${describeTrafficMove(assessment.trafficMovesTo)}${level && `,${level}`}`,
+      text: msg`${application} ${describeTrafficMove(trafficMovesTo)}${level && `,${level}`}`,
       reason: `Until then, it cannot reach ${nameKeyspaces(stranded)}, because it connects only to its own datacenter.`,
+      shorten: lost => {
+        const who = datacenters.every(name => name === lost) ? 'its application' : application
+        const moves = [`traffic moves to ${nameTrafficTargets(trafficMovesTo)}`, 'its traffic moves']
+        return { forms: moves.map(move => `${who} works if ${move}`) }
+      },
     }
 
   const isAdded = assessment.results.some(request => request.chronic && countsForVerdict(request))
