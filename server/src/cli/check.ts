@@ -15,7 +15,7 @@ import { joinSentences } from '../core/format/message-template.ts'
 import { listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { emptyWorkspaceHelp } from '../core/reports/document.ts'
-import { resolveOrigin } from '../core/source/rendered-file.ts'
+import { getOriginPath } from '../core/source/rendered-file.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import { internalErrorRuleId } from '../core/workspace/internal-error-findings.ts'
 import { listCheckedPaths, listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
@@ -135,7 +135,7 @@ function collectClusterPaths(snapshot: Snapshot, name: string): ReadonlySet<stri
   return new Set(
     selectClusters(listClustersWithNodes(snapshot), name).flatMap(cluster => [
       ...cluster.nodes.flatMap(node => node.files.map(file => file.path)),
-      ...cluster.keyspaces.map(keyspace => resolveOrigin(keyspace.statement).file.path),
+      ...cluster.keyspaces.map(keyspace => getOriginPath(keyspace.statement)),
       ...(cluster.mesh?.interfaces.map(iface => iface.file.file.path) ?? []),
     ]),
   )

@@ -1,6 +1,6 @@
 /** Handler for `foretell/stateFacts`, which returns a cluster's foretell.yaml with tried values or missing lines. */
 import { stateFacts } from '../core/reports/what-if/state-facts.ts'
-import { resolveOrigin } from '../core/source/rendered-file.ts'
+import { getOriginPath } from '../core/source/rendered-file.ts'
 import { getAnalysis } from './analysis.ts'
 import type { StateFactsResponse } from './custom-requests.ts'
 import { findJsonStringProperty, parseWhatIfParams } from './from-lsp.ts'
@@ -12,7 +12,7 @@ export function handleStateFacts(session: LanguageServerSession, params: unknown
   const question = parseWhatIfParams(params)
   const cluster = snapshot.clusters.find(({ name }) => name === question.cluster)
   const span = cluster?.nodes[0]?.span ?? cluster?.keyspaces[0]?.nameSpan
-  const root = span && session.roots.find(({ prefix }) => resolveOrigin(span).file.path.startsWith(prefix))
+  const root = span && session.roots.find(({ prefix }) => getOriginPath(span).startsWith(prefix))
   if (!cluster || !root) return askForFolder(session.viewed?.uri)
 
   const { file } = cluster.config

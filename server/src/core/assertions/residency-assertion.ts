@@ -16,7 +16,7 @@ import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import { knownValue } from '../source/fact.ts'
 import { type Aspect, listGapsAffecting } from '../source/not-analyzed.ts'
 import { containsPlaceholder } from '../source/placeholder.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
+import { getOriginPath } from '../source/rendered-file.ts'
 import { type AssertionResult, createUndecidedResult, findWorstResult } from './assertion-result.ts'
 
 const scope = 'This covers replicas, not backups, hints or clients elsewhere.'
@@ -78,7 +78,7 @@ function evaluateKeyspace(keyspace: Keyspace, assertion: ResidencyAssertion): As
   const placement = isSimple ? cluster.datacenters.map(({ name }) => [name, 1] as const) : listKnownFactors(keyspace)
   const outside = placement.filter(([datacenter]) => isRealName(datacenter) && !isAllowedBy(assertion, datacenter))
   if (outside.length > 0) return createFailure(keyspace, assertion, outside)
-  const rival = keyspace.unknownRival && resolveOrigin(keyspace.unknownRival).file.path
+  const rival = keyspace.unknownRival && getOriginPath(keyspace.unknownRival)
   if (rival) return createUndecidedResult(`the replication of keyspace ${code(name)} in ${rival} is unknown`)
   const hasPlaceholder = namesItsDatacenters(keyspace) && !placement.every(([other]) => isRealName(other))
   if (!isSimple && (hasPlaceholder || !getReplicationFactors(keyspace)?.size))

@@ -6,9 +6,10 @@
 import { sum, sumBy, unique } from '../collections/lists.ts'
 import { getWorkloads } from '../model/client/workload.ts'
 import { type Cluster, unnamedDatacenter } from '../model/cluster/cluster.ts'
-import { countAllNodes } from '../model/cluster/exact-counts.ts'
+import { countAllNodes, lacksDatacenter } from '../model/cluster/exact-counts.ts'
 import { type RfByDatacenter, toRingReplication } from '../model/keyspace/plain-factors.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
+import { compareAscending } from '../strings/compare-strings.ts'
 import { holdsRoles } from './data-risks.ts'
 import { findReadSafeguard, type ReadSafeguard } from './read-safeguard.ts'
 import { getKeyspaceLayout, type ReplicaLayout, withTriedClients } from './replica-layout.ts'
@@ -167,11 +168,33 @@ function keepsPlacement({ keyspace, cluster, from, to }: ReplicationChange, layo
   return ignoresRacks && rf === Math.min(countReplicas(from), length)
 }
 
-function findRebuildSource({ cluster, from }: ReplicationChange): string | undefined {
-  if (!cluster) return undefined
-  const joining = findJoiningNodes(cluster).datacenters
-  return cluster.datacenters.find(({ name }) => getRf(from, name) > 0 && !joining.has(name))?.name
+/**
+ * Finds the datacenter from which `nodetool rebuild` should copy a keyspace. A rebuild from one that is still joining
+ * would succeed without the data. A datacenter with known nodes comes first, and then the one with the most replicas.
+ */
+export function findRebuildSource({ cluster, from }: Pick<ReplicationChange, 'cluster' | 'from'>): string | undefined {
+  const joining = cluster && findJoiningNodes(cluster).datacenters
+  const known = new Set<string>(cluster?.datacenters.map(({ name }) => name))
+
+  return listDatacentersWithReplicas(cluster, from)
+    .filter(name => !joining?.has(name))
+    .sort(
+      (a, b) =>
+        Number(known.has(b)) - Number(known.has(a)) || getRf(from, b) - getRf(from, a) || compareAscending(a, b),
+    )[0]
 }
+
+/** Lists the datacenters that a replication map gives replicas, without those that certainly have no node. */
+export const listDatacentersWithReplicas = (
+  cluster: Cluster | undefined,
+  factors: RfByDatacenter | number,
+): readonly string[] =>
+  listFactors(factors).flatMap(([name, rf]) =>
+    name !== undefined && rf > 0 && !lacksDatacenter(cluster, name) ? name : [],
+  )
+
+/** Stands in a command where no datacenter is known to have the data. */
+export const unknownRebuildSource = 'SOURCE_DATACENTER'
 
 export function findUnknownReaders(cluster: Cluster | undefined, name: string): ReplicationSafety['unknownReaders'] {
   if (!cluster) return 'all'

@@ -5,7 +5,7 @@ import { unique } from '../collections/lists.ts'
 import { quoteShellWord } from '../format/escape.ts'
 import { code, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
-import type { NodeNeed, ReplicationSafety } from './safe-replication.ts'
+import { type NodeNeed, type ReplicationSafety, unknownRebuildSource } from './safe-replication.ts'
 
 /**
  * Returns sentences without their periods, in the order in which they matter. Keyspaces that change together share
@@ -64,7 +64,7 @@ function describeRebuild(safeties: readonly ReplicationSafety[], newDatacenters:
   const place = names.every(name => newDatacenters.includes(name))
     ? `the new datacenter${names.length > 1 ? 's' : ''}`
     : formatList(names, names.length)
-  const commands = rebuilt.map(({ keyspace, rebuildSource = 'SOURCE_DATACENTER' }) =>
+  const commands = rebuilt.map(({ keyspace, rebuildSource = unknownRebuildSource }) =>
     code(`nodetool rebuild -ks ${quoteShellWord(keyspace)} -- ${quoteShellWord(rebuildSource)}`),
   )
   return `The replicas in ${place} start empty, so run ${formatList(commands, commands.length)} on each node there, and keep clients off ${place} until that has finished`

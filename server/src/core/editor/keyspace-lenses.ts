@@ -13,7 +13,7 @@ import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { summarizeKeyspace } from '../reports/keyspace/keyspace-lens.ts'
 import { answerForKeyspace, getAnswerTask, hasAnswer, listRequestsInUse } from '../reports/keyspace/level-in-use.ts'
 import { isWeak } from '../reports/keyspace/weakest-failure.ts'
-import { isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
+import { getOriginPath, isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { CodeLens } from './editor-types.ts'
 import { createSimulation } from './keyspace-command.ts'
@@ -27,7 +27,7 @@ export function createKeyspaceLenses(
   const { keyspaces, reportingClusters } = snapshot
   const shown = keyspaces
     .filter(({ cluster, nameSpan }) => {
-      if (!cluster || resolveOrigin(nameSpan).file.path !== path || isDeploymentDefault(nameSpan)) return false
+      if (!cluster || getOriginPath(nameSpan) !== path || isDeploymentDefault(nameSpan)) return false
       // A schema that several clusters share has lenses only for the clusters whose findings it shows.
       return !isSingleNodeWithoutGoal(cluster) && reportingClusters.get(nameSpan.file)?.includes(cluster) !== false
     })

@@ -147,11 +147,15 @@ export function expandOccurrences(finding: Finding): readonly FindingAtOccurrenc
 }
 
 /**
- * Lists the occurrences that an editor marks. A setting that many files lack has no wrong line in any of them, so only
- * the first is marked. An error stays in each file, because each of those nodes will not start.
+ * A setting that many files lack has no wrong line in any of them, so an editor marks only one. An error stays in each
+ * file, because each of those nodes will not start.
  */
+export const isMarkedOnce = ({ isUnset, parent }: FindingAtOccurrence): boolean =>
+  isUnset === true && parent.severity !== 'error'
+
+/** Lists the occurrences that an editor marks. */
 export function expandMarkedOccurrences(finding: Finding): readonly FindingAtOccurrence[] {
   const all = expandOccurrences(finding)
-  const unset = finding.severity === 'error' ? [] : all.filter(({ isUnset }) => isUnset)
-  return unset.length > 1 ? all.filter(occurrence => !occurrence.isUnset || occurrence === unset[0]) : all
+  const unset = all.filter(isMarkedOnce)
+  return unset.length > 1 ? all.filter(occurrence => !isMarkedOnce(occurrence) || occurrence === unset[0]) : all
 }

@@ -4,7 +4,7 @@ import { listSettingAliases } from '../catalog/settings-catalog.ts'
 import type { Node } from '../model/node/node.ts'
 import type { Violation } from '../rules/rule.ts'
 import { findCommentedSetting } from '../source/commented-setting.ts'
-import { isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
+import { getOriginPath, isDeploymentDefault } from '../source/rendered-file.ts'
 import { type Span, toAnchorSpan } from '../source/span.ts'
 import { isInUnresolvedBranch } from '../source/unresolved-branches.ts'
 import type { ParsedCassandraYaml } from '../syntax/parsed-file.ts'
@@ -44,9 +44,7 @@ function findFileStart({ deployed }: Node, { root, file }: ParsedCassandraYaml):
 
   const entries = (root?.entries ?? []).filter(
     ({ key: { span } }) =>
-      !isDeploymentDefault(span) &&
-      !isInUnresolvedBranch(span.file)(span.start) &&
-      resolveOrigin(span).file.path === home.path,
+      !isDeploymentDefault(span) && !isInUnresolvedBranch(span.file)(span.start) && getOriginPath(span) === home.path,
   )
   const entry = entries.find(({ key }) => key.text === 'cluster_name') ?? entries[0]
 

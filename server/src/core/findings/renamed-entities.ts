@@ -14,7 +14,7 @@ import { defaultClusterName, findCustomClusterName, toStoredClusterName } from '
 import type { Entity, HostEntity } from '../model/entity.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
+import { getOriginPath } from '../source/rendered-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
 interface RenamingContext {
@@ -65,7 +65,7 @@ function listPathParts(path: string): readonly string[] {
 const listHostParts = memoize((host: HostEntity): ReadonlySet<string> => {
   const node = host.kind === 'node' ? host : host.node
   const paths = [
-    ...(node ? [...getNodeFilePaths(node), resolveOrigin(node.span).file.path] : []),
+    ...(node ? [...getNodeFilePaths(node), getOriginPath(node.span)] : []),
     ...(host.kind === 'host' ? host.interfaces.map(({ file }) => file.file.path) : []),
   ]
   return new Set([...splitParts(host.name), ...paths.flatMap(listPathParts), ...(node?.knownAddresses ?? [])])

@@ -13,7 +13,7 @@ export function formatList(names: readonly string[], maxItems = 3, last: 'and' |
 
 /** Joins names with "or": `east`, `east or west`, `east, north or west`. */
 export function formatAlternatives(names: readonly string[]): string {
-  return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names.at(-1)}` : names.join('')
+  return names.length > 0 ? formatList(names, names.length, 'or') : ''
 }
 
 /**

@@ -4,7 +4,7 @@ import type { Deployment } from '../deployments/deployment.ts'
 import { hasHosts, listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import { getBasis } from '../source/basis.ts'
 import { hasTemplateSuffix, stripTemplateSuffix } from '../source/placeholder.ts'
-import { listOriginFiles, resolveOrigin } from '../source/rendered-file.ts'
+import { getOriginPath, listOriginFiles } from '../source/rendered-file.ts'
 import { baseName } from '../source/source-file.ts'
 import { detectFileEncryption } from '../syntax/encrypted-file.ts'
 import { detectFileKindByName } from '../syntax/file-kind.ts'
@@ -73,7 +73,7 @@ export function listSetAsideFiles(model: Model, files: readonly ParsedFile[]): S
     ...listForeignFiles(model),
     ...listOmittedSchemas(model, files),
     ...listClientsWithoutCluster(model).map(client => ({
-      file: resolveOrigin(client.span).file.path,
+      file: getOriginPath(client.span),
       why: `the contact points of ${describeClient(client)} lead to no cluster here`,
     })),
     ...files.flatMap(({ kind, file }) => {
@@ -114,14 +114,14 @@ const listSnippets = (files: readonly ParsedFile[]): readonly OmittedNode[] =>
 function listForeignFiles({ scriptReaders, foreignClients }: Model): readonly OmittedFile[] {
   const bases = new Map([
     ...[...scriptReaders].map(([file, basis]) => [listOriginFiles(file)[0]!.path, basis] as const),
-    ...foreignClients.map(client => [resolveOrigin(client.span).file.path, getBasis(client)] as const),
+    ...foreignClients.map(client => [getOriginPath(client.span), getBasis(client)] as const),
   ])
   return [...bases].flatMap(([file, basis]) => listForeignFile(file, basis))
 }
 
 /** Lists the helpers that a deployment declares alongside its nodes. */
 function listHelpers({ nonNodes }: Deployment): readonly OmittedNode[] {
-  return nonNodes.map(({ name, span, reason }) => ({ name, file: resolveOrigin(span).file.path, why: reason }))
+  return nonNodes.map(({ name, span, reason }) => ({ name, file: getOriginPath(span), why: reason }))
 }
 
 function describeProvisioned({ role, yaml }: Node): readonly OmittedFile[] {

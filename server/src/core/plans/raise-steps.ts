@@ -13,7 +13,7 @@ import { withRestrictedReads } from './read-restrictions.ts'
 import {
   buildAlterAction,
   draftReplication,
-  findFactors,
+  findAlterableFactors,
   listAssumedReadPreconditions,
   listRepairSteps,
 } from './replication-steps.ts'
@@ -51,7 +51,7 @@ export function planSimpleRaise(
   cluster: Cluster,
   { keyspace = '', to = '', datacenter }: PlanRequest,
 ): PlanOutline | undefined {
-  const from = findFactors(cluster, keyspace)
+  const from = findAlterableFactors(cluster, keyspace)
   if (typeof from !== 'number' || datacenter !== undefined || isClusterComplete(cluster)) return undefined
   if (!/^\d{1,3}$/.test(to) || Number(to) <= from) return undefined
 

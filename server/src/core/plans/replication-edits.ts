@@ -6,7 +6,7 @@ import { type RfByDatacenter, toRingReplication } from '../model/keyspace/plain-
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { adviseOnSimpleResidency, describeResidency, findResidencyBreach } from '../model/keyspace/residency.ts'
 import { formatNetworkTopologyMap } from '../rules/shared/replication-maps.ts'
-import { getEmbedding, resolveOrigin } from '../source/rendered-file.ts'
+import { getEmbedding, getOriginPath } from '../source/rendered-file.ts'
 import { dirName, joinPath } from '../source/source-file.ts'
 import type { PlanFileDrafts } from './file-drafts.ts'
 import { findMigrationHeader, findNextMigrationPath } from './migration-files.ts'
@@ -62,7 +62,7 @@ function findAnchorPath({ snapshot, cluster }: PlanClusterState, keyspace: Keysp
   if (!keyspace || keyspace.stated) return joinPath(dirName(cluster.config.file?.path ?? ''), 'schema.cql')
   const { file } = keyspace.statement
   if (!getEmbedding(file) && snapshot.parsed.has(file.path)) return file.path
-  return joinPath(dirName(resolveOrigin(keyspace.statement).file.path), 'schema.cql')
+  return joinPath(dirName(getOriginPath(keyspace.statement)), 'schema.cql')
 }
 
 /** A number is the RF of SimpleStrategy. */

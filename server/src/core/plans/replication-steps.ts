@@ -1,24 +1,20 @@
 /** The steps that procedures build replication changes from: a repair, and a migration with its ALTER statements. */
 
+import { hasTransientReplicas } from '../analysis/ring/cluster-topology.ts'
 import { findSystemKeyspace, hasReplicationBehavior, replicatedSystemKeyspaces } from '../catalog/cql-replication.ts'
 import { findUnknownReaders } from '../changes/safe-replication.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
-import type { RfByDatacenter } from '../model/keyspace/plain-factors.ts'
+import { type RfByDatacenter, toFactors } from '../model/keyspace/plain-factors.ts'
 import { stableRingPrecondition } from './cluster-checks.ts'
 import { buildRepairAction, buildReplicaRepairAction } from './data-commands.ts'
 import { noRepairPrecondition } from './data-preconditions.ts'
 import { createPlanFileDrafts } from './file-drafts.ts'
 import { formatNodes } from './name-lists.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from './procedure.ts'
-import {
-  buildAlterStatement,
-  findKeyspace,
-  findRfByDatacenter,
-  writeReplicationMigration,
-} from './replication-edits.ts'
+import { buildAlterStatement, findKeyspace, writeReplicationMigration } from './replication-edits.ts'
 
 export type FactorsByKeyspace = ReadonlyMap<string, RfByDatacenter>
 
@@ -65,16 +61,16 @@ export function buildAlterAction(
   }
 }
 
-/** Returns the replication of a keyspace in the form that `buildAlterAction` takes. */
-export function findFactors(cluster: Cluster, name: string): RfByDatacenter | number | undefined {
+/** Returns a replication as the numbers that `buildAlterAction` takes, unless they would lose transient replicas. */
+export function findAlterableFactors(cluster: Cluster, name: string): RfByDatacenter | number | undefined {
   const keyspace = findKeyspace(cluster, name)
   const replication = keyspace && getRingReplication(keyspace)
-  return replication?.kind === 'simple' ? replication.rf.total : findRfByDatacenter(keyspace)
+  return replication && !hasTransientReplicas(replication) ? toFactors(replication) : undefined
 }
 
 /** Builds an ALTER statement for each keyspace. Its undo restores the replication in `start`. */
 export function buildAlterActions(factors: FactorsByKeyspace, start: Cluster): readonly PlanStepAction[] {
-  return [...factors].map(([name, rfs]) => buildAlterAction(start, name, rfs, findFactors(start, name)))
+  return [...factors].map(([name, rfs]) => buildAlterAction(start, name, rfs, findAlterableFactors(start, name)))
 }
 
 const finishRepair: PlanStepAction = { kind: 'do', instruction: 'Finish the repair first.' }

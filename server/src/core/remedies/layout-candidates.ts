@@ -3,12 +3,14 @@
  * they set is 3 or 5. RF 1 has no spare copy, and an even RF tolerates no more than the one below it.
  */
 
+import { hasTransientReplicas } from '../analysis/ring/cluster-topology.ts'
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import { canGrow } from '../model/cluster/added-nodes.ts'
 import type { Datacenter } from '../model/cluster/cluster.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import { getPreparation } from '../model/cluster/prepared-cluster.ts'
+import { chooseFirstRf } from '../rules/shared/factor-plan.ts'
 import { canAddRacks, canNameLocations, chooseRacks, inventNames, listRange } from '../rules/shared/new-nodes.ts'
 import { listKeyspacesKeptOut } from '../rules/shared/replication-maps.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
@@ -71,10 +73,6 @@ function isSetAside(datacenter: Datacenter): boolean {
   return keptOut.length > 0 && !hasClients
 }
 
-/** A datacenter that gets a keyspace gets the RF of the others, as far as it has nodes. */
-const chooseFirstRf = (highest: number, nodes: number): number =>
-  commonRfs.findLast(rf => rf <= Math.min(highest, nodes)) ?? commonRfs[0]!
-
 function listOnPresentNodes(datacenter: Datacenter, current: number, highest: number): readonly Layout[] {
   const { length } = datacenter.nodes
   const lowest = current > 0 ? current : chooseFirstRf(highest, length)
@@ -87,12 +85,10 @@ function listOnPresentNodes(datacenter: Datacenter, current: number, highest: nu
 /** Replicas and nodes must not change while a datacenter is joining, or while a name in the replication is wrong. */
 export function canChangeReplicas({ keyspace }: Pick<ChangeTarget, 'keyspace'>): boolean {
   const cluster = keyspace.cluster!
-  const replication = getRingReplication(keyspace)!
-  const factors = replication.kind === 'simple' ? [replication.rf] : [...replication.rfByDatacenter.values()]
   const names = new Set<string>(cluster.datacenters.map(({ name }) => name))
   return (
     findJoiningNodes(cluster).datacenters.size === 0 &&
-    factors.every(({ transient }) => transient === 0) &&
+    !hasTransientReplicas(getRingReplication(keyspace)!) &&
     [...(findFactors(keyspace)?.keys() ?? [])].every(name => names.has(name))
   )
 }

@@ -18,7 +18,7 @@ import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { UnstatedFact } from '../simulation/verdict/missing-facts.ts'
 import { isBeyondFacts, listMissingFacts } from '../simulation/verdict/missing-facts.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
+import { getOriginPath } from '../source/rendered-file.ts'
 import { dirName } from '../source/source-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
@@ -60,11 +60,7 @@ export function findScope(
   const folder = dirName(path)
   const schemas = hasKnownNodes(cluster)
     ? []
-    : unique(
-        cluster.keyspaces.map(({ statement }) =>
-          resolveOrigin(statement).file.path.slice(folder ? folder.length + 1 : 0),
-        ),
-      )
+    : unique(cluster.keyspaces.map(({ statement }) => getOriginPath(statement).slice(folder ? folder.length + 1 : 0)))
   const key = findClusterKey(cluster.config, cluster.name)
   const isShared = snapshot.clusters.some(
     other => other.name !== cluster.name && findClusterKey(other.config, other.name) === key,

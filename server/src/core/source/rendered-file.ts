@@ -152,6 +152,9 @@ export function resolveOrigin(span: Span): Span {
   return getOriginChain(span).at(-1)!
 }
 
+/** Returns the path of the workspace file that a span comes from. */
+export const getOriginPath = (span: Span): string => resolveOrigin(span).file.path
+
 /**
  * Returns the spans that a span comes from. The last is the one that the user edits. For a span in a workspace file,
  * the chain is just that span.

@@ -29,7 +29,7 @@ import type { AnyRule, RuleScope, RuleSubjects, Violation } from '../rules/rule.
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import { likely, onBasis } from '../source/basis.ts'
 import { inputLimits } from '../source/limits.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
+import { getOriginPath } from '../source/rendered-file.ts'
 import { createSpan, getSpanKey, type Span } from '../source/span.ts'
 import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
 import { detectOtherProduct } from '../validation/cassandra-yaml/other-products.ts'
@@ -160,7 +160,7 @@ function checkEachReplication(
   if (!keyspace.rivals) return check(keyspace)
   const help = keyspace.cluster && adviseOnRivals(keyspace.rivals, keyspace.cluster)
   const possible = listPossibleKeyspaces(keyspace).flatMap(subject => {
-    const restsOn = onBasis(likely({ kind: 'last-replication', path: resolveOrigin(subject.statement).file.path }))
+    const restsOn = onBasis(likely({ kind: 'last-replication', path: getOriginPath(subject.statement) }))
     return check(subject).map(({ goal, plan, ...finding }) => ({
       ...finding,
       restsOn,

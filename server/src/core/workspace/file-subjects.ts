@@ -20,7 +20,7 @@ import { unspecifiedVersion } from '../model/node/draft-version.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { findSetupProblems } from '../model/setup/find-setup-problems.ts'
 import { getProjectConfig } from '../project-config/foretell-yaml.ts'
-import { listOriginFiles, resolveOrigin } from '../source/rendered-file.ts'
+import { getOriginPath, listOriginFiles } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { indexSecretsFilledElsewhere, listPathsWithAssumedKeys } from './withheld-secrets.ts'
@@ -137,7 +137,7 @@ const getOldestVersion = memoize(
 )
 
 const groupByPath = <T extends { readonly span: Span }>(items: readonly T[]) =>
-  groupBy(items, ({ span }) => resolveOrigin(span).file.path)
+  groupBy(items, ({ span }) => getOriginPath(span))
 
 /** The catalog keeps its identity while the schemas are unchanged, so editing one file of queries affects no other. */
 function createCatalogFinder(
@@ -160,8 +160,7 @@ function groupClientsByProblemPath(model: Model): ReadonlyMap<string, readonly C
   const clientsByPath = new Map<string, Client[]>()
   for (const client of model.clients) {
     const spans = [...(client.dialsItself ? [client] : []), ...(client.ignoredSettings ?? [])].map(({ span }) => span)
-    for (const path of new Set(spans.map(span => resolveOrigin(span).file.path)))
-      addToGroup(clientsByPath, path, client)
+    for (const path of new Set(spans.map(span => getOriginPath(span)))) addToGroup(clientsByPath, path, client)
   }
   return clientsByPath
 }

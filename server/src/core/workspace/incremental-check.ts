@@ -8,7 +8,7 @@
 import { memoize } from '../cache/memoize.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { addConsequences } from '../findings/consequences.ts'
-import { expandOccurrences, type FindingAtOccurrence, type RawFinding } from '../findings/finding.ts'
+import { expandOccurrences, type FindingAtOccurrence, isMarkedOnce, type RawFinding } from '../findings/finding.ts'
 import { dropQuietFindings } from '../findings/quiet-findings.ts'
 import { marksRelated } from '../findings/rule-by-id.ts'
 import { foldSharedRoots } from '../findings/shared-roots.ts'
@@ -131,8 +131,7 @@ export function checkIncrementally(
   // A setting that many files lack stays marked in the one that the last pass chose. The id cannot tell, because the
   // finding here has only the nodes that were checked again.
   const isMarkedElsewhere = (finding: FindingAtOccurrence, path: string): boolean =>
-    finding.isUnset === true &&
-    finding.severity !== 'error' &&
+    isMarkedOnce(finding) &&
     indexUnsetSettings(lastPass.checked).has(identifyInFile(finding)) &&
     !lastPass.getFileFindings(path).some(other => identifyInFile(other) === identifyInFile(finding))
   const filterByPath = (path: string) =>

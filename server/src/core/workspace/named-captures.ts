@@ -7,7 +7,7 @@ import { type Cluster, listClustersWithNodes } from '../model/cluster/cluster.ts
 import { isOnlyObserved, listObservedNodes } from '../model/observed/cluster-membership.ts'
 import { isKeyspaceListWhole } from '../model/observed/keyspace-evidence.ts'
 import { createCoverage, isAboutClients, type NotAnalyzed } from '../source/not-analyzed.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
+import { getOriginPath } from '../source/rendered-file.ts'
 import type { SavedOutput } from '../syntax/saved-output/saved-output.ts'
 import { listReferencedPaths } from './project-config-file.ts'
 import { listSavedOutputPaths, type Snapshot } from './snapshot.ts'
@@ -72,7 +72,7 @@ export function focusOnCaptures(snapshot: Snapshot, paths: ReadonlySet<string>):
 function listClusterPaths(cluster: Cluster): readonly string[] {
   return [
     ...listSavedOutputPaths([cluster]),
-    ...cluster.nodes.flatMap(({ span, files }) => [resolveOrigin(span).file.path, ...files.map(({ path }) => path)]),
-    ...cluster.clients.map(({ span }) => resolveOrigin(span).file.path),
+    ...cluster.nodes.flatMap(({ span, files }) => [getOriginPath(span), ...files.map(({ path }) => path)]),
+    ...cluster.clients.map(({ span }) => getOriginPath(span)),
   ]
 }

@@ -13,6 +13,7 @@ import {
   type ClusterTopology,
   getDatacenterRf,
   getReplicationKey,
+  hasTransientReplicas,
   type RingReplication,
 } from '../ring/cluster-topology.ts'
 import type { TokenFreeBoundsRequest } from './token-free-bounds.ts'
@@ -89,11 +90,6 @@ function computeViewDistribution(
     view: createCoordinatorView(topology, group, classes, replicas),
     probability,
   }))
-}
-
-function hasTransientReplicas(replication: RingReplication): boolean {
-  const factors = replication.kind === 'simple' ? [replication.rf] : [...replication.rfByDatacenter.values()]
-  return factors.some(({ transient }) => transient > 0)
 }
 
 function classifyNodes(

@@ -7,7 +7,7 @@
  */
 import { createSeriesLookup } from '../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
-import { getTotalRf, type RingReplication } from '../ring/cluster-topology.ts'
+import { getTotalRf, hasTransientReplicas, type RingReplication } from '../ring/cluster-topology.ts'
 import {
   type ConsistencyLevel,
   computeBlockFor,
@@ -128,7 +128,7 @@ export function getRequestRequirements(
 
   const behavior = getRequestBehavior(series)!
   const context: RequirementContext = { request, replication, behavior }
-  const needsFull = behavior.readsNeedFull && hasTransient(replication)
+  const needsFull = behavior.readsNeedFull && hasTransientReplicas(replication)
 
   switch (operation) {
     case 'read':
@@ -244,9 +244,4 @@ function requirePaxosV2Commit(
 
 function toResult(...requirements: readonly RequestRequirement[]): RequestRequirementsResult {
   return { kind: 'checks', requirements }
-}
-
-function hasTransient(replication: RingReplication): boolean {
-  if (replication.kind === 'simple') return replication.rf.transient > 0
-  return [...replication.rfByDatacenter.values()].some(rf => rf.transient > 0)
 }

@@ -219,3 +219,8 @@ export function omitDatacenters(replication: RingReplication, names: readonly st
   const kept = [...replication.rfByDatacenter].filter(([name]) => !names.includes(name))
   return { ...replication, rfByDatacenter: new Map(kept) }
 }
+
+export function hasTransientReplicas(replication: RingReplication): boolean {
+  const factors = replication.kind === 'simple' ? [replication.rf] : [...replication.rfByDatacenter.values()]
+  return factors.some(({ transient }) => transient > 0)
+}

@@ -23,7 +23,7 @@ import {
   notAnalyzedAt,
   withAspects,
 } from '../../source/not-analyzed.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -133,13 +133,13 @@ function splitEdit({ format, path, before, after }: FileEdit): readonly FileEdit
 function listRemovedClusters({ aligned, comparison, added }: RevisionReview): readonly NotAnalyzed[] {
   const reportedFiles = new Set(
     added.flatMap(({ rule, occurrences }) =>
-      rule.startsWith('change/') ? occurrences.map(({ span }) => resolveOrigin(span).file.path) : [],
+      rule.startsWith('change/') ? occurrences.map(({ span }) => getOriginPath(span)) : [],
     ),
   )
   return aligned.before.clusters
     .filter(cluster => hasShownNodes(cluster) && !comparison.clusters.some(({ before }) => before === cluster))
     .map(({ name, nodes }) => ({
-      file: resolveOrigin(nodes[0]!.span).file.path,
+      file: getOriginPath(nodes[0]!.span),
       reason: `Cluster ${formatClusterName(name)} has no nodes after this edit. If the cluster is running, make sure that you mean to remove it.`,
       affects: allAspects,
     }))

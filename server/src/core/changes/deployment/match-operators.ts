@@ -6,7 +6,7 @@
 import { groupBy } from '../../collections/group-by.ts'
 import type { OperatorFacts } from '../../deployments/runtime-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { type BeforeAfter, type MatchResult, matchByKeys } from '../match-by-keys.ts'
 
@@ -42,7 +42,7 @@ export function matchOperatorDatacenters(
   return { pairs, added, removed: deleted }
 }
 
-const getPath = ({ name }: ManagedDatacenter) => resolveOrigin(name.span).file.path
+const getPath = ({ name }: ManagedDatacenter) => getOriginPath(name.span)
 
 function listDatacenters(nodes: readonly Node[]): readonly ManagedDatacenter[] {
   return [...groupBy(nodes.filter(isOperatorManaged), ({ deployed }) => deployed!.operator!)].map(

@@ -5,7 +5,7 @@ import { keepBest, unique } from '../../collections/lists.ts'
 import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, keyspaceEntity, type MissingEntity } from '../../model/entity.ts'
 import { countCommonFolders } from '../../model/node/node-layout.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { NamedEntity } from './named-entity.ts'
@@ -46,7 +46,7 @@ export function resolveKeyspace(snapshot: Snapshot, file: SourceFile, name: stri
 
   const nearest = keepBest(
     snapshot.keyspaces.filter(keyspace => keyspace.name === name),
-    ({ nameSpan }) => countCommonFolders(resolveOrigin(nameSpan).file.path, file.path),
+    ({ nameSpan }) => countCommonFolders(getOriginPath(nameSpan), file.path),
   )
   return nearest.length > 0 ? nearest : [entity]
 }

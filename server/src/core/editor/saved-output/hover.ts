@@ -10,7 +10,7 @@ import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
 import type { ObservedNode } from '../../model/observed/observed.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { describeSavedSource, getSavedState } from '../../simulation/scenario/saved-state.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -54,7 +54,7 @@ function renderNode(cluster: Cluster, node: Node, observed: ObservedNode): strin
   const facts = [
     tokenCount && pluralize(tokenCount.value, 'token'),
     version && `Cassandra ${version.value}`,
-    isOnlyObserved(node) ? 'No files in this workspace' : `Declared in ${resolveOrigin(node.span).file.path}`,
+    isOnlyObserved(node) ? 'No files in this workspace' : `Declared in ${getOriginPath(node.span)}`,
   ].filter(fact => fact !== undefined)
   const othersDown = savedState.down.filter(other => other !== node).map(({ name }) => name)
   return [

@@ -7,7 +7,7 @@ import { classifyIpAddress, normalizeIpAddress, parseIpAddress } from '../../ip/
 import type { ProjectConfig } from '../../project-config/project-config.ts'
 import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
 import { knownValue } from '../../source/fact.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { isHelmFileName } from '../../syntax/deployment-candidates.ts'
@@ -84,7 +84,7 @@ export function listContactNodes(nodes: readonly Node[], client: Client): readon
 }
 
 export const isExampleFile = (span: Span, getPurpose: PurposeLookup): boolean =>
-  getPurpose(resolveOrigin(span).file.path) === 'example'
+  getPurpose(getOriginPath(span)) === 'example'
 
 /** The nodes of one cluster. */
 type NodeGroup = readonly Node[]

@@ -3,7 +3,7 @@
 import { memoizeByKey } from '../../cache/memoize.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import { known, knownValue } from '../../source/fact.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { located } from '../../source/span.ts'
 import { type CodeValue, isLevelSetting } from '../../syntax/source-code/code-values.ts'
@@ -68,7 +68,7 @@ export function listReplacingFiles(
   level: string | undefined,
   { files, containers }: Omit<Surroundings, 'file'>,
 ): readonly SourceFile[] {
-  const declaring = new Set(listValues(variable, containers).map(({ span }) => resolveOrigin(span).file.path))
+  const declaring = new Set(listValues(variable, containers).map(({ span }) => getOriginPath(span)))
   const replaces = (line: string): boolean => {
     const words = line.trimStart().startsWith('#') ? [] : line.split(/\W+/).filter(Boolean)
     return words.includes(variable) && toLevelName(words[words.lastIndexOf(variable) + 1] ?? '') !== level

@@ -5,7 +5,7 @@ import type { Deployment } from '../../deployments/deployment.ts'
 import { identifyOtherDatabase } from '../../deployments/image/image-name.ts'
 import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { foreign, onBasis } from '../../source/basis.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath, resolveOrigin } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { Client } from '../client/client.ts'
 import { isLocalHost } from '../client/contact-nodes.ts'
@@ -35,7 +35,7 @@ export function listDeclaredDatabases(
   const others = deployments.flatMap(({ notAnalyzed = [], nonNodes }) =>
     notAnalyzed.flatMap(({ file, otherDatabase }) => {
       if (otherDatabase === undefined) return []
-      const services = nonNodes.filter(({ span, hostNames }) => hostNames && resolveOrigin(span).file.path === file)
+      const services = nonNodes.filter(({ span, hostNames }) => hostNames && getOriginPath(span) === file)
       return { program: otherDatabase, path: file, names: services.flatMap(({ hostNames }) => hostNames!) }
     }),
   )

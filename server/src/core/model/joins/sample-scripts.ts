@@ -1,6 +1,6 @@
 /** Finds the scripts that only try or show a change of replication, such as `docs/raise_rf.cql`. */
 
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { listAncestorFolders } from '../../source/source-file.ts'
 import { getSequence } from '../keyspace/migration-name.ts'
 import { listAlteredKeyspaces } from '../keyspace/schema-precedence.ts'
@@ -22,7 +22,7 @@ export function addSampleFolders(
   )
   if (paths.length === 0) return selected
   // What a test runs says nothing about real nodes.
-  const isTestCluster = nodes.length > 0 && nodes.every(({ span }) => isSample(resolveOrigin(span).file.path))
+  const isTestCluster = nodes.length > 0 && nodes.every(({ span }) => isSample(getOriginPath(span)))
   const { run } = findScriptUse(
     sources.filter(({ kind, file }) => kind === 'cql' || isTestCluster || !isSample(file.path)),
   )

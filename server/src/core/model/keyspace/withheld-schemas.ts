@@ -6,7 +6,7 @@
 import { unique } from '../../collections/lists.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { listSyntaxErrors } from '../../deployments/deployment-paths.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { countCommonFolders } from '../cluster/gather-clusters.ts'
@@ -25,7 +25,7 @@ export function dropWithheldSchemas(
 ): readonly ParsedFile[] {
   const unreadablePaths = listSyntaxErrors(deployments).map(({ problem }) => problem.span.file.path)
   if (unreadablePaths.length === 0) return files
-  const nodePaths = unique(nodes.map(({ span }) => resolveOrigin(span).file.path))
+  const nodePaths = unique(nodes.map(({ span }) => getOriginPath(span)))
   const getProximity = (path: string, others: readonly string[]) =>
     others.reduce((max, other) => Math.max(max, countCommonFolders(path, other)), -1)
   const getLead = ({ file }: ParsedFile) =>

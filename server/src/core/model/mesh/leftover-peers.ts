@@ -12,7 +12,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import { notAnalyzedAt } from '../../source/not-analyzed.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import { isWordAboutSecrets } from '../../source/withheld-secret.ts'
 import type { WireGuardSettingName } from '../../syntax/wireguard/syntax-tree.ts'
@@ -80,7 +80,7 @@ export const listUncomparedFiles = ({ uncompared, nodes }: Mesh): readonly NotAn
     notAnalyzedAt(
       iface.span,
       joinSentences(
-        `It was not compared with ${resolveOrigin(other.span).file.path}, because no key or address matches it to a peer there.`,
+        `It was not compared with ${getOriginPath(other.span)}, because no key or address matches it to a peer there.`,
         `If it is one, check the addresses, or put the comment \`# ${getInterfaceHostAlias(iface)}\` above that peer.`,
       ),
       nodes.length === 0 ? ['network'] : [],

@@ -10,7 +10,7 @@ import { formatIpAddress, formatIpPrefix, getAddressWidth, type IpAddress } from
 import { knownValue } from '../../source/fact.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
-import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath, isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { dirName, getCommonFolder } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { Cluster } from '../cluster/cluster.ts'
@@ -129,8 +129,6 @@ const listInterfaces = (group: readonly Mesh[]): readonly MeshInterface[] => gro
 const getDeclaration = ({ file: { file }, span }: MeshInterface): Span =>
   isRendered(file) && file.host ? file.declaration : span
 
-const getSourcePath = (span: Span): string => resolveOrigin(span).file.path
-
 /** Returns the interface name that most hosts use, unless each file is named after its host. */
 function chooseMeshName(group: readonly Mesh[]): string {
   const interfaces = listInterfaces(group)
@@ -141,7 +139,7 @@ function chooseMeshName(group: readonly Mesh[]): string {
 }
 
 function describeLocation(group: readonly Mesh[]): string {
-  const paths = listInterfaces(group).map(({ span }) => getSourcePath(span))
+  const paths = listInterfaces(group).map(({ span }) => getOriginPath(span))
   const hostNames = group.flatMap(({ hosts }) => hosts.map(({ name }) => name))
   const folder = paths.length === 1 ? dirName(paths[0]!) : getCommonFolder(paths)
   return hostNames.length === 2 || folder === '' ? hostNames.slice(0, 2).join(', ') : folder
@@ -230,7 +228,7 @@ function describeHost(
   const span = (interfaces[0] && getDeclaration(interfaces[0])) ?? peers[0]!.section.header
   return {
     name: host?.name ?? peers.find(({ section }) => section.name)?.section.name ?? label,
-    qualifier: host ? getSourcePath(span) : (firstAddress ?? `of ${peers[0]!.iface.host.name}`),
+    qualifier: host ? getOriginPath(span) : (firstAddress ?? `of ${peers[0]!.iface.host.name}`),
     interfaces,
     addresses: [...addresses.values()],
     endpoints: unique(withEndpoint.map(peer => formatEndpoint(findEndpointHost(peer)!, peer.endpoint!.port))),

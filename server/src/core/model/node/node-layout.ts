@@ -8,9 +8,8 @@
 import { memoize } from '../../cache/memoize.ts'
 import { listEnvironmentNames } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
-import type { Span } from '../../source/span.ts'
 import { getNodeDatacenter, type Node } from './node.ts'
 import { findHostInFileName, isGenericFolder } from './node-draft.ts'
 import { numberedLocationPattern } from './path-labels.ts'
@@ -27,11 +26,11 @@ export function getNodeCassandraYamlPath(node: Node): string {
   )
 }
 
-const getOriginPath = memoize((span: Span): string => resolveOrigin(span).file.path)
+const getCachedOriginPath = memoize(getOriginPath)
 
 /** Returns the path of the workspace file that declares a node. */
 export function getDeclaringPath(node: Node): string {
-  return node.deployed ? getOriginPath(node.deployed.span) : getNodeCassandraYamlPath(node)
+  return node.deployed ? getCachedOriginPath(node.deployed.span) : getNodeCassandraYamlPath(node)
 }
 
 /** Counts the leading folders that two paths share. */

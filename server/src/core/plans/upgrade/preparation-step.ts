@@ -19,7 +19,7 @@ import {
   type UpgradeRequirements,
 } from '../../rules/shared/upgrade-requirements.ts'
 import { knownValue } from '../../source/fact.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { pauseRepairsAction, schemaAgreementPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
 import { isManagedByOperator } from '../deployed/platform.ts'
 import { findTargetImage } from '../deployed/version-edits.ts'
@@ -166,7 +166,7 @@ function listBlockers(
       .map(problem => ({ span: problem.span, message: renderText(composeMessage(problem)) })),
   ]
   const descriptions = [...groupBy(problems, ({ message }) => message)].map(([message, group]) => {
-    const paths = unique(group.map(({ span }) => resolveOrigin(span).file.path))
+    const paths = unique(group.map(({ span }) => getOriginPath(span)))
     return msg`Fix ${paths}. ${message}`
   })
   const omitted = descriptions.length - maxListedBlockers

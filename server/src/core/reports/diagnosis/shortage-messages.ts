@@ -8,7 +8,7 @@ import { unknownDatacenter } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { capitalize, formatList } from '../../format/text-format.ts'
+import { capitalize, formatAlternatives, formatList } from '../../format/text-format.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
 import { getSimulatedCluster, listRequestChanges } from '../../simulation/assessment/simulated-failure.ts'
@@ -90,13 +90,13 @@ function describeRequirement(group: readonly Shortage[], { namesClusters }: Shor
     : msg`${count.needed} [replica|replicas]`
   const conditions = [
     namesClusters && `in cluster ${formatClusterName(subject.scenario.cluster.name)}`,
-    !hasClients && `for a client in ${formatAlternatives(unique(group.map(other => other.request.client)))}`,
+    !hasClients && `for a client in ${nameCandidates(unique(group.map(other => other.request.client)))}`,
     isAssumed && `if the replication is ${formatReplication(replication)}`,
   ].filter(text => text !== false)
   const start = conditions.length > 0 ? `${capitalize(conditions.join(', '))}, ` : ''
   const subjectText = request.source === 'login' ? `${start ? 'r' : 'R'}eading a role at ${level} from` : `${level} on`
   const target = keyspaces.length > 0 ? msg`[keyspace|keyspaces] ${keyspaces}` : 'a keyspace'
-  return `${start}${subjectText} ${target} needs ${needed}${datacenters.length > 0 ? ` in ${formatAlternatives(datacenters)}` : ''}.`
+  return `${start}${subjectText} ${target} needs ${needed}${datacenters.length > 0 ? ` in ${nameCandidates(datacenters)}` : ''}.`
 }
 
 function describePendingReplicas({ subject: { scenario }, request, count }: Shortage): string {
@@ -141,7 +141,7 @@ function describePossibleFailures(group: readonly Shortage[], context: ShortageC
   const singles = failureKinds
     .flatMap(kind => {
       const names = unique(units.filter(unit => unit.kind === kind).map(formatUnitName)).sort(compareAscending)
-      return names.length > 0 ? `${kind} ${formatAlternatives(names)}` : []
+      return names.length > 0 ? `${kind} ${nameCandidates(names)}` : []
     })
     .join(', or of ')
   if (context.isTimeout) return singles ? `Besides slow replicas, a failure of ${singles} leaves too few of them.` : ''
@@ -172,7 +172,7 @@ function describeWorkingRequests(group: readonly Shortage[], { isTimeout }: Shor
 
 const maxAlternatives = 3
 
-function formatAlternatives(names: readonly string[]): string {
+function nameCandidates(names: readonly string[]): string {
   if (names.length > maxAlternatives) return `${names.slice(0, 2).join(', ')} or one of ${names.length - 2} more`
-  return names.length > 1 ? `${names.slice(0, -1).join(', ')} or ${names.at(-1)}` : names[0]!
+  return formatAlternatives(names)
 }

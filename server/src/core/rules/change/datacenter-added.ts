@@ -7,11 +7,12 @@ import { listReplicationFactorChanges, type ReplicationFactorChange } from '../.
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
+import { findRebuildSource, listDatacentersWithReplicas, unknownRebuildSource } from '../../changes/safe-replication.ts'
 import { bulletList, joinParagraphs, msg, numberedList } from '../../format/message-template.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
+import { toFactors } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
 import { defineRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
@@ -107,8 +108,14 @@ CREATE KEYSPACE shop WITH replication =
 
 function* checkEdit({ after: cluster, keyspaces }: ClusterEdit, configs?: ProjectConfigIndex): Iterable<Violation> {
   for (const pair of keyspaces.pairs) {
-    const source = findRebuildSource(pair.before)
-    if (source === undefined || pair.after.isSystem) continue
+    const replication = getRingReplication(pair.before)
+    if (!replication || pair.after.isSystem) continue
+
+    // A keyspace that had no replicas has no data to miss.
+    const from = toFactors(replication)
+    if (listDatacentersWithReplicas(pair.before.cluster, from).length === 0) continue
+
+    const source = findRebuildSource({ cluster: pair.before.cluster, from }) ?? unknownRebuildSource
     for (const rfChange of listReplicationFactorChanges(pair) ?? []) {
       const { datacenter, before: oldRf } = rfChange
       if (oldRf > 0 || cluster?.datacenters.every(({ name }) => name !== datacenter)) continue
@@ -154,17 +161,6 @@ function isRebuiltByOperator({ before, after }: BeforeAfter<Keyspace>, datacente
   const findIn = ({ cluster }: Keyspace) => cluster?.datacenters.find(({ name }) => name === datacenter)
   const requested = findIn(after)?.nodes[0]?.deployed?.operator?.requestedReplication
   return !findIn(before) && (requested?.value.get(after.name) ?? 0) > 0
-}
-
-/** Finds the datacenter that already has the most replicas, as the source for `nodetool rebuild`. */
-function findRebuildSource(keyspace: Keyspace): string | undefined {
-  const replication = getRingReplication(keyspace)
-  if (replication?.kind !== 'networkTopology') return undefined
-  const { cluster } = keyspace
-  const replicated = [...replication.rfByDatacenter].filter(
-    ([name, { total }]) => total > 0 && !lacksDatacenter(cluster, name),
-  )
-  return replicated.sort(([nameA, rfA], [nameB, rfB]) => rfB.total - rfA.total || (nameA < nameB ? -1 : 1))[0]?.[0]
 }
 
 /** Finds a consistency level at which reads can miss data in any datacenter, because empty replicas count for it. */

@@ -1,7 +1,7 @@
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { listMissingColumns, type MissingColumn, toComparableName } from '../../model/client/checked-entities.ts'
 import { statementEntity } from '../../model/entity.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -75,7 +75,7 @@ function describeMissingColumn({ entity, column: { value, span }, isStated, tabl
     }
   }
 
-  const script = baseName(resolveOrigin(removal.span).file.path)
+  const script = baseName(getOriginPath(removal.span))
   return {
     span,
     headline: `${mapping}, which ${script} ${removal.newName ? 'renames in' : 'drops from'} table ${table.name}`,

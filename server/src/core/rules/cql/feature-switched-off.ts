@@ -6,7 +6,7 @@ import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getNodeSettingName } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import type { GatedFeature, GatedFeatureUse } from '../../validation/cql/gated-features.ts'
 import { defineRule, type Violation } from '../rule.ts'
 
@@ -107,9 +107,7 @@ CREATE TABLE shop.orders (id uuid PRIMARY KEY, customer uuid);
           listContents(before).flatMap(contents => contents.features.map(({ span }) => span.file.path)),
         )
         const known = new Set(features.flatMap(({ feature, span }) => (old.has(span.file.path) ? feature : [])))
-        const added = features.filter(
-          ({ feature, span }) => known.has(feature) && !parsed.has(resolveOrigin(span).file.path),
-        )
+        const added = features.filter(({ feature, span }) => known.has(feature) && !parsed.has(getOriginPath(span)))
         return reportUses(added, after)
       }),
     ),

@@ -6,6 +6,16 @@ import { unnamedDatacenter } from '../../model/cluster/cluster.ts'
 /** The smallest replication factor whose quorum tolerates one replica down. */
 export const recommendedRf = 3
 
+/**
+ * Chooses the RF of a datacenter that gets a keyspace: that of the others, as far as it has nodes, and at least the
+ * recommended one. An even RF is rounded down. Beside RF 4, 3 tolerates as much, and 5 empty replicas could
+ * answer a read at QUORUM by themselves.
+ */
+export function chooseFirstRf(highest: number, nodes = highest): number {
+  const most = Math.min(highest, nodes)
+  return Math.max(recommendedRf, most % 2 === 0 ? most - 1 : most)
+}
+
 type Factors = readonly (readonly [datacenter: string, rf: number])[]
 
 /** Links to the plan that gives a keyspace these RFs, in one datacenter after the other. */

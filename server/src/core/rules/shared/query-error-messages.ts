@@ -5,7 +5,7 @@ import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { findLiftingSeries, type QueryErrorKind } from '../../catalog/cql-query-errors.ts'
 import { maxTtlSeconds } from '../../catalog/cql-table-options.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { type CqlType, formatCqlType } from '../../syntax/cql/column-type.ts'
 import type { QueryError } from '../../validation/cql/query/query-error.ts'
@@ -80,7 +80,7 @@ const suggestName = (replacement: string | undefined, names: readonly string[]) 
 
 const messages: Readonly<Record<QueryErrorKind, Describe>> = {
   'dropped-table': ({ table }) => [
-    `${baseName(resolveOrigin(table.droppedAt!).file.path)} drops ${nameTable(table)}`,
+    `${baseName(getOriginPath(table.droppedAt!))} drops ${nameTable(table)}`,
     'Remove the query, or use the table that replaces it',
   ],
   'unknown-column': ({ table, name, replacement }) => [

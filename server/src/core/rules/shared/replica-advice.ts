@@ -20,7 +20,7 @@ import type { RfByDatacenter } from '../../model/keyspace/plain-factors.ts'
 import { toFactors } from '../../model/keyspace/plain-factors.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { describeResidency, findBreachIn, hasResidency, mayStoreIn } from '../../model/keyspace/residency.ts'
-import { recommendedRf } from './factor-plan.ts'
+import { chooseFirstRf, recommendedRf } from './factor-plan.ts'
 import { needsSavedOutput } from './new-nodes.ts'
 import {
   type AdvisedKeyspace,
@@ -183,7 +183,7 @@ export function adviseOnFurtherDatacenter(keyspace: Keyspace): Wording {
   if (allowed) return adviseOnFirstReplicas(keyspace, [allowed.name])
 
   const subject = toAdvised(keyspace)
-  const to = new Map([...(subject.from as RfByDatacenter), [newDatacenter, chooseFirstRf(subject.from)]])
+  const to = new Map([...(subject.from as RfByDatacenter), [newDatacenter, chooseFirstRf(getHighestRf(subject))]])
   const conditions = listSafetyConditions([assessReplicationChange({ ...subject, to })], [newDatacenter])
   const links = [{ procedure: 'add-datacenter', options: { keyspace: keyspace.name } }]
   const delays = !keyspace.cluster || needsSavedOutput(keyspace.cluster) ? (['saved-output'] as const) : []
@@ -193,14 +193,12 @@ export function adviseOnFurtherDatacenter(keyspace: Keyspace): Wording {
 /** No real datacenter has this name. */
 const newDatacenter = '(new)'
 
-const chooseFirstRf = (from: AdvisedKeyspace['from']): number =>
-  toCommonRf(Math.max(...(typeof from === 'number' ? [from] : from.values())))
+const getHighestRf = ({ from }: AdvisedKeyspace): number =>
+  typeof from === 'number' ? from : Math.max(...from.values())
 
-/** A datacenter gets the RF of the others, as far as it has nodes for that, and at least the usual one. */
 export function chooseFirstFactors(keyspace: Keyspace, datacenters: readonly string[]): RfByDatacenter {
-  const rf = chooseFirstRf(toAdvised(keyspace).from)
-  const limitRf = (name: string): number => ((countAllNodes(keyspace.cluster, name) ?? rf) < rf ? recommendedRf : rf)
-  return new Map(datacenters.map(name => [name, limitRf(name)]))
+  const highest = getHighestRf(toAdvised(keyspace))
+  return new Map(datacenters.map(name => [name, chooseFirstRf(highest, countAllNodes(keyspace.cluster, name))]))
 }
 
 /** `intro` starts the sentence. */

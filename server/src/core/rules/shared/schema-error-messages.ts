@@ -4,7 +4,7 @@ import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { cqlTypeByForeignName, cqlTypeBySqlName, type SchemaErrorKind } from '../../catalog/cql-schema-errors.ts'
 import { code } from '../../format/message-template.ts'
 import { statementEntity } from '../../model/entity.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { baseName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { freezeType } from '../../validation/cql/schema/frozen-types.ts'
@@ -27,7 +27,7 @@ const queryTable = 'Write the data to a second table with the key that the query
 const useNewName = 'Use a new name for the column'
 const oldValues = 'Old values of a dropped column stay on disk until compaction removes them.'
 const nameScript = ({ earlier, span }: ReplayError) =>
-  earlier && earlier.file !== span.file ? baseName(resolveOrigin(earlier).file.path) : 'an earlier statement'
+  earlier && earlier.file !== span.file ? baseName(getOriginPath(earlier)) : 'an earlier statement'
 const getPart = ({ operation }: ReplayError) => (operation.objectKind === 'type' ? 'field' : 'column')
 const getOwner = ({ operation }: ReplayError) => (operation.objectKind === 'type' ? 'type' : 'table')
 const suggest = ({ replacement }: ReplayError, otherwise: string) =>

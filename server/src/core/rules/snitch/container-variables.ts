@@ -4,12 +4,12 @@
  */
 import { namePlan, text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
-import { isDeploymentDefault, isRendered, resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath, isDeploymentDefault, isRendered } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
 
 /** Checks whether a value in a rackdc file originates in a deployment's variables rather than in a properties file. */
 export function isFromContainerVariable(span: Span): boolean {
-  return isRendered(span.file) && !isDeploymentDefault(span) && !/\.properties/.test(resolveOrigin(span).file.path)
+  return isRendered(span.file) && !isDeploymentDefault(span) && !/\.properties/.test(getOriginPath(span))
 }
 
 /** Tells how to choose a snitch that reads the datacenter and rack of a container. */

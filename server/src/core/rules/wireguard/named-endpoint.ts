@@ -1,6 +1,6 @@
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath, resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardEndpoint } from '../../syntax/wireguard/syntax-tree.ts'
 import { isUnfilledAddress } from '../../validation/wireguard/unfilled-values.ts'
@@ -100,7 +100,7 @@ function findTemplateLine({ peers }: ParsedWireGuard, first: WireGuardEndpoint):
     return span && endpoint.kind === 'known' ? { span, origin: resolveOrigin(span), endpoint: endpoint.value } : []
   })
   const own = entries.find(({ endpoint }) => endpoint === first)
-  if (!own || own.origin.file.path === resolveOrigin(first.hostSpan).file.path) return undefined
+  if (!own || own.origin.file.path === getOriginPath(first.hostSpan)) return undefined
 
   const ofLine = entries.filter(({ origin }) => getSpanKey(origin) === getSpanKey(own.origin))
   return ofLine.every(({ endpoint }) => endpoint.form === 'name') ? own.span : undefined

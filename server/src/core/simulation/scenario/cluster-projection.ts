@@ -34,7 +34,7 @@ import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting, getStringSetting } from '../../model/node/setting.ts'
 import { findStoppedTransport } from '../../model/observed/state-doubts.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import type { UnknownFact } from '../assessment/simulate-failure.ts'
 import { describeNetworkNote } from '../wording/network-messages.ts'
 import { findJoiningNodes } from './joining-nodes.ts'
@@ -243,7 +243,7 @@ function projectKeyspaces(cluster: Cluster): {
         kind: 'replication',
         fact: `replication of ${keyspace.name}`,
         why: replication.error,
-        file: resolveOrigin(keyspace.statement).file.path,
+        file: getOriginPath(keyspace.statement),
       })
     else keyspaces.push({ name: keyspace.name, replication: replication.value })
   }

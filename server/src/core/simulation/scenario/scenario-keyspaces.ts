@@ -5,7 +5,7 @@ import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { describeRivals, listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
 import { createBlankKeyspace, toCqlReplication } from '../../model/members/stated-keyspaces.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { toAnalysisReplication } from './cluster-projection.ts'
 
 export function buildKeyspace(
@@ -32,7 +32,7 @@ export function listReadings(keyspace: Keyspace, cluster: Cluster): readonly Key
 }
 
 export const describeReading = ({ name, statement }: Keyspace): string =>
-  `Each replication that keyspace ${name} may have is tried. The numbers are for the one in ${resolveOrigin(statement).file.path}.`
+  `Each replication that keyspace ${name} may have is tried. The numbers are for the one in ${getOriginPath(statement)}.`
 
 export function findSkipReason(keyspace: Keyspace, cluster: Cluster): string | undefined {
   if (keyspace.rivals) return describeRivals(keyspace.rivals, cluster)

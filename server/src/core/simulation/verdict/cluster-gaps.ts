@@ -22,7 +22,7 @@ import {
   type NotAnalyzed,
   outageAspects,
 } from '../../source/not-analyzed.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 
 /** The parts of a workspace that may concern any of its clusters. */
 export interface WorkspaceContext extends UnreadContext {
@@ -106,7 +106,7 @@ function listGapsAroundSchema(cluster: Cluster, { coverage, clusters }: Workspac
 
 const listClientPaths = ({ span, codeFile, options, skipped }: Client): readonly string[] => [
   ...(codeFile ? [codeFile.path] : []),
-  ...[span, ...options.values(), ...skipped.map(entry => entry.span)].map(at => resolveOrigin(at).file.path),
+  ...[span, ...options.values(), ...skipped.map(entry => entry.span)].map(at => getOriginPath(at)),
 ]
 
 const listClusterPaths = memoize(({ nodes, schemas, clients, mesh }: Cluster): ReadonlySet<string> => {

@@ -18,7 +18,7 @@ import type { Node } from '../../model/node/node.ts'
 import oddOneOut, { type OddLine, reportOddLine } from '../../rules/drift/odd-one-out.ts'
 import type { Fix } from '../../rules/rule.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
-import { listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
+import { getOriginPath, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
 import type { CheckResult } from '../finalize-findings.ts'
 import { assessFixes, type HarmContext } from '../fix-harms/assess-fixes.ts'
@@ -275,7 +275,7 @@ function listOddSuspects(
   const meshes = snapshot.meshes.filter(
     mesh =>
       affected.some(cluster => cluster.mesh === mesh) ||
-      mesh.interfaces.some(({ span }) => paths.has(resolveOrigin(span).file.path)),
+      mesh.interfaces.some(({ span }) => paths.has(getOriginPath(span))),
   )
 
   const lines = [...affected.flatMap(cluster => listOddNodeLines(cluster, files)), ...meshes.flatMap(listOddMeshLines)]

@@ -1,0 +1,50 @@
+/** Tests how many replicas a datacenter gets at first, and from where they are filled. */
+import { expect, test } from 'vitest'
+import { findRebuildSource } from '../../../server/src/core/changes/safe-replication.ts'
+import { findAlterableFactors } from '../../../server/src/core/plans/replication-steps.ts'
+import { chooseFirstRf } from '../../../server/src/core/rules/shared/factor-plan.ts'
+import { buildSnapshot, getFindings } from '../../support/check.ts'
+import { parseFixture } from '../../support/fixture.ts'
+
+const createSchema = (factors: string, strategy = 'NetworkTopologyStrategy'): string =>
+  `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': '${strategy}', ${factors}};\n`
+const joining = '#- foretell.yaml\ndatacenters: { dc1: { state: joining } }\n'
+const buildCluster = (files: string) => buildSnapshot(parseFixture(`#- cluster: 3x3\n${files}`)).clusters[0]!
+
+test.each([
+  [1, 9, 3],
+  [3, 2, 3],
+  [4, 9, 3],
+  [5, 4, 3],
+  [5, 9, 5],
+  [5, undefined, 5],
+  [7, 6, 5],
+])('beside RF %i, a datacenter of %s nodes gets RF %i', (highest, nodes, rf) => {
+  expect(chooseFirstRf(highest, nodes)).toBe(rf)
+})
+
+test.each([
+  ['has the most replicas', { dc1: 1, dc2: 3 }, '', 'dc2'],
+  ['is not joining', { dc1: 3, dc2: 2 }, joining, 'dc2'],
+  ['has nodes', { ashburn: 5, dc2: 2 }, '', 'dc2'],
+  ['is unknown if no datacenter has the data', { dc1: 3, dc2: 0 }, joining, undefined],
+])('the source of a rebuild %s', (_, factors, files, source) => {
+  expect(findRebuildSource({ cluster: buildCluster(files), from: new Map(Object.entries(factors)) })).toBe(source)
+})
+
+test.each([
+  ["'dc1': 3, 'dc2': 2", 'dc2'],
+  ["'dc1': 3", 'SOURCE_DATACENTER'],
+])('a datacenter that is added to %s is not rebuilt from the joining dc1', (factors, source) => {
+  const edit = `#- cluster: 3x3\n${joining}${createSchema(factors)}#- edit\n${createSchema(`${factors}, 'dc3': 3`)}`
+  expect(getFindings('change/datacenter-added', edit)[0]!.message).toContain(`-- ${source}\``)
+})
+
+test.each([
+  ["'dc1': 3", undefined, new Map([['dc1', 3]])],
+  ["'dc1': '3/1'", undefined, undefined],
+  ["'replication_factor': 3", 'SimpleStrategy', 3],
+  ["'replication_factor': '3/1'", 'SimpleStrategy', undefined],
+])('a plan writes %s back only if no replica is transient', (factors, strategy, expected) => {
+  expect(findAlterableFactors(buildCluster(createSchema(factors, strategy)), 'shop')).toEqual(expected)
+})
