@@ -97,3 +97,24 @@ test('a certain risk comes before the doubt about logins, which keeps every tick
   expect(read('.step .title')).toEqual(['Raise tides to RF 3 in porto', 'No file shows how system_auth is replicated'])
   expect(read('.panel.doubted .keyspace:has(.sign.ok)')).toEqual(['cargo'])
 })
+
+test.each(['address outside the tunnel', 'public address', 'loopback address'] as const)(
+  'a warning is the cause if it cuts a node off: %s',
+  mistake => {
+    const { banner, faults } = ask(analyzeFiles(plant(healthy, mistake, 'por3')), {})
+    expect(banner.headline).toBe('A mistake on por3 makes some requests fail in porto')
+    expect(faults).toMatchObject([{ hosts: ['por3'], places: [{ file: 'porto/por3/cassandra.yaml' }] }])
+  },
+)
+
+test('an address outside the tunnel is no mistake if all nodes have one, or if the peers route it', () => {
+  const beside = editFiles(healthy, (text, path) => (path.endsWith('.yaml') ? text.replaceAll('10.99', '10.98') : text))
+  const routed = editFiles(plant(healthy, 'address outside the tunnel', 'por3'), text =>
+    text.replace('AllowedIPs = 10.99.0.43/32', '$&, 10.98.0.43/32'),
+  )
+
+  for (const snapshot of [beside, routed].map(analyzeFiles)) {
+    expect(snapshot.findings.map(({ rule }) => rule)).not.toContain('reach/bypasses-tunnel')
+    expect(ask(snapshot, {}).banner.status).toBe('OK')
+  }
+})

@@ -114,12 +114,32 @@ const connect = ({ cluster, name }: Keyspace): Keyspace =>
 
 const dropMesh = memoize((cluster: Cluster) => copyCluster(cluster, { mesh: undefined }))
 
+/** These never report an error, because another route or address may exist, but can cut hosts off all the same. */
+const cuttingRules = [
+  'identity/loopback-in-cluster',
+  'mesh/endpoint-out-of-reach',
+  'mesh/missing-pair',
+  'mesh/missing-route',
+  'mesh/route-without-peer',
+  'mesh/subnet-not-routed',
+  'reach/bypasses-tunnel',
+]
+
+const neverWorks = (rule: string): boolean => ruleById.get(rule)?.effects.includes('never-works') === true
+
+export const canCutHostsOff = (rule: string): boolean => neverWorks(rule) || cuttingRules.includes(rule)
+
 /** A fault that keeps traffic from ever passing is an error, or a warning where it is not confirmed. */
 const findRouteFinding = memoize((cluster: Cluster): RawFinding | undefined => {
-  const findings = [...runMeshRules(cluster.mesh!), ...runClusterRulesOfGroups(cluster, ['reach'])].filter(({ rule }) =>
-    ruleById.get(rule)?.effects.includes('never-works'),
-  )
+  const findings = [
+    ...runClusterRule(cluster, 'identity/loopback-in-cluster'),
+    ...runMeshRules(cluster.mesh!),
+    ...runClusterRulesOfGroups(cluster, ['reach']),
+  ].filter(({ rule }) => canCutHostsOff(rule))
+  const warnings = findings.filter(({ severity }) => severity === 'warning')
   return (
-    findings.find(({ severity }) => severity === 'error') ?? findings.find(({ severity }) => severity === 'warning')
+    findings.find(({ severity }) => severity === 'error') ??
+    warnings.find(({ rule }) => neverWorks(rule)) ??
+    warnings[0]
   )
 })

@@ -115,7 +115,7 @@ export function findUnbindableAddresses(mesh: Mesh, node: Node): readonly Unbind
   })
 }
 
-function mayHaveOtherAddresses({ file }: MeshInterface): boolean {
+export function mayHaveOtherAddresses({ file }: MeshInterface): boolean {
   return (
     file.interface.addressesUnknown || file.interface.hooks.some(({ fullCommand }) => scriptPattern.test(fullCommand))
   )

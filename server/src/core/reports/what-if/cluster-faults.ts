@@ -51,10 +51,12 @@ export function assessFaults(
   const failingKeyspaces = unique(failing.map(({ keyspace, unmet }) => (unmet ? authKeyspaceName : keyspace)))
   const splits = current.doubts.filter(isSplitDoubt)
   const splitNodes = splits.flatMap(doubt => ('nodes' in doubt ? doubt.nodes : []))
-  const all = findClusterFaults(snapshot, cluster, { failingKeyspaces, splitNodes })
 
-  // The search for remedies knows which finding must be fixed first. It names none if the network is to blame.
-  const blockers = all.length > 0 && failing.length > 0 ? findFailureBlockers(subject, current) : []
+  // The search for remedies knows which finding must be fixed first.
+  const blockers = failing.length > 0 ? findFailureBlockers(subject, current) : []
+  const blockingRules = blockers.flatMap(({ finding }) => finding?.rule ?? [])
+  const all = findClusterFaults(snapshot, cluster, { failingKeyspaces, splitNodes, blockingRules })
+
   const isBlocker = ({ finding }: Fault): boolean =>
     blockers.some(blocker => blocker.finding && includesFinding(finding, blocker.finding))
   const blocking = all.filter(isBlocker)

@@ -9,12 +9,12 @@ import { unique } from '../../collections/lists.ts'
 import { compareSeverity, foldConsequences } from '../../findings/consequences.ts'
 import { type Finding, type FindingOccurrence, isErrorOrWarning } from '../../findings/finding.ts'
 import { toSourceSpan } from '../../findings/map-to-source.ts'
-import { ruleById } from '../../findings/rule-by-id.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Entity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
+import { canCutHostsOff } from '../../remedies/blockers.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type BrokenTunnel, listBrokenClusterTunnels, listBrokenMeshTunnels, listRouters } from '../broken-tunnels.ts'
@@ -37,6 +37,8 @@ export interface Symptoms {
   readonly failingKeyspaces: readonly string[]
   /** The nodes that may be cut off from the others. */
   readonly splitNodes: readonly string[]
+  /** The rules of the findings that must be fixed before requests work. */
+  readonly blockingRules: readonly string[]
 }
 
 /** The hosts and keyspaces of one map, as findings refer to them. */
@@ -59,16 +61,6 @@ const requestRules = [
   'replication/simple-strategy',
   'replication/system-keyspace-not-per-datacenter',
   'replication/zero-factor',
-]
-
-/** These never report an error, because another route or address may exist, but can cut hosts off all the same. */
-const cuttingRules = [
-  'identity/loopback-in-cluster',
-  'mesh/endpoint-out-of-reach',
-  'mesh/missing-pair',
-  'mesh/missing-route',
-  'mesh/route-without-peer',
-  'mesh/subnet-not-routed',
 ]
 
 const listCauses = memoize(({ findings }: Snapshot) => {
@@ -94,6 +86,7 @@ export function findMeshFaults(snapshot: Snapshot, mesh: StandaloneMesh): readon
   return findFaults(snapshot, {
     failingKeyspaces: [],
     splitNodes: [],
+    blockingRules: [],
     brokenTunnels: listBrokenMeshTunnels(mesh, snapshot.meshes),
     listOwners: indexOwners(mesh.hosts.map(({ name, interfaces }) => [name, interfaces.map(getPath)])),
     nameNode: () => undefined,
@@ -163,14 +156,16 @@ function breaksSomething(finding: Finding, isError: boolean, scope: Scope): bool
   if (changesStored?.some(({ property }) => property === 'datacenter'))
     return locateFinding(finding, scope).hosts.length > 0
 
-  const canCut = cuttingRules.includes(rule) || ruleById.get(rule)?.effects.includes('never-works')
-  if (!canCut || brokenTunnels.length + splitNodes.length === 0) return false
+  const isBlocking = scope.blockingRules.includes(rule)
+  if (!canCutHostsOff(rule) || (!isBlocking && brokenTunnels.length + splitNodes.length === 0)) return false
 
   // A warning about one tunnel that works says nothing about the other tunnels of its host.
   const { hosts, tunnels } = locateFinding(finding, scope)
   if (occurrences.every(({ entities }) => entities.some(({ kind }) => kind === 'tunnel')))
     return tunnels.length > 0 || occurrences.some(other => listBrokenTunnels(other, scope).length > 0)
-  return hosts.some(host => splitNodes.includes(host) || brokenTunnels.some(({ ends }) => ends[0] === host))
+  return hosts.some(
+    host => isBlocking || splitNodes.includes(host) || brokenTunnels.some(({ ends }) => ends[0] === host),
+  )
 }
 
 function locateFinding({ rule, occurrences, root }: Finding, scope: Scope): Marks {

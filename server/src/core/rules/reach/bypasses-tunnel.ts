@@ -2,13 +2,16 @@ import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../fo
 import { joinTexts, text } from '../../format/text.ts'
 import { classifyIpAddress, formatIpAddress, type IpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
+import { findInternodeAddress } from '../../model/mesh/forwarding-tables.ts'
 import type { InterfaceAddress, Mesh } from '../../model/mesh/mesh.ts'
 import {
   findEndpointHost,
   getNodeInterfaces,
+  hasUnknownAllowedIps,
   isInTunnelNetwork,
   ownsOrRoutesAddress,
 } from '../../model/mesh/mesh-queries.ts'
+import { mayHaveOtherAddresses } from '../../model/mesh/node-faults.ts'
 import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -23,12 +26,12 @@ export default defineRule({
   certainty: 'proven',
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(
-    'Reports a node whose broadcast address is a public address or its WireGuard endpoint, instead of its tunnel',
-    'address.',
-    'Only meshes with several datacenters are checked.',
+    'Reports a node that does not broadcast its tunnel address, although at least half of the nodes do.',
+    'With several datacenters, it also reports any node that broadcasts a public address or its WireGuard endpoint.',
+    'Without broadcast_address, a node broadcasts its listen_address.',
   ),
   rationale: joinParagraphs(
-    'Traffic between datacenters bypasses the tunnel, because other nodes connect to the broadcast address.',
+    'Traffic to the node bypasses the tunnel, because other nodes connect to the broadcast address.',
     'Without internode encryption, this traffic is unencrypted. A firewall that allows only the tunnel will block it.',
   ),
   remedy: joinParagraphs(
@@ -75,12 +78,25 @@ broadcast_address: 192.0.2.2
         iface.peers.flatMap(peer => (peer.remote ? [[findEndpointHost(peer), peer.remote] as const] : [])),
       ),
     )
+
+    // A mesh may be only for administration, while Cassandra uses a private network. The other nodes show which it is.
+    const tunneled = meshNodes.filter(({ node, interfaces }) => {
+      const address = findInternodeAddress(node)
+      return address && isInTunnelNetwork(mesh, address) && !hasUnknownAllowedIps(interfaces)
+    })
+    const usesTunnels = 2 * tunneled.length >= cluster.nodes.length
+
     for (const { node, interfaces, datacenter } of meshNodes) {
       const address = findBroadcastOutsideTunnel(mesh, node)
-      if (!address || datacenter === undefined) continue
-      if (!meshNodes.some(other => other.datacenter !== undefined && other.datacenter !== datacenter)) continue
-      const isEndpoint = endpoints.get(formatIpAddress(address))?.node === node
-      if (!isEndpoint && classifyIpAddress(address) !== 'public') continue
+      if (!address) continue
+
+      const isOdd = usesTunnels && address.bits !== 0n && !interfaces.some(mayHaveOtherAddresses)
+      const isExposed =
+        (endpoints.get(formatIpAddress(address))?.node === node || classifyIpAddress(address) === 'public') &&
+        datacenter !== undefined &&
+        meshNodes.some(other => other.datacenter !== undefined && other.datacenter !== datacenter)
+      if (!isOdd && !isExposed) continue
+
       if (meshNodes.some(other => other.node !== node && ownsOrRoutesAddress(other.interfaces, address))) continue
       const tunnelAddress = interfaces[0]!.addresses.find(assigned => assigned.address.family === address.family)
       yield createViolation(node, address, tunnelAddress)
@@ -97,6 +113,7 @@ function findBroadcastOutsideTunnel(mesh: Mesh, node: Node): IpAddress | undefin
 function createViolation(node: Node, address: IpAddress, tunnelAddress: InterfaceAddress | undefined): Violation {
   const span = findFactSpan(node.addresses.effectiveBroadcast)
   const replacement = tunnelAddress && formatIpAddress(tunnelAddress.address)
+  const target = replacement === undefined ? 'the tunnel address' : code(replacement)
 
   return {
     span: span ?? node.span,
@@ -104,10 +121,10 @@ function createViolation(node: Node, address: IpAddress, tunnelAddress: Interfac
       text`Other nodes will connect to node ${node} at ${formatIpAddress(address)},`,
       'bypassing the WireGuard tunnel',
     ),
-    help: joinSentences(
-      `Set broadcast_address to ${replacement === undefined ? 'the tunnel address' : code(replacement)},`,
-      'with `listen_on_broadcast_address: true` if listen_address differs',
-    ),
+    help:
+      node.addresses.broadcast.kind === 'absent'
+        ? `Set listen_address to ${target}`
+        : `Set broadcast_address to ${target}, with \`listen_on_broadcast_address: true\` if listen_address differs`,
     related: tunnelAddress ? [{ span: tunnelAddress.span, message: msg`the tunnel address of node ${node}` }] : [],
     entities: [nodeSettingEntity(node, 'broadcast_address')],
     relatedEntities: [node],
