@@ -87,7 +87,9 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
     .find(kind => pairs.some(([old, now]) => failsWithOne(now, kind) && !failsWithOne(old, kind)))
   if (lost) return err(`requests would then fail when one ${lost} is down`)
 
-  const findings = subtractFindings(listFindings(after, names), listFindings(before, names))
+  // A remedy often leaves no finding, and the rules then need not run on the cluster as it is.
+  const left = listFindings(after, names)
+  const findings = left.length > 0 ? subtractFindings(left, listFindings(before, names)) : []
   // The remedy of the new finding would lead back, as from QUORUM for fresh reads to LOCAL_QUORUM for fast ones.
   const leadsBack = (finding: RawFinding): boolean =>
     goal.isOptional

@@ -6,7 +6,7 @@
  */
 
 import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
-import { sum, unique } from '../../collections/lists.ts'
+import { sum } from '../../collections/lists.ts'
 import type { ForwarderReach } from '../network/forwarded-writes.ts'
 import { noFailure } from '../network/reachability.ts'
 import {
@@ -246,7 +246,7 @@ function evaluateCondensedRings(
       const condensed = condenseTokenRanges(ring, getPlacementParts(ring, request.replication), coordinators, request)
       if (!condensed) return []
       const evaluation = evaluateRequestOnRanges(topology, condensed.states, condensed.groups, toPlainWrite(request))
-      return [{ evaluation, fraction: evaluation.fraction }]
+      return [{ evaluation, fractions: [evaluation.fraction] }]
     })
   return evaluations.length > 0 ? evaluations : undefined
 }
@@ -277,7 +277,7 @@ function summarizeSamples(
   hasWidth: boolean,
   computedMean?: number,
 ): RequestOutcome {
-  const fractions = new Float64Array(evaluations.map(({ fraction }) => fraction)).sort()
+  const fractions = new Float64Array(([] as number[]).concat(...evaluations.map(group => group.fractions))).sort()
   const mean = computedMean ?? sum(fractions) / fractions.length
   const tailSize = Math.floor(fractions.length / 20)
   const share: RingAvailability = {
@@ -289,8 +289,8 @@ function summarizeSamples(
 
   const getSlack = (required: readonly RequirementCount[]) =>
     Math.min(...required.map(({ alive, needed }) => alive - needed))
-  const required = unique(evaluations.map(({ evaluation }) => evaluation))
-    .map(getWorstReplicaCounts)
+  const required = evaluations
+    .map(({ evaluation }) => getWorstReplicaCounts(evaluation))
     .reduce((a, b) => (getSlack(b) < getSlack(a) ? b : a))
 
   const ring = hasWidth ? share : unknownAvailability
@@ -301,7 +301,7 @@ function summarizeSamples(
     ring,
     required,
     dependsOnCoordinator: evaluations.some(({ evaluation }) => evaluation.dependsOnCoordinator),
-    reason: { kind: 'expected', ringCount: evaluations.length, ring },
+    reason: { kind: 'expected', ringCount: fractions.length, ring },
   }
 }
 

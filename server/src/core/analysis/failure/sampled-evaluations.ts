@@ -9,10 +9,9 @@ import { memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { sumBy } from '../../collections/lists.ts'
 import type { CoordinatorReach } from '../network/forwarded-writes.ts'
 import {
-  computeRangeStates,
-  createRangeStateCache,
   doesReplicaChoiceMatter,
-  mapPositionsToStates,
+  encodeStates,
+  getRangeReplicas,
   type RangeState,
   type ReplicaSets,
   sumSharesByState,
@@ -35,8 +34,8 @@ import type { RingLayout } from '../ring/token-ring.ts'
 /** Sampled rings that have the same range states. */
 interface SampledRingGroup {
   readonly states: readonly RangeState[]
-  /** The share of each state, in the order of `states`, by ring number. */
-  readonly shares: ReadonlyMap<number, readonly number[]>
+  /** The share of each state, in the order of `states`, for each of the rings. */
+  readonly shares: readonly (readonly number[])[]
 }
 
 /**
@@ -77,20 +76,21 @@ const groupByStates = memoizeWithKey(
     // The rings are laid end to end, so that a state has the same number in all of them.
     const joined = joinRings(rings)
     const parts = getPlacementParts(rings[0]!, replication).map((_, index) => joinParts(rings, replication, index))
-    const cache = createRangeStateCache()
-    const states = computeRangeStates(joined, parts, views, cache)
-    const stateByPosition = mapPositionsToStates(joined, parts, views, cache)
-    const groups = new Map<string, SampledRingGroup & { readonly shares: Map<number, readonly number[]> }>()
+    const { codes, first } = encodeStates(joined, parts, views)
+    const used = [...first.keys()].filter(code => first[code] !== -1)
+
+    const groups = new Map<string, { readonly states: readonly RangeState[]; readonly shares: number[][] }>()
     let start = 0
-    for (const [index, { shares }] of rings.entries()) {
-      const sums = [...sumSharesByState(shares!, stateByPosition.subarray(start), states.length)]
+    for (const { shares } of rings) {
+      const sums = sumSharesByState(shares!, codes.subarray(start), first.length)
       start += shares!.length
-      const key = sums.map(Math.sign).join()
+      const own = used.filter(code => sums[code]! > 0)
+      const key = own.join()
       const group = groups.get(key) ?? {
-        states: states.flatMap((state, i) => (sums[i] ? { ...state, share: sums[i] } : [])),
-        shares: new Map<number, readonly number[]>(),
+        states: own.map(code => ({ share: sums[code]!, ...getRangeReplicas(parts, first[code]!) })),
+        shares: [],
       }
-      group.shares.set(index, sums.filter(Boolean))
+      group.shares.push(own.map(code => sums[code]!))
       groups.set(key, group)
     }
     return [...groups.values()]
@@ -144,29 +144,32 @@ function concatenate(arrays: readonly Int32Array[]): Int32Array {
 }
 
 export interface SampledRingEvaluation {
-  /** The available share of this ring. */
-  readonly fraction: number
+  /** The available share of each ring that has this evaluation. */
+  readonly fractions: readonly number[]
   readonly evaluation: TokenRangeEvaluation
 }
 
-/** Returns one evaluation per ring, in ring order. */
+/** Returns one evaluation per group of rings. */
 export function evaluateSampledRings(
   topology: ClusterTopology,
   ringGroups: readonly SampledRingGroup[],
   groups: readonly CoordinatorClass[],
   request: RequestRequirements,
 ): readonly SampledRingEvaluation[] {
-  const evaluations: SampledRingEvaluation[] = []
-  for (const { states, shares } of ringGroups) {
+  return ringGroups.map(({ states, shares }) => {
     const evaluation = evaluateRequestOnRanges(topology, states, groups, request)
-    for (const [ring, ringShares] of shares)
-      evaluations[ring] = {
-        evaluation,
-        fraction: evaluation.verdict === 'partial' ? sumAvailableShares(evaluation, ringShares) : evaluation.fraction,
-      }
-  }
-  return evaluations
+    const fractions =
+      evaluation.verdict === 'partial' ? listFractions(shares, evaluation) : shares.map(() => evaluation.fraction)
+    return { evaluation, fractions }
+  })
 }
+
+/** Most levels, operations and clients lose the same states, and share the result. */
+const listFractions = memoizeWithKey(
+  (shares: SampledRingGroup['shares'], evaluation: TokenRangeEvaluation): readonly number[] =>
+    shares.map(ringShares => sumAvailableShares(evaluation, ringShares)),
+  (shares, { isAvailable }) => [shares, isAvailable.join()],
+)
 
 function sumAvailableShares({ isAvailable }: TokenRangeEvaluation, shares: readonly number[]): number {
   let available = 0

@@ -63,18 +63,20 @@ export function computeRangeStates(
   const key = varying.map(entry => entry.id).join()
   const { share, first } = cache.combined.get(key) ?? combineStates(ring, varying)
   cache.combined.set(key, { share, first })
-  return first.map((position, code) => {
-    const replicas: number[] = []
-    const isFull: boolean[] = []
-    for (const part of parts) {
-      const offset = part.indexOf[position]! * part.replicaCount
-      for (let c = 0; c < part.replicaCount; c++) {
-        replicas.push(part.replicas[offset + c]!)
-        isFull.push(c < part.fullCount)
-      }
+  return first.map((position, code) => ({ share: share[code]!, ...getRangeReplicas(parts, position) }))
+}
+
+export function getRangeReplicas(parts: readonly ReplicaSets[], position: number): Omit<RangeState, 'share'> {
+  const replicas: number[] = []
+  const isFull: boolean[] = []
+  for (const part of parts) {
+    const offset = part.indexOf[position]! * part.replicaCount
+    for (let c = 0; c < part.replicaCount; c++) {
+      replicas.push(part.replicas[offset + c]!)
+      isFull.push(c < part.fullCount)
     }
-    return { share: share[code]!, position, replicas, isFull }
-  })
+  }
+  return { position, replicas, isFull }
 }
 
 /** Returns, for each ring position, the index of its state in the result of `computeRangeStates`. */
@@ -84,12 +86,22 @@ export function mapPositionsToStates(
   views: readonly CoordinatorReach[],
   cache = createRangeStateCache(),
 ): Int32Array {
-  const { codes, count } = combineCodes(ring.owners.length, listVaryingParts(ring, parts, views, cache))
-  const first = findFirstPositions(codes, count)
+  const { codes, first } = encodeStates(ring, parts, views, cache)
   if (!first.includes(-1)) return codes
   let next = 0
   const indexByCode = first.map(position => (position === -1 ? -1 : next++))
   return codes.map(code => indexByCode[code]!)
+}
+
+/** Returns a code for the state of each ring position, and the first position of each code, or -1 if it is unused. */
+export function encodeStates(
+  ring: RingLayout,
+  parts: readonly ReplicaSets[],
+  views: readonly CoordinatorReach[],
+  cache = createRangeStateCache(),
+): { readonly codes: Int32Array; readonly first: Int32Array } {
+  const { codes, count } = combineCodes(ring.owners.length, listVaryingParts(ring, parts, views, cache))
+  return { codes, first: findFirstPositions(codes, count) }
 }
 
 /** Lists the parts that have several states. */
@@ -126,7 +138,11 @@ export function sumSharesByState(shares: Float64Array, stateByPosition: Int32Arr
 /** Returns the first position of each code, or -1. */
 function findFirstPositions(codes: Int32Array, count: number): Int32Array {
   const first = new Int32Array(count).fill(-1)
-  for (let i = codes.length - 1; i >= 0; i--) first[codes[i]!] = i
+  for (let i = 0, missing = count; i < codes.length && missing > 0; i++) {
+    if (first[codes[i]!] !== -1) continue
+    first[codes[i]!] = i
+    missing--
+  }
   return first
 }
 
@@ -136,12 +152,12 @@ function combineCodes(
   varying: readonly CodedPart[],
 ): { readonly codes: Int32Array; readonly count: number } {
   const combinations = varying.reduce((product, entry) => product * entry.count, 1)
-  let codes: Int32Array = new Int32Array(size)
+  let codes: Int32Array | undefined
   let count = 1
   for (const { part, stateByPosition, count: bound } of varying) {
     const { indexOf } = part
     const values = gather(stateByPosition, indexOf)
-    if (part === varying[0]!.part) [codes, count] = [values, bound]
+    if (!codes) [codes, count] = [values, bound]
     else if (combinations <= 1 << 16) codes = codes.map((code, i) => code * bound + values[i]!)
     else {
       const next = refinePartition(codes, count, values, bound)
@@ -149,7 +165,7 @@ function combineCodes(
       count = next.count
     }
   }
-  return { codes, count: combinations <= 1 << 16 ? combinations : count }
+  return { codes: codes ?? new Int32Array(size), count: combinations <= 1 << 16 ? combinations : count }
 }
 
 function computePartStates(
