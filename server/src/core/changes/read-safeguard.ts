@@ -6,6 +6,7 @@
 import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { compareLevels } from '../analysis/requests/level-order.ts'
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
+import { memoizeWithKey } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { type RfByDatacenter, toRingReplication } from '../model/keyspace/plain-factors.ts'
 import type { DataOperation, ReadRestriction } from './data-operation.ts'
@@ -37,7 +38,7 @@ export function findReadSafeguard(
     keyspaces: new Map([[name, { ...keyspace, replication }]]),
   })
   const repair: DataOperation = { kind: 'repair', keyspaces: [], nodes: [...layout.datacenterByNode.keys()] }
-  const listRisks = (to: ReadRestriction, repairsFirst: boolean): readonly DataRisk[] => {
+  const runStages = (to: ReadRestriction, repairsFirst: boolean): readonly DataRisk[] => {
     const start = withReplication(keyspace.replication)
     const preparation = [...(repairsFirst ? [repair] : []), { kind: 'restrict-reads', keyspaces: [], to } as const]
     let { states } = advanceReplicaStates(createReplicaStates(start), start, preparation)
@@ -47,6 +48,7 @@ export function findReadSafeguard(
       return transition.risks
     })
   }
+  const listRisks = memoizeWithKey(runStages, (to, repairsFirst) => [layout, to, repairsFirst])
 
   const unsafeLevels = unique(listRisks('normal', true).flatMap(({ access }) => access?.level ?? []))
   const replications = [keyspace.replication, ...stages.map(toRingReplication)]

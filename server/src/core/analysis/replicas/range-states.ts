@@ -84,9 +84,8 @@ export function mapPositionsToStates(
   ring: RingLayout,
   parts: readonly ReplicaSets[],
   views: readonly CoordinatorReach[],
-  cache = createRangeStateCache(),
 ): Int32Array {
-  const { codes, first } = encodeStates(ring, parts, views, cache)
+  const { codes, first } = encodeStates(ring, parts, views)
   if (!first.includes(-1)) return codes
   let next = 0
   const indexByCode = first.map(position => (position === -1 ? -1 : next++))
@@ -98,9 +97,11 @@ export function encodeStates(
   ring: RingLayout,
   parts: readonly ReplicaSets[],
   views: readonly CoordinatorReach[],
-  cache = createRangeStateCache(),
 ): { readonly codes: Int32Array; readonly first: Int32Array } {
-  const { codes, count } = combineCodes(ring.owners.length, listVaryingParts(ring, parts, views, cache))
+  const { codes, count } = combineCodes(
+    ring.owners.length,
+    listVaryingParts(ring, parts, views, createRangeStateCache()),
+  )
   return { codes, first: findFirstPositions(codes, count) }
 }
 
@@ -211,8 +212,11 @@ function computePartStates(
 /** Counts the marked nodes among the first `limit` replicas of each replica set. */
 function countReplicas(replicas: Int32Array, replicaCount: number, limit: number, isCounted: Uint8Array): Int32Array {
   const counts = new Int32Array(replicas.length / replicaCount)
-  for (let i = 0; i < counts.length; i++)
-    for (let c = 0; c < limit; c++) counts[i]! += isCounted[replicas[i * replicaCount + c]!]!
+  for (let i = 0; i < counts.length; i++) {
+    let count = 0
+    for (let c = i * replicaCount, end = c + limit; c < end; c++) count += isCounted[replicas[c]!]!
+    counts[i] = count
+  }
   return counts
 }
 

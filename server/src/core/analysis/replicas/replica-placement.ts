@@ -105,6 +105,7 @@ interface WalkInput {
   readonly at: Int32Array
   readonly owner: Int32Array
   readonly group: Int32Array
+  readonly groupsInUse: number
   readonly replicaCount: number
   /** The number of replicas that may come from groups that already have one. */
   readonly repeats: number
@@ -131,6 +132,7 @@ function walkRing(
     at,
     owner,
     group: byNode ? owner : gather(topology.rackByNode, owner),
+    groupsInUse: byNode ? nodeCount : racks.length,
     replicaCount,
     repeats: byNode ? 0 : Math.max(0, replicaCount - racks.length),
   }
@@ -163,7 +165,7 @@ interface GroupList {
   readonly nearest: Int32Array
 }
 
-/** Returns the ring positions of each position's replicas, in replica order. Goes around twice, as the ring wraps. */
+/** Returns the ring positions of each position's replicas, in replica order. Starts past the end, as the ring wraps. */
 function findReplicaPositions(part: WalkInput, groupCount: number): Int32Array {
   const { at, group, replicaCount, repeats } = part
   const size = at.length
@@ -171,7 +173,8 @@ function findReplicaPositions(part: WalkInput, groupCount: number): Int32Array {
   const list: GroupList = { head: -1, next: empty(), previous: empty(), nearest: empty() }
   const foundAt = new Int32Array(size * replicaCount)
   const state: WalkState = { list, seenAt: empty(), foundAt, taken: new Int32Array(replicaCount) }
-  for (let step = 2 * size - 1; step >= 0; step--) {
+
+  for (let step = size + findLastNewGroup(group, part.groupsInUse); step >= 0; step--) {
     const i = step >= size ? step - size : step
     moveToFront(list, group[i]!, i)
     if (step >= size) continue
@@ -184,6 +187,14 @@ function findReplicaPositions(part: WalkInput, groupCount: number): Int32Array {
     for (let g = list.head, end = slot + replicaCount; slot < end; g = next[g]!) foundAt[slot++] = at[nearest[g]!]!
   }
   return foundAt
+}
+
+/** Finds the position by which every group has appeared. No walk that wraps around needs a later one. */
+function findLastNewGroup(group: Int32Array, count: number): number {
+  const seen = new Set<number>()
+  let position = 0
+  while (seen.add(group[position]!).size < count && position < group.length - 1) position++
+  return position
 }
 
 function moveToFront(list: GroupList, group: number, position: number): void {
