@@ -1,5 +1,7 @@
 /** The geometry of the lines between hosts. All lengths are pixels, from the upper left corner of the map. */
 
+import { sum } from '../../../server/src/core/collections/lists.ts'
+
 export interface Point {
   readonly x: number
   readonly y: number
@@ -14,6 +16,9 @@ export interface Box extends Point {
 /** A cubic Bézier curve: its start, two control points and its end. */
 export type Curve = readonly [Point, Point, Point, Point]
 
+/** Curves that are joined end to end. */
+export type Path = readonly Curve[]
+
 /**
  * `straight` is for a mesh, `wired` for a map that has room for all lines, and `sagging` for single lines over cells.
  */
@@ -24,11 +29,10 @@ const mix = (a: Point, b: Point, share: number): Point => ({
   y: a.y + (b.y - a.y) * share,
 })
 
+export const connectPoints = (from: Point, to: Point): Curve => [from, mix(from, to, 1 / 3), mix(from, to, 2 / 3), to]
+
 export function connectBoxes(a: Box, b: Box, shape: CurveShape, mapWidth: number): Curve {
-  if (shape === 'straight') {
-    const [from, to] = [findEdge(a, b), findEdge(b, a)]
-    return [from, mix(from, to, 1 / 3), mix(from, to, 2 / 3), to]
-  }
+  if (shape === 'straight') return connectPoints(findEdge(a, b), findEdge(b, a))
 
   const gap = Math.abs(b.x - a.x) - (a.width + b.width) / 2
   if (shape === 'wired' && gap > 8) return connectSideBySide(a, b)
@@ -69,7 +73,7 @@ function connectInColumn(a: Box, b: Box, side: number): Curve {
 export const isNear = ({ x, y }: Point, box: Box, margin: number): boolean =>
   Math.abs(x - box.x) < box.width / 2 + margin && Math.abs(y - box.y) < box.height / 2 + margin
 
-interface Surroundings {
+export interface Surroundings {
   readonly width: number
   readonly obstacles: readonly Box[]
 }
@@ -119,7 +123,7 @@ export function avoidObstacles(curve: Curve, [a, b]: readonly [Box, Box], surrou
 }
 
 /** `hidden` is the length that lies behind an obstacle or outside the map. A line may touch its own hosts. */
-function measureCurve(curve: Curve, { width, obstacles }: Surroundings): { length: number; hidden: number } {
+export function measureCurve(curve: Curve, { width, obstacles }: Surroundings): { length: number; hidden: number } {
   const sums = { length: 0, hidden: 0 }
   let previous = curve[0]
   for (let step = 1; step <= sampleCount; step++) {
@@ -144,7 +148,22 @@ export function splitCurve([p0, p1, p2, p3]: Curve, share: number): readonly [Cu
   ]
 }
 
-export function formatPath([start, ...rest]: Curve): string {
+/** Splits a path at a share of its length. Each curve counts as long as the distance between its ends. */
+export function splitPath(path: Path, share: number): readonly [Path, Path] {
+  const lengths = path.map(([from, , , to]) => Math.hypot(to.x - from.x, to.y - from.y) || 1)
+  let [index, rest] = [0, share * sum(lengths)]
+  while (index < path.length - 1 && rest > lengths[index]!) rest -= lengths[index++]!
+
+  const [first, second] = splitCurve(path[index]!, rest / lengths[index]!)
+  return [
+    [...path.slice(0, index), first],
+    [second, ...path.slice(index + 1)],
+  ]
+}
+
+export const locateOnPath = (path: Path, share: number): Point => splitPath(path, share)[1][0]![0]
+
+export function formatPath(path: Path): string {
   const format = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`
-  return `M${format(start)}C${rest.map(format).join(' ')}`
+  return `M${format(path[0]![0])}${path.map(([, ...rest]) => `C${rest.map(format).join(' ')}`).join('')}`
 }

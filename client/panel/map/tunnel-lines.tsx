@@ -8,14 +8,17 @@ import { type PanelView, useView } from '../view.ts'
 import {
   avoidObstacles,
   type Box,
-  type Curve,
   type CurveShape,
   connectBoxes,
   formatPath,
   isNear,
+  locateOnPath,
+  measureCurve,
+  type Path,
   type Point,
-  splitCurve,
+  splitPath,
 } from './curves.ts'
+import { followGaps } from './lanes.ts'
 import { maxNamedNodes } from './map-layout.ts'
 import { activateTunnel, describeTunnel, getPairKey, listTunnels, type Tunnel } from './tunnels.ts'
 
@@ -23,7 +26,7 @@ import { activateTunnel, describeTunnel, getPairKey, listTunnels, type Tunnel } 
 const maxMarkedTunnels = 12
 
 interface Line extends Tunnel {
-  readonly curve: Curve
+  readonly path: Path
 }
 
 interface Places {
@@ -61,20 +64,20 @@ export function TunnelLines({ drawsAll, drawsRoutes, shape }: TunnelLinesProps):
     const measured = measureHosts(layer.current!.parentElement!, hosts)
     if (JSON.stringify(measured) !== JSON.stringify(places)) setPlaces(measured)
   })
-  const connect = (ends: readonly string[]): Curve | undefined => {
+  const connect = (ends: readonly string[]): Path | undefined => {
     const [a, b] = ends.map(host => (Object.hasOwn(places.boxes, host) ? places.boxes[host] : undefined))
-    return a && b && avoidObstacles(connectBoxes(a, b, shape, places.width), [a, b], places)
+    return a && b && findPath([a, b], shape, places)
   }
   const lines = tunnels.flatMap(tunnel => {
-    const curve = connect(tunnel.ends)
-    return curve ? { ...tunnel, curve } : []
+    const path = connect(tunnel.ends)
+    return path ? { ...tunnel, path } : []
   })
 
   // What can be clicked lies below the nodes, so that a line never takes their clicks.
   return (
     <>
       <svg class="lines" aria-hidden="true" ref={layer}>
-        {routes.map(connect).map((curve, index) => curve && <path key={index} class="route" d={formatPath(curve)} />)}
+        {routes.map(connect).map((path, index) => path && <path key={index} class="route" d={formatPath(path)} />)}
         {lines.map(line => (
           // biome-ignore lint/a11y/noStaticElementInteractions: The tunnel menu serves the keyboard and screen readers.
           <g
@@ -84,8 +87,8 @@ export function TunnelLines({ drawsAll, drawsRoutes, shape }: TunnelLinesProps):
             data-tip={describeTunnel(view, line)}
             onClick={() => activateTunnel(view, line)}
           >
-            <path class="hit" d={formatPath(line.curve)} />
-            {!isMarked(line) && <path class="stroke" d={formatPath(line.curve)} />}
+            <path class="hit" d={formatPath(line.path)} />
+            {!isMarked(line) && <path class="stroke" d={formatPath(line.path)} />}
           </g>
         ))}
       </svg>
@@ -96,13 +99,26 @@ export function TunnelLines({ drawsAll, drawsRoutes, shape }: TunnelLinesProps):
   )
 }
 
+function findPath(hosts: readonly [Box, Box], shape: CurveShape, places: Places): Path {
+  const curve = avoidObstacles(connectBoxes(...hosts, shape, places.width), hosts, places)
+  return (measureCurve(curve, places).hidden > 0 && followGaps(hosts, places)) || [curve]
+}
+
 interface MarkPlace {
   readonly line: Line
   /** How far along the line its mark is. */
   readonly share: number
 }
 
-const [markShares, markSize] = [[0.5, 0.66, 0.34, 0.58, 0.42, 0.74, 0.26, 0.82, 0.18, 0.9, 0.1], 24]
+const markSize = 24
+
+/** After the three best places, they go outward from the middle in small steps, to find a narrow gap between cards. */
+const markShares = [
+  0.5,
+  0.66,
+  0.34,
+  ...Array.from({ length: 46 }, (_, index) => 0.5 + 0.01 * (index + 1) * (-1) ** index),
+]
 
 /** Gives each mark the first place on its line that covers no label or other mark. Broken tunnels choose first. */
 function placeMarks(lines: readonly Line[], obstacles: readonly Box[], isCrowded: boolean): readonly MarkPlace[] {
@@ -110,10 +126,10 @@ function placeMarks(lines: readonly Line[], obstacles: readonly Box[], isCrowded
   const isFree = ({ x, y }: Point): boolean => taken.every(other => Math.hypot(x - other.x, y - other.y) > markSize)
 
   return lines.filter(isMarked).map(line => {
-    const locate = (share: number): Point => splitCurve(line.curve, share)[1][0]
+    const locate = (share: number): Point => locateOnPath(line.path, share)
 
     // The slanted lines of a crowded map cross in its middle, where a mark could belong to any of them.
-    const [from, , , to] = line.curve
+    const [from, to] = [locate(0), locate(1)]
     const isSlanted = Math.abs(from.x - to.x) > 4 && Math.abs(from.y - to.y) > 4
     const shares = markShares.slice(isCrowded && isSlanted ? 1 : 0)
     const free = shares.filter(other => isFree(locate(other)))
@@ -126,7 +142,8 @@ function placeMarks(lines: readonly Line[], obstacles: readonly Box[], isCrowded
 
 function MarkedLine({ line, share }: MarkPlace): JSX.Element {
   const view = useView()
-  const [first, second] = splitCurve(line.curve, share)
+  const [first, second] = splitPath(line.path, share)
+  const mark = locateOnPath(line.path, share)
   const title = describeTunnel(view, line)
   return (
     <>
@@ -134,16 +151,16 @@ function MarkedLine({ line, share }: MarkPlace): JSX.Element {
         <path class="faulty-half" d={formatPath(first)} />
         <path d={formatPath(second)} />
       </svg>
-      {/* Among cells, a line may pass behind another one, and seem to end there. */}
+      {/* Among cells, a line passes close to others, and could seem to end there. */}
       <svg class={`lines ends ${line.state}`} aria-hidden="true">
-        {[first[0], second[3]].map(({ x, y }, index) => (
+        {[first[0]![0], second.at(-1)![3]].map(({ x, y }, index) => (
           <circle key={index} cx={x} cy={y} r={3.5} />
         ))}
       </svg>
       <button
         type="button"
         class={`tunnel-mark ${line.state}`}
-        style={{ left: `${second[0].x}px`, top: `${second[0].y}px` }}
+        style={{ left: `${mark.x}px`, top: `${mark.y}px` }}
         aria-label={title}
         data-tip={title}
         onClick={() => activateTunnel(view, line)}

@@ -1,7 +1,16 @@
 /** Tests the lines of the map, and how its layout follows from the size of the cluster. */
 
 import { describe, expect, test } from 'vitest'
-import { type Box, type Curve, connectBoxes, formatPath, splitCurve } from '../../../client/panel/map/curves.ts'
+import {
+  type Box,
+  type Curve,
+  connectBoxes,
+  formatPath,
+  isNear,
+  locateOnPath,
+  splitCurve,
+} from '../../../client/panel/map/curves.ts'
+import { followGaps } from '../../../client/panel/map/lanes.ts'
 import { chooseLayout, labelNodes, numberNodes } from '../../../client/panel/map/map-layout.ts'
 import type { ClusterMap, ClusterMapNode } from '../../../server/src/core/reports/cluster-map.ts'
 
@@ -20,7 +29,7 @@ describe('a line', () => {
 
   test.each(['straight', 'wired', 'sagging'] as const)('that is %s has a path between boxes without a size', shape => {
     const empty = { x: 0, y: 0, width: 0, height: 0 }
-    expect(formatPath(connectBoxes(empty, empty, shape, 0))).toMatch(/^M[\d. ]+C[\d. ]+$/)
+    expect(formatPath([connectBoxes(empty, empty, shape, 0)])).toMatch(/^M[\d. ]+C[\d. ]+$/)
   })
 
   test('between two cards joins the facing sides, in either direction', () => {
@@ -43,6 +52,18 @@ describe('a line', () => {
     expect(reach(600, 180)).toBeGreaterThan(reach(600, 140))
   })
 
+  test('between any two tightly wrapped cells passes behind no other', () => {
+    const obstacles = [40, 70, 100, 130].flatMap(x => [40, 66, 92].map(y => ({ x, y, width: 26, height: 22 })))
+    const pairs = obstacles.flatMap((a, index) => obstacles.slice(index + 1).map(b => [a, b] as const))
+
+    for (const [a, b] of pairs) {
+      const path = followGaps([a, b], { width: 200, obstacles })!
+      const points = Array.from({ length: 101 }, (_, step) => locateOnPath(path, step / 100))
+      expect([isNear(points[0]!, a, 1), isNear(points[100]!, b, 1)]).toEqual([true, true])
+      expect(points.filter(point => obstacles.some(cell => isNear(point, cell, -1)))).toEqual([])
+    }
+  })
+
   test('over cells sags below its hosts, and a longer one below a shorter', () => {
     const depth = (x: number) => getMiddle(connectBoxes(box(100, 100), box(x, 100), 'sagging', 800)).y
     expect(depth(250)).toBeGreaterThan(115)
@@ -56,7 +77,7 @@ describe('a line', () => {
       { x: 80, y: 80 },
       { x: 80, y: 0 },
     ]
-    expect(splitCurve(arch, 0.25).map(formatPath)).toEqual([
+    expect(splitCurve(arch, 0.25).map(part => formatPath([part]))).toEqual([
       'M0.0 0.0C0.0 20.0 5.0 35.0 12.5 45.0',
       'M12.5 45.0C35.0 75.0 80.0 60.0 80.0 0.0',
     ])
