@@ -3,7 +3,7 @@
  * single failures, findings, assertions, the changes since a base, and the same data as JSON for programs.
  */
 
-import { createHash } from 'node:crypto'
+import { createRequire } from 'node:module'
 import { groupChanges, summarizeChangeReport } from '../core/change-review/change-groups.ts'
 import { packJson } from '../core/collections/pack-json.ts'
 import type { Finding } from '../core/findings/finding.ts'
@@ -244,6 +244,9 @@ function renderReportPage(
 ): string {
   const toEscapedJson = (value: unknown) => JSON.stringify(value).replaceAll('<', '\\u003c')
   const code = script.replaceAll('</script', '<\\/script')
+
+  // An import would slow the start of every command.
+  const { createHash }: typeof import('node:crypto') = createRequire(process.execPath)('node:crypto')
   const hash = createHash('sha256').update(code).digest('base64')
   const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${hash}'`
   return `<!DOCTYPE html>

@@ -1,5 +1,6 @@
 /** Finds the row of the tables that explains one entry of a log. */
 
+import { lazy } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { type KnownError, precedences } from './known-error.ts'
 import { exceptionNamePattern } from './log-entries.ts'
@@ -14,16 +15,17 @@ export interface RowMatch {
   readonly hasUnknownCause: boolean
 }
 
-const rowPhrases = knownErrors.flatMap(row =>
-  row.messages.map(message => {
-    const phrase = parsePhrase(message)
-    const literals = phrase.flat().filter(word => word !== '*')
-    return { row, phrase, literals, rank: precedences.indexOf(row.precedence ?? 'normal') }
-  }),
-)
-
 /** A phrase can match only if its longest word is present, so the others are never tried. */
-const phrasesByWord = groupBy(rowPhrases, ({ literals }) => literals.toSorted((a, b) => b.length - a.length)[0])
+const getPhrasesByWord = lazy(() => {
+  const phrases = knownErrors
+    .flatMap(row => row.messages.map(message => ({ row, phrase: parsePhrase(message) })))
+    .map(({ row, phrase }, order) => {
+      const literals = phrase.flat().filter(word => word !== '*')
+      return { row, phrase, literals, order, rank: precedences.indexOf(row.precedence ?? 'normal') }
+    })
+
+  return groupBy(phrases, ({ literals }) => literals.toSorted((a, b) => b.length - a.length)[0])
+})
 
 /** The exceptions that say nothing beyond the message of the wrapper. */
 const carriers = new Set(
@@ -41,9 +43,9 @@ export function matchLogEntry(messages: readonly string[]): RowMatch | undefined
   const present = new Set(words)
 
   const matches = [...present]
-    .flatMap(word => phrasesByWord.get(word) ?? [])
+    .flatMap(word => getPhrasesByWord().get(word) ?? [])
     .filter(({ literals }) => literals.every(word => present.has(word)))
-    .sort((a, b) => rowPhrases.indexOf(a) - rowPhrases.indexOf(b))
+    .sort((a, b) => a.order - b.order)
     .filter(({ row: { within } }) => !within || containsAnyPhrase(words, within))
     .flatMap(candidate => {
       const end = findPhraseEnd(words, candidate.phrase)

@@ -2,7 +2,7 @@
  * In-memory operations on WireGuard keys: deriving a public key from a private key (X25519), and comparing preshared
  * keys. Only public keys are ever returned.
  */
-import { ed25519 } from '@noble/curves/ed25519.js'
+import { edwards } from '@noble/curves/abstract/edwards.js'
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { getSpanText } from '../../source/span.ts'
 import { removeWireGuardWhitespace } from './line-parser.ts'
@@ -20,11 +20,29 @@ export const findPublicKey: (parsed: ParsedWireGuard) => string | undefined = me
   return derivePublicKey(removeWireGuardWhitespace(getSpanText(secret.value.span)))
 })
 
+const fieldPrime = 2n ** 255n - 19n
+
+/**
+ * The points of Ed25519, with the parameters of RFC 8032, section 5.1. The library's own `ed25519` is built when it is
+ * imported, which would add a twentieth to every short command, with or without keys.
+ */
+const getPointClass = lazy(() =>
+  edwards({
+    p: fieldPrime,
+    a: fieldPrime - 1n,
+    d: 0x52036cee2b6ffe738cc740797779e89800700a4d4141d8ab75eb4dca135978a3n,
+    n: 2n ** 252n + 0x14def9dea2f79cd65812631a5cf5d3edn,
+    h: 8n,
+    Gx: 0x216936d3cd6e53fec0a4e231fdd6dc5c692cc7609525a7b2c9562d608f25d51an,
+    Gy: 0x6666666666666666666666666666666666666666666666666666666666666658n,
+  }),
+)
+
 /**
  * The base point, precomputed with a 4-bit window. The library's default 8-bit tables take longer to build than the
  * keys of a hundred hosts take to derive, and save only a fifth of the time for a thousand hosts.
  */
-const getBasePoint = lazy(() => ed25519.Point.BASE.precompute(4))
+const getBasePoint = lazy(() => getPointClass().BASE.precompute(4))
 
 /** Derives the base64 public key from a private key. Returns undefined if the text is not a key. */
 export function derivePublicKey(privateKey: string): string | undefined {
@@ -34,7 +52,7 @@ export function derivePublicKey(privateKey: string): string | undefined {
   bytes[31] = (bytes[31]! & 127) | 64
   let scalar = 0n
   for (let i = 31; i >= 0; i--) scalar = (scalar << 8n) | BigInt(bytes[i]!)
-  const { Point } = ed25519
+  const Point = getPointClass()
   const point = getBasePoint().multiply(scalar % Point.Fn.ORDER)
   const { y } = point.toAffine()
   // Map the point to Curve25519: u = (1 + y) / (1 - y). This is faster than the Montgomery ladder, because multiples of
