@@ -51,7 +51,7 @@ function searchFile(path: string, descriptor: number): boolean {
   const length = isOnlyForOutput ? Math.min(outputLength, candidateStartLength) : candidateStartLength
   let bytes = readPart(descriptor, 0, length)
   const start = toSearchText(bytes)
-  if (isKafkaSink(path, start) || (!mayHaveSchema && mayBeInventory({ path, text: start }))) return true
+  if (isKafkaSink({ path, text: start }) || (!mayHaveSchema && mayBeInventory({ path, text: start }))) return true
   if ((mayHaveSchema && isRelevantSource(path, start)) || mentionsSavedOutput(start.slice(0, outputLength))) return true
   if (mayHaveSchema && bytes.length === length && isSearchedToEnd(path, start))
     return fstatSync(descriptor).size <= maxFileSize && isRelevantSource(path, toSearchText(readBytes(path)))

@@ -4,13 +4,13 @@
  */
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { memoize } from '../../../server/src/core/cache/memoize.ts'
 import { createFileInterner } from '../../../server/src/core/source/file-interner.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import { baseName, type SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
-import { healthyCluster } from '../../support/fixture.ts'
+import { healthyCluster, parseFixture } from '../../support/fixture.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 import { share } from '../../support/test-size.ts'
 
@@ -131,4 +131,24 @@ test('a key keeps no result of a memoized function that is gone', () => {
   // Each element of a result takes 8 bytes.
   expect(measureHeap() - before).toBeLessThan(functionCount * resultLength * 2)
   expect(memoize((same: object) => same)(key)).toBe(key)
+})
+
+test('a pass after an edit joins the text of no other file', () => {
+  const intern = createFileInterner()
+  const comments = `${'# A remark of the operators.\n'.repeat(50)}# phi_convict_threshold: 8\n`
+  const files = parseFixture('#- cluster: 2x12').files.map(({ path, text }) =>
+    intern({ path, text: path.endsWith('cassandra.yaml') ? text + comments : text }),
+  )
+  const [edited, ...others] = files.filter(({ path }) => path.endsWith('cassandra.yaml'))
+  const workspace = createWorkspace({}, true)
+  const checkAfter = (set: SourceFile[]) => {
+    workspace.apply({ set })
+    Array.from(workspace.check())
+    return workspace.snapshot().findings
+  }
+  expect(checkAfter(files).length).toBeGreaterThan(0)
+
+  const reads = others.map(file => vi.spyOn(file, 'text', 'get'))
+  checkAfter([{ ...edited!, text: `\n${edited!.text}` }])
+  expect(reads.filter(read => read.mock.calls.length > 0)).toHaveLength(0)
 })

@@ -1,10 +1,12 @@
 /** Selects the files that the readers search for declarations. */
 import { memoize } from '../cache/memoize.ts'
+import { listTextPieces } from '../source/file-interner.ts'
 import type { SourceFile } from '../source/source-file.ts'
 
 /** No manifest, compose file, chart or playbook has `seed_provider` as a top-level key. */
 const isNodeConfiguration = memoize(
-  (file: SourceFile): boolean => file.path.endsWith('cassandra.yaml') && file.text.includes('\nseed_provider:'),
+  (file: SourceFile): boolean =>
+    file.path.endsWith('cassandra.yaml') && listTextPieces(file).some(piece => /^seed_provider:/m.test(piece)),
 )
 
 /**

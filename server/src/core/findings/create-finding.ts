@@ -91,8 +91,9 @@ function renderViolation(violation: Violation): FindingText {
 function buildFixes(rule: string, { fixes }: Violation, context: FixContext): readonly Fix[] {
   try {
     // A fix that changes nothing would be applied endlessly.
+    // The lengths usually differ, which saves joining the text of every node's file (`source/file-interner.ts`).
     const effective = (fixes?.(context) ?? []).filter(({ edits }) =>
-      edits.some(({ span, newText }) => getSpanText(span) !== newText),
+      edits.some(({ span, newText }) => span.end - span.start !== newText.length || getSpanText(span) !== newText),
     )
     const writable = effective.filter(({ edits }) => !edits.some(({ newText }) => containsRedactedKey(newText)))
     return writable.map(fix => ({ ...fix, title: sanitizeMessage(fix.title) }))

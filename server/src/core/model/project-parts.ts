@@ -11,6 +11,7 @@ import { isSchemaOfAnyCluster } from '../project-config/cluster-config.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { certain, isUsable } from '../source/basis.ts'
+import { hasText } from '../source/file-interner.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
@@ -46,7 +47,7 @@ export interface ProjectPart extends Project {
   readonly repairFiles: RepairFiles
 }
 
-const mayBuildService = memoize(({ text }: SourceFile) => text.includes('build:'))
+const mayBuildService = memoize((file: SourceFile) => hasText(file, 'build:'))
 
 /** Creates a test for the files that only count as a deployment renders them. */
 function createDeployedTest(deployments: readonly Deployment[], files: readonly ParsedFile[]) {

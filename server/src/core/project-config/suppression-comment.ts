@@ -3,6 +3,7 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
+import { hasText } from '../source/file-interner.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../source/line-index.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { createSpan, type Span } from '../source/span.ts'
@@ -49,7 +50,7 @@ const isGeneratedSource = (file: SourceFile): boolean =>
 
 /** Returns every suppression comment of a file, in order. */
 export const getSuppressionComments = memoize((file: SourceFile): readonly SuppressionComment[] => {
-  if (!file.text.includes(marker) || isGeneratedSource(file)) return []
+  if (!hasText(file, marker) || isGeneratedSource(file)) return []
   const comments: SuppressionComment[] = []
   const starts = getLineStarts(file)
   let markerOffset = file.text.indexOf(marker)

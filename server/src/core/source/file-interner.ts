@@ -16,18 +16,34 @@ const minTextLength = 1000
 const maxCountedLength = 60_000
 const maxInternedCharacters = 1_500_000
 
+const internedTexts = new WeakMap<SourceFile, { readonly pieces: readonly string[]; readonly length: number }>()
+
+/** Returns `file.text.length` without joining the text. */
+export const getTextLength = (file: SourceFile): number => (internedTexts.get(file) ?? file.text).length
+
+/** Returns the text in pieces of whole lines, without joining it. Use it to search every file of a workspace. */
+export const listTextPieces = (file: SourceFile): readonly string[] => internedTexts.get(file)?.pieces ?? [file.text]
+
+/** Checks whether a file contains a text without a line break. */
+export const hasText = (file: SourceFile, text: string): boolean =>
+  listTextPieces(file).some(piece => piece.includes(text))
+
 export function createFileInterner(): FileInterner {
   const intern = createTextPieceMapper(maxInternedCharacters, () => undefined)
   const joinedTexts = new LruCache<readonly string[], string>(12 * maxCountedLength)
   return ({ text, ...metadata }) => {
     if (text.length < minTextLength) return { ...metadata, text }
+
     const pieces = intern(metadata.path, splitIntoTextPieces(text)).map(piece => piece.text)
     const size = Math.min(text.length, maxCountedLength)
-    return {
+    const file = {
       ...metadata,
       get text() {
         return joinedTexts.get(pieces) ?? joinedTexts.set(pieces, pieces.join(''), size)
       },
     }
+
+    internedTexts.set(file, { pieces, length: text.length })
+    return file
   }
 }

@@ -7,6 +7,7 @@ import { LruCache } from '../cache/lru-cache.ts'
 import { memoizeByKey } from '../cache/memoize.ts'
 import { countLeading } from '../collections/lists.ts'
 import { trimEndChars } from '../strings/trim.ts'
+import { getTextLength } from './file-interner.ts'
 import type { SourceFile } from './source-file.ts'
 
 export interface Position {
@@ -36,7 +37,7 @@ function findLineStarts({ text }: SourceFile): readonly number[] {
 /** Converts an offset to a position. An offset outside the text is clamped. */
 export function offsetToPosition(file: SourceFile, offset: number): Position {
   const starts = getLineStarts(file)
-  const clamped = Math.max(0, Math.min(offset, file.text.length))
+  const clamped = Math.max(0, Math.min(offset, getTextLength(file)))
   const line = countLeading(starts, start => start <= clamped) - 1
   return { line, column: clamped - starts[line]! }
 }
@@ -44,15 +45,15 @@ export function offsetToPosition(file: SourceFile, offset: number): Position {
 /** Finds the line of an offset that every pass asks for again, which may be in more files than keep their index. */
 export const findLineAt = memoizeByKey((file: SourceFile, offset: number) => {
   const [{ line }, starts] = [offsetToPosition(file, offset), getLineStarts(file)]
-  return { line, start: starts[line]!, end: starts[line + 1] ?? file.text.length }
+  return { line, start: starts[line]!, end: starts[line + 1] ?? getTextLength(file) }
 })
 
 /** Converts a position to an offset. A position outside the text is clamped. */
 export function positionToOffset(file: SourceFile, position: Position): number {
   const starts = getLineStarts(file)
   if (position.line < 0) return 0
-  if (position.line >= starts.length) return file.text.length
-  const nextLineStart = starts[position.line + 1] ?? file.text.length
+  if (position.line >= starts.length) return getTextLength(file)
+  const nextLineStart = starts[position.line + 1] ?? getTextLength(file)
   return Math.max(starts[position.line]!, Math.min(starts[position.line]! + position.column, nextLineStart))
 }
 
@@ -61,5 +62,5 @@ export function getLineText(file: SourceFile, line: number): string {
   const starts = getLineStarts(file)
   const start = starts[line]
   if (start === undefined) return ''
-  return trimEndChars(file.text.slice(start, starts[line + 1] ?? file.text.length), '\r\n')
+  return trimEndChars(file.text.slice(start, starts[line + 1] ?? getTextLength(file)), '\r\n')
 }

@@ -41,8 +41,8 @@ const frameworkPattern =
 /** The classes of Kafka Connect that write to Cassandra. */
 const sinkPattern = /(?:Cassandra(?:sink)?|Cql|Dse)SinkConnector/g
 
-export const isKafkaSink = (path: string, text: string): boolean =>
-  path.endsWith('.json') && text.search(sinkPattern) >= 0
+export const isKafkaSink = (file: SourceFile): boolean =>
+  file.path.endsWith('.json') && file.text.search(sinkPattern) >= 0
 
 const contactPointsPattern = /contact[-_]?points?/gi
 /** The variables through which applications commonly find a cluster. Nodes and scripts use some of them too. */

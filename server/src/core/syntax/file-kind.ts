@@ -192,7 +192,7 @@ const mayConfigureClient = (file: SourceFile): boolean =>
 /** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
 export function isIrrelevantFile(file: SourceFile): boolean {
   const { path } = file
-  if (file.readError !== undefined || isAlwaysKept(path) || isKafkaSink(path, file.text)) return false
+  if (file.readError !== undefined || isAlwaysKept(path) || isKafkaSink(file)) return false
   if (isNotebook(path)) return !isClientNotebook(file)
   if (isDependencyList(path)) return !findDriverDependency(file)
   if (isPrivateKeyName(path)) return !findFileKey(file)

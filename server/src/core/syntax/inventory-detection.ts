@@ -52,8 +52,10 @@ export const hasInventoryPath = (path: string): boolean =>
   (mayHoldInventory(path) && (mayStartWithEnvironment(baseName(path)) || isInventoryFolder(dirName(path))))
 
 /** Checks by its name and text whether a file may be an inventory, or one with a syntax error. */
-export function mayBeInventory({ path, text }: SourceFile): boolean {
-  if (!mayHoldInventory(path)) return false
+export function mayBeInventory(file: SourceFile): boolean {
+  if (!mayHoldInventory(file.path)) return false
+
+  const { path, text } = file
   if (isYamlInventory({ path, text })) return hasYamlGroups(text)
   if (!looksLikeIniInventory(text)) return hasIniGroups(text) && hasInventoryPath(path)
 

@@ -4,6 +4,7 @@
  */
 
 import { memoizeByKey } from '../cache/memoize.ts'
+import { listTextPieces } from '../source/file-interner.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { createSpan, type Span } from '../source/span.ts'
 import { findCqlCommentEnd, findCqlQuotedEnd } from './cql/lexer.ts'
@@ -30,10 +31,12 @@ const textSkippers = {
 
 /** Returns the marker lines of a file, without their line breaks. A file with a whole conflict has none. */
 export const listLeftoverMarkers = memoizeByKey((file: SourceFile, syntax: MarkerSyntax): readonly Span[] => {
-  const { text } = file
   // A search for a text that starts with a line break stops at every line.
-  const startsLine = (marker: string) => text.includes(marker) && `\n${text}`.includes(`\n${marker}`)
+  const startsLine = (marker: string) =>
+    listTextPieces(file).some(text => text.includes(marker) && `\n${text}`.includes(`\n${marker}`))
   if (!['<<<<<<<', '=======', '>>>>>>>', '|||||||'].some(startsLine) || findMergeConflict(file)) return []
+
+  const { text } = file
   const markers: Span[] = []
   for (let offset = 0; offset < text.length; ) {
     const end = findMarkerEnd(text, offset)

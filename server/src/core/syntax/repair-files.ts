@@ -12,8 +12,8 @@ export const isSchedulerPath = (path: string): boolean =>
   isCrontabPath(path) || isTimerPath(path) || isServicePath(path)
 
 /** A timer does not say what it starts, and a script of any name may repair. */
-const mayScheduleRepair = ({ path, text }: SourceFile): boolean =>
-  isTimerPath(path) || (isSchedulerPath(path) && /repair|\.(?:ba)?sh\b/i.test(text))
+const mayScheduleRepair = (file: SourceFile): boolean =>
+  isTimerPath(file.path) || (isSchedulerPath(file.path) && /repair|\.(?:ba)?sh\b/i.test(file.text))
 
 export const isRepairScript = (file: SourceFile): boolean =>
   /\.(?:ba)?sh$/.test(stripTemplateSuffix(file.path)) && mayRunRepair(file.text)

@@ -9,8 +9,9 @@ export const scalingToolPattern = /kubectl|compose|docker|helm|\boc /i
 export const mayScaleWorkloads = ({ path, text }: SourceFile): boolean =>
   scriptPathPattern.test(path) && /[ -](?:scale|patch)[ =]|replicaCount=/.test(text) && scalingToolPattern.test(text)
 
-export const mayBuildCassandraImage = ({ path, text }: SourceFile): boolean =>
-  scriptPathPattern.test(path) &&
-  !path.endsWith('cassandra.yaml') &&
-  /(?:docker|podman) (?:buildx |image )?build /.test(text) &&
-  /cassandra/i.test(`${path} ${text}`)
+export function mayBuildCassandraImage(file: SourceFile): boolean {
+  if (!scriptPathPattern.test(file.path) || file.path.endsWith('cassandra.yaml')) return false
+
+  const { path, text } = file
+  return /(?:docker|podman) (?:buildx |image )?build /.test(text) && /cassandra/i.test(`${path} ${text}`)
+}

@@ -5,6 +5,7 @@
 
 import { memoize } from '../cache/memoize.ts'
 import { countLeading } from '../collections/lists.ts'
+import { listTextPieces } from '../source/file-interner.ts'
 import { hasTemplateSuffix } from '../source/placeholder.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { indexOrEnd } from './shell/shell-words.ts'
@@ -46,7 +47,7 @@ const blockEndPattern =
   /\{%[-+]?\s*end(?:if|for|macro|block|call|filter)\b|<%-?\s*(?:end|\})\s*-?%>|\{\{-?\s*end\b|^%\s*end\w*/g
 
 export const maskTemplateTags = memoize((file: SourceFile): MaskedTemplate => {
-  const tags = scanTags(file)
+  const tags = listTextPieces(file).some(piece => piece.search(tagStartPattern) >= 0) ? scanTags(file) : []
   const parts = tags.map((tag, i) => file.text.slice(tags[i - 1]?.end, tag.start) + maskTag(file.text, tag))
   // This result lives as long as the file. A text of its own would undo the sharing of `source/file-interner.ts`.
   const masked = tags.length > 0 ? parts.join('') + file.text.slice(tags.at(-1)!.end) : undefined

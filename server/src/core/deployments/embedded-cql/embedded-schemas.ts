@@ -27,8 +27,9 @@ import { findBuiltKeyspaces } from './keyspace-builders.ts'
  * parsed whole.
  */
 export const extractEmbeddedCql = memoize((file: SourceFile): readonly RenderedFile[] => {
+  if (!isContentCandidate(file.path) || !mentionsKeyspaceStatement(file.text)) return []
+
   const { path, text } = file
-  if (!isContentCandidate(path) || !mentionsKeyspaceStatement(text)) return []
   const language = detectProgrammingLanguage(path)
   if (isSqlOrText(path) && isCqlScript(text)) return []
   const saved = isSavedOutputCandidate(path) ? recognizeSavedOutput(file) : undefined

@@ -28,10 +28,10 @@ import { createCqlPlaceholder } from './placeholders.ts'
 /** Returns the value of a property's placeholder, or undefined if the files do not show one. */
 type PropertyLookup = (placeholder: string) => string | undefined
 
-const getCode = memoize(({ path, text }: SourceFile): Code | undefined => {
-  const language = detectProgrammingLanguage(path)
-  const hasBuilder = language && text.includes('springframework.data.cassandra.core.cql.keyspace')
-  return hasBuilder ? createCode(text, tokenizeSourceCode(text, language)) : undefined
+const getCode = memoize((file: SourceFile): Code | undefined => {
+  const language = detectProgrammingLanguage(file.path)
+  const hasBuilder = language && file.text.includes('springframework.data.cassandra.core.cql.keyspace')
+  return hasBuilder ? createCode(file.text, tokenizeSourceCode(file.text, language)) : undefined
 })
 
 export function findBuiltKeyspaces(file: SourceFile, files: ReadonlyMap<string, SourceFile>): readonly MappedText[] {

@@ -152,7 +152,7 @@ function listUnreadFiles({ files, containers, deployments }: WorkspaceParts, rea
 
     // Kafka Connect may well run on a node.
     const isLocal =
-      !isKafkaSink(path, text) &&
+      !isKafkaSink({ path, text }) &&
       mentions.some(({ start }) =>
         /^[^\n]{0,40}contact[-_]?points?\W{1,20}(?:localhost|127\.0\.0\.1)/i.test(text.slice(start, start + 99)),
       )

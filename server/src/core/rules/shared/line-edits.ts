@@ -2,6 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { findCommentedSetting } from '../../source/commented-setting.ts'
+import { getTextLength, listTextPieces } from '../../source/file-interner.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
@@ -97,10 +98,10 @@ export function insertLineAbove({ file, start }: Span, line: string): TextEdit {
 }
 
 /** One fix can append to the file of each node, whose text is joined for every read. */
-const getEnd = memoize(({ text }: SourceFile) => ({
-  end: text.length,
-  lineBreak: text === '' || text.endsWith('\n') ? '' : '\n',
-}))
+const getEnd = memoize((file: SourceFile) => {
+  const end = getTextLength(file)
+  return { end, lineBreak: end === 0 || listTextPieces(file).at(-1)!.endsWith('\n') ? '' : '\n' }
+})
 
 /** Appends lines to the file that contains the span. */
 export function appendLines({ file }: Span, ...lines: readonly string[]): TextEdit {

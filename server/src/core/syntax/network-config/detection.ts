@@ -1,5 +1,6 @@
 /** Recognizes the files of systemd-networkd and netplan, which can configure WireGuard interfaces. */
 import { memoize } from '../../cache/memoize.ts'
+import { listTextPieces } from '../../source/file-interner.ts'
 import { hasTemplateSuffix, stripTemplateSuffix } from '../../source/placeholder.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { NetworkTool } from '../wireguard/syntax-tree.ts'
@@ -29,15 +30,18 @@ export const hasWireGuardMode = (text: string): boolean => /\bmode["']?[ \t]*:[ 
 export const hasWireGuardSection = (text: string): boolean => /^\[WireGuard(?:Peer)?\]/m.test(text)
 
 /** Returns the tool that reads a file, or undefined if it is neither. */
-export const detectNetworkTool: (file: SourceFile) => NetworkTool | undefined = memoize(({ path, text }) => {
+export const detectNetworkTool: (file: SourceFile) => NetworkTool | undefined = memoize(file => {
+  const { path } = file
   if (parseNetworkdPath(path)) return 'systemd-networkd'
   // A template or a drop-in often has another name than the file that it becomes.
   if (
     (hasTemplateSuffix(path) || path.endsWith('.conf')) &&
-    hasWireGuardSection(text) &&
-    !/^\[Interface\]/im.test(text)
+    hasWireGuardSection(file.text) &&
+    !/^\[Interface\]/im.test(file.text)
   )
     return 'systemd-networkd'
-  const mayBeNetplan = /\.ya?ml$/.test(stripTemplateSuffix(path)) && (isInNetplanFolder(path) || hasWireGuardMode(text))
-  return mayBeNetplan && /^network[ \t]*:/m.test(text) ? 'netplan' : undefined
+  const mayBeNetplan =
+    /\.ya?ml$/.test(stripTemplateSuffix(path)) &&
+    (isInNetplanFolder(path) || listTextPieces(file).some(hasWireGuardMode))
+  return mayBeNetplan && /^network[ \t]*:/m.test(file.text) ? 'netplan' : undefined
 })

@@ -20,6 +20,7 @@ import {
   previewSeries,
   type VersionSeries,
 } from '../../catalog/versions/version-series.ts'
+import { hasText } from '../../source/file-interner.ts'
 import { stripTemplateSuffix } from '../../source/placeholder.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
@@ -33,7 +34,7 @@ const versionMarkerPattern = /^[ \t]*#[ \t]*foretell:[ \t]*cassandra[ \t]+([\w.-
  * or the version is not supported.
  */
 export const findVersionMarker: (yaml: ParsedCassandraYaml) => CassandraVersion | undefined = memoize(yaml => {
-  const match = yaml.file.text.includes('foretell:') ? versionMarkerPattern.exec(yaml.file.text) : null
+  const match = hasText(yaml.file, 'foretell:') ? versionMarkerPattern.exec(yaml.file.text) : null
   return match ? parseCassandraVersion(match[1]!) : undefined
 })
 

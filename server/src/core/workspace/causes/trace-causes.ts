@@ -17,6 +17,7 @@ import { mapFindingToSource } from '../../findings/map-to-source.ts'
 import type { Node } from '../../model/node/node.ts'
 import oddOneOut, { type OddLine, reportOddLine } from '../../rules/drift/odd-one-out.ts'
 import type { Fix } from '../../rules/rule.ts'
+import { getTextLength } from '../../source/file-interner.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
 import { getOriginPath, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
@@ -62,11 +63,11 @@ function estimateSize({ snapshot, rawFindings }: CauseContext): number {
   const peers = sumBy(meshes, ({ interfaces }) => sumBy(interfaces, ({ peers }) => peers.length))
   const reported = new Set(rawFindings.map(({ span }) => span.file))
   const text = sumBy(parsed.values(), ({ kind, file }) => {
-    if (kind === 'cql') return file.text.length / 500
+    if (kind === 'cql') return getTextLength(file) / 500
     // A node's files are smaller than this, even with all their comments.
-    if (file.text.length <= 150_000) return 0
+    if (getTextLength(file) <= 150_000) return 0
     // A file that a fix edits is parsed and checked again.
-    return file.text.length / (reported.has(file) ? 100 : 500)
+    return getTextLength(file) / (reported.has(file) ? 100 : 500)
   })
   return nodes.length + parsed.size / 10 + renderedFiles.length / 2 + peers / 50 + text + rawFindings.length / 3
 }

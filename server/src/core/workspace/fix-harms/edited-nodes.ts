@@ -89,9 +89,13 @@ export function mayChangeIdentity({ span, newText }: TextEdit): boolean {
   // A key that is appended on a new line starts a setting of its own.
   if (span.start === end && /^\n\w/.test(start === end ? `\n${newText}` : newText)) return false
   // So does a key that replaces a comment, such as `# phi_convict_threshold: 8`.
-  if (span.start === start && span.end < end && getSpanText(span).startsWith('#') && /^\w+:/.test(newText)) return false
+  const replacesLineStart = span.start === start && span.end > start && span.end < end
+  if (replacesLineStart && isCommentLine(span.file, line) && /^\w+:/.test(newText)) return false
   return mayHoldIdentity(span.file, line) || (span.end > end && hasIdentityWord(getSpanText(span)))
 }
+
+/** Without the memo, each pass would join the text of every node's file again (`source/file-interner.ts`). */
+const isCommentLine = memoizeByKey((file: SourceFile, line: number): boolean => getLineText(file, line).startsWith('#'))
 
 const hasIdentityWord = (text: string): boolean => identityWords.some(word => text.includes(word))
 
