@@ -7,7 +7,7 @@
  */
 
 import { parseArgs } from 'node:util'
-import { writeHeapSnapshot } from 'node:v8'
+import { getHeapCodeStatistics, writeHeapSnapshot } from 'node:v8'
 import { CancellationTokenSource } from 'vscode-languageserver/node'
 import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { offsetToPosition } from '../../server/src/core/source/line-index.ts'
@@ -30,8 +30,8 @@ const { values } = parseArgs({
 const editCount = Number(values.edits)
 const seed = Number(values.seed)
 const rounds = 10
-/** The allowed heap growth in MiB, regardless of the number of edits. It includes compiled code and full caches. */
-const maxHeapGrowthMib = 40
+/** The allowed heap growth in MiB, regardless of the number of edits. It includes full caches. */
+const maxHeapGrowthMib = 23
 /** The number of files that are created or deleted at once. */
 const bulkFileCount = Math.min(2000, editCount)
 
@@ -172,10 +172,11 @@ async function closeStaleDocuments(context: StressContext): Promise<void> {
   if (staleFiles.length > 0) await closeStaleDocuments(context)
 }
 
-/** Returns the used heap in MiB, after garbage collection. */
+/** Returns the used heap in MiB, after garbage collection. Compiled code grows without any leak, and is left out. */
 function measureHeap(): number {
   globalThis.gc?.()
-  return Math.round(process.memoryUsage().heapUsed / 2 ** 20)
+  const { code_and_metadata_size: machineCode, bytecode_and_metadata_size: bytecode } = getHeapCodeStatistics()
+  return Math.round((process.memoryUsage().heapUsed - machineCode - bytecode) / 2 ** 20)
 }
 
 function closeDocument(context: StressContext, path: string): void {
@@ -241,7 +242,9 @@ async function run(): Promise<void> {
   }
   if (values.snapshot) writeHeapSnapshot(values.snapshot)
   const errors = session.errors.filter(error => !/^Notification|Unhandled method/.test(error))
-  console.log(`Seed ${seed}: ${editCount} edits; heap at first and after each round: ${heapSizes.join(' ')} MiB.`)
+  console.log(
+    `Seed ${seed}: ${editCount} edits; heap without code, at first and after each round: ${heapSizes.join(' ')} MiB.`,
+  )
   console.log(`${mismatches.length} differences to a fresh look, ${errors.length} errors in the log.`)
   for (const problem of [...mismatches, ...new Set(errors)].slice(0, 30)) console.log(`  ${problem}`)
   // Use the median of the last five rounds, because after any one round a huge file may still be among the most
