@@ -47,7 +47,7 @@ async function build(name) {
     logLevel: 'warning',
   })
   if (settings.charset === 'ascii') escapeRemainingCharacters(join(root, settings.outfile))
-  if (name === 'cli') chmodSync(join(root, settings.outfile), 0o755)
+  if (name === 'cli' || name === 'command') chmodSync(join(root, settings.outfile), 0o755)
   mkdirSync(join(root, 'dist/meta'), { recursive: true })
   writeFileSync(join(root, `dist/meta/${name}.json`), JSON.stringify(result.metafile))
   return result.metafile.outputs[settings.outfile].bytes

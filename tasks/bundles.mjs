@@ -12,6 +12,7 @@ const node = {
   // The package's Node build cannot be tree-shaken, and prints the parsed text if LOG_TOKENS or LOG_STREAM is set.
   alias: { yaml: './node_modules/yaml/browser/index.js' },
 }
+const executable = { ...node, banner: { js: '#!/usr/bin/env node' } }
 const browser = { platform: 'browser', target: 'es2023', mainFields: ['browser', 'module', 'main'] }
 
 /** The extension uses a few tests of file names from the core. This drops the parsers that their modules import. */
@@ -39,11 +40,11 @@ export const bundles = {
   cli: {
     entry: 'server/src/entry/cli-entry.ts',
     outfile: 'dist/cli.cjs',
-    ...node,
-    banner: { js: '#!/usr/bin/env node' },
+    ...executable,
     charset: 'ascii',
     plugins: [tablesOnDemand],
   },
+  command: { entry: 'server/src/entry/installed-command.ts', outfile: 'dist/foretell.cjs', ...executable },
   core: {
     entry: coreFolder,
     outfile: 'dist/core.cjs',
@@ -54,9 +55,10 @@ export const bundles = {
     charset: 'ascii',
     plugins: [coreOf(Object.values(servers)), tablesOnDemand],
   },
-  server: {
+  server: { entry: 'server/src/entry/cached-server.ts', outfile: 'dist/server.cjs', ...node },
+  lsp: {
     entry: servers.node,
-    outfile: 'dist/server.cjs',
+    outfile: 'dist/lsp.cjs',
     ...node,
     charset: 'ascii',
     external: ['./core.cjs'],

@@ -13,7 +13,14 @@ const root = join(dirname(fileURLToPath(import.meta.url)), '..')
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
 const packagePath = process.argv[2] ?? join(root, `foretell-${manifest.version}.vsix`)
 
-for (const file of [manifest.main, manifest.browser, 'dist/core.cjs', 'dist/server.cjs', 'dist/web/server.js']) {
+for (const file of [
+  manifest.main,
+  manifest.browser,
+  'dist/core.cjs',
+  'dist/server.cjs',
+  'dist/lsp.cjs',
+  'dist/web/server.js',
+]) {
   if (!existsSync(join(root, file))) {
     console.error(`${file} is missing: npm run build`)
     process.exit(1)

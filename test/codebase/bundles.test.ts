@@ -25,6 +25,11 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
     forbiddenInputs: /node_modules\/vscode|(?:^|\/)client\/src\//,
     allowedExternals: nodeBuiltinPattern,
   },
+  command: {
+    file: 'dist/foretell.cjs',
+    forbiddenInputs: /node_modules|server\/src\/(?!entry\/|cli\/command-names\.ts)/,
+    allowedExternals: nodeBuiltinPattern,
+  },
   core: {
     file: 'dist/core.cjs',
     forbiddenInputs: /node_modules\/vscode|server\/src\/(?!core\/)|(?:^|\/)client\/src\//,
@@ -32,6 +37,11 @@ const bundles: Readonly<Record<string, BundleLimits>> = {
   },
   server: {
     file: 'dist/server.cjs',
+    forbiddenInputs: /node_modules|server\/src\/(?!entry\/)/,
+    allowedExternals: nodeBuiltinPattern,
+  },
+  lsp: {
+    file: 'dist/lsp.cjs',
     forbiddenInputs: /(?:^|\/)client\/src\/|server\/src\/(?:cli|core)\//,
     allowedExternals: new RegExp(`${nodeBuiltinPattern.source}|^\\./core\\.cjs$`),
   },

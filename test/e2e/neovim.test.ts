@@ -55,7 +55,7 @@ function runNeovim(folder: string, lua: string): unknown {
 beforeAll(() => {
   runSuccessfully(home, 'micromamba create --quiet --yes --prefix ./nvim --channel conda-forge "nvim>=0.12"')
   const blocks = readFileSync(join(root, 'docs/editors.md'), 'utf8').split(/```\w*\n/)
-  const command = `#!/bin/sh\nexec '${process.execPath}' '${join(root, 'dist/cli.cjs')}' "$@"\n`
+  const command = `#!/bin/sh\nexec '${process.execPath}' '${join(root, 'dist/foretell.cjs')}' "$@"\n`
   writeFileSync(join(home, 'nvim/bin/foretell'), command, { mode: 0o755 })
   write('', { 'init.lua': blocks.find(block => block.includes('vim.lsp.enable('))! })
 

@@ -64,7 +64,10 @@ mkdirSync(cache, { recursive: true })
 cpSync(join(here, 'workspace'), folder, { recursive: true })
 // What tells an editor where the project begins.
 spawnSync('git', ['init', '-q'], { cwd: folder })
-writeFileSync(join(cache, 'foretell'), `#!/bin/sh\nexec '${process.execPath}' '${join(root, 'dist/cli.cjs')}' "$@"\n`)
+writeFileSync(
+  join(cache, 'foretell'),
+  `#!/bin/sh\nexec '${process.execPath}' '${join(root, 'dist/foretell.cjs')}' "$@"\n`,
+)
 chmodSync(join(cache, 'foretell'), 0o755)
 const env = { ...process.env, HOME: cache, PATH: [cache, process.env.PATH].join(delimiter) }
 

@@ -26,7 +26,7 @@ function runNode(folder: string, ...words: string[]) {
   const script = `log=$(mktemp -p "${home}"); trap 'cat "$log"' EXIT; timeout 300 wine ${command} >> "$log" 2>&1 < "${home}/empty"`
   return run(join(drives, folder), script, { env })
 }
-const foretell = (folder: string, ...words: string[]) => runNode(folder, 'C:\\dist\\cli.cjs', ...words)
+const foretell = (folder: string, ...words: string[]) => runNode(folder, 'C:\\dist\\foretell.cjs', ...words)
 
 beforeAll(() => {
   const setup = `mkdir prefix second share && touch empty

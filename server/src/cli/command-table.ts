@@ -5,6 +5,7 @@ import { allVersionSeries, latestStableSeries } from '../core/catalog/versions/v
 import { listRuleEntries } from '../core/help/rule-list.ts'
 import { defaultNames, networkKinds } from '../core/new-cluster/design.ts'
 import { allProcedures, describeProcedure } from '../core/plans/all-procedures.ts'
+import type { CliCommandName } from './command-names.ts'
 import type { CliOptionSpecs, CommandSpec, HelpSection } from './command-spec.ts'
 
 /** Severities from most to least severe, then `never`. */
@@ -465,10 +466,4 @@ export const commandTable = {
     options: {},
     examples: [],
   },
-} as const satisfies Readonly<Record<string, CommandSpec>>
-
-export type CliCommandName = keyof typeof commandTable
-
-export const cliCommands = Object.keys(commandTable) as readonly CliCommandName[]
-
-export const isCliCommandName = (name: string): name is CliCommandName => Object.hasOwn(commandTable, name)
+} as const satisfies Readonly<Record<CliCommandName, CommandSpec>>

@@ -1,7 +1,8 @@
 /** `foretell completion SHELL`: completion scripts for bash, zsh and fish, generated from the command table. */
 import { parseCliArguments } from './arguments.ts'
+import { cliCommands } from './command-names.ts'
 import { type CliOptionSpec, type CommandSpec, listCliOptionValues } from './command-spec.ts'
-import { cliCommands, commandTable, completionShells } from './command-table.ts'
+import { commandTable, completionShells } from './command-table.ts'
 import type { CliHost } from './host.ts'
 import { createUnknownNameUsageError } from './usage.ts'
 

@@ -1,7 +1,8 @@
 /** The `--help` pages, generated from the command table. */
 import { getOnlineUrl } from '../core/help/documentation-url.ts'
+import { type CliCommandName, cliCommands } from './command-names.ts'
 import { type CliOptionSpec, type CommandSpec, type HelpSection, listCliOptionValues } from './command-spec.ts'
-import { type CliCommandName, cliCommands, commandTable } from './command-table.ts'
+import { commandTable } from './command-table.ts'
 import { formatLabeledLines, wordWrap } from './terminal-text.ts'
 
 const pageWidth = 80

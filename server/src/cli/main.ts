@@ -3,7 +3,8 @@ import { escapeCiCommands } from '../core/format/escape.ts'
 import { parseCliArguments } from './arguments.ts'
 import { runCalculateCommand } from './calculate.ts'
 import { runCheckCommand } from './check.ts'
-import { type CliCommandName, cliCommands, commandTable, isCliCommandName } from './command-table.ts'
+import { asksForHelp, type CliCommandName, cliCommands, isCliCommandName } from './command-names.ts'
+import { commandTable } from './command-table.ts'
 import { runCompletionCommand } from './completion.ts'
 import { runDiffCommand } from './diff.ts'
 import { runExplainCommand } from './explain.ts'
@@ -84,7 +85,7 @@ export async function runCommandLine(argv: readonly string[], baseHost: CliHost)
       throw first.startsWith('-')
         ? new UsageError(`Unknown option "${first}". Run "foretell --help" to list the commands.`)
         : createUnknownNameUsageError('command', first, cliCommands)
-    if (rest.includes('--help') || rest.includes('-h')) {
+    if (asksForHelp(rest)) {
       host.write(`${formatCommandHelp(first)}\n`)
       return 0
     }

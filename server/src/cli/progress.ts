@@ -19,6 +19,8 @@ export interface ProgressOutput {
   getElapsedMillis(): number
   /** Returns the width of the terminal, or undefined if the output is not one. */
   getColumns(): number | undefined
+  /** A program may read the line together with the result, as in `docker run -t … --format json`. */
+  readonly mayBeParsed: boolean
   write(text: string): void
 }
 
@@ -27,24 +29,33 @@ export interface ProgressLine {
   clear(): void
 }
 
-/** A command that ends sooner shows no progress. */
-export const progressDelayMillis = 2000
+/**
+ * Building the model reports no steps, and can take seconds even for a few files. So one word appears at once. Phases
+ * and steps replace it after a delay, because they would only flicker in a short run.
+ */
+const firstPhase = 'Analyzing'
+const detailDelayMillis = 2000
 const redrawIntervalMillis = 100
 
 /** Creates a line that overwrites itself. It uses no escape sequences, so it works on every terminal. */
-export function createProgressLine({ getElapsedMillis, getColumns, write }: ProgressOutput): ProgressLine {
+export function createProgressLine({ getElapsedMillis, getColumns, mayBeParsed, write }: ProgressOutput): ProgressLine {
   let shown: { readonly phase: string; readonly width: number; readonly millis: number } | undefined
   return {
-    show(phase, step) {
+    show(currentPhase, currentStep) {
       const millis = getElapsedMillis()
-      if (millis < progressDelayMillis) return
+      const isEarly = millis < detailDelayMillis
+      if (isEarly && (shown || mayBeParsed)) return
+
+      const [phase, step] = isEarly ? [firstPhase] : [currentPhase, currentStep]
       if (shown?.phase === phase && millis - shown.millis < redrawIntervalMillis) return
       const columns = getColumns()
       if (columns === undefined) return
+
       const characters = [...escapeControlCharacters(step === undefined ? `${phase}…` : `${phase}: ${step}…`)]
       // A line that wraps could not be overwritten.
       characters.splice(columns)
       while (characters.length > 0 && getTextWidth(characters.join('')) >= columns) characters.pop()
+
       const text = characters.join('')
       const width = getTextWidth(text)
       write(`\r${text}${' '.repeat(Math.max(0, (shown?.width ?? 0) - width))}`)

@@ -1,9 +1,7 @@
 /** Entry point of the command line on Node. It provides the host that `cli/` needs and sets the exit status. */
 
-import { createRequire } from 'node:module'
 import { runCommandLine } from '../cli/main.ts'
 import { toolVersion } from '../cli/tool-version.ts'
-import { enableCompileCache } from './compile-cache.ts'
 import { decodeFileText, type FileText } from './file-text.ts'
 import { createNodeJsCliHost, findFileBesideCli } from './node-host.ts'
 import { createSandboxedCliRunner } from './sandboxed-host.ts'
@@ -37,14 +35,15 @@ async function readStdin(): Promise<FileText> {
 
 const output: string[] = []
 
-const progress = createTerminalProgress()
+const argv = process.argv.slice(2)
+const progress = createTerminalProgress(argv)
 
 /** Loads a server from its own bundle. Servers write to the standard streams directly. */
 function loadServer(file: string): unknown {
   getStdout()
   getStderr()
-  enableCompileCache()
-  return createRequire(import.meta.dirname)(findFileBesideCli(file))
+  // In the installed command, this `require` has the code cache.
+  return require(findFileBesideCli(file))
 }
 
 const host = createNodeJsCliHost(process.cwd(), {
@@ -69,7 +68,7 @@ const host = createNodeJsCliHost(process.cwd(), {
   },
 })
 
-runCommandLine(process.argv.slice(2), host).then(
+runCommandLine(argv, host).then(
   status => {
     progress.clear()
     process.exitCode = status

@@ -3,8 +3,6 @@
  * to its parent process.
  */
 
-// First, so that the bundle of the core, which the other imports load, comes from the cache.
-import './use-compile-cache.ts'
 import { existsSync, mkdtempSync, realpathSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'

@@ -19,13 +19,12 @@ export const getStdout = lazy(() => process.stdout.on('error', exitOnWriteError)
 /** Errors are ignored, so that findings are still written if standard error is closed. */
 export const getStderr = lazy(() => process.stderr.on('error', () => undefined))
 
-/**
- * Returns the standard output stream if it may be a terminal. On Windows the stream is always used, because a closed
- * pipe has other error codes there.
- */
-export const getTerminalStream = lazy(() =>
-  process.platform === 'win32' || fstatSync(1).isCharacterDevice() ? getStdout() : undefined,
-)
+/** On Windows the streams are always used, because a closed pipe has other error codes there. */
+export const mayBeTerminal = (descriptor: 1 | 2): boolean =>
+  process.platform === 'win32' || fstatSync(descriptor).isCharacterDevice()
+
+/** Returns the standard output stream if it may be a terminal. */
+export const getTerminalStream = lazy(() => (mayBeTerminal(1) ? getStdout() : undefined))
 
 /** Writes to standard output. Exits the process if the text cannot be written. */
 export function writeStdout(text: string): void {

@@ -1,7 +1,8 @@
 /** Tests that the argument parser gives each option the type and default that the command table declares. */
 import { expect, test } from 'vitest'
 import { parseCliArguments } from '../../../server/src/cli/arguments.ts'
-import { cliCommands, commandTable } from '../../../server/src/cli/command-table.ts'
+import { cliCommands } from '../../../server/src/cli/command-names.ts'
+import { commandTable } from '../../../server/src/cli/command-table.ts'
 
 test('omitted options get their defaults', () => {
   expect(parseCliArguments('nodes', []).values).toStrictEqual({

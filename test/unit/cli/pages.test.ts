@@ -1,6 +1,7 @@
 /** Tests the commands that print help, rule documentation and schemas, and the `init` and `tokens` generators. */
 import { expect, test } from 'vitest'
-import { cliCommands, commandTable } from '../../../server/src/cli/command-table.ts'
+import { cliCommands } from '../../../server/src/cli/command-names.ts'
+import { commandTable } from '../../../server/src/cli/command-table.ts'
 import { healthyCluster } from '../../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 

@@ -4,17 +4,18 @@ import { createProgressLine } from '../../../server/src/cli/progress.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { runCommand } from './run-command.ts'
 
-function createTerminal(columns: number | undefined) {
+function createTerminal(columns: number | undefined, mayBeParsed = false) {
   const terminal = { millis: 0, written: [] as string[] }
   const line = createProgressLine({
     getElapsedMillis: () => terminal.millis,
     getColumns: () => columns,
+    mayBeParsed,
     write: text => void terminal.written.push(text),
   })
   return { terminal, line }
 }
 
-test('appears after a delay, overwrites itself at intervals, and leaves nothing behind', () => {
+test('appears at once, shows steps after a delay and at intervals, and leaves nothing behind', () => {
   const { terminal, line } = createTerminal(80)
   line.show('Reading')
   terminal.millis = 1999
@@ -25,7 +26,15 @@ test('appears after a delay, overwrites itself at intervals, and leaves nothing 
   line.show('Writing')
   line.clear()
   line.clear()
-  expect(terminal.written).toEqual(['\rSimulating: 1 of 3…', '\rWriting…           ', '\r        \r'])
+  expect(terminal.written).toEqual(['\rAnalyzing…', '\rSimulating: 1 of 3…', '\rWriting…           ', '\r        \r'])
+})
+
+test('a short run writes nothing beside a result that a program may read', () => {
+  const { terminal, line } = createTerminal(80, true)
+  line.show('Reading')
+  terminal.millis = 2000
+  line.show('Simulating')
+  expect(terminal.written).toEqual(['\rSimulating…'])
 })
 
 test('writes nothing unless the output is a terminal', () => {

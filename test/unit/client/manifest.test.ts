@@ -86,6 +86,7 @@ describe('extension manifest', () => {
       manifest.browser,
       './dist/core.cjs',
       './dist/server.cjs',
+      './dist/lsp.cjs',
       './dist/web/server.js',
       './dist/panel/what-if.js',
       './dist/panel/plan.js',

@@ -18,6 +18,7 @@ const dist = join(import.meta.dirname, '../../../dist')
 test.each([
   ['server.cjs', ['--stdio']],
   ['server.cjs', []],
+  ['foretell.cjs', ['lsp', '--stdio']],
   ['cli.cjs', ['lsp', '--stdio']],
 ])(
   '%s %s reads the folder from disk, skips ignored files and symbolic links, and exits on request',
