@@ -44,6 +44,7 @@ export async function openEditor(command, folder, { settings = {}, initializatio
   const versions = new Map()
   return {
     uri,
+    pid: server.pid,
     start: () => client.sendNotification('initialized', {}),
     /** Foretell's word that everything was judged. */
     pass: () => new Promise(resolve => void passes.push(resolve)),

@@ -4,8 +4,6 @@ export const page = 'docs/benchmarks.md'
 export const sizes = [12, 100, 1000, 5000, 10_000]
 
 export const rows = {
-  initialise: ['Startup, until the response to `initialize`', 'yaml-language-server'],
-  open: ['Opening a full-size cassandra.yaml, until its diagnostics', 'yaml-language-server'],
   change: ['Editing a setting, until its diagnostics', 'yaml-language-server'],
   changeAmongMany: ['Editing a setting with 1,000 nodes loaded', 'yaml-language-server with one file'],
   hover: ['Hover', 'yaml-language-server'],

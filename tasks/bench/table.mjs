@@ -14,6 +14,7 @@ import {
   rmSync,
   writeFileSync,
 } from 'node:fs'
+import { homedir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { largeWorkspace } from '../large-workspace.mjs'
@@ -75,11 +76,12 @@ async function timed(work) {
   return { took: performance.now() - start, value }
 }
 
-// The servers of the benchmarks have their own compile cache, which the part `memory` empties.
-export const compileCache = join(cache, 'compile-cache')
-process.env.XDG_CACHE_HOME = compileCache
+// The benchmarks have their own code cache, which the part `start` empties. One inside a repository would not be used.
+export const codeCache = join(homedir(), '.cache/foretell-bench')
+process.env.XDG_CACHE_HOME = codeCache
 
-const ours = [join(root, 'dist/server.cjs'), '--stdio']
+export const installedCommand = join(root, 'dist/foretell.cjs')
+const ours = [installedCommand, 'lsp', '--stdio']
 
 async function openStockFile(editor, text) {
   const said = editor.diagnostics(stockFile)
@@ -108,7 +110,7 @@ async function conversation(server, folder, settings) {
   const completion = await ask('textDocument/completion')
   const { memory } = editor.use()
   await editor.close()
-  return { initialise, open, change: middle(changes), completion, memory }
+  return { start: initialise + open, change: middle(changes), completion, memory }
 }
 
 const pause = (milliseconds = 400) => new Promise(resolve => setTimeout(resolve, milliseconds))
@@ -195,9 +197,9 @@ export async function settledMemory(editor) {
 }
 
 /** Milliseconds of the processor that a program takes, from its start to its end. */
-export function processorOf(words, times = 1, cwd = root) {
+export function processorOf(words, times = 1, cwd = root, program = process.execPath) {
   const before = processorOfChildren()
-  for (let i = 0; i < times; i++) spawnSync(process.execPath, words, { cwd, maxBuffer: 2 ** 30 })
+  for (let i = 0; i < times; i++) spawnSync(program, words, { cwd, maxBuffer: 2 ** 30 })
   return (processorOfChildren() - before) / times
 }
 
@@ -214,7 +216,7 @@ function peerSettings(folder) {
   }
 }
 
-export const ownConversation = (folder = oneFile()) => conversation(ours, folder, {})
+export const ownConversation = (command = ours, folder = oneFile()) => conversation(command, folder, {})
 
 export function peerConversation(folder = oneFile()) {
   return conversation([peerServer(), '--stdio'], folder, peerSettings(folder))
@@ -245,33 +247,20 @@ export async function hoversBesidePeer(folder = oneFile()) {
   return times.map(middle)
 }
 
-/** One start differs from the next by a third, so each round takes the median of seven. The peer comes first. */
-async function conversationsBesidePeer(folder) {
-  const [other, own] = [[], []]
-  for (let start = 0; start < 7; start++) {
-    other.push(await peerConversation(folder))
-    own.push(await ownConversation(folder))
-  }
-  return [other, own].map(runs =>
-    Object.fromEntries(Object.keys(runs[0]).map(name => [name, middle(runs.map(run => run[name]))])),
-  )
-}
-
 /** Both servers in turn. */
 async function besidePeer() {
   const folder = oneFile()
   const many = workspaceOf(1000)
   const taken = []
   for (let i = 0; i < rounds; i++) {
-    const [other, own] = await conversationsBesidePeer(folder)
+    const [other, own] = [await peerConversation(folder), await ownConversation(ours, folder)]
     taken.push({ own, other, hovers: await hoversBesidePeer(folder) })
   }
   const found = { hover: ratioOf(taken.map(({ hovers }) => hovers)) }
-  for (const name of ['initialise', 'open', 'change', 'completion'])
+  for (const name of ['change', 'completion'])
     found[name] = ratioOf(taken.map(({ own, other }) => [own[name], other[name]]))
-  const { keystrokes, cold, memory } = await oneLargeWorkspace(many)
+  const { keystrokes, cold } = await oneLargeWorkspace(many)
   found.changeAmongMany = ratioOf(taken.map(({ other }, i) => [keystrokes[i], other.change]))
-  found.memoryOfMany = memory
   found.coldStart = ratioOf(cold)
   return found
 }
@@ -280,33 +269,27 @@ async function besidePeer() {
 async function oneLargeWorkspace(folder) {
   const keystrokes = []
   const cold = []
-  const memories = []
   for (let i = 0; i < rounds; i++) {
     readOnce(folder)
     const alone = processorOf([join(root, 'tasks/bench/yaml-alone.mjs'), folder])
-    const { first, setting, memory } = await largeFolder(folder, ['setting'])
+    const { first, setting } = await largeFolder(folder, ['setting'])
     cold.push([first, alone])
-    memories.push(memory)
     keystrokes.push(setting)
   }
-  return { keystrokes, cold, memory: middle(memories) }
+  return { keystrokes, cold }
 }
-
-const cli = join(root, 'dist/cli.cjs')
 
 /** Runs in the folder, because a path alone is checked with the workspace around it. */
-export const processorOfCommand = (folder, words) => processorOf([cli, ...words], 1, folder)
-
-function smallCheck() {
-  const check = [cli, 'check', 'samples/two-datacenters']
-  return middle(Array.from({ length: rounds }, () => processorOf(check, 5)))
-}
+export const processorOfCommand = (folder, words) => processorOf([installedCommand, ...words], 1, folder)
 
 function diffBesideCheck() {
   const [before, after] = [workspaceOf(1000, true), join(cache, 'edited')]
   cpSync(before, after, { recursive: true })
   appendFileSync(join(after, stockFile), 'phi_convict_threshold: 10\n')
-  const pair = () => [processorOf([cli, 'diff', '--base', before, after]), 2 * processorOf([cli, 'check', after])]
+  const pair = () => [
+    processorOf([installedCommand, 'diff', '--base', before, after]),
+    2 * processorOf([installedCommand, 'check', after]),
+  ]
   return ratioOf(Array.from({ length: rounds }, pair))
 }
 
@@ -319,7 +302,7 @@ function hostileRows() {
       mkdirSync(folder)
       writeFileSync(join(folder, 'foretell.yaml'), 'exclude: []\n')
       writeFileSync(join(folder, name), text(count))
-      return processorOf([cli, 'check', '--format', 'concise', folder])
+      return processorOf([installedCommand, 'check', '--format', 'concise', folder])
     })
     return `| ${name} with ${most.toLocaleString('en')} ${what} | ${shown(whole / 1000)} | ${shown(whole / quarter)} |`
   })
@@ -361,11 +344,7 @@ function besideThousand(bySize) {
 export const tableParts = {
   async baselines() {
     const found = { ...(await besidePeer()), diff: diffBesideCheck(), placement: besideJava() }
-    return [
-      ...ratioRows(found),
-      `| Memory with full-size files for 1,000 nodes | ${shown(found.memoryOfMany)} MB |`,
-      `| CPU time of \`foretell check\` on the sample of six nodes | ${shown(smallCheck())} ms |`,
-    ]
+    return ratioRows(found)
   },
   async growth() {
     const bySize = await costBySize()

@@ -20,6 +20,7 @@ interface Position {
 
 /** See tasks/bench/editor.mjs. */
 export interface Editor {
+  readonly pid: number
   start(): Promise<void>
   pass(): Promise<void>
   open(path: string, text: string): Promise<void>
@@ -30,7 +31,9 @@ export interface Editor {
   close(): Promise<void>
 }
 
-interface Conversation extends Pick<Usage, 'memory'> {
+export interface Conversation extends Pick<Usage, 'memory'> {
+  /** The time in milliseconds from the start of the process to the first diagnostics. */
+  readonly start: number
   /** The time in milliseconds from a keystroke to its diagnostics. */
   readonly change: number
 }
@@ -44,16 +47,18 @@ interface BenchTools {
   openChecked(folder: string, command?: readonly string[]): Promise<Editor>
   /** Waits until the server is idle. */
   settledMemory(editor: Editor): Promise<number>
-  /** Returns the CPU milliseconds of Node with these arguments. */
-  processorOf(argv: readonly string[], times?: number, folder?: string): number
+  /** Returns the CPU milliseconds of Node, or of another program, with these arguments. */
+  processorOf(argv: readonly string[], times?: number, folder?: string, program?: string): number
   /** Returns the CPU milliseconds of Foretell's command line in a folder. */
   processorOfCommand(folder: string, argv: readonly string[]): number
-  /** The folder of the compile cache that Foretell's servers use in a benchmark. */
-  readonly compileCache: string
+  /** The folder of the code cache that Foretell uses in a benchmark. */
+  readonly codeCache: string
+  /** The file that npm installs as `foretell`. */
+  readonly installedCommand: string
   /** Starts yaml-language-server, and edits one file. */
   peerConversation(): Promise<Conversation>
-  /** The same with the server that VS Code starts. */
-  ownConversation(): Promise<Conversation>
+  /** The same with Foretell's server, which Node starts with these arguments. */
+  ownConversation(command: readonly string[]): Promise<Conversation>
 }
 
 /** The tasks locate files relative to themselves, so they must not be bundled. */

@@ -1,33 +1,30 @@
-/** The memory of the language server with one file beside yaml-language-server, with an empty and a filled cache. */
-import { rmSync } from 'node:fs'
-import { loadBenchTools, median, printRatio } from './measure.ts'
+/** The memory of `foretell lsp` with 1,000 nodes: the resident size, and the heap that a garbage collection leaves. */
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import { loadBenchTools, median, writeBenchFolder } from './measure.ts'
 
-const { compileCache, ownConversation, peerConversation, rounds } = await loadBenchTools()
+const { installedCommand, openChecked, rounds, settledMemory, workspaceOf } = await loadBenchTools()
 
-const taken: { readonly peer: number; readonly first: number; readonly later: number }[] = []
+const probe = `process.on('SIGUSR2', () => {
+  const session = new (require('node:inspector').Session)()
+  session.connect()
+  session.post('HeapProfiler.collectGarbage', () =>
+    require('node:fs').writeFileSync(__dirname + '/heap', String(process.memoryUsage().heapUsed)))
+})`
+
+const [resident, live]: [number[], number[]] = [[], []]
 for (let round = 0; round < rounds; round++) {
-  const peer = (await peerConversation()).memory
-  rmSync(compileCache, { recursive: true, force: true })
-  const first = (await ownConversation()).memory
-  const later = (await ownConversation()).memory
-  taken.push({ peer, first, later })
+  const folder = writeBenchFolder('heap-probe', [['probe.cjs', probe]])
+  const command = ['--require', join(folder, 'probe.cjs'), installedCommand, 'lsp']
+  const editor = await openChecked(workspaceOf(1000, false), command)
+  resident.push(await settledMemory(editor))
+
+  process.kill(editor.pid, 'SIGUSR2')
+  while (!existsSync(join(folder, 'heap'))) await setTimeout(100)
+  await editor.close()
+  live.push(Number(readFileSync(join(folder, 'heap'), 'utf8')) / 2 ** 20)
 }
 
-const printSize = (label: string, sizes: readonly number[]) =>
-  console.log(`| ${label} | ${median(sizes).toFixed(0)} MB |`)
-
-for (const [start, when] of [
-  ['first', 'at the first start'],
-  ['later', 'at later starts'],
-] as const) {
-  const ratios = taken.map(sizes => sizes[start] / sizes.peer)
-  printRatio(`Memory with one file, ${when}`, 'yaml-language-server', ratios)
-  printSize(
-    `Foretell with one file, ${when}`,
-    taken.map(sizes => sizes[start]),
-  )
-}
-printSize(
-  'yaml-language-server with one file',
-  taken.map(({ peer }) => peer),
-)
+console.log(`| Resident size with full-size files for 1,000 nodes | ${median(resident).toFixed(0)} MB |`)
+console.log(`| Live heap with the same files | ${median(live).toFixed(0)} MB |`)
