@@ -72,6 +72,7 @@ export const languageClientOptions: LanguageClientOptions = {
         'foretell.simulate',
         'foretell.showKeyspace',
         'foretell.openPlan',
+        'foretell.explainRule',
         'foretell.stateFacts',
         'foretell.showDetails',
       ],

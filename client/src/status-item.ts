@@ -97,5 +97,5 @@ function buildTooltip(status: WorkspaceStatus): vscode.MarkdownString {
       .appendMarkdown('\n\n')
       .appendText(`${file}${line === undefined ? '' : `:${line}`}: ${reason.replaceAll('`', '')}`)
   const omitted = notAnalyzed.length - maxListedGaps
-  return omitted > 0 ? tooltip.appendMarkdown(`\n\n${omitted} more. Run \`foretell nodes\` to list all.`) : tooltip
+  return omitted > 0 ? tooltip.appendMarkdown(`\n\nThe Clusters view lists ${omitted} more.`) : tooltip
 }

@@ -58,7 +58,7 @@ export function buildClusterTree(
 }
 
 function buildScorecardItem(
-  { result, now, warning, caveat, lines, weakestPoint, assumed, notes, restartWarning }: ClusterScorecard,
+  { result, now, warning, caveat, lines, weakestPoint, assumed, conditions, notes, restartWarning }: ClusterScorecard,
   cluster: string,
 ): ClusterTreeNode {
   const buildRow = ({ result, condition, effect, reason, target }: (typeof lines)[number]): ClusterTreeNode => ({
@@ -72,9 +72,10 @@ function buildScorecardItem(
   })
   const children = [...(now ? [{ ...buildRow(now), isCurrent: true }] : []), ...lines.map(buildRow)]
 
-  const tolerates = msg`Tolerates any single failure${lines.some(({ needsSwitch }) => needsSwitch) && ' if clients switch'}`
   const names = {
-    ok: restartWarning ? msg`${restartWarning.nodes} will not start again` : tolerates,
+    ok: restartWarning
+      ? msg`${restartWarning.nodes} will not start again`
+      : `Tolerates any single failure${conditions}`,
     unknown: 'Failure tolerance unknown',
     // Without a weakest point, either something fails already or only the traffic of a lost datacenter must move.
     fails: now?.result === 'fails' ? 'Requests fail now' : 'Traffic must move if a datacenter fails',

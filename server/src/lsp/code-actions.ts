@@ -13,7 +13,7 @@ import {
 import { unique } from '../core/collections/lists.ts'
 import type { QuickFix } from '../core/editor/editor-types.ts'
 import { getSuppressionActions } from '../core/editor/hide-findings.ts'
-import { getQuickFixes, nameRules } from '../core/editor/quick-fix.ts'
+import { getQuickFixes, nameFindings } from '../core/editor/quick-fix.ts'
 import { getRemedyActions } from '../core/editor/remedy-actions.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
@@ -94,7 +94,7 @@ export function getCodeActions(
     // VS Code lists the actions that name a diagnostic first, so these two name none.
     const rules = [...diagnosticByRule.keys()]
     if (canExplain && rules.length > 0) {
-      const title = `Explain ${nameRules(rules)}`
+      const title = `Explain ${nameFindings(rules)}`
       const command = { title, command: 'foretell.explainRule', arguments: rules }
       actions.push({ title, kind: CodeActionKind.QuickFix, command })
     }

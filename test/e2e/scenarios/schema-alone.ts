@@ -29,7 +29,7 @@ export async function schemaAlone({ editor, step, picture, status, verdict, what
   await step('the hover of the keyspace says that the nodes are assumed, and fits', async () => {
     await goTo('1:19')
     await runCommand('Show or Focus Hover')
-    await findWholeHover(page, 'Nodes are assumed')
+    await findWholeHover(page, 'Foretell assumed that')
     await picture('hover')
     await page.keyboard.press('Escape')
   })

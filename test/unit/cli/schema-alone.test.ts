@@ -350,7 +350,9 @@ describe('findings', () => {
   })
 
   test('the hover of a keyspace says that the nodes are assumed', () => {
-    expect(getHover(load(weak), 'schema.cql', 17)?.markdown).toContain('Nodes are assumed')
+    expect(getHover(load(weak), 'schema.cql', 17)?.markdown).toContain(
+      'Foretell assumed that each datacenter has at least 2 nodes.',
+    )
   })
 })
 

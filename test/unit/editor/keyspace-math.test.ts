@@ -1,7 +1,9 @@
 /** The hover and the lens of a keyspace speak of one level, and the hover leads to the remedy. */
+
 import { expect, test } from 'vitest'
 import type { EditorCommand } from '../../../server/src/core/editor/editor-types.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
+import { findRuleById } from '../../../server/src/core/help/rule-page.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { getCodeLenses } from '../../support/code-lenses.ts'
@@ -180,7 +182,7 @@ test('the hover does not repeat the headlines that the editor shows', () => {
   const markdown = getHover(snapshot, 'schema.cql', nameOffset, { findings })!.markdown.replaceAll('\\', '')
   for (const { headline, rule } of findings) {
     expect(markdown).not.toContain(headline)
-    expect(markdown).toContain(`(${rule})`)
+    expect(markdown).toContain(`(${findRuleById(rule)!.title})`)
   }
 })
 

@@ -43,7 +43,7 @@ describe('tree of two datacenters', () => {
     const lines = renderTree(await requestTree(createTwoDcFiles()))
     expect(lines.slice(0, 12)).toEqual([
       'cluster prod · Cassandra 5.0 (inferred from settings) · 6 nodes',
-      '  scorecard Tolerates any single failure if clients switch · Your files name no consistency level, so Foretell assumed that clients use LOCAL_QUORUM.',
+      '  scorecard Tolerates any single failure, if clients switch · Your files name no consistency level, so Foretell assumed that clients use LOCAL_QUORUM.',
       '    scorecard If any node is lost · requests succeed',
       '    scorecard If any rack is lost · requests succeed',
       '    scorecard If any datacenter is lost · requests succeed if its clients connect to another datacenter',
@@ -55,7 +55,7 @@ describe('tree of two datacenters', () => {
       '        file cassandra-rackdc.properties',
       '    rack r2 · 1 node',
     ])
-    expect(lines.at(-1)).toBe('  keyspace shop · tolerates 1 failure if clients switch')
+    expect(lines.at(-1)).toBe('  keyspace shop · tolerates 1 failure, if clients switch')
     expect(lines.filter(line => line.startsWith('  datacenter'))).toHaveLength(2)
   })
   test('gives each item its location and failure target id', async () => {
@@ -125,7 +125,7 @@ test('gives each keyspace its own verdict, and none to a keyspace that does not 
   }
   const keyspaces = flattenTree(await requestTree(files)).filter(({ kind }) => kind === 'keyspace')
   expect(keyspaces.map(({ name, result, detail }) => `${name} ${result}: ${detail}`).toSorted()).toEqual([
-    'safe ok: tolerates 1 failure if clients switch',
+    'safe ok: tolerates 1 failure, if clients switch',
     'unused undefined: no workload',
     'weak fails: would fail with 1 node down',
   ])

@@ -128,9 +128,7 @@ test('a manifest has hovers, completion, lenses, fixes and suppressions', async 
   expect(JSON.stringify(await lsp.request('textDocument/codeLens', tokens))).toContain('Simulate outage')
   const typo = { ...locate(lsp, 'cluster.yaml', 'concurrent_reeds'), context: { diagnostics: [] } }
   const titles = (await lsp.request<CodeAction[]>('textDocument/codeAction', typo)).map(({ title }) => title)
-  expect(titles).toEqual(
-    expect.arrayContaining(['Rename to concurrent_reads', 'Suppress settings/unknown-key for this line']),
-  )
+  expect(titles).toEqual(expect.arrayContaining(['Rename to concurrent_reads', 'Suppress this finding for this line']))
 })
 
 const service = 'services:\n  db:\n    image: cassandra:4.1\n'

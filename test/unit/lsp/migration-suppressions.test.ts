@@ -15,8 +15,8 @@ const scripts = {
   [applied]: 'CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = -1;\n',
   [added]: 'CREATE TABLE shop.items (id int PRIMARY KEY) WITH default_time_to_live = -1;\n',
 }
-const comment = `Suppress ${rule} for this line`
-const inConfig = `Suppress ${rule} in foretell.yaml`
+const comment = `Suppress this finding for this line`
+const inConfig = `Suppress this finding in foretell.yaml`
 
 async function start(files: Readonly<Record<string, string>>, hasBase = true): Promise<void> {
   const readRevision = async (folder: string) => ok([{ uri: `${folder}/${applied}`, text: scripts[applied]! }])
@@ -36,7 +36,7 @@ const listTitles = async (path: string) => (await listActions(path)).map(({ titl
 
 test('a script that the base has is offered the baseline and foretell.yaml, and a new one its comment', async () => {
   await start({ 'foretell.yaml': 'baseline: known.json\n', 'known.json': '{"version": 2, "findings": []}' })
-  expect(await listTitles(applied)).toEqual([`Add ${rule} to the baseline`, inConfig])
+  expect(await listTitles(applied)).toEqual([`Add this finding to the baseline`, inConfig])
   expect(await listTitles(added)).toEqual([comment])
 })
 

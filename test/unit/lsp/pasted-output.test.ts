@@ -150,7 +150,7 @@ describe('a paste for the session', () => {
     expect(await lsp.request<CodeLens[]>('textDocument/codeLens', params)).not.toEqual([])
     expect((await lsp.request<{ data: number[] }>('textDocument/semanticTokens/full', params)).data).not.toEqual([])
     const actions = await lsp.request<CodeAction[]>('textDocument/codeAction', { ...params, context: {} })
-    expect(actions.map(({ title }) => title)).toContain('Explain live/nodes-down')
+    expect(actions.map(({ title }) => title)).toContain('Explain this finding')
     expect(actions.filter(({ edit }) => edit)).toEqual([])
   })
 

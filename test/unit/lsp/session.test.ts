@@ -243,10 +243,8 @@ describe('requests', () => {
       context: { diagnostics: [] },
     })
     const titles = actions.map(({ title }) => title)
-    expect(titles).toEqual(
-      expect.arrayContaining(['Suppress settings/unknown-key for this line', 'Explain settings/unknown-key']),
-    )
-    const suppress = actions.find(({ title }) => title === 'Suppress settings/unknown-key for this line')!
+    expect(titles).toEqual(expect.arrayContaining(['Suppress this finding for this line', 'Explain this finding']))
+    const suppress = actions.find(({ title }) => title === 'Suppress this finding for this line')!
     const edit = Object.values(suppress.edit!.changes)[0]![0]!
     expect(edit.newText).toMatch(/^# foretell: ignore settings\/unknown-key \S/)
     const text = lsp.disk.get('dc1/db11/cassandra.yaml')!

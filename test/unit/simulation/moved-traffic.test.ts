@@ -51,7 +51,7 @@ test('the picker, the tree and the HTML report show the same WARN', async () => 
     text: 'works if its traffic moves to west',
   })
   const { summary, details } = createKeyspaceJudge(snapshot.clusters[0]!, snapshot)('shop')
-  expect(summary).toBe('tolerates 1 failure if its traffic moves')
+  expect(summary).toBe('tolerates 1 failure, if traffic moves')
   expect(details.join()).toContain('WARN: If a datacenter is lost')
   const { files } = await runCommand(['report', '-o', 'page.html'], Object.entries(everywhere))
   const overview = files

@@ -7,20 +7,20 @@ import { groupBy } from '../collections/group-by.ts'
 import type { Finding } from '../findings/finding.ts'
 import { renderMarkdownText } from '../format/escape.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
+import { findRuleById } from '../help/rule-page.ts'
 import type { Remedy } from '../remedies/describe-remedy.ts'
 import { addRemedies } from '../remedies/finding-remedies.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import type { EditorCommand, LayeredHover } from './editor-types.ts'
+import type { LayeredHover } from './editor-types.ts'
+import { type LinkRenderer, nameCommand, renderFindingText } from './help-links.ts'
 import { getRemedyActions, type PlanAction } from './remedy-actions.ts'
-
-export type LinkRenderer = (title: string, command: EditorCommand) => string
 
 const maxListedFindings = 3
 
 /** About two lines. */
 const maxDetailLength = 200
 /**
- * Renders one paragraph per finding. Several are told apart by their rules, which the editor also shows.
+ * Renders one paragraph per finding. Several are told apart by the titles of their rules.
  * The hover of a keyspace also gets the help for its requests, whose finding may be in the file of their client.
  */
 export function renderFindingHovers(
@@ -52,7 +52,8 @@ export function renderFindingHovers(
     const isLong = isCrowded || consequences !== undefined || (renderLink && hover && detail.length > maxDetailLength)
     const count = finding!.occurrences.length - 1
     const others = count > 0 && !isExplained && msg`The same problem is in ${count} more [location|locations].`
-    const label = distinct.length > 1 || elsewhere ? `**Help** (${rule}):` : '**Help:**'
+    const title = (distinct.length > 1 || elsewhere) && findRuleById(rule)?.title
+    const label = title ? `**Help** (${renderMarkdownText(title)}):` : '**Help:**'
 
     return [
       ...renderAdvice(
@@ -61,7 +62,9 @@ export function renderFindingHovers(
         { help: finding!.briefHelp, label, isBrief: isExplained === true },
         renderLink,
       ),
-      [renderMarkdownText(isExplained || isLong ? obstacle : detail), others].filter(Boolean).join(' '),
+      [renderFindingText(snapshot, finding!, isExplained || isLong ? obstacle : detail, renderLink), others]
+        .filter(Boolean)
+        .join(' '),
     ]
   })
 
@@ -71,11 +74,11 @@ export function renderFindingHovers(
 
 /** Renders a finding for a page, with all of its help and its consequences. */
 export function renderWholeFinding(snapshot: Snapshot, finding: Finding): string {
-  const { headline, detail, rule, consequences = [], obstacle } = addRemedies(finding)
+  const { headline, detail, consequences = [], obstacle } = addRemedies(finding)
   return [
     `## ${renderMarkdownText(headline)}`,
-    ...renderAdvice(snapshot, finding, { label: `**Help** (${rule}):`, isBrief: false }, undefined),
-    renderMarkdownText(joinSentences((finding.unstated ?? { detail }).detail, obstacle)),
+    ...renderAdvice(snapshot, finding, { label: '**Help:**', isBrief: false }, nameCommand),
+    renderFindingText(snapshot, finding, joinSentences((finding.unstated ?? { detail }).detail, obstacle), nameCommand),
     consequences.map(other => `- Consequence: ${renderMarkdownText(other.headline)}`).join('\n'),
   ]
     .filter(Boolean)
@@ -96,7 +99,7 @@ function renderAdvice(
   }: { readonly help?: string | undefined; readonly label: string; readonly isBrief: boolean },
   renderLink: LinkRenderer | undefined,
 ): readonly string[] {
-  const { plan, recommended, alternatives = [] } = addRemedies(finding)
+  const { recommended, alternatives = [] } = addRemedies(finding)
   const actions = getRemedyActions(snapshot, [finding]).filter((action): action is PlanAction => 'plan' in action)
   const linkTo = (title: string, link: Finding['plan']): string | undefined => {
     const action = link && actions.find(({ plan }) => plan.link === link)
@@ -107,9 +110,8 @@ function renderAdvice(
     const sentences = [...(link ? conditions : [`${help}.`]), ...(isBrief ? [] : expenses)]
     return joinSentences(link && `${link}.`, renderMarkdownText(joinSentences(...sentences)))
   }
-  const link = linkTo('Open the plan', plan)
   return [
-    `${label} ${recommended ? renderRemedy(recommended) : msg`${renderMarkdownText(help)}${link && `. ${link}`}`}`,
+    `${label} ${recommended ? renderRemedy(recommended) : renderFindingText(snapshot, finding, help, renderLink)}`,
     ...(isBrief ? [] : alternatives).map(remedy => `**Or:** ${renderRemedy(remedy)}`),
   ]
 }

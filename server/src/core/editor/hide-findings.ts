@@ -16,7 +16,7 @@ import { findYamlEntry } from '../syntax/yaml/yaml-tree.ts'
 import { addToTitle } from '../workspace/fix-harms/state-harms.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { QuickFix } from './editor-types.ts'
-import { getSuppressionAction, nameRules, suppressionReasonPlaceholder } from './quick-fix.ts'
+import { getSuppressionAction, nameFindings, suppressionReasonPlaceholder } from './quick-fix.ts'
 
 export interface SuppressionOptions {
   /** Whether the revision that the files are compared with has the file. Undefined without a comparison. */
@@ -47,11 +47,11 @@ function getProjectSuppressions(
 ): readonly QuickFix[] {
   const own = findings.filter(({ rule, span }) => span.file.path === path && !rule.startsWith('suppressions/'))
   const config = snapshot.configs.getConfig(path)
-  const rules = nameRules(unique(own.map(({ rule }) => rule)))
+  const subject = nameFindings(unique(own.map(({ rule }) => rule)))
   const file = config.file ?? newConfig
   const actions = [
-    { title: `Add ${rules} to the baseline`, edit: addToBaseline(snapshot, config, own) },
-    { title: `Suppress ${rules} in foretell.yaml`, edit: file && addToConfig(snapshot, file, own) },
+    { title: `Add ${subject} to the baseline`, edit: addToBaseline(snapshot, config, own) },
+    { title: `Suppress ${subject} in foretell.yaml`, edit: file && addToConfig(snapshot, file, own) },
   ]
   return actions.flatMap(({ title, edit }) =>
     edit ? { title, edits: [edit], preferred: false, span: own[0]!.span, purpose: 'suppress' as const } : [],

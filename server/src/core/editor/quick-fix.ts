@@ -3,7 +3,6 @@
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import type { Finding, FindingAtOccurrence, FindingOccurrence } from '../findings/finding.ts'
-import { formatList } from '../format/text-format.ts'
 import { findNextCodeLine } from '../project-config/suppression-comment.ts'
 import type { Fix } from '../rules/rule.ts'
 import { getLineStarts, offsetToPosition } from '../source/line-index.ts'
@@ -83,7 +82,7 @@ export function getSuppressionAction(
 
   const scope = unique(comments.map(({ scope }) => scope)).join(' or ')
   return {
-    title: `Suppress ${nameRules(comments.map(({ rule }) => rule))} for this ${scope}`,
+    title: `Suppress ${nameFindings(comments.map(({ rule }) => rule))} for this ${scope}`,
     edits: comments.map(({ edit }) => edit),
     preferred: false,
     span: own[0]!.span,
@@ -91,5 +90,5 @@ export function getSuppressionAction(
   }
 }
 
-export const nameRules = (rules: readonly string[]): string =>
-  rules.length > 2 ? `${rules.length} rules` : formatList(rules)
+export const nameFindings = (rules: readonly string[]): string =>
+  rules.length > 1 ? `these ${rules.length} findings` : 'this finding'

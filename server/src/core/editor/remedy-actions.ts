@@ -31,12 +31,12 @@ const maxFindings = 10
 export function getRemedyActions(snapshot: Snapshot, findings: readonly Finding[]): readonly (QuickFix | PlanAction)[] {
   const actions = findings.slice(0, maxFindings).flatMap(finding => {
     const { rule, span, remedies = [], plan: link } = addRemedies(finding)
-    const { name: cluster, observed } = findCluster(snapshot, finding) ?? {}
+    const cluster = findFindingCluster(snapshot, finding)
     const toAction = (title: string, link: PlanLink): PlanAction => ({
       title: `Plan: ${title}…`,
       rule,
-      isDeployed: observed !== undefined,
-      plan: { link, answers: toPlanAnswers(link), ...(cluster !== undefined && { cluster }) },
+      isDeployed: cluster?.observed !== undefined,
+      plan: toPlanToOpen(link, cluster),
     })
     const procedure = snapshot.nodes.length > 0 && allProcedures.find(({ name }) => name === link?.procedure)
     return [
@@ -52,7 +52,16 @@ export function getRemedyActions(snapshot: Snapshot, findings: readonly Finding[
   return actions.filter((action, index) => actions.findIndex(({ title }) => title === action.title) === index)
 }
 
-function findCluster({ clusters }: Snapshot, { entities, relatedEntities }: Finding): Cluster | undefined {
+export const toPlanToOpen = (link: PlanLink, cluster: Cluster | undefined): PlanToOpen => ({
+  link,
+  answers: toPlanAnswers(link),
+  ...(cluster && { cluster: cluster.name }),
+})
+
+export function findFindingCluster(
+  { clusters }: Snapshot,
+  { entities, relatedEntities }: Finding,
+): Cluster | undefined {
   const all = [...entities, ...relatedEntities]
   return clusters.find(cluster =>
     all.some(

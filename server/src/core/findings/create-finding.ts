@@ -4,7 +4,7 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
-import { findPlanLink, renderText, text, type Wording } from '../format/text.ts'
+import { findPlanLink, listPlanParts, renderText, text, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
 import { isSeedlessExcerpt } from '../model/cluster/merge-by-name.ts'
 import type { Entity } from '../model/entity.ts'
@@ -60,7 +60,12 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
     ...(violation.cause === undefined ? {} : { cause: violation.cause }),
     ...(violation.goal && { goal: violation.goal }),
     ...(violation.query && { query: violation.query }),
-    ...omitUndefined({ plan, newName: violation.newName, trialEdits: violation.trialEdits }),
+    ...omitUndefined({
+      plan,
+      planParts: plan && listPlanParts(violation.help),
+      newName: violation.newName,
+      trialEdits: violation.trialEdits,
+    }),
     ...(violation.changesStored && { changesStored: violation.changesStored }),
     fixes: context => buildFixes(rule.id, violation, context),
   }

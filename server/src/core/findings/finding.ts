@@ -1,6 +1,7 @@
 /** The finding types that all front ends show. A finding is a violation combined with the metadata of its rule. */
 
 import type { PlanLink } from '../format/plan-link.ts'
+import type { PlanPart } from '../format/text.ts'
 import type { Entity } from '../model/entity.ts'
 import type { FixHarm, StoredValueChange } from '../rules/fix-harm.ts'
 import type {
@@ -74,6 +75,8 @@ export interface RawFinding {
   readonly assumptions?: readonly Assumption[]
   /** The plan that the help names. */
   readonly plan?: PlanLink | undefined
+  /** Where the help gives the commands of plans, so that an editor can show links instead. */
+  readonly planParts?: readonly PlanPart[]
 }
 
 export const isErrorOrWarning = ({ severity }: RawFinding): boolean => severity === 'error' || severity === 'warning'

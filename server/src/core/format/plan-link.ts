@@ -48,7 +48,7 @@ const placeholdersByProcedure: Readonly<Record<string, Placeholders>> = {
 export const formatPlanCommand = (link: PlanLink): string => `foretell plan ${formatPlanArguments(link)}`
 
 /** Formats the arguments with a placeholder for each option that the plan needs, and that the link leaves undecided. */
-export function formatPlanArguments({ procedure, options, racks, cluster, isForWholeRing }: PlanLink): string {
+function formatPlanArguments({ procedure, options, racks, cluster, isForWholeRing }: PlanLink): string {
   const { new: addsNodes, ...placeholders } = placeholdersByProcedure[procedure] ?? {}
   const hosts = (racks ?? (addsNodes ? ['RACK'] : [])).map((rack, index, { length }) => {
     const number = length > 1 ? index + 1 : ''

@@ -56,20 +56,31 @@ export function capitalizeText(wording: Wording): Text {
 
 /** The command that prints a plan. The editor offers to open the plan that a help names in this way. */
 export function namePlan(procedure: string, options: PlanLink['options'] = {}): Text {
-  return { [parts]: [{ kind: 'plan', link: { procedure, options } }] }
+  return namePlanLink({ procedure, options })
 }
+
+export const namePlanLink = (link: PlanLink): Text => ({ [parts]: [{ kind: 'plan', link }] })
 
 /** A sentence of its own about the plans that carry out a help, without its period. */
 export const offerPlans = (offer: PlanOffer): Text => ({ [parts]: [{ kind: 'offer', offer }] })
 
-export function findPlanLink(wording: Wording): PlanLink | undefined {
-  if (typeof wording === 'string') return undefined
-  return wording[parts].flatMap(part => {
+export type PlanPart = Extract<TextPart, { readonly kind: 'plan' | 'offer' }>
+
+/** Lists the parts that give the command of a plan. An offer that must wait gives none. */
+export function listPlanParts(wording: Wording): readonly PlanPart[] {
+  if (typeof wording === 'string') return []
+  return wording[parts].flatMap<PlanPart>(part => {
     if (typeof part === 'string') return []
-    if (part.kind === 'offer') return part.offer.delays.length > 0 ? [] : part.offer.links
-    return part.kind === 'plan' ? part.link : []
-  })[0]
+    return part.kind === 'plan' || (part.kind === 'offer' && part.offer.delays.length === 0) ? part : []
+  })
 }
+
+export const listPlanLinks = (part: PlanPart): readonly PlanLink[] =>
+  part.kind === 'plan' ? [part.link] : part.offer.links
+
+export const findPlanLink = (wording: Wording): PlanLink | undefined => listPlanParts(wording).flatMap(listPlanLinks)[0]
+
+export const renderPlanPart = (part: PlanPart): string => renderText({ [parts]: [part] })
 
 const placeholder = '·'
 

@@ -1,7 +1,6 @@
 /** The scorecard of one keyspace, short enough for a row of the cluster tree. */
 
 import { runToCompletion } from '../control-flow/task.ts'
-import { msg } from '../format/message-template.ts'
 import { getSimulatedName } from '../model/client/name-keyspace.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { findWorstVerdict, type Verdict } from '../simulation/assessment/assess-request.ts'
@@ -16,6 +15,7 @@ import {
   listScorecardLines,
 } from '../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
+import { formatSurvivalConditions } from '../simulation/wording/survival-conditions.ts'
 import { formatAssumptions } from '../simulation/wording/verdict-assumptions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
@@ -47,7 +47,7 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
     const weakest = findWeakestRow(scorecard) ?? rows.find(row => row.result === 'fails')
 
     const summaries = {
-      ok: `tolerates 1 ${isDegraded ? 'more ' : ''}failure`,
+      ok: `tolerates 1 ${isDegraded ? 'more ' : ''}failure${formatSurvivalConditions(rows)}`,
       unknown: 'tolerance unknown',
       fails:
         weakest && current.result !== 'fails'
@@ -64,11 +64,8 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
       ...text.notes,
     ]
 
-    const { trafficMovesTo } = combineMovedTraffic([current, ...rows])
-    const mustSwitch = result === 'ok' && rows.some(({ needsSwitch }) => needsSwitch)
-    const summary = trafficMovesTo
-      ? `${summaries.ok} if its traffic moves`
-      : msg`${summaries[result]}${mustSwitch && ' if clients switch'}`
+    const isMoved = combineMovedTraffic([current, ...rows]).trafficMovesTo && rows.some(row => row.trafficMovesTo)
+    const summary = summaries[isMoved ? 'ok' : result]
     return { result, failsNow: current.result === 'fails', summary, details }
   }
 }

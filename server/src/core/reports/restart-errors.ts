@@ -106,7 +106,8 @@ export function describeRestartErrors(all: readonly StartupFinding[]): readonly 
       joinSentences(
         msg`[Node|Nodes] ${unique(errors.flatMap(({ nodes }) => nodes))} will not start again.`,
         `${span.file.path}:${toOneBasedRange(span).start.line}: ${headline}.`,
-        errors.every(({ isBaselined }) => isBaselined) ? 'Your baseline hides this error.' : 'See `foretell check`.',
+        errors.every(({ isBaselined }) => isBaselined) && 'Your baseline hides this error.',
+        errors.length > 1 && msg`The files have ${errors.length - 1} more such [error|errors].`,
       ),
     )
 }

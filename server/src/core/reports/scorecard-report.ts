@@ -13,6 +13,7 @@ import {
   type ScorecardText,
 } from '../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
+import { formatSurvivalConditions } from '../simulation/wording/survival-conditions.ts'
 import { formatAssumptions } from '../simulation/wording/verdict-assumptions.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { addSavedErrors } from './diagnosis/saved-errors.ts'
@@ -25,18 +26,27 @@ export interface ClusterScorecard extends ScorecardText {
   readonly result: Verdict
   /** The assumptions as a sentence. */
   readonly assumed: string | false
+  /** What limits the lines that are OK, such as `, if clients switch`. */
+  readonly conditions: string
   readonly restartWarning: RestartWarning | undefined
 }
 
 export function buildClusterScorecard(cluster: Cluster, snapshot: Snapshot): ClusterScorecard {
   const subject = addSavedErrors(prepareAssessment(buildScenario(cluster), {}, snapshot), snapshot, cluster)
-  const text = describeScorecard(subject, runToCompletion(computeScorecard(subject)))
+  const scorecard = runToCompletion(computeScorecard(subject))
+  const text = describeScorecard(subject, scorecard)
   const result = findWorstVerdict(listScorecardLines(text).map(line => line.result))
   const restartWarning = findRestartWarning(snapshot, subject.scenario.cluster)
-  return { ...text, result, assumed: formatAssumptions(text.assumptions), restartWarning }
+  return {
+    ...text,
+    result,
+    assumed: formatAssumptions(text.assumptions),
+    conditions: formatSurvivalConditions(scorecard.rows),
+    restartWarning,
+  }
 }
 
-interface ReportScorecard extends Omit<ClusterScorecard, 'lines' | 'now' | 'result' | 'restartWarning'> {
+interface ReportScorecard extends Omit<ClusterScorecard, 'lines' | 'now' | 'result' | 'conditions' | 'restartWarning'> {
   readonly lines: readonly Pick<FailureOverviewLine, 'status' | 'says'>[]
 }
 

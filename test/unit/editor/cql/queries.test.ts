@@ -64,8 +64,9 @@ test('a transaction names its serial level, and the failures that stop it', () =
   expect(hover.markdown).toMatchInlineSnapshot(`
     "**Lightweight transaction in one partition.** SERIAL needs a majority of the 6 replicas: ⌊6/2⌋ + 1 = 4.
 
-    **OK** One failed node or rack is tolerated.  
-    **FAIL** One failed datacenter or link can stop it.
+    **FAIL** If any datacenter is lost, SERIAL lightweight transactions of keyspace shop fail for clients in dc1 and dc2. A transaction needs 4 of the 6 replicas, but only 3 are left.  
+    **FAIL** If link dc1/dc2 is lost, SERIAL lightweight transactions of keyspace shop fail for clients in dc1 and dc2.  
+    **OK** Requests survive the loss of any one node or rack.
 
     cqlsh and the drivers use SERIAL unless you set another serial level."
   `)
@@ -77,7 +78,9 @@ test('a transaction names its serial level, and the failures that stop it', () =
   ).toMatchInlineSnapshot(`
     "**Lightweight transaction in one partition.** LOCAL_SERIAL needs a majority of the 3 replicas in its datacenter: ⌊3/2⌋ + 1 = 2. It commits at ALL.
 
-    **FAIL** One failed node, rack, datacenter or link can stop it."
+    **FAIL** If any node or rack is lost, LOCAL_SERIAL lightweight transactions of keyspace shop fail for clients in dc1 and dc2. Keyspace shop has 6 replicas, and a transaction needs all of them.  
+    **FAIL** If any datacenter is lost, LOCAL_SERIAL lightweight transactions of keyspace shop fail for clients in dc1 and dc2.  
+    **FAIL** If link dc1/dc2 is lost, LOCAL_SERIAL lightweight transactions of keyspace shop fail for clients in dc1 and dc2."
   `)
 })
 
@@ -86,14 +89,15 @@ test('a statement uses the level of the workload, or says what it assumes', () =
   expect(getHover(...open(`$0${insert};`, cluster + workload))!.markdown).toMatchInlineSnapshot(`
     "**Plain write in one partition.** EACH_QUORUM needs a majority of the 3 replicas in each datacenter: ⌊3/2⌋ + 1 = 2.
 
-    **OK** One failed node or rack is tolerated.  
-    **FAIL** One failed datacenter or link can stop it."
+    **FAIL** If a datacenter such as dc2 is lost, EACH_QUORUM writes of keyspace shop fail for clients in dc1. EACH_QUORUM needs 2 of the 3 replicas in dc2, but none is left.  
+    **FAIL** If link dc1/dc2 is lost, EACH_QUORUM writes of keyspace shop fail for clients in dc1.  
+    **OK** Requests survive the loss of any one node or rack."
   `)
   expect(getHover(...open('$0SELECT * FROM shop.totals;', cluster))!.markdown).toMatchInlineSnapshot(`
     "**Scans the whole table.** It may need replicas in every token range. LOCAL_QUORUM needs a majority of the 3 replicas in its datacenter: ⌊3/2⌋ + 1 = 2.
 
-    **OK** One failed node, rack or link is tolerated.  
-    **OK** One failed datacenter is tolerated once the clients switch to another datacenter.  
+    **OK** Requests survive the loss of any one node, rack or link.  
+    **OK** Requests survive the loss of any one datacenter, if its clients connect to the other one.  
     Your files do not show the consistency level of every client, so Foretell assumed that clients of keyspace shop use LOCAL_QUORUM."
   `)
 })

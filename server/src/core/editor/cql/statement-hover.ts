@@ -6,15 +6,14 @@ import { getDatacenterRf, getTotalRf } from '../../analysis/ring/cluster-topolog
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { runToCompletion } from '../../control-flow/task.ts'
-import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
+import { formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { formatAlternatives } from '../../format/text-format.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
 import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
 import { describeNeeds } from '../../reports/keyspace/explain-quorum.ts'
-import { formatCause, renderLevelNeeds } from '../../reports/keyspace/level-tables.ts'
+import { renderLevelNeeds } from '../../reports/keyspace/level-tables.ts'
 import { replaceRequests } from '../../reports/keyspace/weakest-failure.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import {
@@ -29,13 +28,16 @@ import {
   prepareAssessment,
   type RequestResult,
 } from '../../simulation/verdict/assess-failure.ts'
-import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
 import { countAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
-import { describeScorecard, explainScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
-import { getVerdictStatus, nameTrafficTargets } from '../../simulation/wording/summary-lines.ts'
+import {
+  describeScorecard,
+  explainScorecardLine,
+  formatScorecardLine,
+  summarizeSurvivals,
+} from '../../simulation/wording/scorecard-messages.ts'
+import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
-import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { QueryClass, QueryReach } from '../../validation/cql/query/classify-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { LayeredHover } from '../editor-types.ts'
@@ -130,27 +132,34 @@ function prepareStatement(
 /** Returns the paragraphs about the replicas, and about the failures with their assumptions. */
 function renderAssessment(subject: AssessedCluster): readonly string[] {
   const scorecard = runToCompletion(computeScorecard(subject))
-  const { now, warning, assumptions, lineDoubts, notes } = describeScorecard(subject, scorecard)
+  const { now, lines, warning, assumptions, lineDoubts, notes } = describeScorecard(subject, scorecard)
   const results = scorecard.current.results.filter(({ source }) => source !== 'login')
   const commits = unique(results.flatMap(request => (hasDefaultCommitLevel(request) ? [] : request.commitLevel!)))
   const needs = joinSentences(
     ...explainRequests(subject, results),
     commits.length > 0 && `It commits at ${commits.join(' or ')}.`,
   )
-  const lines = [
-    ...(now ? [`**${getVerdictStatus(now)}** ${renderMarkdownText(explainScorecardLine(now))}`] : []),
-    ...(now?.result === 'fails'
-      ? []
-      : summarizeRows(scorecard.rows, Boolean(subject.scenario.savedState?.down.length))),
+
+  // Problems come first, because a hover is cut off at the bottom. For the same reason, only one failure is explained.
+  const failsNow = now?.result === 'fails'
+  const problems = [...(now ? [now] : []), ...(failsNow ? [] : lines.filter(({ result }) => result !== 'ok'))]
+  const explained = problems.find(({ result }) => result === 'fails')
+  const verdicts = [
+    ...problems.map(line => {
+      const describe = line.result === 'fails' && line !== explained ? formatScorecardLine : explainScorecardLine
+      return `**${getVerdictStatus(line)}** ${renderMarkdownText(describe(line))}`
+    }),
+    ...(failsNow ? [] : summarizeSurvivals(subject, scorecard)).map(sentence => `**OK** ${sentence}`),
   ]
+
   const caveats = joinSentences(
     warning,
     formatAssumptions(assumptions),
-    ...lineDoubts,
+    ...(failsNow ? lineDoubts : []),
     ...notes,
     countAssumedNodes(subject.scenario.cluster),
   )
-  const failures = [...lines, renderMarkdownText(caveats)].filter(Boolean).join('  \n')
+  const failures = [...verdicts, renderMarkdownText(caveats)].filter(Boolean).join('  \n')
   return [renderMarkdownText(needs || 'Its replicas are unknown.'), failures]
 }
 
@@ -173,21 +182,5 @@ function explainRequests(subject: AssessedCluster, results: readonly RequestResu
       }),
     )
     return describeNeeds(level, required, quorum)
-  })
-}
-
-/** Gives each result one line, which lists its kinds of failure. */
-function summarizeRows(rows: readonly ScorecardRow[], isDegraded: boolean): readonly string[] {
-  const describe = ({ result, needsSwitch, assessment, trafficMovesTo }: ScorecardRow): string => {
-    if (trafficMovesTo)
-      return `is tolerated if the traffic moves to ${escapeMarkdownText(nameTrafficTargets(trafficMovesTo))}`
-    if (result === 'ok')
-      return needsSwitch ? 'is tolerated once the clients switch to another datacenter' : 'is tolerated'
-    const cause = selectWorstResults(assessment)[0]?.unmet?.dependency.kind
-    return result === 'fails' ? `can stop it${formatCause({ cause })}` : 'has an unknown effect'
-  }
-  return [...groupBy(rows, describe)].map(([effect, group]) => {
-    const kinds = formatAlternatives(group.map(({ kind }) => kind))
-    return `**${getVerdictStatus(group[0]!)}** One ${isDegraded ? 'more ' : ''}failed ${kinds} ${effect}.`
   })
 }

@@ -7,7 +7,6 @@ import { evaluateAssertion, settleAssertion } from '../../assertions/evaluate-as
 import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { capitalize, pluralize } from '../../format/text-format.ts'
-import { formatRuleReference } from '../../help/documentation-url.ts'
 import { findRuleById } from '../../help/rule-page.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { formatClusterName } from '../../model/cluster/cluster-name.ts'
@@ -96,9 +95,7 @@ function describeLinkRequests(clusters: readonly Cluster[], offset: number): str
 
 function getRuleHover({ text, span }: NameInProjectConfig): Hover | undefined {
   const rule = findRuleById(text)
-  return (
-    rule && { span, markdown: `**${rule.title}**\n\n${rule.rationale}\n\nDetails: ${formatRuleReference(rule.id)}` }
-  )
+  return rule && { span, markdown: `**${rule.title}**\n\n${rule.rationale}\n\n${rule.remedy}` }
 }
 
 export function getProjectConfigKeyHover({ file }: ParsedForetellYaml, offset: number): Hover | undefined {

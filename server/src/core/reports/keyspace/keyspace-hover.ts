@@ -14,6 +14,7 @@ import { listExpectedRequests } from '../../simulation/requests/expected-request
 import { listTruncations } from '../../simulation/requests/workload-requests.ts'
 import { computeSingleFailureTolerance } from '../../simulation/tolerance/keyspace-survival.ts'
 import type { RequestResult } from '../../simulation/verdict/assess-failure.ts'
+import { describeNeededNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
 import { describeTrafficMove } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
@@ -58,12 +59,12 @@ export function renderKeyspaceHover(answer: KeyspaceTolerance, maxRows = 3): Quo
   // A weak keyspace also gets a line of help.
   const outcomes = listLevelOutcomes(answer, unit, notes || isWeak(answer) ? Math.min(2, maxRows) : maxRows)
   const [needs, ...otherNeeds] = describeNeeds(level, required, toQuorumSubject(survival))
+  const neededNodes = describeNeededNodes(subject.scenario.cluster, [])
   const lead = joinSentences(
     formatBold(needs ?? `${level} is in use.`),
     describeWeakness(answer),
     ...otherNeeds.map(escapeMarkdownText),
-    subject.scenario.cluster.nodes.some(({ isAssumed }) => isAssumed) &&
-      '*Nodes are assumed from the replication map.*',
+    neededNodes && `*Foretell assumed that ${escapeMarkdownText(neededNodes)}.*`,
   )
   const all = listExpectedRequests(subject.scenario.cluster, subject.selection).requests
   const overlap =

@@ -10,6 +10,7 @@ import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { markAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
+import { formatSurvivalConditions } from '../../simulation/wording/survival-conditions.ts'
 import { describeFailureUnit } from '../../simulation/wording/unit-names.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { KeyspaceTolerance, LevelInUse } from './level-in-use.ts'
@@ -50,19 +51,27 @@ function summarizeTolerance(answer: KeyspaceTolerance, before: KeyspaceTolerance
   return edit ?? describeNodes(answer, tightest, noun) + describeLargerFailures(answer)
 }
 
-function describeNodes(
-  { scorecard, keyspace }: KeyspaceTolerance,
-  { level, nodes, spare, isLowerBound }: LevelInUse,
-  noun: string,
-): string {
-  const row = scorecard.rows.find(({ kind }) => kind === 'node')
-  const tolerates = msg`${level} tolerates ${isLowerBound && 'at least '}${pluralize(nodes, noun)} down`
-  if (row?.result === 'ok' && hasUnknownRoles(keyspace.cluster)) return `${tolerates}, but logins may fail`
-  if (row?.result === 'ok') return msg`${tolerates}${nodes > spare && formatCause({ cause: 'failover' })}`
-  if (row?.trafficMovesTo) return `${level} tolerates 1 ${noun} down if its traffic moves`
+function describeNodes(answer: KeyspaceTolerance, used: LevelInUse, noun: string): string {
+  const { level, nodes, spare, isLowerBound } = used
+  const row = answer.scorecard.rows.find(({ kind }) => kind === 'node')
+  const condition = describeNodeCondition(answer, used)
+  if (row?.result === 'ok')
+    return msg`${level} tolerates ${isLowerBound && 'at least '}${pluralize(nodes, noun)} down${condition}`
+  if (row?.trafficMovesTo) return `${level} tolerates 1 ${noun} down${condition}`
+
   const doubt = row && lacksOnlyLogins(row.assessment) ? ', but logins may fail' : ' (tolerance unknown)'
   return `${level} has ${spare > 0 ? pluralize(spare, 'spare replica') : 'no spare replica'}${doubt}`
 }
+
+/** Returns what must follow any claim that some nodes may be down. */
+function describeNodeCondition({ scorecard, keyspace }: KeyspaceTolerance, { nodes, spare }: LevelInUse): string {
+  const row = scorecard.rows.find(({ kind }) => kind === 'node')
+  const condition = (row && formatCondition(row)) || (nodes > spare && formatCause({ cause: 'failover' }))
+  return msg`${condition}${nodes > 0 && hasUnknownRoles(keyspace.cluster) && ', but logins may fail'}`
+}
+
+/** A lens names its level, so it makes no claim about LOCAL_QUORUM. */
+const formatCondition = (row: ScorecardRow): string => formatSurvivalConditions([{ ...row, failingDefaults: [] }])
 
 /** Returns text such as ` in dublin` if the replicas there cannot spare a node, and those elsewhere can. */
 function nameWeakDatacenters({ assessment, survival, levels }: KeyspaceTolerance): string {
@@ -103,19 +112,16 @@ function describeLargerFailures({ scorecard: { rows }, keyspace }: KeyspaceToler
   )
   if (!largest || listTruncations(keyspace).length > 0 || rows[0]!.result !== 'ok' || hasUnknownRoles(keyspace.cluster))
     return ''
-  return `, or a lost ${largest.kind}`
+  return `, or a lost ${largest.kind}${formatCondition(largest)}`
 }
 
 /** Returns undefined if as many nodes may be down as in the base, or if one of the numbers is not certain. */
-function describeEdit(
-  before: KeyspaceTolerance,
-  after: KeyspaceTolerance,
-  { level, nodes }: LevelInUse,
-): string | undefined {
+function describeEdit(before: KeyspaceTolerance, after: KeyspaceTolerance, used: LevelInUse): string | undefined {
+  const { level, nodes } = used
   const old = before.levels.find(other => other.level === level)?.nodes ?? nodes
   const isCertain = ({ scorecard }: KeyspaceTolerance): boolean =>
     scorecard.current.result !== 'fails' && scorecard.rows[0]?.result !== 'unknown'
   return old !== nodes && [before, after].every(isCertain)
-    ? `${level} tolerates ${pluralize(old, 'node')} → ${nodes}`
+    ? `${level} tolerates ${pluralize(old, 'node')} → ${nodes}${describeNodeCondition(after, used)}`
     : undefined
 }

@@ -8,7 +8,7 @@ import type { Task } from '../../control-flow/task.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
-import { type AssessedCluster, canWork, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
+import { type AssessedCluster, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import {
   computeScorecard,
   findWeakestRow,
@@ -16,7 +16,8 @@ import {
   type ScorecardRow,
 } from '../../simulation/verdict/scorecard.ts'
 import { describeScorecard, explainScorecardLine } from '../../simulation/wording/scorecard-messages.ts'
-import { getVerdictStatus, nameTrafficTargets, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
+import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
+import { listSurvivalConditions, type SurvivalCondition } from '../../simulation/wording/survival-conditions.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
 import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
@@ -161,21 +162,11 @@ function locateWeakestPoint(scorecard: Scorecard): WhatIfScorecard['weakest'] {
   return first && { keyspace: first.keyspace, datacenters: unique(results.map(({ client }) => client)) }
 }
 
-/** With `isAside`, the status has another reason, and `WARN if clients switch` would mislead. */
+/** With `isAside`, the status has another reason. */
 function describeCondition(row: ScorecardRow, isAside = false): WhatIfScorecardRow['condition'] {
-  const { kind, trafficMovesTo, needsSwitch, needsDriver, failingDefaults = [] } = row
-  const conditions = [
-    trafficMovesTo && [`if its traffic moves to ${nameTrafficTargets(trafficMovesTo)}`, 'if traffic moves'],
-    needsSwitch && [
-      `if ${kind === 'datacenter' ? 'its ' : ''}clients switch`,
-      'if clients switch',
-      'clients must switch',
-    ],
-    needsDriver && ['if its application survives', 'if the app survives', 'the app must survive'],
-    failingDefaults.length > 0 && ['but not at LOCAL_QUORUM', 'not at LOCAL_QUORUM'],
-  ].flatMap(forms => (forms ? [forms] : []))
-  if (!canWork(row) || conditions.length === 0) return undefined
+  const conditions = listSurvivalConditions(row)
+  if (conditions.length === 0) return undefined
 
-  const join = (index: number): string => conditions.map(forms => forms[index] ?? forms[1]).join(', ')
-  return isAside ? { long: `(${join(2)})`, short: join(2) } : { long: join(0), short: join(1) }
+  const join = (form: keyof SurvivalCondition): string => conditions.map(forms => forms[form] ?? forms.short).join(', ')
+  return isAside ? { long: `(${join('aside')})`, short: join('aside') } : { long: join('long'), short: join('short') }
 }

@@ -1,9 +1,11 @@
 /** Message text, spans and revert fixes that the change/* rules share. */
+
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { quoteShellWord } from '../../format/escape.ts'
 import { code } from '../../format/message-template.ts'
-import { capitalizeText, type Text } from '../../format/text.ts'
+import type { PlanLink } from '../../format/plan-link.ts'
+import { capitalizeText, namePlanLink, type Text, text } from '../../format/text.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -46,8 +48,8 @@ export function describeNodeCapitalized(node: Node): Text {
 }
 
 /** The help for an edit that must be split into the steps of a plan, which starts from the files before the edit. */
-export function referToPlan(planArguments: string): string {
-  return `Revert the edit, and follow ${code(`foretell plan ${planArguments}`)}`
+export function referToPlan(link: PlanLink): Text {
+  return text`Revert the edit, and follow ${namePlanLink(link)}`
 }
 
 /**

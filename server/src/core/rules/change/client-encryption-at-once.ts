@@ -57,7 +57,7 @@ client_encryption_options:
           `Then turn TLS ${newMode} in the clients.`,
           newMode === 'on' ? 'Finally, set `optional: false`.' : 'Finally, set `enabled: false` and `optional: false`.',
         ),
-        help: referToPlan(`client-encryption --to ${newMode}`),
+        help: referToPlan({ procedure: 'client-encryption', options: { to: newMode } }),
         entities: [nodeSettingEntity(after, 'client_encryption_options')],
         relatedEntities: [after],
       }

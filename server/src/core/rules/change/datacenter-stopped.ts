@@ -1,7 +1,6 @@
 import { findStopChange } from '../../changes/deployment/lifecycle-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { quoteShellWord } from '../../format/escape.ts'
-import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, fileEntity } from '../../model/entity.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -81,7 +80,7 @@ spec:
         span: findStopChange(pairs[0]!)!.span,
         headline: msg`This edit stops every node of datacenter ${name}${keyspaces.length > 0 && msg`, leaving [keyspace|keyspaces] ${keyspaces} with no running replica`}`,
         detail: 'The nodes keep their volumes and stay in the ring, where they count as replicas that are down.',
-        help: `Before you apply it, see what fails with ${code(`foretell simulate --lose ${quoteShellWord(`dc:${name}`)}`)}`,
+        help: `Before you apply it, simulate the loss of datacenter ${name} to see what fails`,
         entities: [datacenterEntity(cluster, name)],
       }
     }

@@ -108,7 +108,7 @@ server_encryption_options:
         ),
         help: isBeforeVersion4
           ? 'Stop all nodes for this change, because a rolling change needs Cassandra 4.0 or later'
-          : referToPlan(`internode-encryption --to ${newTls.mode}`),
+          : referToPlan({ procedure: 'internode-encryption', options: { to: newTls.mode } }),
         entities: [nodeSettingEntity(after, 'server_encryption_options')],
         relatedEntities: [after],
       }

@@ -6,7 +6,6 @@ import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { findEditedSize } from '../../changes/list-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
@@ -155,7 +154,7 @@ function describeManualRemoval(change: ChangedCluster): ViolationText {
       removed.some(({ deployed }) => deployed?.container?.statefulSet) &&
         'Kubernetes only deletes the pods, so the decommission must come before this edit.',
     ),
-    help: datacenter ? referToPlan(`remove-datacenter --dc ${quoteShellWord(datacenter.name)}`) : directHelp,
+    help: datacenter ? referToPlan({ procedure: 'remove-datacenter', options: { dc: datacenter.name } }) : directHelp,
   }
 }
 

@@ -16,8 +16,7 @@ import { listSafetyConditions } from '../../changes/safety-conditions.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { formatPlanArguments } from '../../format/plan-link.ts'
-import { text } from '../../format/text.ts'
+import { text, type Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
@@ -145,7 +144,8 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
         `Reads may miss data until you have run ${repairCommand} on every node.`,
         losesData && 'Some ranges may lose all their old replicas, and a repair cannot restore that data.',
       ),
-      help: newKind === 'simple' ? withoutPlan : referToPlan(`change-strategy --keyspace ${name}`),
+      help:
+        newKind === 'simple' ? withoutPlan : referToPlan({ procedure: 'change-strategy', options: { keyspace: name } }),
     }
   }
 
@@ -181,7 +181,7 @@ const assessEdit = ({ before, after }: BeforeAfter<Keyspace>): ReplicationSafety
 const adviseOnDeployment = (safety: ReplicationSafety): string =>
   ['Do not deploy this edit by itself', ...listSafetyConditions([safety])].join('. ')
 
-function adviseOnSteps(pair: BeforeAfter<Keyspace>, safety: ReplicationSafety): string {
+function adviseOnSteps(pair: BeforeAfter<Keyspace>, safety: ReplicationSafety): Wording {
   const { name, cluster } = pair.after
   const { from: factors } = toAdvised(pair.after)
   const resized = listResizedDatacenters(pair).map(({ datacenter, after }) => [datacenter, after] as const)
@@ -189,7 +189,8 @@ function adviseOnSteps(pair: BeforeAfter<Keyspace>, safety: ReplicationSafety): 
   // `change-factor` keeps SimpleStrategy only while the files do not show all nodes.
   const linkSimple = cluster && isClusterComplete(cluster) ? linkStrategyPlan : linkSimplePlan
   const plan = typeof factors === 'number' ? linkSimple(name, factors) : linkFactorPlan(name, resized)
-  return [referToPlan(formatPlanArguments(plan)), ...listSafetyConditions([safety])].join('. ')
+  const conditions = listSafetyConditions([safety]).map(condition => `. ${condition}`)
+  return text`${referToPlan(plan)}${conditions.join('')}`
 }
 
 /** Reports nodes whose rack has changed and that will start despite the change. */

@@ -1,5 +1,4 @@
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
-import { formatPlanArguments } from '../../format/plan-link.ts'
 import { defineRule } from '../rule.ts'
 import { referToPlan } from './change-advice.ts'
 
@@ -48,7 +47,7 @@ client_encryption_options: { enabled: true, optional: true, keystore: /etc/cassa
         span,
         headline: `This edit skips or combines steps of the procedure ${name}`,
         detail: `Procedure "${title}": ${explanation}`,
-        help: referToPlan(formatPlanArguments({ procedure: name, options: {} })),
+        help: referToPlan({ procedure: name, options: {} }),
         entities: [cluster],
         relatedEntities: [...cluster.nodes, ...removed, ...cluster.keyspaces],
         cause: name,

@@ -2,6 +2,7 @@ import { listOverriddenNodes } from '../../changes/deployment/operator-changes.t
 import { findZoneChange } from '../../changes/deployment/zone-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { namePlan, text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
@@ -90,7 +91,7 @@ spec:
         span: zone.span,
         headline: `${owner} moves from zone ${zone.before} to ${zone.after}, where zonal volumes cannot follow`,
         detail: msg`If the volumes are bound to ${zone.before}, a recreated pod will stay Pending, and its node will be down.`,
-        help: 'Restore the old zone, and move the data to a new datacenter with `foretell plan add-datacenter --dc DATACENTER --new NAME=ADDRESS,RACK`',
+        help: text`Restore the old zone, and move the data to a new datacenter with ${namePlan('add-datacenter')}`,
         entities: [node],
         relatedEntities: [change.after],
       }

@@ -66,7 +66,7 @@ export function adviseOnDependency(dependency: Dependency): string {
   if (dependency.kind === 'views') return `Replace ${nameViews(dependency)} with a table that the application writes`
   if (dependency.isSuperuser)
     return 'Let the application log in with its own role, because `cassandra` is read at QUORUM'
-  return 'Give system_auth enough replicas for this failure, because every request needs its role; see `foretell resilience`'
+  return 'Give system_auth enough replicas for this failure, because every request needs its role'
 }
 
 export const stateAuthReplication =

@@ -99,7 +99,7 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
     case 'unassigned-keyspace':
       return {
         cause: `keyspace ${doubt.keyspace} cannot be simulated: ${doubt.file} fits no cluster`,
-        help: 'See `foretell nodes`.',
+        help: 'List that file under `clusters.NAME.schemas` in foretell.yaml.',
       }
     case 'keyspace-list':
       return {

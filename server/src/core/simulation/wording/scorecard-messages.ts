@@ -240,6 +240,15 @@ function findRowDoubt({ result, isTruncated, assessment }: ScorecardRow): DoubtT
   return describeDoubts([...doubts.filter(isSplitDoubt), ...doubts])[0]
 }
 
+/** Says in fewer sentences what the lines that are OK say: rows with the same condition share one. */
+export function summarizeSurvivals(subject: AssessedCluster, { rows }: Scorecard): readonly string[] {
+  const isMore = (subject.scenario.savedState?.down.length ?? 0) > 0
+  const survived = rows.filter(({ result }) => result === 'ok')
+  return [...groupBy(survived, ({ needsSwitch }) => needsSwitch).values()].map(group =>
+    describeSurvival(subject, group, isMore),
+  )
+}
+
 function describeSurvival({ scenario }: AssessedCluster, rows: readonly ScorecardRow[], isMore: boolean): string {
   const { kind, needsSwitch } = rows[0]!
   const isPair = scenario.cluster.datacenters.length === 2

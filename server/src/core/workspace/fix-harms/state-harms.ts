@@ -5,7 +5,7 @@ import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
 import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
 import { sanitizeMessage } from '../../findings/sanitize-message.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { findPlanLink, renderText } from '../../format/text.ts'
+import { findPlanLink, listPlanParts, renderText } from '../../format/text.ts'
 import { type FixHarm, isCertainHarm } from '../../rules/fix-harm.ts'
 import type { Fix, FixCaveat } from '../../rules/rule.ts'
 import type { WorkspaceOptions } from '../workspace-options.ts'
@@ -109,5 +109,10 @@ function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Part
   const plan = findPlanLink(otherwise ?? '')
   const hasRecipe = otherwise && !plan && certain.length === 0 && !wordings[first]!.standsAlone
   const briefHelp = hasRecipe ? sanitizeMessage(sentences.slice(0, -1).join('. ')) : undefined
-  return { ...withHelp(finding, sanitizeMessage(sentences.join('. '))), plan, briefHelp }
+  return {
+    ...withHelp(finding, sanitizeMessage(sentences.join('. '))),
+    plan,
+    planParts: listPlanParts(otherwise ?? ''),
+    briefHelp,
+  }
 }
