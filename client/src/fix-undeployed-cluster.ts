@@ -44,9 +44,11 @@ export async function fixUndeployedCluster(client: BaseLanguageClient, cluster?:
   listeners.dispose()
   if (answer !== confirmation) return
 
+  // VS Code would save a refactoring and close its files, after which Undo takes back only the edit of the open one.
   const edit = await client.protocol2CodeConverter.asWorkspaceEdit(preview.edit)
-  if (isStale || !(await vscode.workspace.applyEdit(edit, { isRefactoring: true })))
-    void vscode.window.showWarningMessage(
+  if (isStale || !(await vscode.workspace.applyEdit(edit)))
+    return void vscode.window.showWarningMessage(
       'Nothing was fixed, because the files have changed or cannot be edited. Run the command again.',
     )
+  void vscode.window.showInformationMessage('Review the fixes, and then save all files.')
 }

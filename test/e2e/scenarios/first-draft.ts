@@ -1,8 +1,10 @@
 /** A generated cluster gets three mistakes. One command asks, fixes them all, and can be undone. */
+
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { withholdRepository } from '../repository.ts'
 import type { Stage } from './stage-types.ts'
 
 export function write(folder: string): void {
@@ -15,6 +17,9 @@ export function write(folder: string): void {
   spoil('db6/cassandra-rackdc.properties', 'dc=west', 'dc=West')
   spoil('db2/cassandra.yaml', /^cluster_name: .*/m, 'cluster_name: Test Cluster')
   spoil('wg0.conf', /^MTU = .*/m, 'MTU = 1500')
+
+  // The comparison with HEAD would take a committed draft for deployed, and report its new names.
+  withholdRepository(folder)
 }
 
 export async function run({ editor, step, status }: Stage): Promise<void> {
@@ -51,7 +56,9 @@ export async function run({ editor, step, status }: Stage): Promise<void> {
   await step('one undo takes back the edits of every file', async () => {
     await findLine(/^dc=west/).click()
     await page.keyboard.press('Control+z')
+    await dialog.getByRole('button', { name: /Undo in \d+ Files/i }).click()
     await findLine(/^dc=West/).waitFor()
     await problems.filter({ hasText: 'cluster_name' }).first().waitFor()
+    await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
   })
 }
