@@ -75,8 +75,13 @@ export const isNear = ({ x, y }: Point, box: Box, margin: number): boolean =>
 
 export interface Surroundings {
   readonly width: number
+  readonly height: number
+  /** The hosts, labels and controls, which no line should cross and no mark should cover. */
   readonly obstacles: readonly Box[]
 }
+
+export const isOnMap = ({ x, y }: Point, { width, height }: Surroundings): boolean =>
+  x >= 0 && x <= width && y >= 0 && y <= height
 
 const sampleCount = 40
 
@@ -123,15 +128,15 @@ export function avoidObstacles(curve: Curve, [a, b]: readonly [Box, Box], surrou
 }
 
 /** `hidden` is the length that lies behind an obstacle or outside the map. A line may touch its own hosts. */
-export function measureCurve(curve: Curve, { width, obstacles }: Surroundings): { length: number; hidden: number } {
+export function measureCurve(curve: Curve, surroundings: Surroundings): { length: number; hidden: number } {
   const sums = { length: 0, hidden: 0 }
   let previous = curve[0]
   for (let step = 1; step <= sampleCount; step++) {
     const point = splitCurve(curve, step / sampleCount)[1][0]
     const length = Math.hypot(point.x - previous.x, point.y - previous.y)
-    const isOutside = point.x < 0 || point.x > width || point.y < 0
     sums.length += length
-    if (isOutside || obstacles.some(box => isNear(point, box, -1))) sums.hidden += length
+    if (!isOnMap(point, surroundings) || surroundings.obstacles.some(box => isNear(point, box, -1)))
+      sums.hidden += length
     previous = point
   }
   return sums

@@ -1,6 +1,6 @@
 /** The line of a card that shows how many replicas are up and needed, and what becomes of the datacenter's clients. */
 
-import type { JSX } from 'preact'
+import type { ComponentChildren, JSX } from 'preact'
 import { sumBy } from '../../../server/src/core/collections/lists.ts'
 import { formatList } from '../../../server/src/core/format/text-format.ts'
 import type { ClusterMapDatacenter } from '../../../server/src/core/reports/cluster-map.ts'
@@ -89,19 +89,19 @@ export function Quorum({ datacenter, clients, isRoomy }: QuorumProps): JSX.Eleme
   const text = deciding && `${prefix}${isShort ? deciding.text : deciding.longText}`
   const tip = clients.lines.join('\n')
 
-  // At EACH_QUORUM, a narrow card has no room for two rows of dots beside the words, and the words say more.
-  const dotted = counts.filter(({ total }) => total <= maxDots)
-  const letters = (text?.length ?? 0) + lettersPerDot * sumBy(dotted, ({ total }) => total)
-  const hasDots = isRoomy || letters <= maxTightLetters
-
   // Enough replicas must not stand beside a cross without a reason.
   const exception = deciding?.isMet && clients.failing !== undefined && describeException(view, clients.failing)
+
+  // At EACH_QUORUM, a narrow card has no room for two rows of dots beside the words, and the words say more.
+  const dotted = counts.filter(({ total }) => total <= maxDots)
+  const letters = (text?.length ?? 0) + (exception || '').length + lettersPerDot * sumBy(dotted, ({ total }) => total)
+  const hasDots = isRoomy || letters <= maxTightLetters
 
   return (
     <div class={joinClasses('quorum', deciding && chooseTone(deciding, isAtRisk), exception && 'doubted')}>
       {hasDots && dotted.map(count => <Dots key={count.text} count={count} isAtRisk={isAtRisk} />)}
       <span class={absent ? 'count name' : 'count'} data-tip={deciding?.longText}>
-        {absent ? `No replicas of ${selected!.name}` : text}
+        {absent ? `No replicas of ${selected!.name}` : text && wrapAtCommas(text)}
         {exception && <b class="exception"> {exception}</b>}
       </span>
       {clients.sign && (
@@ -118,6 +118,15 @@ function describeException({ selected }: PanelView, failing: string): string {
   if (failing === 'system_auth') return 'but logins fail'
   return failing === selected?.name ? 'but requests fail' : `but ${failing} fails`
 }
+
+/** "ber2 reaches 1, 2 needed" would be misread with "1, 2 needed" on a line of its own. */
+const wrapAtCommas = (text: string): ComponentChildren =>
+  text
+    .split(', ')
+    .map((clause, index, { length }) => [
+      index > 0 && ' ',
+      <span key={clause}>{index < length - 1 ? `${clause},` : clause}</span>,
+    ])
 
 /** The counts are for the worst range, unless the user has selected one on the ring. */
 function listCounts(

@@ -16,6 +16,7 @@ import {
   measureCurve,
   type Path,
   type Point,
+  type Surroundings,
   splitPath,
 } from './curves.ts'
 import { followGaps } from './lanes.ts'
@@ -29,14 +30,11 @@ interface Line extends Tunnel {
   readonly path: Path
 }
 
-interface Places {
-  readonly width: number
+interface Places extends Surroundings {
   readonly boxes: Readonly<Record<string, Box>>
-  /** The hosts, labels and controls, which no line should cross and no mark should cover. */
-  readonly obstacles: readonly Box[]
 }
 
-const noPlaces: Places = { width: 0, boxes: {}, obstacles: [] }
+const noPlaces: Places = { width: 0, height: 0, boxes: {}, obstacles: [] }
 
 const isMarked = ({ state, fault }: Tunnel): boolean => fault !== undefined || state === 'cut'
 const isNotable = ({ state }: Tunnel): boolean => state === 'broken' || state === 'cut'
@@ -195,6 +193,7 @@ function measureHosts(map: HTMLElement, hosts: ReadonlySet<string>): Places {
   const ends = listElements('[data-host]').filter(({ dataset }) => hosts.has(dataset.host!))
   return {
     width: Math.round(origin.width),
+    height: Math.round(origin.height),
     boxes: Object.fromEntries(ends.map(element => [element.dataset.host!, measure(element)])),
     obstacles: listElements(labelSelector).map(measure),
   }

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import {
+  avoidObstacles,
   type Box,
   type Curve,
   connectBoxes,
@@ -57,11 +58,20 @@ describe('a line', () => {
     const pairs = obstacles.flatMap((a, index) => obstacles.slice(index + 1).map(b => [a, b] as const))
 
     for (const [a, b] of pairs) {
-      const path = followGaps([a, b], { width: 200, obstacles })!
+      const path = followGaps([a, b], { width: 200, height: 120, obstacles })!
       const points = Array.from({ length: 101 }, (_, step) => locateOnPath(path, step / 100))
       expect([isNear(points[0]!, a, 1), isNear(points[100]!, b, 1)]).toEqual([true, true])
-      expect(points.filter(point => obstacles.some(cell => isNear(point, cell, -1)))).toEqual([])
+      expect(
+        points.filter(point => obstacles.some(cell => cell !== a && cell !== b && isNear(point, cell, -1))),
+      ).toEqual([])
     }
+  })
+
+  test('does not leave the map to get around a label', () => {
+    const [a, b] = [box(100, 100), box(600, 100)]
+    const obstacles = [{ x: 350, y: 70, width: 60, height: 140 }]
+    const curve = avoidObstacles(connectBoxes(a, b, 'sagging', 800), [a, b], { width: 800, height: 140, obstacles })
+    expect(getMiddle(curve).y).toBeLessThan(140)
   })
 
   test('over cells sags below its hosts, and a longer one below a shorter', () => {
