@@ -23,7 +23,7 @@ import { findRestartWarning } from '../restart-errors.ts'
 import { type Fault, findClusterFaults } from './find-faults.ts'
 
 export interface ClusterFaults {
-  /** One that makes requests fail comes first, and then the errors. */
+  /** The one that the verdict is about comes first, and then the errors. */
   readonly faults: readonly Fault[]
   /** Set if a fault makes requests fail with all nodes up, or leaves in doubt whether they work. */
   readonly effect?: 'fails' | 'doubt'
@@ -68,10 +68,11 @@ export function assessFaults(
   )
 
   const unstartable = findUnstartableNodes(snapshot, cluster, subject, current)
+  const stopping = all.filter(({ hosts }) => hosts.some(host => unstartable?.nodes.includes(host)))
   const isDoubted = current.result === 'unknown' && splitting.length > 0
   const effect = blocking.length + breaking.length > 0 ? 'fails' : isDoubted && 'doubt'
   return {
-    faults: unique([...[...blocking, ...breaking, ...splitting].slice(0, 1), ...all]),
+    faults: unique([...[...blocking, ...breaking, ...splitting, ...stopping].slice(0, 1), ...all]),
     ...(effect && { effect }),
     ...(unstartable && { unstartable }),
   }

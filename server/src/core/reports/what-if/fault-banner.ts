@@ -29,7 +29,11 @@ export function admitClusterFaults(
   }
 
   const hasDownNodes = !!subject.scenario.savedState?.down.length
-  if (effect && !hasDownNodes) return { ...banner, headline: blameMistakes(faults, page) }
+  if (effect && !hasDownNodes) {
+    // A certain risk comes before a doubt.
+    const risk = effect === 'doubt' && unstartable !== undefined && `${news}.`
+    return addSentences({ ...banner, headline: blameMistakes(faults, page) }, [risk])
+  }
   if (assessment.result !== 'ok' && !lacksOnlyLogins(assessment)) return addSentences(banner, [`${news}.`])
 
   const now = assessment.result === 'ok' ? 'Requests work now' : 'Requests have enough replicas now'
@@ -52,7 +56,11 @@ const addSentences = (banner: Banner, sentences: readonly (string | false)[]): B
 })
 
 const describeUnstartable = ({ nodes }: UnstartableNodes): string =>
-  chooseHeadline([msg`[Node|Nodes] ${nodes} will not start again`, `${nodes.length} nodes will not start again`])
+  chooseHeadline(
+    [...(nodes.length > 3 ? [] : [msg`[Node|Nodes] ${nodes}`]), msg`${nodes.length} [node|nodes]`].map(
+      who => `${who} will not start again`,
+    ),
+  )
 
 function describeStop({ nodes, datacenters }: UnstartableNodes, { subject }: FailureTextReportData): string {
   if (datacenters.length === 0) return ''

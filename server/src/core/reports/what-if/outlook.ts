@@ -108,7 +108,7 @@ function describeRisk(scenario: Scenario, { kind, unit, assessment }: ScorecardR
 
   const results = selectWorstResults(assessment)
   const keyspaces = listKeyspaceForms(results)
-  const { lowFactor } = describeWeakestPoint(scenario, unit, assessment)
+  const { lowFactor, isUnit } = describeWeakestPoint(scenario, unit, assessment)
   if (lowFactor && kind === 'node') {
     const place = lowFactor.datacenter !== null && cluster.datacenters.length > 1 && ` in ${lowFactor.datacenter}`
     const clauses = keyspaces.map(names => msg`RF ${lowFactor.rf}${place} leaves ${names} no node to spare`)
@@ -124,7 +124,7 @@ function describeRisk(scenario: Scenario, { kind, unit, assessment }: ScorecardR
       : victims.flatMap(names => places.map(place => `break ${names}${place}`))
   const losses = [nameUnit(cluster, unit, clients.length === 1 ? clients[0] : undefined), `one ${kind}`]
   const clauses = effects.flatMap(effect => losses.map(loss => `losing ${loss} would ${effect}`))
-  return { status, headline: buildHeadline(scenario, clauses), details: [text.weakestPoint!] }
+  return { status, headline: buildHeadline(scenario, clauses), details: isUnit ? [] : [text.weakestPoint!] }
 }
 
 /** The failures of a scorecard add to the nodes that saved output shows as down, so those come first. */

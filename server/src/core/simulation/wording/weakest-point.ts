@@ -24,6 +24,8 @@ export interface WeakestPoint {
   readonly text: string
   /** The same as a sentence. Not set if the counts of the replicas are reason enough. */
   readonly reason?: string | undefined
+  /** Set if no cause is known beyond the unit that fails. */
+  readonly isUnit?: true
   /** Set if the level needs every replica of this RF. `datacenter` is null if it counts the whole cluster. */
   readonly lowFactor?: { readonly rf: number; readonly datacenter: string | null }
   /** Set if the unit holds too many of the replicas of some range. */
@@ -147,7 +149,8 @@ function describeReplicaCause(
   if (spansDatacenters(unit)) return { text: describeDatacenterCause(cluster, unit, results) }
   if (isSimple && (unit.kind !== 'node' || datacenter !== null)) return { text: `SimpleStrategy in ${keyspaces}` }
   if (needed >= nodes.length) return shortage
-  if (unit.kind === 'node' || alive >= needed) return { text: describeFailureUnit(toShownUnit(cluster, unit)) }
+  if (unit.kind === 'node' || alive >= needed)
+    return { text: describeFailureUnit(toShownUnit(cluster, unit)), isUnit: true }
 
   const count = rf - alive
   return {
