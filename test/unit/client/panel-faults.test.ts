@@ -118,3 +118,21 @@ test('an address outside the tunnel is no mistake if all nodes have one, or if t
     expect(ask(snapshot, {}).banner.status).toBe('OK')
   }
 })
+
+test('the first step is for the node that the headline names', () => {
+  const files = plant(plant(healthy, 'missing peer', 'por2'), 'misspelled key', 'por3')
+  const { banner, faults } = ask(analyzeFiles(files), {})
+  expect(banner.headline).toBe('Node por3 will not start again')
+  expect(faults!.map(({ hosts }) => hosts)).toEqual([['por3'], []])
+})
+
+test.each([
+  ['two nodes', healthy, ['node:por1', 'node:por2']],
+  ['a datacenter', healthy, ['dc:porto']],
+  ['too many replicas', plant(healthy, 'too many replicas'), []],
+])('the advice for %s names its plan, but not the command line', (_, files, lose) => {
+  const { phases, advice, faults } = ask(analyzeFiles(files), { lose })
+  const text = JSON.stringify([phases, advice, faults])
+  expect(text).toContain(' plan')
+  expect(text).not.toMatch(/foretell plan|--dc/)
+})

@@ -5,17 +5,12 @@
 
 import type { Finding } from '../findings/finding.ts'
 import { renderMarkdownText } from '../format/escape.ts'
-import { code } from '../format/message-template.ts'
-import { listPlanLinks, type PlanPart, renderPlanPart } from '../format/text.ts'
-import { formatExplainCommand } from '../help/documentation-url.ts'
+import { replaceCommands } from '../help/editor-equivalents.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { EditorCommand } from './editor-types.ts'
 import { findFindingCluster, toPlanToOpen } from './remedy-actions.ts'
 
 export type LinkRenderer = (title: string, command: EditorCommand) => string
-
-/** The advice on a node that is down names this plan in the detail of a finding. */
-const replaceAnyNode: PlanPart = { kind: 'plan', link: { procedure: 'replace-node', options: {} } }
 
 /** Renders the help or the detail of a finding. An editor without links has the command line, so its commands stay. */
 export function renderFindingText(
@@ -26,29 +21,13 @@ export function renderFindingText(
 ): string {
   if (!renderLink) return renderMarkdownText(text)
 
-  const { rule, planParts = [] } = finding
   const cluster = findFindingCluster(snapshot, finding)
-
-  const renderPlans = (part: PlanPart): string => {
-    const links = listPlanLinks(part).map(link =>
-      renderLink(`the ${link.procedure} plan`, { name: 'foretell.openPlan', arguments: [toPlanToOpen(link, cluster)] }),
-    )
-    return part.kind === 'plan' ? links[0]! : `For the steps, open ${links.join(', and then ')}`
-  }
-
-  const equivalents: readonly (readonly [inTerminal: string, inEditor: string])[] = [
-    ...[...planParts, replaceAnyNode].map(part => [renderPlanPart(part), renderPlans(part)] as const),
-    [
-      code(formatExplainCommand(rule)),
-      renderLink("the rule's page", { name: 'foretell.explainRule', arguments: [rule] }),
-    ],
-    [code('foretell nodes'), 'the Clusters view'],
-    [code('foretell resilience'), '*Simulate Failure…*'],
-  ]
-  return equivalents.reduce(
-    (markdown, [inTerminal, inEditor]) => markdown.replaceAll(renderMarkdownText(inTerminal), () => inEditor),
-    renderMarkdownText(text),
-  )
+  return replaceCommands(text, finding, {
+    text: renderMarkdownText,
+    plan: (title, link) => renderLink(title, { name: 'foretell.openPlan', arguments: [toPlanToOpen(link, cluster)] }),
+    rulePage: title => renderLink(title, { name: 'foretell.explainRule', arguments: [finding.rule] }),
+    command: title => `*${title}*`,
+  })
 }
 
 /** A page cannot run commands, so it says where they are. */

@@ -96,7 +96,7 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
       ? changesLevels && finding.goal !== undefined
       : leavesDatacenter && finding.rule === 'failure/lost-with-one-datacenter' && goal.kinds.length > 0
   const unacceptable = findings.find(finding => isUnacceptable(finding, before, changesLevels) || leadsBack(finding))
-  if (unacceptable) return err(`it would bring a finding of ${unacceptable.rule}`)
+  if (unacceptable) return err(`it would cause another problem: ${unacceptable.headline}`)
   if (!listAssertions(before, change.addNodes ? undefined : names).every(other => keeps(other, before, after)))
     return err('it would break another assertion')
 

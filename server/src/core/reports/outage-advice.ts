@@ -23,7 +23,7 @@ export function listOutageAdvice({ subject, failure, targets }: FailureTextRepor
   const advice: OutageAdvice[] = []
   for (const after of [...thresholds].sort((a, b) => a - b)) {
     // At the limit itself, the earlier advice still applies.
-    const messages = adviseRecovery({ ...subject, selection: {} }, failure, after + 1)
+    const messages = adviseRecovery({ ...subject, selection: {} }, failure, after + 1, true)
     if (messages.join() !== advice.at(-1)?.says.join()) advice.push({ after, says: messages })
   }
   return advice

@@ -42,7 +42,8 @@ export interface OpenQuestion {
 
 export function findOpenQuestion(subject: AssessedCluster, assessment: Assessment): OpenQuestion {
   const [first] = describeDoubts(assessment.doubts)
-  if (first?.help) return { topic: isSplitDoubt(first.doubt) ? 'network' : 'other', help: first.help }
+  if (first?.help)
+    return { topic: isSplitDoubt(first.doubt) ? 'network' : 'other', help: first.editorHelp ?? first.help }
   if (lacksOnlyLogins(assessment)) return { topic: 'logins' }
   if (selectWorstResults(assessment)[0]?.outcome.routeDoubt) return { topic: 'route' }
   return { topic: !first && describeWorstProblem(subject, assessment)?.shortage?.dependsOnTokens ? 'tokens' : 'other' }

@@ -5,7 +5,9 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { Finding } from '../../findings/finding.ts'
+import { listPlanParts, offerPlans } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
+import { replaceCommands } from '../../help/editor-equivalents.ts'
 import { addRemedies } from '../../remedies/finding-remedies.ts'
 import type { Fix } from '../../rules/rule.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -76,10 +78,17 @@ const chooseFix = memoize((finding: Finding): Fix | undefined => {
   return fix?.caution ? undefined : fix
 })
 
+function describeHelp(finding: Finding): string {
+  // A remedy that waits for another fault would only name that fault, so the finding keeps its own help.
+  const { recommended } = addRemedies(finding)
+  if (!recommended) return replaceCommands(finding.help, finding)
+
+  const { help, plans } = recommended
+  return replaceCommands(help, { rule: finding.rule, planParts: plans ? listPlanParts(offerPlans(plans)) : [] })
+}
+
 function adviseOnFault(finding: Finding): FaultAdvice {
-  // A remedy that waits for another fault would only name that fault's rule.
-  const advised = addRemedies(finding)
-  const help = `${advised.firstStep === undefined ? advised.help : finding.help}.`
+  const help = `${describeHelp(finding)}.`
   const fix = chooseFix(finding)
   if (!fix) return { action: [{ text: help }] }
 

@@ -170,7 +170,11 @@ function wordLateAction(subject: PhaseSubject, outage: Outage): LateWording {
         advice: [describeRestartWithOldData(outage, nodeAdvice.keyspacesAtRisk), `${nodeAdvice.fallback}.`],
       }
     case 'rebuild':
-      return { label: 'Rebuild, do not restart', lead, advice: [...warnings, describeRebuild(outage)] }
+      return {
+        label: 'Rebuild, do not restart',
+        lead,
+        advice: [...warnings, describeRebuild({ ...outage, isInEditor: true })],
+      }
     case 'replace': {
       const { step, ...plan } = wordReplacement(subject)
       return { label: 'Replace, do not restart', lead, advice: [...warnings, step], ...plan }
@@ -185,7 +189,7 @@ function wordReplacement({ outage, cut, isAnyNode, mayBeRunning }: PhaseSubject)
   if (isAnyNode && isReplacedByOperator(node!)) return { step: describeOperatorReplacement('it') }
   if (isAnyNode) return { step: 'Remove it from any seed lists, replace it with an empty node, then run a repair.' }
   if (other || cut || mayBeRunning || !hasReplacementPlan(cluster, node!))
-    return { step: describeReplacement(cluster, outage.downNodes) }
+    return { step: describeReplacement({ ...outage, isInEditor: true }) }
 
   const isSeed = selectSeeds(cluster, [node!]).length > 0
   const step = isSeed ? 'Remove it from the seed lists, replace it' : 'Replace it with an empty node'

@@ -21,7 +21,12 @@ import type { UnstatedFact } from '../../simulation/verdict/missing-facts.ts'
 import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
 import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
 import { awaitsLogin, lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
-import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
+import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
+import {
+  getVerdictStatus,
+  type ReportStatus,
+  type SimulationSummaryLine,
+} from '../../simulation/wording/summary-lines.ts'
 import { describeOwnDatacenterClients, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { listVerdictDetails, type VerdictText } from '../../simulation/wording/verdict-text.ts'
 import type { FactBlock } from '../fact-request.ts'
@@ -157,7 +162,7 @@ export function buildClusterAnswer(
   page: FailureTextReportData,
   { scorecard, faults = { faults: [] }, changed = [], original }: AnswerContext,
 ): WhatIfAnswer {
-  const shown = { ...page, lines: page.lines.filter(line => !isExplained(line, page, faults)) }
+  const shown = { ...page, lines: page.lines.filter(line => !isExplained(line, page, faults)).map(withEditorHelp) }
   const answer = { ...describeFailure(failure, shown, changed), ...(scorecard && { scorecard }) }
   const banner = admitClusterFaults(buildClusterBanner(page, answer, original), page, faults, answer.down)
 
@@ -173,6 +178,11 @@ export function buildClusterAnswer(
     ...(faults.faults.length > 0 && { faults: describeFaults(faults.faults) }),
     ...(lacksOnlyLogins(page.assessment) && { doubtsOnlyLogins: true }),
   }
+}
+
+function withEditorHelp(line: SimulationSummaryLine): SimulationSummaryLine {
+  const [text] = line.doubt ? describeDoubts([line.doubt]) : []
+  return text?.editorHelp ? { ...line, says: formatDoubt({ ...text, help: text.editorHelp }) } : line
 }
 
 /** Checks whether the verdict, a fault's step or the question about logins already says what a line would. */

@@ -53,6 +53,8 @@ export interface Outage {
   readonly isHintStorageFull: boolean
   /** The shortest gc_grace_seconds above 0. */
   readonly graceSeconds: number
+  /** The advice names plans without their commands, because the extension opens them itself. */
+  readonly isInEditor?: boolean
 }
 
 /**
@@ -63,10 +65,11 @@ export function adviseRecovery(
   { scenario, selection: { keyspaces }, expected }: RecoverySubject,
   whole: Failure,
   forSeconds: number | undefined,
+  isInEditor = false,
 ): readonly string[] {
   const failure = omitJoiningNodes(scenario, whole)
   if (!isAnythingDown(failure)) return []
-  const outage = buildOutage(scenario, failure, keyspaces, forSeconds)
+  const outage = { ...buildOutage(scenario, failure, keyspaces, forSeconds), isInEditor }
   const { downNodes, settings, partition } = outage
   if (isClusterDown(outage)) return [joinSentences(clusterDownText, downNodes.length > 1 && describeCrash(downNodes))]
   if (needsNoRepair(outage)) {
@@ -271,7 +274,7 @@ export const lateAdvice = {
 } as const
 
 function adviseAfterGrace(outage: Outage): readonly string[] {
-  const { scenario, down, downNodes } = outage
+  const { scenario, down } = outage
   const advice = adviseOnDownNodes(scenario, outage.failure)
   const warning = joinSentences(
     `Do not restart ${formatList(down.names)} with the old data, because deleted data can come back.`,
@@ -288,7 +291,7 @@ function adviseAfterGrace(outage: Outage): readonly string[] {
     case 'rebuild':
       return [warning, describeRebuild(outage)]
     case 'replace':
-      return [warning, describeReplacement(scenario.cluster, downNodes)]
+      return [warning, describeReplacement(outage)]
   }
 }
 
@@ -315,7 +318,7 @@ export function describeRestartWithOldData({ scenario, down }: Outage, atRisk: r
   )
 }
 
-export function describeRebuild({ scenario: { cluster }, down, downNodes }: Outage): string {
+export function describeRebuild({ scenario: { cluster }, down, downNodes, isInEditor }: Outage): string {
   const { joiningDatacenters } = getClusterAnalysisInput(cluster).simulated
   const datacenterLists = cluster.keyspaces
     .flatMap(keyspace => getRingReplication(keyspace) ?? [])
@@ -339,7 +342,9 @@ export function describeRebuild({ scenario: { cluster }, down, downNodes }: Outa
     )
   return joinSentences(
     summary,
-    `For the steps, run the \`remove-datacenter\` plan with \`--dead --dc ${toArgument(down.datacenters[0])}\`.`,
+    isInEditor
+      ? 'For the steps, open the `remove-datacenter` plan for nodes that are permanently down.'
+      : `For the steps, run the \`remove-datacenter\` plan with \`--dead --dc ${toArgument(down.datacenters[0])}\`.`,
     'Then run the `add-datacenter` plan.',
   )
 }
@@ -348,7 +353,7 @@ export function describeRebuild({ scenario: { cluster }, down, downNodes }: Outa
  * Describes how to replace nodes. StorageService.prepareForReplacement rejects a node that is in its own seed list,
  * because seeds do not bootstrap.
  */
-export function describeReplacement(cluster: Cluster, nodes: readonly Node[]): string {
+export function describeReplacement({ scenario: { cluster }, downNodes: nodes, isInEditor }: Outage): string {
   const subject = nodes.length === 1 ? getShownName(nodes[0]!) : 'the nodes one at a time'
   if (isReplacedByOperator(nodes[0]!)) return describeOperatorReplacement(subject)
 
@@ -369,7 +374,9 @@ export function describeReplacement(cluster: Cluster, nodes: readonly Node[]): s
     `Replace ${subject} with an empty node started with ${flag}, then run a repair.`,
     !(isSingle && addresses[0]) && `ADDRESS is ${address}.`,
     hasReplacementPlan(cluster, nodes[0]!) &&
-      `For the steps, run \`foretell plan replace-node --node ${toArgument(nodes[0]!.name)}\`.`,
+      (isInEditor
+        ? 'For the steps, open the `replace-node` plan.'
+        : `For the steps, run \`foretell plan replace-node --node ${toArgument(nodes[0]!.name)}\`.`),
     'To continue with fewer nodes, use the `remove-node` plan instead.',
   )
 }

@@ -21,6 +21,8 @@ export interface DoubtText {
   /** The first word must keep its case. */
   readonly startsWithName?: boolean
   readonly help?: string
+  /** Takes the place of a help that names the command line, which the extension does not install. */
+  readonly editorHelp?: string
 }
 
 /** Returns one text for each cause. Keyspaces that are skipped for the same reason share one. */
@@ -219,14 +221,17 @@ function describeUnmatchedDatacenters(entries: readonly UnmatchedDatacenter[]): 
 function describeSavedError({ file, level, isExplained }: SavedErrorDoubt): DoubtText {
   const error = `the error in ${nameSavedFile(file)}`
   const explain = baseName(file).startsWith('<') ? false : `\`foretell explain ${file}\` lists its causes.`
+  const diagnose = 'The command "Diagnose Error or nodetool Output" lists the causes of the error.'
   if (!isExplained)
     return {
       cause: `the saved state does not explain ${error}`,
       help: joinSentences('Run `nodetool status` again.', explain),
+      editorHelp: `Run \`nodetool status\` again. ${diagnose}`,
     }
   return {
     cause: `${error} shows that ${level ? 'other' : 'some'} requests fail in this state`,
     help: joinSentences(level && `Use \`--level ${level}\` to simulate them.`, explain),
+    editorHelp: joinSentences(level && `Select ${level} to simulate them.`, diagnose),
   }
 }
 
