@@ -6,7 +6,7 @@ import type { StateRequest } from '../reports/what-if/state-facts.ts'
 import { listKeyspaceRequests } from '../simulation/requests/workload-requests.ts'
 import type { LayeredHover } from './editor-types.ts'
 
-const titles = { missing: 'State the nodes…', levels: 'State the levels…', memory: 'State the memory…' } as const
+const titles = { missing: 'List your nodes…', levels: 'List your levels…', memory: 'Enter the memory…' } as const
 
 export const linkToFacts = (
   cluster: Cluster,

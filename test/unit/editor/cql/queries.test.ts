@@ -64,8 +64,7 @@ test('a transaction names its serial level, and the failures that stop it', () =
   expect(hover.markdown).toMatchInlineSnapshot(`
     "**Lightweight transaction in one partition.** SERIAL needs a majority of the 6 replicas: ⌊6/2⌋ + 1 = 4.
 
-    **FAIL** If any datacenter is lost, SERIAL lightweight transactions of keyspace shop fail for clients in dc1 and dc2. A transaction needs 4 of the 6 replicas, but only 3 are left.  
-    **FAIL** If link dc1/dc2 is lost, SERIAL lightweight transactions of keyspace shop fail for clients in dc1 and dc2.  
+    **FAIL** If a datacenter or a link is lost, requests can fail.  
     **OK** Requests survive the loss of any one node or rack.
 
     cqlsh and the drivers use SERIAL unless you set another serial level."
@@ -78,9 +77,7 @@ test('a transaction names its serial level, and the failures that stop it', () =
   ).toMatchInlineSnapshot(`
     "**Lightweight transaction in one partition.** LOCAL_SERIAL needs a majority of the 3 replicas in its datacenter: ⌊3/2⌋ + 1 = 2. It commits at ALL.
 
-    **FAIL** If any node or rack is lost, LOCAL_SERIAL lightweight transactions of keyspace shop fail for clients in dc1 and dc2. Keyspace shop has 6 replicas, and a transaction needs all of them.  
-    **FAIL** If any datacenter is lost, LOCAL_SERIAL lightweight transactions of keyspace shop fail for clients in dc1 and dc2.  
-    **FAIL** If link dc1/dc2 is lost, LOCAL_SERIAL lightweight transactions of keyspace shop fail for clients in dc1 and dc2."
+    **FAIL** If a node, a rack, a datacenter or a link is lost, requests can fail."
   `)
 })
 
@@ -89,8 +86,7 @@ test('a statement uses the level of the workload, or says what it assumes', () =
   expect(getHover(...open(`$0${insert};`, cluster + workload))!.markdown).toMatchInlineSnapshot(`
     "**Plain write in one partition.** EACH_QUORUM needs a majority of the 3 replicas in each datacenter: ⌊3/2⌋ + 1 = 2.
 
-    **FAIL** If a datacenter such as dc2 is lost, EACH_QUORUM writes of keyspace shop fail for clients in dc1. EACH_QUORUM needs 2 of the 3 replicas in dc2, but none is left.  
-    **FAIL** If link dc1/dc2 is lost, EACH_QUORUM writes of keyspace shop fail for clients in dc1.  
+    **FAIL** If a datacenter or a link is lost, requests can fail.  
     **OK** Requests survive the loss of any one node or rack."
   `)
   expect(getHover(...open('$0SELECT * FROM shop.totals;', cluster))!.markdown).toMatchInlineSnapshot(`

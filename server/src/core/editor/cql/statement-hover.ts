@@ -13,7 +13,7 @@ import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
 import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
 import { describeNeeds } from '../../reports/keyspace/explain-quorum.ts'
-import { renderLevelNeeds } from '../../reports/keyspace/level-tables.ts'
+import { formatCause, renderLevelNeeds } from '../../reports/keyspace/level-tables.ts'
 import { replaceRequests } from '../../reports/keyspace/weakest-failure.ts'
 import { listExpectedRequests } from '../../simulation/requests/expected-requests.ts'
 import {
@@ -28,16 +28,18 @@ import {
   prepareAssessment,
   type RequestResult,
 } from '../../simulation/verdict/assess-failure.ts'
-import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
+import { computeScorecard, type Scorecard } from '../../simulation/verdict/scorecard.ts'
 import { countAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import {
   describeScorecard,
   explainScorecardLine,
-  formatScorecardLine,
+  type ScorecardLine,
+  summarizeFailures,
   summarizeSurvivals,
 } from '../../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.ts'
+import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { QueryClass, QueryReach } from '../../validation/cql/query/classify-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { LayeredHover } from '../editor-types.ts'
@@ -140,18 +142,8 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
     commits.length > 0 && `It commits at ${commits.join(' or ')}.`,
   )
 
-  // Problems come first, because a hover is cut off at the bottom. For the same reason, only one failure is explained.
   const failsNow = now?.result === 'fails'
-  const problems = [...(now ? [now] : []), ...(failsNow ? [] : lines.filter(({ result }) => result !== 'ok'))]
-  const explained = problems.find(({ result }) => result === 'fails')
-  const verdicts = [
-    ...problems.map(line => {
-      const describe = line.result === 'fails' && line !== explained ? formatScorecardLine : explainScorecardLine
-      return `**${getVerdictStatus(line)}** ${renderMarkdownText(describe(line))}`
-    }),
-    ...(failsNow ? [] : summarizeSurvivals(subject, scorecard)).map(sentence => `**OK** ${sentence}`),
-  ]
-
+  const verdicts = [...(now ? [renderLine(now)] : []), ...(failsNow ? [] : renderRows(subject, scorecard, lines))]
   const caveats = joinSentences(
     warning,
     formatAssumptions(assumptions),
@@ -161,6 +153,25 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
   )
   const failures = [...verdicts, renderMarkdownText(caveats)].filter(Boolean).join('  \n')
   return [renderMarkdownText(needs || 'Its replicas are unknown.'), failures]
+}
+
+const renderLine = (line: ScorecardLine): string =>
+  `**${getVerdictStatus(line)}** ${renderMarkdownText(explainScorecardLine(line))}`
+
+/** A hover is cut off at the bottom, so failures come first. They need no numbers, which stand above them. */
+function renderRows(
+  subject: AssessedCluster,
+  scorecard: Scorecard,
+  lines: readonly ScorecardLine[],
+): readonly string[] {
+  const failing = scorecard.rows.filter(row => getVerdictStatus(row) === 'FAIL')
+  const byCause = groupBy(failing, ({ assessment }) => selectWorstResults(assessment)[0]?.unmet?.dependency.kind)
+
+  return [
+    ...[...byCause].map(([cause, rows]) => `**FAIL** ${summarizeFailures(subject, rows)}${formatCause({ cause })}.`),
+    ...lines.filter(line => line.result !== 'ok' && getVerdictStatus(line) !== 'FAIL').map(renderLine),
+    ...summarizeSurvivals(subject, scorecard).map(sentence => `**OK** ${sentence}`),
+  ]
 }
 
 function explainRequests(subject: AssessedCluster, results: readonly RequestResult[]): readonly string[] {

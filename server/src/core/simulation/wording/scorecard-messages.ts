@@ -191,7 +191,7 @@ function describeRows(
   current: Assessment,
   stated: Set<string>,
 ): readonly ScorecardLine[] {
-  const isMore = (subject.scenario.savedState?.down.length ?? 0) > 0
+  const isMore = hasDownNodes(subject)
   const groups = groupBy(
     rows.map(row => ({ ...row, ...describeRowParts(subject, row, current), doubt: findRowDoubt(row) })),
     identifyLine,
@@ -202,7 +202,7 @@ function describeRows(
     const units = formatAlternatives(
       group.map(({ isAny, units }, index) => (isAny && !group[index - 1]?.isAny ? `any ${units}` : units)),
     )
-    const condition = `If ${units}${place} is ${isMore ? 'also ' : ''}lost`
+    const condition = describeLoss(units + place, isMore)
 
     const isNew = doubt !== undefined && !stated.has(doubt.cause)
     const cause = isNew ? `, because ${doubt.cause}` : doubt && ', for the reason above'
@@ -240,9 +240,17 @@ function findRowDoubt({ result, isTruncated, assessment }: ScorecardRow): DoubtT
   return describeDoubts([...doubts.filter(isSplitDoubt), ...doubts])[0]
 }
 
+const hasDownNodes = ({ scenario }: AssessedCluster): boolean => (scenario.savedState?.down.length ?? 0) > 0
+
+const describeLoss = (units: string, isMore: boolean): string => `If ${units} is ${isMore ? 'also ' : ''}lost`
+
+/** Says in one sentence, without its period, what the lines of some failing rows say. The requests are not named. */
+export const summarizeFailures = (subject: AssessedCluster, rows: readonly ScorecardRow[]): string =>
+  `${describeLoss(formatAlternatives(rows.map(({ kind }) => `a ${kind}`)), hasDownNodes(subject))}, requests can fail`
+
 /** Says in fewer sentences what the lines that are OK say: rows with the same condition share one. */
 export function summarizeSurvivals(subject: AssessedCluster, { rows }: Scorecard): readonly string[] {
-  const isMore = (subject.scenario.savedState?.down.length ?? 0) > 0
+  const isMore = hasDownNodes(subject)
   const survived = rows.filter(({ result }) => result === 'ok')
   return [...groupBy(survived, ({ needsSwitch }) => needsSwitch).values()].map(group =>
     describeSurvival(subject, group, isMore),
