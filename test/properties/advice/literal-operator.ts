@@ -24,7 +24,7 @@ export const conditionPatterns = {
   repairFirst: /full repair before the change/,
   stepsOfOne: /by 1 at a time/,
   oneDatacenter: /one datacenter (at a time|before)/,
-  repairAfter: /(full repair|another) after (the change|each step)/,
+  repairAfter: /(full repair|second repair) after (the change|each step)/,
   rebuild: /nodetool rebuild -ks shop -- (\w+)/,
   clientsOff: /keep clients off/,
   switchedReads: /Switch reads(?: from ([A-Z_, and]+))? to ([A-Z_]+) first|Stop all reads/,

@@ -1,6 +1,6 @@
 /** Tests how many replicas a datacenter gets at first, and from where they are filled. */
 import { expect, test } from 'vitest'
-import { findRebuildSource } from '../../../server/src/core/changes/safe-replication.ts'
+import { assessReplicationChange } from '../../../server/src/core/changes/safe-replication.ts'
 import { findAlterableFactors } from '../../../server/src/core/plans/replication-steps.ts'
 import { chooseFirstRf } from '../../../server/src/core/rules/shared/factor-plan.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
@@ -29,7 +29,9 @@ test.each([
   ['has nodes', { ashburn: 5, dc2: 2 }, '', 'dc2'],
   ['is unknown if no datacenter has the data', { dc1: 3, dc2: 0 }, joining, undefined],
 ])('the source of a rebuild %s', (_, factors, files, source) => {
-  expect(findRebuildSource({ cluster: buildCluster(files), from: new Map(Object.entries(factors)) })).toBe(source)
+  const from = new Map(Object.entries(factors))
+  const change = { keyspace: 'shop', cluster: buildCluster(files), from, to: from }
+  expect(assessReplicationChange(change).rebuildSource).toBe(source)
 })
 
 test.each([

@@ -60,7 +60,7 @@ test.each([
   [
     'replication/datacenter-left-out',
     "'DC1': 3, 'dc2': 3",
-    '. A new replication moves replicas, so edit this statement only if it is not deployed yet. Otherwise, follow the steps of `foretell plan change-factor --keyspace shop --dc dc1 --to 3`',
+    '. A new replication moves replicas, so edit this statement only if it is not deployed yet. On a running cluster, the change takes more steps. Stop all reads first, because no consistency level is safe until the new replicas have their data. Run a full repair before the change. The replicas in dc1 start empty, so run `nodetool rebuild -ks shop -- dc2` on each node there, and keep clients off dc1 until that has finished. This command prints the steps: `foretell plan change-factor --keyspace shop --dc dc1 --to 3`',
   ],
 ])('%s asks to correct a misspelled datacenter before anything else', (rule, factors, caveat) => {
   const fixture = `#- cassandra: 3.11\n${workspace('2x3', factors, 'ONE')}`

@@ -3,6 +3,7 @@
  * plans build their steps from this, and `safety-conditions.ts` words it for those who never run a plan.
  */
 
+import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { sum, sumBy, unique } from '../collections/lists.ts'
 import { getWorkloads } from '../model/client/workload.ts'
 import { type Cluster, unnamedDatacenter } from '../model/cluster/cluster.ts'
@@ -12,7 +13,7 @@ import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
 import { holdsRoles } from './data-risks.ts'
 import { findReadSafeguard, type ReadSafeguard } from './read-safeguard.ts'
-import { getKeyspaceLayout, type ReplicaLayout, withTriedClients } from './replica-layout.ts'
+import { type ClientAccess, getKeyspaceLayout, type ReplicaLayout, withTriedClients } from './replica-layout.ts'
 
 /** A number is the RF of SimpleStrategy. */
 export interface ReplicationChange {
@@ -24,7 +25,13 @@ export interface ReplicationChange {
   readonly to: RfByDatacenter | number
   /** The clients have only just got their write level, so it says nothing about where earlier writes are. */
   readonly hasNewWriteLevel?: boolean
+  readonly rebuild?: RebuildMethod
+  /** The cluster is that after the edit, so it may have clients that only the new replicas can serve. */
+  readonly isEdited?: boolean
 }
+
+/** What fills the first replicas of a datacenter: nodetool, a CassandraTask, or K8ssandra without being asked. */
+export type RebuildMethod = 'one-keyspace' | 'all-keyspaces' | 'task' | 'operator'
 
 /** One ALTER KEYSPACE statement that adds replicas. With SimpleStrategy, the datacenter is undefined. */
 export interface Raise {
@@ -59,6 +66,9 @@ export interface ReplicationSafety {
   readonly needsOneDatacenterAtATime: boolean
   /** A datacenter that has the data, for the rebuild of first replicas. */
   readonly rebuildSource: string | undefined
+  readonly rebuild: RebuildMethod
+  /** The datacenters that lose all their replicas, unless the files show that they do not exist. */
+  readonly dropped: readonly string[]
   /** The new strategy may choose other nodes, which a repair must fill. */
   readonly movesReplicas: boolean
   /** Some nodes stop being replicas, and keep their data until a cleanup. */
@@ -99,12 +109,28 @@ export function assessReplicationChange(change: ReplicationChange): ReplicationS
     needsSteps: raises.length > datacenters.length,
     needsOneDatacenterAtATime: !isSafeTogether,
     rebuildSource: findRebuildSource(change),
+    rebuild: change.rebuild ?? 'one-keyspace',
+    dropped: changesStrategy ? [] : listDroppedDatacenters(change),
     movesReplicas,
     needsCleanup: movesReplicas || lowers,
     reads,
     unknownReaders: findUnknownReaders(cluster, keyspace),
     holdsRoles: holdsRoles(keyspace, cluster),
   }
+}
+
+const maxAssessedRf = 20
+
+/**
+ * Assesses RFs that come straight from a file, where a typo can make one a billion. Such an RF is cut short, and keeps
+ * only whether it rises or falls, so the result is for advice and not for a plan.
+ */
+export function assessWrittenChange(change: ReplicationChange): ReplicationSafety {
+  const limit = (factors: RfByDatacenter | number, others: RfByDatacenter | number) =>
+    listFactors(factors)
+      .filter(([, rf]) => rf > maxAssessedRf)
+      .reduce((result, [name, rf]) => setRf(result, name, maxAssessedRf + Number(rf > getRf(others, name))), factors)
+  return assessReplicationChange({ ...change, from: limit(change.from, change.to), to: limit(change.to, change.from) })
 }
 
 const listFactors = (factors: RfByDatacenter | number): readonly (readonly [string | undefined, number])[] =>
@@ -148,6 +174,14 @@ function listJointStages(
   return [stage, ...listJointStages(stage, to)]
 }
 
+function listDroppedDatacenters({ cluster, from, to }: ReplicationChange): readonly string[] {
+  return listFactors(from).flatMap(([name, rf]) =>
+    name && name !== unnamedDatacenter && rf > 0 && getRf(to, name) === 0 && !lacksDatacenter(cluster, name)
+      ? name
+      : [],
+  )
+}
+
 function listNodeNeeds({ cluster, from, to }: ReplicationChange): readonly NodeNeed[] {
   return listFactors(to).flatMap(([name, count]) => {
     const datacenter = name === unnamedDatacenter ? undefined : name
@@ -172,7 +206,7 @@ function keepsPlacement({ keyspace, cluster, from, to }: ReplicationChange, layo
  * Finds the datacenter from which `nodetool rebuild` should copy a keyspace. A rebuild from one that is still joining
  * would succeed without the data. A datacenter with known nodes comes first, and then the one with the most replicas.
  */
-export function findRebuildSource({ cluster, from }: Pick<ReplicationChange, 'cluster' | 'from'>): string | undefined {
+function findRebuildSource({ cluster, from }: ReplicationChange): string | undefined {
   const joining = cluster && findJoiningNodes(cluster).datacenters
   const known = new Set<string>(cluster?.datacenters.map(({ name }) => name))
 
@@ -228,9 +262,14 @@ function buildSmallLayout(change: ReplicationChange): ReplicaLayout {
   )
   const layout = cluster ? getKeyspaceLayout(cluster, keyspace) : assumeLayout(change)
 
+  // A local level cannot work where there are no replicas yet, and the advice keeps such clients away until there are.
+  const isRunning = ({ level, datacenter }: ClientAccess): boolean =>
+    !change.isEdited || typeof from === 'number' || !isLocalLevel(level) || getRf(from, datacenter) > 0
+
   // After an edit, the cluster has the new nodes and clients, but its replication is no longer the old one.
   const keyspaces = [...layout.keyspaces].map(
-    ([name, entry]) => [name, { ...entry, replication: toRingReplication(from) }] as const,
+    ([name, entry]) =>
+      [name, { ...entry, reads: entry.reads.filter(isRunning), replication: toRingReplication(from) }] as const,
   )
   return { ...layout, datacenterByNode: new Map(nodes), keyspaces: new Map(keyspaces) }
 }

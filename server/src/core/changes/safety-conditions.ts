@@ -19,10 +19,12 @@ export function listSafetyConditions(
   const needs = safeties.flatMap(({ nodes }) => nodes).filter(need => !newDatacenters.includes(need.datacenter!))
   const isRepaired = has(({ raises, movesReplicas }) => movesReplicas || raises.some(({ isFirst }) => !isFirst))
   const gaining = safeties.filter(({ raises, movesReplicas }) => movesReplicas || raises.length > 0)
+  const dropped = unique(safeties.flatMap(safety => safety.dropped))
 
   return [
     needs.length > 0 && describeNodeNeeds(needs),
     has(safety => safety.mayOmitDatacenters) && 'Name every datacenter, because one that you leave out loses its data',
+    dropped.length > 0 && describeDrop(dropped, gaining.length > 0),
     ...describeReads(gaining, 'before'),
     has(safety => safety.repairsFirst) && 'Run a full repair before the change',
     isRepaired && describeRepair(safeties),
@@ -42,6 +44,13 @@ function describeNodeNeeds(needs: readonly NodeNeed[]): string {
   return `Make sure that ${formatList(parts, parts.length)}`
 }
 
+/** A datacenter that has left the replication is no source for a rebuild or a repair. */
+function describeDrop(names: readonly string[], addsReplicas: boolean): string {
+  return addsReplicas
+    ? msg`If ${names} [holds|hold] data, keep [it|them] in the replication until the new replicas are filled and [its|their] clients have moved`
+    : msg`Move any clients in ${names} to another datacenter first`
+}
+
 function describeRepair(safeties: readonly ReplicationSafety[]): string {
   const limits = [
     safeties.some(({ needsSteps }) => needsSteps) && 'by 1 at a time',
@@ -50,7 +59,7 @@ function describeRepair(safeties: readonly ReplicationSafety[]): string {
   if (limits.length > 0)
     return `New replicas are empty, so raise the RF ${limits.join(' and ')}, and run a full repair after each step`
 
-  const again = safeties.some(({ repairsFirst }) => repairsFirst) ? 'another' : 'a full repair'
+  const again = safeties.some(({ repairsFirst }) => repairsFirst) ? 'a second repair' : 'a full repair'
   return `New replicas are empty, so run ${again} after the change`
 }
 
@@ -64,10 +73,27 @@ function describeRebuild(safeties: readonly ReplicationSafety[], newDatacenters:
   const place = names.every(name => newDatacenters.includes(name))
     ? `the new datacenter${names.length > 1 ? 's' : ''}`
     : formatList(names, names.length)
-  const commands = rebuilt.map(({ keyspace, rebuildSource = unknownRebuildSource }) =>
-    code(`nodetool rebuild -ks ${quoteShellWord(keyspace)} -- ${quoteShellWord(rebuildSource)}`),
-  )
-  return `The replicas in ${place} start empty, so run ${formatList(commands, commands.length)} on each node there, and keep clients off ${place} until that has finished`
+  return describeEmptyDatacenter(place, rebuilt)
+}
+
+type Rebuild = Pick<ReplicationSafety, 'keyspace' | 'rebuild' | 'rebuildSource'>
+
+/** The keyspaces share their method. */
+export function describeEmptyDatacenter(place: string, rebuilds: readonly Rebuild[]): string {
+  return `The replicas in ${place} start empty, so ${describeFilling(rebuilds)}, and keep clients off ${place} until that has finished`
+}
+
+function describeFilling(rebuilds: readonly Rebuild[]): string {
+  const first = rebuilds[0]!
+  if (first.rebuild === 'operator') return 'wait for the rebuild task of K8ssandra'
+  if (first.rebuild === 'task')
+    return `rebuild them from ${first.rebuildSource ?? 'another datacenter'} with a CassandraTask`
+
+  const commands = rebuilds.map(({ keyspace, rebuild, rebuildSource = unknownRebuildSource }) => {
+    const selection = rebuild === 'one-keyspace' ? ` -ks ${quoteShellWord(keyspace)}` : ''
+    return code(`nodetool rebuild${selection} -- ${quoteShellWord(rebuildSource)}`)
+  })
+  return `run ${formatList(commands, commands.length)} on each node there`
 }
 
 /** Clients must switch their level `before` the change. Keyspaces are named only if they need different things. */

@@ -1,5 +1,6 @@
 /** What deploying an edit can harm, as data. `workspace/fix-harms` derives it from the edit, and words it. */
 
+import type { ReplicationChange } from '../changes/safe-replication.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { ResidencyBreach } from '../model/keyspace/residency.ts'
 import type { Node } from '../model/node/node.ts'
@@ -43,7 +44,7 @@ export type FixHarm = (
   | { readonly kind: 'may-change-identity' }
   | {
       readonly kind: 'moves-replicas'
-      readonly keyspace: string
+      readonly change: ReplicationChange
       readonly changesStrategy: boolean
       readonly hasPlan: boolean
       /** The first datacenter whose RF changes, and its new RF. */

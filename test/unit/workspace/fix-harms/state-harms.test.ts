@@ -36,7 +36,7 @@ const deletion: FixHarm = { kind: 'deletes-data', objects: ['table a'] }
 const copy: FixHarm = { kind: 'copies-error', isCertain: true }
 const move = {
   kind: 'moves-replicas',
-  keyspace: 'shop',
+  change: { keyspace: 'shop', cluster: undefined, from: new Map([['dc1', 1]]), to: new Map([['dc1', 3]]) },
   changesStrategy: false,
   hasPlan: true,
   datacenter: 'dc1',
@@ -85,7 +85,11 @@ test.each<[string, FixHarm[], RegExp, Partial<Finding>?]>([
   ],
   ['an RF of SimpleStrategy', [{ ...move, datacenter: undefined }], /change-strategy --keyspace shop --to 3`$/],
   ['a new strategy', [{ ...move, changesStrategy: true }], /change-strategy --keyspace shop`$/],
-  ['a move without a plan', [{ ...move, hasPlan: false }], /until a full repair has run on every node$/],
+  [
+    'a move without a plan',
+    [{ ...move, hasPlan: false }],
+    /by 1 at a time, and run a full repair after each step\. Read at LOCAL_QUORUM[^`]*$/,
+  ],
 ])('the help for %s', (_, harms, expected, fields = {}) => expect(state(harms, fields).help).toMatch(expected))
 
 test('a help that names a plan needs no condition', () => {

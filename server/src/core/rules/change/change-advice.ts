@@ -1,13 +1,7 @@
 /** Message text, spans and revert fixes that the change/* rules share. */
 
-import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
-import type { BeforeAfter } from '../../changes/match-by-keys.ts'
-import { quoteShellWord } from '../../format/escape.ts'
-import { code } from '../../format/message-template.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
 import { capitalizeText, namePlanLink, type Text, text } from '../../format/text.ts'
-import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
@@ -50,19 +44,4 @@ export function describeNodeCapitalized(node: Node): Text {
 /** The help for an edit that must be split into the steps of a plan, which starts from the files before the edit. */
 export function referToPlan(link: PlanLink): Text {
   return text`Revert the edit, and follow ${namePlanLink(link)}`
-}
-
-/**
- * Tells how to fill the new replicas of a keyspace, as a phrase in the imperative. Since 5.0, a rebuild of all
- * keyspaces aborts on a node that has streamed one of them before.
- */
-export function describeRebuild({ before, after }: BeforeAfter<Keyspace>, target: string, source: string): string {
-  const holdsData = before.cluster?.keyspaces.some(
-    keyspace => !keyspace.isSystem && (getReplicationFactors(keyspace)?.get(target)?.total ?? 0) > 0,
-  )
-  if (holdsData)
-    return `run ${code(`nodetool rebuild -ks ${quoteShellWord(after.name)} -- ${source}`)} on each node of ${target}`
-  return after.cluster?.nodes.every(isOperatorManaged)
-    ? `rebuild the new nodes from ${source} with a CassandraTask`
-    : `run ${code(`nodetool rebuild -- ${source}`)} on each new node`
 }

@@ -7,7 +7,7 @@ import { listReplicationFactorChanges, type ReplicationFactorChange } from '../.
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
-import { findRebuildSource, listDatacentersWithReplicas, unknownRebuildSource } from '../../changes/safe-replication.ts'
+import { listDatacentersWithReplicas } from '../../changes/safe-replication.ts'
 import { bulletList, joinParagraphs, msg, numberedList } from '../../format/message-template.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
@@ -16,7 +16,7 @@ import { toFactors } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
 import { defineRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
-import { describeRebuild } from './change-advice.ts'
+import { adviseOnEdit } from './edit-safety.ts'
 
 export default defineRule({
   id: 'change/datacenter-added',
@@ -115,7 +115,6 @@ function* checkEdit({ after: cluster, keyspaces }: ClusterEdit, configs?: Projec
     const from = toFactors(replication)
     if (listDatacentersWithReplicas(pair.before.cluster, from).length === 0) continue
 
-    const source = findRebuildSource({ cluster: pair.before.cluster, from }) ?? unknownRebuildSource
     for (const rfChange of listReplicationFactorChanges(pair) ?? []) {
       const { datacenter, before: oldRf } = rfChange
       if (oldRf > 0 || cluster?.datacenters.every(({ name }) => name !== datacenter)) continue
@@ -124,7 +123,8 @@ function* checkEdit({ after: cluster, keyspaces }: ClusterEdit, configs?: Projec
       if (!mayStoreIn({ ...pair.after, config }, datacenter)) continue
       yield {
         span: pair.after.replication.span,
-        ...describeAddition(pair, rfChange, source),
+        ...describeAddition(pair, rfChange),
+        help: adviseOnEdit(pair, configs),
         entities: [pair.after, ...keyspaceDatacenterEntities(pair.after, datacenter)],
       }
     }
@@ -134,33 +134,16 @@ function* checkEdit({ after: cluster, keyspaces }: ClusterEdit, configs?: Projec
 function describeAddition(
   pair: BeforeAfter<Keyspace>,
   { datacenter, after: newRf }: ReplicationFactorChange,
-  source: string,
-): ViolationText & { readonly effect: FindingEffect } {
+): Omit<ViolationText, 'help'> & { readonly effect: FindingEffect } {
   const level = findAffectedLevel(pair)
   const keyspace = pair.after.name
-  const rebuild = isRebuiltByOperator(pair, datacenter)
-    ? 'wait until K8ssandra has rebuilt the new nodes'
-    : describeRebuild(pair, datacenter, source)
   const addition = msg`This edit adds ${newRf} empty [replica|replicas] of keyspace ${keyspace} in datacenter ${datacenter}`
-  if (level === undefined)
-    return {
-      effect: 'informs',
-      headline: addition,
-      help: `After this change, ${rebuild} before you send clients to ${datacenter}`,
-    }
+  if (level === undefined) return { effect: 'informs', headline: addition }
   return {
     effect: 'breaks-later',
     headline: `Reads of keyspace ${keyspace} at ${level} may miss existing data until datacenter ${datacenter} is rebuilt`,
-    detail: `${addition}. After you alter the keyspace, ${rebuild}.`,
-    help: `Switch all clients to LOCAL_QUORUM first, and send none to ${datacenter} until it is rebuilt`,
+    detail: `${addition}.`,
   }
-}
-
-/** K8ssandra rebuilds a datacenter once, when it is added, with the keyspaces that its annotation lists. */
-function isRebuiltByOperator({ before, after }: BeforeAfter<Keyspace>, datacenter: string): boolean {
-  const findIn = ({ cluster }: Keyspace) => cluster?.datacenters.find(({ name }) => name === datacenter)
-  const requested = findIn(after)?.nodes[0]?.deployed?.operator?.requestedReplication
-  return !findIn(before) && (requested?.value.get(after.name) ?? 0) > 0
 }
 
 /** Finds a consistency level at which reads can miss data in any datacenter, because empty replicas count for it. */

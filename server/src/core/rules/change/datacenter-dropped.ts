@@ -10,10 +10,12 @@ import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import { defineEditRule, type Violation } from '../rule.ts'
+import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
+import { adviseOnEdit } from './edit-safety.ts'
 
-export default defineEditRule({
+export default defineRule({
   id: 'change/datacenter-dropped',
   scope: 'change',
   effects: ['breaks-later', 'never-works'],
@@ -80,14 +82,15 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   check: checkEdit,
+  checkRevisions: ({ outsideClusters, after }) => checkEdit(outsideClusters, after.configs),
 })
 
-function* checkEdit({ after: cluster, keyspaces }: ClusterEdit): Iterable<Violation> {
+function* checkEdit({ after: cluster, keyspaces }: ClusterEdit, configs?: ProjectConfigIndex): Iterable<Violation> {
   for (const pair of keyspaces.pairs)
     for (const { datacenter, after: newRf } of listReplicationFactorChanges(pair) ?? []) {
       const nodes = cluster?.datacenters.find(({ name }) => name === datacenter)?.nodes
       if (newRf > 0 || (cluster && !nodes && !mayHaveHiddenNodes(cluster, pair.before, datacenter))) continue
-      yield reportDrop(pair, datacenter, cluster, nodes)
+      yield { ...reportDrop(pair, datacenter, cluster, nodes), help: adviseOnEdit(pair, configs) }
     }
 }
 
@@ -96,7 +99,7 @@ function reportDrop(
   datacenter: string,
   cluster: Cluster | undefined,
   nodes: readonly Node[] | undefined,
-): Violation {
+): Omit<Violation, 'help'> {
   const level = nodes && (findLocalClientLevel(pair.after, datacenter) ?? findLocalClientLevel(pair.before, datacenter))
   return {
     span: pair.after.replication.span,
@@ -109,7 +112,6 @@ function reportDrop(
       level === undefined && nodes && !nodes.every(isOperatorManaged)
         ? `If you are removing all of ${datacenter}, decommission its nodes after this change, one at a time.`
         : undefined,
-    help: 'Before this change, move the clients to another datacenter and run a full repair',
     entities: [pair.after, ...(cluster ? [datacenterEntity(cluster, datacenter)] : [])],
     fixes: () =>
       cluster ? createRevertFixes('the replication', pair.after.replication.span, pair.before.replication.span) : [],

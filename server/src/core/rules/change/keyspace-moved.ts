@@ -1,11 +1,13 @@
 import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
-import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
-import { defineEditRule, type Violation } from '../rule.ts'
-import { createRevertFixes, describeRebuild } from './change-advice.ts'
+import { joinParagraphs, msg, numberedList } from '../../format/message-template.ts'
+import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { createRevertFixes } from './change-advice.ts'
+import { adviseOnEdit } from './edit-safety.ts'
 
-export default defineEditRule({
+export default defineRule({
   id: 'change/keyspace-moved',
   scope: 'change',
   effects: ['loses-data'],
@@ -51,9 +53,10 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   check: checkEdit,
+  checkRevisions: ({ outsideClusters, after }) => checkEdit(outsideClusters, after.configs),
 })
 
-function* checkEdit({ keyspaces }: ClusterEdit): Iterable<Violation> {
+function* checkEdit({ keyspaces }: ClusterEdit, configs?: ProjectConfigIndex): Iterable<Violation> {
   for (const pair of keyspaces.pairs) {
     const rfChanges = listReplicationFactorChanges(pair) ?? []
     const oldNames = rfChanges.flatMap(({ datacenter, after }) => (after === 0 ? datacenter : []))
@@ -64,12 +67,8 @@ function* checkEdit({ keyspaces }: ClusterEdit): Iterable<Violation> {
       headline: msg`Keyspace ${pair.after} will lose access to all its data, because this edit removes [datacenter|datacenters] ${oldNames}`,
       ...(newNames.length > 0
         ? {
-            detail: joinSentences(
-              'The new replicas will be empty, and a rebuild will find no source.',
-              msg`With both ${oldNames} and ${newNames} in the replication, you can ${describeRebuild(pair, newNames[0]!, oldNames[0]!)}.`,
-              msg`Remove ${oldNames} in a later edit.`,
-            ),
-            help: msg`Keep ${oldNames} in the replication when you add ${newNames}, and follow \`foretell explain change/keyspace-moved\``,
+            detail: 'The new replicas will be empty, and a rebuild will find no source.',
+            help: msg`Remove ${oldNames} in a later edit. ${adviseOnEdit(pair, configs)}`,
           }
         : { help: 'Restore the old replication' }),
       entities: [pair.after],

@@ -2,9 +2,14 @@ import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import type { ChangedCluster } from '../../changes/comparison.ts'
 import type { ManagedDatacenter } from '../../changes/deployment/match-operators.ts'
 import { listOperatorChanges } from '../../changes/deployment/operator-changes.ts'
+import { assessWrittenChange } from '../../changes/safe-replication.ts'
+import { describeEmptyDatacenter, listSafetyConditions } from '../../changes/safety-conditions.ts'
 import { bulletList, code, joinParagraphs, msg } from '../../format/message-template.ts'
 import { getWorkloads } from '../../model/client/workload.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { defineRule, type FindingEffect, type ViolationText } from '../rule.ts'
+import { toAdvised } from '../shared/replication-advice.ts'
 import { locateOperatorChange } from './locate-operator-change.ts'
 
 const annotation = code('k8ssandra.io/dc-replication')
@@ -139,17 +144,40 @@ function describeAddition(
 
   const targets = replicated.length > 0 ? msg`[keyspace|keyspaces] ${replicated}` : 'the system keyspaces'
   const steps = `K8ssandra will start datacenter ${datacenter}, add it to ${targets}, and rebuild its nodes`
-  if (level === undefined)
-    return {
-      effect: 'informs',
-      headline: steps,
-      help: `Wait for the rebuild task to finish before you send clients to ${datacenter}`,
-    }
+  const help = adviseOnRebuild(keyspaces, datacenter, requestedReplication.value)
+  if (level === undefined) return { effect: 'informs', headline: steps, help }
 
   return {
     effect: 'breaks-later',
     headline: `Reads at ${level} may miss data until datacenter ${datacenter} is rebuilt`,
     detail: `${steps}.`,
-    help: `Switch the clients to LOCAL_QUORUM first, and send none to ${datacenter} until the rebuild task has finished`,
+    help,
   }
+}
+
+function adviseOnRebuild(
+  keyspaces: readonly Keyspace[],
+  datacenter: string,
+  rfByKeyspace: ReadonlyMap<string, number>,
+): string {
+  const safeties = keyspaces.map(toAdvised).flatMap(subject => {
+    const rf = rfByKeyspace.get(subject.keyspace)
+    if (!rf || typeof subject.from === 'number') return []
+
+    // The script may already name the new datacenter.
+    const from = new Map([...subject.from].filter(([name]) => name !== datacenter))
+    return assessWrittenChange({
+      ...subject,
+      from,
+      to: new Map([...from, [datacenter, rf]]),
+      isEdited: true,
+      rebuild: 'operator',
+    })
+  })
+  if (safeties.length > 0) return listSafetyConditions(safeties).join('. ')
+
+  // Whatever the scripts show, the roles are rebuilt.
+  return describeEmptyDatacenter(datacenter, [
+    { keyspace: authKeyspaceName, rebuild: 'operator', rebuildSource: undefined },
+  ])
 }

@@ -13,11 +13,13 @@ import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../fo
 import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { countAllNodes } from '../../model/cluster/exact-counts.ts'
+import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
-import { defineEditRule, type Violation, type ViolationText } from '../rule.ts'
+import { defineRule, type Violation, type ViolationText } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
+import { adviseOnEdit } from './edit-safety.ts'
 
-export default defineEditRule({
+export default defineRule({
   id: 'change/replicas-dropped',
   scope: 'change',
   effects: ['breaks-later', 'informs'],
@@ -74,9 +76,10 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   check: checkEdit,
+  checkRevisions: ({ outsideClusters, after }) => checkEdit(outsideClusters, after.configs),
 })
 
-function* checkEdit({ keyspaces }: ClusterEdit): Iterable<Violation> {
+function* checkEdit({ keyspaces }: ClusterEdit, configs?: ProjectConfigIndex): Iterable<Violation> {
   for (const pair of keyspaces.pairs)
     for (const { datacenter, before: oldRf, after: newRf } of listAnyFactorChanges(pair)) {
       if (newRf === 0 || newRf >= oldRf || isGeneratedByOperator(pair.after)) continue
@@ -87,7 +90,7 @@ function* checkEdit({ keyspaces }: ClusterEdit): Iterable<Violation> {
         span: pair.after.replication.span,
         effect: dropsReplicas ? 'breaks-later' : 'informs',
         ...(dropsReplicas
-          ? describeDrop(pair, headline, oldRf, newRf)
+          ? { ...describeDrop(pair, headline, oldRf, newRf), help: adviseOnEdit(pair, configs) }
           : {
               headline,
               detail: describeKeptReplicas(nodeCount, datacenter),
@@ -113,7 +116,12 @@ function describeKeptReplicas(nodeCount: number, datacenter: string | undefined)
   return msg`No data moves, because ${scope} has only ${nodeCount} [node|nodes], which [keeps|each keep] all the data.`
 }
 
-function describeDrop(pair: BeforeAfter<Keyspace>, change: string, oldRf: number, newRf: number): ViolationText {
+function describeDrop(
+  pair: BeforeAfter<Keyspace>,
+  change: string,
+  oldRf: number,
+  newRf: number,
+): Omit<ViolationText, 'help'> {
   const getTolerance = (rf: number) => rf - computeQuorum(rf)
   const risks = listReplicationRisks(pair).filter(({ kind }) => kind === 'writes-lost' || kind === 'stale-read')
   const { name, cluster } = pair.after
@@ -127,6 +135,5 @@ function describeDrop(pair: BeforeAfter<Keyspace>, change: string, oldRf: number
         ? 'After the change, a cleanup CassandraTask frees the disk space.'
         : `After the change, ${code(`nodetool cleanup ${name}`)} frees the disk space.`,
     ),
-    help: `Before this change, run ${code(`nodetool repair --full ${name}`)} on each node`,
   }
 }

@@ -11,7 +11,7 @@ import { describeDataRisks, describeEmptyRoleReplicas, holdsRoles } from '../../
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { computeMovedData } from '../../changes/moved-data.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
-import { assessReplicationChange, type ReplicationSafety } from '../../changes/safe-replication.ts'
+import type { ReplicationSafety } from '../../changes/safe-replication.ts'
 import { listSafetyConditions } from '../../changes/safety-conditions.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { sumBy } from '../../collections/lists.ts'
@@ -27,6 +27,7 @@ import { defineEditRule, type Violation, type ViolationText } from '../rule.ts'
 import { linkFactorPlan, linkSimplePlan, linkStrategyPlan } from '../shared/factor-plan.ts'
 import { toAdvised } from '../shared/replication-advice.ts'
 import { createRevertFixes, referToPlan } from './change-advice.ts'
+import { assessEdit } from './edit-safety.ts'
 
 export default defineEditRule({
   id: 'change/replicas-moved',
@@ -174,9 +175,6 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
     help: isOneStep ? adviseOnDeployment(safety) : adviseOnSteps(pair, safety),
   }
 }
-
-const assessEdit = ({ before, after }: BeforeAfter<Keyspace>): ReplicationSafety =>
-  assessReplicationChange({ ...toAdvised(after), from: toAdvised(before).from, to: toAdvised(after).from })
 
 const adviseOnDeployment = (safety: ReplicationSafety): string =>
   ['Do not deploy this edit by itself', ...listSafetyConditions([safety])].join('. ')

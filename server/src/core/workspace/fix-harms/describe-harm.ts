@@ -1,11 +1,14 @@
 /** The words for what a fix can harm. No rule has its own. */
 
 import type { SavedStateProperty } from '../../catalog/saved-state.ts'
+import { assessWrittenChange } from '../../changes/safe-replication.ts'
+import { listSafetyConditions } from '../../changes/safety-conditions.ts'
 import { unique } from '../../collections/lists.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { RawFinding } from '../../findings/finding.ts'
 import { msg } from '../../format/message-template.ts'
-import { namePlan, text, type Wording } from '../../format/text.ts'
+import type { PlanLink } from '../../format/plan-link.ts'
+import { offerPlans, text, type Wording } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { judgeCorrection } from '../../model/cluster/rank-values.ts'
 import { isOwnSeed } from '../../model/cluster/seed-map.ts'
@@ -62,7 +65,12 @@ export function describeHarms(harms: readonly [FixHarm, ...FixHarm[]]): HarmWord
     case 'may-change-identity':
       return { condition: 'the node last ran with the resulting settings, or its data directory is empty' }
     case 'moves-replicas':
-      return describeMove(harm)
+      return {
+        effect: 'moves replicas',
+        condition: 'not deployed yet',
+        otherwise: () => adviseOnMove(harm),
+        standsAlone: true,
+      }
     case 'breaks-residency':
       return { otherwise: () => msg`Leave ${harm.outside} out of the replication, because ${describeResidency(harm)}` }
     case 'edits-migration':
@@ -77,31 +85,28 @@ export function describeHarms(harms: readonly [FixHarm, ...FixHarm[]]): HarmWord
   }
 }
 
-function describeMove({ keyspace, changesStrategy, hasPlan, datacenter, rf }: HarmOf<'moves-replicas'>): HarmWording {
-  const factor = omitUndefined({ dc: datacenter, to: rf?.toString() })
+function adviseOnMove(harm: HarmOf<'moves-replicas'>): Wording {
+  const advice = [
+    'A new replication moves replicas, so edit this statement only if it is not deployed yet',
+    'On a running cluster, the change takes more steps',
+    ...listSafetyConditions([assessWrittenChange(harm.change)]),
+  ].join('. ')
+  return harm.hasPlan ? text`${advice}. ${offerPlans({ links: [linkMovePlan(harm)], delays: [] })}` : advice
+}
+
+function linkMovePlan({ change: { keyspace }, changesStrategy, datacenter, rf }: HarmOf<'moves-replicas'>): PlanLink {
+  if (changesStrategy) return { procedure: 'change-strategy', options: { keyspace } }
+
   // An RF without a datacenter is that of SimpleStrategy, which `change-factor` refuses.
-  const staysSimple = !changesStrategy && datacenter === undefined && rf !== undefined
-  const plan =
-    changesStrategy || staysSimple
-      ? namePlan('change-strategy', { keyspace, ...(staysSimple && factor) })
-      : namePlan('change-factor', { keyspace, ...factor })
-  const caution = 'A new replication moves replicas, so edit this statement only if it is not deployed yet. Otherwise,'
-  return {
-    effect: 'moves replicas',
-    condition: 'not deployed yet',
-    otherwise: () =>
-      hasPlan
-        ? text`${caution} follow the steps of ${plan}`
-        : text`${caution} expect reads to miss rows until a full repair has run on every node`,
-    standsAlone: true,
-  }
+  const procedure = datacenter === undefined && rf !== undefined ? 'change-strategy' : 'change-factor'
+  return { procedure, options: { keyspace, ...omitUndefined({ dc: datacenter, to: rf?.toString() }) } }
 }
 
 /** A later migration cannot help a new cluster past a statement that it rejects. */
 function adviseOnAppliedScript({ path }: HarmOf<'edits-migration'>, { effect, rule }: RawFinding): string {
   if (rule.startsWith('suppressions/')) return 'If it has, leave it as it is'
   return effect === 'refuses'
-    ? `If it has, only new clusters need the edit: after it, ${describeChecksumUpdate(findMigrationName(path)?.tool)}`
+    ? `If it has, only new clusters need the edit. After you make it, ${describeChecksumUpdate(findMigrationName(path)?.tool)}`
     : 'If it has, leave it as it is, and make the change in a new migration'
 }
 

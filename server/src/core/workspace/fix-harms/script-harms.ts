@@ -5,6 +5,7 @@ import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { countLeading, unique } from '../../collections/lists.ts'
 import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins.ts'
+import type { RfByDatacenter } from '../../model/keyspace/plain-factors.ts'
 import { findResidencyBreach } from '../../model/keyspace/residency.ts'
 import { mayBeRecorded } from '../../model/keyspace/schema-scripts.ts'
 import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
@@ -125,6 +126,12 @@ function toPlacement(replication: CqlReplication, { series, cluster }: ScriptTar
   return { strategy, factors: new Map(factors.flatMap(([name, { total }]) => (total > 0 ? [[name, total]] : []))) }
 }
 
+/** What the files leave open is taken for RF 1, which needs the most care. */
+function assumeFactors(placement: Placement | undefined): RfByDatacenter | number {
+  if (placement?.strategy !== 'network-topology') return placement?.factors.get(undefined) ?? 1
+  return new Map([...placement.factors].map(([name, rf = 1]) => [name!, rf]))
+}
+
 function readPlacement({ properties }: CqlKeyspaceStatement, target: ScriptTarget): Placement | undefined {
   const replication = readReplication(findCqlProperty(properties, 'replication'), target.series)
   return replication && toPlacement(replication, target)
@@ -158,15 +165,33 @@ function listMovedKeyspaces(before: ParsedCql, after: ParsedCql, target: ScriptT
     const known = [effective, running && toPlacement(running.replication, target)].flatMap(other => other || [])
     if (known.some(other => listChangedDatacenters(other, placement).length === 0)) return []
 
-    const [datacenter] = listChangedDatacenters(known[0], placement)
-    // A system keyspace has SimpleStrategy until a script alters it.
-    const strategy = known[0]?.strategy ?? (!modeled && isInternalKeyspace(keyspace) ? 'simple' : placement.strategy)
-    const changesStrategy = strategy !== placement.strategy
-    const hasPlan = canPlan(keyspace, target)
-    return [
-      { kind: 'moves-replicas', keyspace, changesStrategy, hasPlan, datacenter, rf: placement.factors.get(datacenter) },
-    ]
+    return [createMove(keyspace, known, placement, target)]
   })
+}
+
+/** `known` has the earlier placements: that of the script, and then that of saved output. Either may be missing. */
+function createMove(
+  keyspace: string,
+  known: readonly Placement[],
+  placement: Placement,
+  target: ScriptTarget,
+): FixHarm {
+  const { cluster } = target
+  const modeled = cluster?.keyspaces.find(({ name }) => name === keyspace)
+  const [datacenter] = listChangedDatacenters(known[0], placement)
+  // A system keyspace has SimpleStrategy until a script alters it.
+  const strategy = known[0]?.strategy ?? (!modeled && isInternalKeyspace(keyspace) ? 'simple' : placement.strategy)
+
+  // Saved output knows better than the script where the data is.
+  const current = known.at(-1) ?? (modeled && toPlacement(modeled.replication, target))
+  return {
+    kind: 'moves-replicas',
+    change: { keyspace, cluster, from: assumeFactors(current), to: assumeFactors(placement) },
+    changesStrategy: strategy !== placement.strategy,
+    hasPlan: canPlan(keyspace, target),
+    datacenter,
+    rf: placement.factors.get(datacenter),
+  }
 }
 
 /** Only a datacenter that the user has named counts as present, even if Cassandra rejects the statement. */
