@@ -190,7 +190,7 @@ await step('the playground simulates pasted output', async () => {
   const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
   await panel.getByRole('button', { name: 'Reset', exact: true }).click()
   await box.fill(`${readFileSync(join(root, 'samples/running-cluster/cluster.txt'), 'utf8')}\n${error}\n`)
-  await page.locator('.playground section', { hasText: 'contradicts the saved state' }).waitFor()
+  await page.locator('.playground section', { hasText: 'contradicts the saved output' }).waitFor()
   await panel.locator('.verdict.unknown', { hasText: 'The error in the pasted text' }).waitFor()
 })
 

@@ -225,7 +225,8 @@ function chooseSteps(help: string, folder: string, history: History): string {
 }
 
 async function takeSteps(cluster: PlanCluster, name: string, text: string, history: History): Promise<void> {
-  for (let rest = text; rest !== ''; ) {
+  // The steps are taken in the order of the text, so their numbers add nothing.
+  for (let rest = text.replace(/\(\d+\) /g, ''); rest !== ''; ) {
     const [pattern, step] = steps.find(([other]) => other.test(rest)) ?? []
     if (!pattern || !step) throw new Error(`the lab does not understand the step "${rest}"`)
     await step(cluster, name, history, pattern.exec(rest)![1] ?? '')

@@ -44,7 +44,7 @@ export function printChanges(
     paint.bold(replaceControlCharacters(escapeControlCharacters(summarizeChangeReport(report)))),
     ...groupChanges(verbose ? report : { ...report, added: foldConsequences(report.added) }).flatMap(printGroup),
     ...printFooter(report, layout),
-    ...(hidesDetails ? ['', paint.faint('For details and conditions, use --verbose.')] : []),
+    ...(hidesDetails ? ['', paint.faint('Add `--verbose` for details and conditions.')] : []),
     ...(verbose ? [] : formatUntouchedNotes(report.coverage, report.touched)).flatMap(note => ['', note]),
     ...formatSavedOutputNotes(report.savedOutputs, path => escapeControlCharacters(formatPath(path))).flatMap(note => [
       '',

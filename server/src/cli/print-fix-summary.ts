@@ -4,6 +4,7 @@ import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { hasSafeFix } from '../core/findings/safe-fixes.ts'
 import { escapeControlCharacters, quoteShellWord } from '../core/format/escape.ts'
+import { msg } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { countMendable } from '../core/workspace/mending/choose-fixes.ts'
 import { describeMending } from '../core/workspace/mending/describe-mending.ts'
@@ -26,10 +27,12 @@ export function printFixSummary(findings: readonly Finding[], run: CheckRun): re
 function summarizeFixes(fixCount: number, unwritten: number, remaining: readonly Finding[]): readonly string[] {
   const unsafe = remaining.filter(finding => finding.fixes().length > 0).length - unwritten
   return [
-    `${pluralize(fixCount, 'fix', 'fixes')} applied.`,
+    fixCount === 0 ? 'Nothing was changed.' : `Applied ${pluralize(fixCount, 'fix', 'fixes')}.`,
     ...(unwritten > 0 ? [`The automatic fix for ${pluralize(unwritten, 'finding')} could not be applied.`] : []),
     ...(unsafe > 0
-      ? [`The fix for ${pluralize(unsafe, 'finding')} needs your review. To see it, run \`foretell check --verbose\`.`]
+      ? [
+          msg`${unsafe} [finding has|findings have] a fix that needs your review. \`foretell check --verbose\` shows [it|each] as "Quick fix".`,
+        ]
       : []),
   ]
 }

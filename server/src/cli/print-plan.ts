@@ -17,7 +17,7 @@ export function printPlan(page: PlanPage, layout: TerminalLayout): string {
   if (steps.length > 1)
     for (const [index, { title, problem }] of steps.entries())
       printItem(problem ? symbols[problem] : ' ', `${index + 1}. ${title}`)
-  if (steps.length > 1 && !page.isVerbose) lines.push(paint.faint('Keep this order. --verbose explains why.'))
+  if (steps.length > 1 && !page.isVerbose) lines.push(paint.faint('Keep this order. Add `--verbose` to see why.'))
   for (const text of [rationale, ...notes].filter(Boolean)) lines.push('', ...wrapProse(text, width))
   for (const [index, step] of steps.entries()) {
     const heading = `${index + 1}. ${step.title}${step.isIrreversible ? ' (cannot be undone)' : ''}`

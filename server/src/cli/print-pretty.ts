@@ -229,7 +229,7 @@ function describeCheckedPart(summary: CheckSummary): string {
 
 function summarizeQueries({ queries, verbose, formatPath, columns }: PrettyReport): readonly string[] {
   if (!queries?.found || (!verbose && queries.unchecked.length === 0)) return []
-  if (!verbose) return [`${describeQueryCount(queries)} To list the others, use --verbose.`]
+  if (!verbose) return [`${describeQueryCount(queries)} Add \`--verbose\` to list the others.`]
   const groups = groupUncheckedQueries(queries).flatMap(({ reason, spans }) => [
     ...wordWrap(`${reason} (${spans.length}):`, columns - 2).map(line => `  ${line}`),
     ...[...groupBy(spans, ({ file }) => file.path)].map(([path, inFile]) => {

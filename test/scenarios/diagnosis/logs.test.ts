@@ -110,9 +110,13 @@ CREATE TABLE shop.users (id int, day int, password text, PRIMARY KEY ((id, day))
 
   test('only a finding about its table and column is a cause', async () => {
     const files = { 'schema.cql': schema, 'report.cql': 'SELECT pasword FROM shop.users WHERE id = 1 AND day = 1;' }
-    expect(await explain('Undefined column name pasword in table shop.users', files)).toContain('can cause it')
-    expect(await explain('Undefined column name email in table shop.users', files)).not.toContain('can cause it')
-    expect(await explain('Undefined column name pasword in table shop.admins', files)).not.toContain('can cause it')
+    expect(await explain('Undefined column name pasword in table shop.users', files)).toContain('can cause this error')
+    expect(await explain('Undefined column name email in table shop.users', files)).not.toContain(
+      'can cause this error',
+    )
+    expect(await explain('Undefined column name pasword in table shop.admins', files)).not.toContain(
+      'can cause this error',
+    )
   })
 
   test.each([

@@ -92,7 +92,7 @@ test('the numbers choose the keyspace', async () => {
 test('without a saved state, it names the smallest failures', async () => {
   const answer = await explain(formatUnavailable('QUORUM', 4, 3), twoSites)
   expect(answer).toContain(
-    'with 3 nodes down or cut off, or with a failure of datacenter east or west, or of link east/west.',
+    'with 3 nodes down or cut off, or after a failure of datacenter east or west, or of link east/west.',
   )
   expect(await explain(formatUnavailable('QUORUM', 4, 2), twoSites)).toContain('with 4 nodes down or cut off.')
   const twoRacks = { ...createCluster({ east: 'aab' }), 'schema.cql': createKeyspace('shop', { east: 3 }) }
@@ -101,7 +101,7 @@ test('without a saved state, it names the smallest failures', async () => {
 
 test('a saved state that does not give the numbers is not blamed', async () => {
   const answer = await explain(formatUnavailable('LOCAL_QUORUM', 2, 1), { ...twoSites, ...createStatus('east1') })
-  expect(answer).toContain('The error contradicts the saved state (status.txt)')
+  expect(answer).toContain('The error contradicts the saved output (status.txt)')
   expect(answer).not.toContain('because east1')
 })
 
@@ -139,7 +139,7 @@ test('without a schema, the replication is chosen by the numbers, or entered', a
   expect(await explain(message, createStatus('east1'))).toMatch(
     /^If the replication is RF east: 2, west: 2, .* 10\.0\.0\.1 is down/,
   )
-  expect(await explain(message, createStatus('east1'), '--replication', '3')).toContain('does not show that')
+  expect(await explain(message, createStatus('east1'), '--replication', '3')).toContain('shows no such outage')
   expect(await explain(message, createStatus('east1'), '--replication', 'eest:3')).toContain('Did you mean "east"?')
 })
 
@@ -200,3 +200,13 @@ test('a view is a cause of a failed write only if the schema can have one', asyn
   const answer = await explain(message, { ...twoSites, 'schema.cql': table + view, ...createStatus('east1') })
   expect(listCauses(answer)[0]).toContain('materialized view')
 })
+
+test.each([formatUnavailable('QUORUM', 2, 1), formatUnavailable('ALL', 3, 2)])(
+  'the causes say once when a node may be started: %s',
+  async error => {
+    const answer = await explain(error, {})
+    expect(answer.match(/\bstart [^.]*/gi)).toEqual([
+      expect.stringMatching(/unless it has been down for more than .*gc_grace_seconds/),
+    ])
+  },
+)

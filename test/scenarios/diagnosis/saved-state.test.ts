@@ -58,7 +58,7 @@ describe('an error beside the output', () => {
 
   test('that contradicts it is named, and no result is OK', async () => {
     const text = createCapture('UN DN UN') + error
-    expect(await explain(text, {})).toContain('The error contradicts the saved state')
+    expect(await explain(text, {})).toContain('The error contradicts the saved output')
     expect((await run('simulate', text)).text).toMatch(/^UNKNOWN .* does not explain the error in cluster.txt/)
     expect((await run('resilience', text)).text).not.toContain(' OK ')
     const healthy = createCapture('UN UN UN') + error

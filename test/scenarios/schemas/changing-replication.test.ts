@@ -29,7 +29,7 @@ test.each([
     text,
   )
   expect(plan).toContain(`${factors}};`)
-  expect(plan).toContain('must have at least 3 nodes. Check: `nodetool status`')
+  expect(plan).toContain('must have at least 3 nodes. Check with `nodetool status`')
   expect(plan).not.toMatch(/It has \d|Not met|Risk|assumed\d/)
 })
 

@@ -56,7 +56,7 @@ test('the summary and JSON count the queries in the requested code', async () =>
   ])
   const run = async (...argv: string[]) => (await runCommand(['check', ...argv], files)).output
   expect(await run('jobs', 'schema.cql')).not.toContain('Checked')
-  expect(await run()).toContain('\nChecked 2 of 3 queries in code. To list the others, use --verbose.\n')
+  expect(await run()).toContain('\nChecked 2 of 3 queries in code. Add `--verbose` to list the others.\n')
   expect(await run('--format', 'markdown')).toContain('\nChecked 2 of 3 queries in code.\n')
   expect(await run('--verbose')).toMatch(
     /\nChecked 2 of 3 queries in code\.\n {2}Nothing in these files creates the table.*\(1\):\n {4}app\/users\.py:2\n/,

@@ -15,11 +15,11 @@ const headings = ['What it checks', 'Why it matters', 'How to fix', 'Example', '
 /** Replaces fields of a rule until the end of the test, so that the test does not depend on the rule's wording. */
 function overrideRule(id: string, fields: Partial<AnyRule>): void {
   const rule = findRuleById(id)!
-  const original = { ...rule }
+  const original = Object.getOwnPropertyDescriptors(rule)
   Object.assign(rule, fields)
   onTestFinished(() => {
     for (const key of Object.keys(fields)) Reflect.deleteProperty(rule, key)
-    Object.assign(rule, original)
+    Object.defineProperties(rule, original)
   })
 }
 

@@ -67,7 +67,7 @@ describe('check', () => {
     const files = [['compose.yaml', `services:\n${['db1', 'db2'].map(createService).join('')}`] as const]
     const { output } = await runCommand(['check', '--select', 'security/open-login', '--format', 'json'], files)
     const [finding] = JSON.parse(output).findings
-    expect(finding.help).toMatch(/To set authenticator, mount a cassandra\.yaml$/)
+    expect(finding.help).toMatch(/To set authenticator, mount a cassandra\.yaml in the container$/)
     expect(finding.message.endsWith(`${finding.help}.`)).toBe(true)
   })
 })
@@ -86,7 +86,7 @@ describe('diff', () => {
     expect(output).toContain(`help: ${help}`)
     expect(output.indexOf('concurrent_reads')).toBeGreaterThan(output.indexOf(help))
     expect(output).not.toContain(detail)
-    expect(output).toContain('use --verbose')
+    expect(output).toContain('Add `--verbose`')
   })
 
   test('has one line for each new finding in the concise format', async () => {

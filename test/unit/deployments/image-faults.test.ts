@@ -87,7 +87,7 @@ test('reports a mounted file that lacks a line the entry point would fill in', (
     `#- compose.yaml
 services:
   db1:
-# ^^^ error[settings/startup-conflict]: Settings go in cassandra.yaml.
+# ^^^ error[settings/startup-conflict]: settings go in cassandra.yaml.
     image: cassandra:4.1
     volumes: ["./cassandra.yaml:/etc/cassandra/cassandra.yaml"]
 #- cassandra.yaml

@@ -52,7 +52,7 @@ test('--fix keeps the owner and the mode', async () => {
   chmodSync(path, 0o640)
   if (process.geteuid?.() === 0) chownSync(path, 1234, 1234)
   const { uid, gid, mode } = statSync(path)
-  expect((await fix()).output).toContain('1 fix applied.')
+  expect((await fix()).output).toContain('Applied 1 fix.')
   expect(statSync(path)).toMatchObject({ uid, gid, mode })
 })
 
@@ -65,13 +65,13 @@ test.each([
   const { status, output } = await fix()
   expect(status).toBe(2)
   expect(output).toContain(`Cannot fix db1/cassandra.yaml: ${reason}`)
-  expect(output).toContain('0 fixes applied.\nThe automatic fix for 1 finding could not be applied.')
+  expect(output).toContain('Nothing was changed.\nThe automatic fix for 1 finding could not be applied.')
   expect(readFileSync(path, 'utf8')).toBe(yaml)
 })
 
 test('--fix counts the fixes that need review', async () => {
   const folder = createTempFolder({ 'db1/cassandra-rackdc.properties': 'dc=dc1 # first\nrack=r1\n' })
-  expect((await folder.foretell('check', '--fix')).output).toContain('The fix for 1 finding needs your review.')
+  expect((await folder.foretell('check', '--fix')).output).toContain('1 finding has a fix that needs your review.')
 })
 
 test('inserted lines get the line endings of the file', () => {

@@ -213,7 +213,7 @@ test('an error message is diagnosed with the previous paste and the entered repl
     return (await lsp.request<PasteResponse>('foretell/paste', params)).explanation
   }
   expect(await diagnose('dc1:2')).toContain('because 10.1.0.2 is down (Pasted output)')
-  expect(await diagnose('dc1:3')).toContain('does not show that')
+  expect(await diagnose('dc1:3')).toContain('shows no such outage')
   expect(await diagnose('gone:3')).not.toContain('you entered')
 })
 
@@ -222,7 +222,7 @@ test('output and an error in one text give one answer, and no OK', async () => {
   const error = 'Not enough replicas available for query at consistency LOCAL_QUORUM (2 required but only 1 alive)'
   const params = { output: `${output}\n${error}\n`, uri: 'foretell-paste:/Pasted' }
   const { clusters, explanation } = await lsp.request<PasteResponse>('foretell/paste', params)
-  expect(explanation).toContain('The error contradicts the saved state')
+  expect(explanation).toContain('The error contradicts the saved output')
   const { report } = await lsp.request<SimulateResponse>('foretell/simulate', { cluster: clusters[0], lose: [] })
   expect((report as FailureReport).clusters[0]).toMatchObject({ result: 'unknown', lost: { nodes: ['db2'] } })
 })

@@ -154,3 +154,14 @@ test.each([
     if (severity === 'warning') expect(finding.help).toContain('plan change-strategy --keyspace seats --to 3')
   },
 )
+
+test.each(['resilience', 'simulate --lose north-1'])(
+  '%s says once why it assumes a keyspace, and how to replace it',
+  async command => {
+    const output = await print(command, withSchema(''))
+    expect(output).toMatch(
+      /do not show [^.]*the replication, so Foretell assumed that[^.]* the keyspace has RF north: 3/,
+    )
+    expect(output.match(/DESCRIBE SCHEMA/g)).toHaveLength(1)
+  },
+)

@@ -41,7 +41,7 @@ describe('the search', () => {
       'assertions',
     )
     expect(remedies!.filter(({ change }) => change.read)).toEqual([])
-    expect(detail).toContain('no RF gives QUORUM a majority')
+    expect(detail).toContain('no replication factor gives QUORUM a majority')
   })
 
   test('`strong: true` allows a failover, whose help states the cost', async () => {
@@ -66,7 +66,7 @@ describe('the search', () => {
   test('QUORUM in two datacenters needs a local level and a failover, or else a third', async () => {
     const spec = { ...twoSites, workload: use('QUORUM', 'east'), assertions: ['shop survives any 1 datacenter'] }
     const { detail, remedies } = await find(spec, 'assertions/failed')
-    expect(detail).toContain('With two datacenters, no RF lets QUORUM survive the loss of either.')
+    expect(detail).toContain('With two datacenters, no replication factor lets QUORUM survive the loss of either.')
     expect(remedies!.map(({ change }) => change)).toEqual([
       { read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM', failover: ['west'] },
       {
@@ -80,7 +80,7 @@ describe('the search', () => {
   test('QUORUM cannot survive a cut link on both sides, but a local level can', async () => {
     const spec = { ...twoSites, workload: use('QUORUM', 'east', 'west'), assertions: ['shop survives any 1 link'] }
     const { detail, remedies } = await find(spec, 'assertions/failed')
-    expect(detail).toContain('no RF gives QUORUM a majority on both sides of the link')
+    expect(detail).toContain('no replication factor gives QUORUM a majority on both sides of the link')
     expect(remedies!.map(({ change }) => change)).toContainEqual({ read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM' })
   })
 
@@ -313,9 +313,11 @@ describe('the command line', () => {
   test('a plan that leaves a finding says what comes next', async () => {
     const spec = { ...twoSites, replication: { east: 2, west: 2 }, workload: use('LOCAL_QUORUM', 'east', 'west') }
     expect(await run('plan change-factor --keyspace shop --dc east --to 3', spec)).toContain(
-      'Next: Raise the replication factor of shop to 3 in west. New replicas are empty, so run a full repair after the change. This command prints the steps: `foretell plan change-factor --keyspace shop --dc west --to 3`.',
+      'is down. Raise the replication factor of shop to 3 in west. New replicas are empty, so run a full repair after the change. This command prints the steps: `foretell plan change-factor --keyspace shop --dc west --to 3`.',
     )
-    expect(await run('plan change-factor --keyspace shop --dc east,west --to 3', spec)).not.toContain('Next:')
+    expect(await run('plan change-factor --keyspace shop --dc east,west --to 3', spec)).not.toContain(
+      'a finding remains',
+    )
   })
 
   test('the scorecard is followed by its remedies', async () => {

@@ -159,7 +159,7 @@ ${exampleInterface(2, { Address: '10.99.0.2/24' })}${examplePeer(1, { AllowedIPs
 
   test('is undecided without WireGuard files', () => {
     expect(listMessages(`${twoDatacenters}${assertions('shop survives any 1 gateway')}`)).toEqual([
-      'info[assertions/undecidable] Assertion "shop survives any 1 gateway" cannot be checked. It is undecided because no WireGuard files were found for the cluster. Add the missing fact to the files of the cluster, or to foretell.yaml.',
+      'info[assertions/undecidable] Assertion "shop survives any 1 gateway" cannot be checked. It is undecided because no WireGuard files were found for the cluster. Add what is missing to the files of the cluster, or to foretell.yaml.',
     ])
   })
 })
@@ -176,13 +176,13 @@ describe('undecided assertions', () => {
         `#- cluster: 1x4\n#- dc1/*/cassandra.yaml (patch)\nnum_tokens: 1\n${racks}${simpleSchema}${assertions('shop ONE from dc1 survives any 1 rack')}`,
       ),
     ).toEqual([
-      'info[assertions/undecidable] Assertion "shop ONE from dc1 survives any 1 rack" cannot be checked. It is undecided because the tokens of nodes db1, db2, db3 and db4 are unknown. Save the output of `nodetool ring` in a file, and put its path under `nodes.NAME.tokens` in foretell.yaml. Alternatively, set initial_token in cassandra.yaml. Add the missing fact to the files of the cluster, or to foretell.yaml.',
+      'info[assertions/undecidable] Assertion "shop ONE from dc1 survives any 1 rack" cannot be checked. It is undecided because the tokens of nodes db1, db2, db3 and db4 are unknown. Save the output of `nodetool ring` in a file, and put its path under `nodes.NAME.tokens` in foretell.yaml. Alternatively, set initial_token in cassandra.yaml. Add what is missing to the files of the cluster, or to foretell.yaml.',
     ])
   })
 
   test('names the keyspace if there is no schema', () => {
     expect(listMessages(`#- cluster: 1x3\n${assertions('shop survives any 1 node')}`)).toEqual([
-      'info[assertions/undecidable] Assertion "shop survives any 1 node" cannot be checked. It is undecided because these files contain no keyspace "shop". Add the missing fact to the files of the cluster, or to foretell.yaml.',
+      'info[assertions/undecidable] Assertion "shop survives any 1 node" cannot be checked. It is undecided because these files contain no keyspace "shop". Add what is missing to the files of the cluster, or to foretell.yaml.',
     ])
   })
 

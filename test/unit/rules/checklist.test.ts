@@ -44,7 +44,7 @@ describe('clocks', () => {
     'add-datacenter --dc dc2 --new db4=10.20.2.11,r1',
   ])('plan %s checks the clock', async command => {
     const { output } = await runOnFixture(`plan ${command}`, cluster + schema(''))
-    expect(output).toContain('The clock of each new node is synchronized. Check: `chronyc tracking`')
+    expect(output).toContain('The clock of each new node is synchronized. Check with `chronyc tracking`')
   })
 })
 

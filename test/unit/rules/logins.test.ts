@@ -102,13 +102,13 @@ describe('explicit replication', () => {
 describe('default replication', () => {
   test('is a note that states the assumption, because the statement is often run manually', () => {
     const workspace = cluster(userSchema, { version: '5.0' })
-    expect(listAuthMessages(workspace)).toEqual([expect.stringMatching(/^info: By default, .* RF 1/)])
+    expect(listAuthMessages(workspace)).toEqual([expect.stringMatching(/^info: No file sets .* its default .* RF 1/)])
     expect(applyEachFix(rule, workspace)[0]!.findings.map(finding => finding.rule)).not.toContain(rule)
   })
 
   test('is a note if the schema is kept elsewhere', () => {
     expect(listAuthMessages(cluster('', { version: '5.0' }))).toEqual([
-      expect.stringMatching(/^info: By default, .* RF 1/),
+      expect.stringMatching(/^info: No file sets .* its default .* RF 1/),
     ])
   })
 

@@ -70,7 +70,7 @@ test('plain ownership and that of a system keyspace tell nothing', async () => {
   const plain = formatStatus({ dc1: ['DN 33.3 a', 'UN 33.3 a', 'UN 33.4 a'] }).replace(' (effective)', '')
   for (const status of [plain, formatStatus(rfTwo, { command: 'nodetool status system_auth' })])
     expect(formatVerdict(await ask(status))).toMatch(
-      /works\. .* use LOCAL_QUORUM\. .* that the keyspace has RF dc1: 3\.$/,
+      /works\. .* use LOCAL_QUORUM, and that the keyspace has RF dc1: 3\.$/,
     )
 })
 

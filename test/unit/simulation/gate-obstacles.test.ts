@@ -87,8 +87,8 @@ test.each<[(keyof typeof clusters)[], boolean, RegExp[]]>([
   [['safe'], false, []],
   [['safe'], true, [/^Some input was not analyzed/]],
   [[], false, [/^No cluster was found/]],
-  [['failing'], true, [/^Keyspace shop/]],
-  [['safe', 'failing'], false, [/^Cluster prod: Keyspace shop/]],
+  [['failing'], true, [/^On keyspace shop/]],
+  [['safe', 'failing'], false, [/^Cluster prod: On keyspace shop/]],
   [['safe', 'assumed'], false, [/^Cluster .*The nodes are assumed/]],
   [['assumed', 'assumed', 'schemaless'], false, [/The replication is assumed/, /^Clusters .*The nodes are assumed/]],
 ])('the gate for the clusters %j, with unread input: %s', (names, isIncomplete, reasons) => {

@@ -47,7 +47,7 @@ describe('a joining datacenter', () => {
       freshness: 'empty',
       required: [{ datacenter: 'dc2', needed: 2, alive: 3, joining: true }],
       because:
-        'dc2 is joining and has no data until nodetool rebuild has finished, so a read at LOCAL_QUORUM succeeds with no rows',
+        'datacenter dc2 is joining and has no data until nodetool rebuild has finished, so a read at LOCAL_QUORUM succeeds with no rows',
     })
   })
 
@@ -74,7 +74,7 @@ describe('a joining datacenter', () => {
   test('counts as live for a read that may miss a write', () => {
     const { required, because } = simulateVerdicts(joining, [], 'read').get('QUORUM from dc1')!
     expect(required).toEqual([{ datacenter: null, needed: 4, alive: 6 }])
-    expect(because).toContain('it may miss a write, because dc2 is joining')
+    expect(because).toContain('it may miss a write, because datacenter dc2 is joining')
   })
 
   test('fails an assertion about reads that it may answer alone', () => {

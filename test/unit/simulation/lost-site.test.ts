@@ -165,7 +165,7 @@ func connect() {
   test('is the cause of its error, and not the replication', async () => {
     const output = await explain(onlyEast)
     expect(output).toMatch(cause)
-    expect(output).toMatch(/can cause it - app\/store\.go:5: .*DCAwareRoundRobinPolicy/)
+    expect(output).toMatch(/can cause this error - app\/store\.go:5: .*DCAwareRoundRobinPolicy/)
     expect(output).not.toContain('change-factor')
   })
 
@@ -179,8 +179,8 @@ func connect() {
       'schema.cql': shop['schema.cql'] + createKeyspace('system_auth', { east: 3, west: 1 }),
       'app/store.go': client(),
     })
-    expect(output).toContain('system_auth needs 1 of 1 replica in west. It fails like this with 1 node down')
-    expect(output).toMatch(/can cause it .*remote-coordinators.*system_auth has RF 1 in west/)
+    expect(output).toContain('system_auth needs 1 of 1 replica in west. You get this error with 1 node down')
+    expect(output).toMatch(/can cause this error .*remote-coordinators.*system_auth has RF 1 in west/)
   })
 
   test('is no cause at a level that is not local, or with a local policy', async () => {

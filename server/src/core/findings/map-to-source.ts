@@ -85,16 +85,16 @@ type SettingsHome = NonNullable<NonNullable<Node['deployed']>['settingsLocation'
 function describeSettingLocation(home: SettingsHome, setting: string, currentPath: string): string | undefined {
   switch (home.kind) {
     case 'file':
-      return home.path === currentPath ? undefined : `Settings go in ${home.path}`
+      return home.path === currentPath ? undefined : `In this deployment, settings go in ${home.path}`
     case 'field':
-      return `Settings go in ${home.name}`
+      return `In this deployment, settings go in ${home.name}`
     case 'mount':
     case 'variable': {
       const variable =
         home.variables.get(setting) ?? (home.kind === 'variable' ? home.prefix + setting.toUpperCase() : undefined)
       return variable === undefined
-        ? `To set ${setting}, mount a cassandra.yaml`
-        : `The variable for ${setting} is ${variable}`
+        ? `To set ${setting}, mount a cassandra.yaml in the container`
+        : `The environment variable for ${setting} is ${variable}`
     }
   }
 }

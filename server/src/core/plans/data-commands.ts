@@ -32,7 +32,7 @@ function describeEachNode(datacenters: readonly Datacenter[]): string {
   return `each node of ${names.length === 1 ? 'datacenter' : 'datacenters'} ${formatList(names, names.length)}`
 }
 
-const repairChecks = { verify: 'It exits with status 0. If not, run it again on that node.', undo: [] }
+const repairChecks = { verify: 'The command exits with status 0. If not, run it again on that node.', undo: [] }
 
 /**
  * Builds a full repair of a keyspace, or of all keyspaces. With `-pr`, each range is repaired once instead of once per
@@ -111,7 +111,7 @@ export function buildRebuildAction(
     kind: 'run',
     on: `each node of datacenter ${target}`,
     command: `nodetool rebuild ${option}-- ${quoteShellWord(source)}`,
-    verify: `It exits with status 0. ${describeRebuildCheck(cluster, data)}`,
+    verify: `The command exits with status 0. ${describeRebuildCheck(cluster, data)}`,
     retry: describeRebuildRetry(cluster.version.series),
     undo: [{ kind: 'do', instruction: leave }, buildRepairAction(cluster, keyspace)],
     data,
@@ -125,7 +125,7 @@ export function buildCleanupAction(nodes: readonly Node[], on: string, keyspace?
     kind: 'run',
     on: `${on}, one at a time`,
     command: [nodetoolCommands.cleanup, ...keyspaces.map(quoteShellWord)].join(' '),
-    verify: 'It exits with status 0, and `nodetool compactionstats` lists no Cleanup task.',
+    verify: 'The command exits with status 0, and `nodetool compactionstats` lists no Cleanup task.',
     undo: 'A cleanup deletes the data that a node no longer owns.',
     isIrreversible: true,
     data: { kind: 'cleanup', keyspaces, nodes: listNames(nodes) },

@@ -13,7 +13,7 @@ import { getRfIn } from './replication-edits.ts'
 
 /** `nodetool netstats` shows a repair only while it streams, and not while it compares the replicas. */
 export const noRepairPrecondition: PlanPrecondition = {
-  description: 'Scheduled repairs are paused until the plan ends, and `ValidationExecutor` is idle on every node.',
+  description: 'Scheduled repairs are paused until this plan ends, and `ValidationExecutor` is idle on every node.',
   verifyWith: 'nodetool tpstats',
   topic: 'paused-repairs',
 }

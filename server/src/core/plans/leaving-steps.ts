@@ -38,7 +38,7 @@ export function buildLiveSeedReloadAction({ nodes, version }: Cluster): PlanStep
         purpose: 'reload-seeds',
         on: 'each live node',
         command,
-        verify: 'It prints the new seed list, without the node itself.',
+        verify: 'The command prints the new seed list, without the node itself.',
         undo: 'Restore the previous seed lists, and run the command again.',
       }
 }

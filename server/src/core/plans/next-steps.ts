@@ -23,7 +23,6 @@ export function listNextSteps({ name, steps }: Plan): readonly string[] {
   })
   const advised = remaining.slice(0, maxNextSteps).map(addRemedies)
   return unique(advised.map(({ help }) => help)).map(
-    help =>
-      `After this plan, a finding remains: ${advised.find(other => other.help === help)!.headline}. Next: ${help}.`,
+    help => `After this plan, a finding remains: ${advised.find(other => other.help === help)!.headline}. ${help}.`,
   )
 }

@@ -77,7 +77,7 @@ function formatPrecondition({ description, isMet, verifyWith }: PlanPrecondition
   return joinSentences(
     isMet === false && 'Not met:',
     description,
-    verifyWith !== undefined && `Check: ${code(verifyWith)}`,
+    verifyWith !== undefined && `Check with ${code(verifyWith)}.`,
   )
 }
 

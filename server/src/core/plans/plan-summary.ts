@@ -118,8 +118,8 @@ export function describeOutline({ steps }: Plan): string {
   const restartText =
     restarts.length === 0 ? 'no restart' : pluralize(rounds, restarts.length === 1 ? 'restart' : 'rolling restart')
   const noReturn = steps.findIndex(({ actions }) => hasIrreversibleAction(actions)) + 1
-  const undo = noReturn > 0 ? `Point of no return: step ${noReturn}.` : 'Every step can be undone.'
-  return `${pluralize(steps.length, 'step')}, ${restartText}. ${undo}`
+  const undo = noReturn > 0 ? `Step ${noReturn} is the point of no return.` : 'Every step can be undone.'
+  return `This plan has ${pluralize(steps.length, 'step')} and needs ${restartText}. ${undo}`
 }
 
 export function summarizePlan(plan: Plan, edits: readonly (readonly EditDescription[])[]): readonly PlanSummaryLine[] {

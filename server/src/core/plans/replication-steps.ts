@@ -136,8 +136,8 @@ export function listAssumedReadPreconditions(cluster: Cluster, names: Iterable<s
   const readers = hasKnownReaders ? 'Any clients that are not analyzed' : 'Clients'
   const description = joinSentences(
     `${readers} read ${formatNodes(undeclared.map(code), 'keyspace')} at LOCAL_QUORUM.`,
-    'Other levels, such as ONE, may read only empty replicas:',
-    'declare them under `workloads` in foretell.yaml, and plan again.',
+    'Other levels, such as ONE, may read only empty replicas.',
+    'If clients use such a level, list it under `workloads` in foretell.yaml, and plan again.',
   )
   return [{ description }]
 }

@@ -16,7 +16,7 @@ export function explainWhyNoRfWorks(goal: Goal, hasRemedy: boolean): string | un
   const levels = unique(requests.map(({ level }) => level))
 
   if (canReachWith(goal, 'raise') || canReachWith(goal, 'lower')) return undefined
-  if (levels.includes('ALL')) return 'No RF helps, because ALL needs every replica.'
+  if (levels.includes('ALL')) return 'No replication factor helps, because ALL needs every replica.'
   // The remaining reasons speak about the present nodes, so all of them must be known.
   if (!isClusterComplete(cluster)) return undefined
   if (!hasRemedy && goal.lacksRoles?.())
@@ -30,7 +30,7 @@ export function explainWhyNoRfWorks(goal: Goal, hasRemedy: boolean): string | un
   if (reason) return reason
   const cramped = datacenters.find(({ name, racks }) => racks.length < 3 && requests.some(r => r.client === name))
   if (!otherKind && kind === 'rack' && cramped && levels.every(isLocalLevel))
-    return msg`With ${cramped.racks.length} [rack|racks] in ${cramped}, no RF lets ${levels} survive the loss of a rack.`
+    return msg`With ${cramped.racks.length} [rack|racks] in ${cramped}, no replication factor lets ${levels} survive the loss of a rack.`
 
   if (canReachWith(goal, 'nodes'))
     return msg`For ${levels} to survive this, the keyspace needs more replicas than the present nodes can hold.`
@@ -44,12 +44,13 @@ function explainDatacenterLimit(
   const { length } = keyspace.cluster!.datacenters
   const isOutage = kinds[0] === 'datacenter'
   const global = levels.find(level => level === 'QUORUM' || level === 'SERIAL')
-  if (length === 1) return 'No RF helps, because the cluster has only one datacenter.'
-  if (levels.includes('EACH_QUORUM')) return 'No RF helps, because EACH_QUORUM needs every datacenter with replicas.'
+  if (length === 1) return 'No replication factor helps, because the cluster has only one datacenter.'
+  if (levels.includes('EACH_QUORUM'))
+    return 'No replication factor helps, because EACH_QUORUM needs every datacenter with replicas.'
   if (global && length === 2)
     return isOutage
-      ? `With two datacenters, no RF lets ${global} survive the loss of either.`
-      : `With two datacenters, no RF gives ${global} a majority on both sides of the link.`
+      ? `With two datacenters, no replication factor lets ${global} survive the loss of either.`
+      : `With two datacenters, no replication factor gives ${global} a majority on both sides of the link.`
   const cannotLeave = isOutage && requests.every(({ failover }) => failover.length === 0)
   return (
     cannotLeave &&

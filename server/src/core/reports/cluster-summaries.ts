@@ -14,6 +14,7 @@ import {
 } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnDatacenter, rankByDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import { lacksOnlyLogins } from '../simulation/verdict/unknown-logins.ts'
+import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import { describeTrafficMove, getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import { isOtherwiseCertain, selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { ReportBlock, ReportStatusLine } from './document.ts'
@@ -57,8 +58,12 @@ export function summarizeCluster({
 
 function describeRest(assessment: Assessment): string {
   const { result, results } = assessment
-  if (lacksOnlyLogins(assessment)) return 'enough replicas, but logins may fail'
-  if (result !== 'ok') return 'the result is unknown'
+  if (lacksOnlyLogins(assessment)) return 'has enough replicas, but logins may fail'
+  if (result !== 'ok') {
+    const [doubt] = describeDoubts(assessment.doubts)
+    return msg`the result is unknown${doubt && `, because ${doubt.cause}`}`
+  }
+
   const switching = unique(results.filter(isAssumedToSwitch).map(({ client }) => client))
   return msg`requests succeed${switching.length > 0 && msg` if clients in ${switching} connect to another datacenter`}`
 }

@@ -32,7 +32,7 @@ export function formatAllClear(result: CleanResult, coverage: Coverage): string 
     case 'no-findings':
       return coverage.complete
         ? `No problems found in ${result.scope}.`
-        : msg`The check is incomplete because ${files} [file was|files were] not fully analyzed. The rest has no findings.`
+        : msg`The check is incomplete because ${files} [file was|files were] not fully analyzed. Foretell found nothing wrong in what it could read.`
     case 'no-changes':
     case 'no-new-findings':
       if (!coverage.complete)

@@ -177,7 +177,7 @@ const factNouns: { readonly [F in UnstatedFact['fact']]: string } = {
   nodes: 'nodes',
   replication: 'replication',
   levels: 'consistency levels',
-  authentication: 'authentication',
+  authentication: 'authentication setting',
   memory: 'memory',
 }
 

@@ -60,6 +60,7 @@ import {
   describeCluster,
   describeReplacement,
   offerCheck,
+  schemaOffer,
   sortLargestClusterFirst,
 } from './scenario-lines.ts'
 import { omitQuotedEntries } from './simulated-coverage.ts'
@@ -119,8 +120,7 @@ function listFooterOptions(
       ? unique(scenarios.flatMap(({ savedState }) => (savedState ? listSavedStateNotices(savedState) : [])))
       : []),
     offerCheck(pages.flatMap(({ assessment }) => assessment.doubts)),
-    scenarios.some(({ assumedKeyspaces }) => assumedKeyspaces.size > 0) &&
-      'For real results, add the schema, or try `--replication`.',
+    scenarios.some(({ assumedKeyspaces }) => assumedKeyspaces.size > 0) && schemaOffer,
     isBrief &&
       (!showsTimeline && pages.some(({ timeline }) => timeline.length > 0)
         ? 'Add `--for 6h` for a timeline of hints and repairs, or `--verbose` for more detail.'

@@ -185,6 +185,6 @@ function toStep(
 
 const describeTrafficStep = (target: string): ReportStep => ({
   action: 'To survive the loss of a datacenter, move its traffic with a load balancer or DNS.',
-  lead: 'This command prints the lines that declare that in foretell.yaml:',
+  lead: 'This command prints the lines for foretell.yaml that describe such a failover:',
   commands: [`foretell simulate --lose ${target} --fail-on-outage`],
 })

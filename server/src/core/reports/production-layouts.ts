@@ -19,6 +19,6 @@ const commonLayouts: readonly ProductionLayout[] = [
 export const listProductionLayouts = ({ clusters }: Pick<Snapshot, 'clusters'>): readonly ProductionLayout[] =>
   clusters.length > 0 && clusters.every(isForDevelopment) ? commonLayouts : []
 
-export const productionOffer = 'To ask about production, add `--replication east:3,west:3`.'
+export const productionOffer = 'To simulate production, add its replication, such as `--replication east:3,west:3`.'
 
 export const unknownReplicationText = `The files have no nodes, and no keyspace with a known replication. ${productionOffer}`

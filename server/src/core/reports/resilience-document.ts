@@ -36,6 +36,7 @@ import {
   describeCluster,
   describeReplacement,
   offerCheck,
+  schemaOffer,
   sortLargestClusterFirst,
 } from './scenario-lines.ts'
 import { omitQuotedEntries } from './simulated-coverage.ts'
@@ -70,9 +71,11 @@ export function buildResilienceDocument(
   const options = [
     answers.length === 1 && scenarios.map(describeNotices).join(''),
     offerCheck(pages.flatMap(({ scorecard }) => scorecard.current.doubts)),
-    offer ||
-      (scenarios.some(({ assumedKeyspaces }) => assumedKeyspaces.size > 0) &&
-        'Use `--replication` to try another replication.'),
+    scenarios.some(({ schemaNotice }) => schemaNotice)
+      ? schemaOffer
+      : offer ||
+        (scenarios.some(({ assumedKeyspaces }) => assumedKeyspaces.size > 0) &&
+          'To try another replication, add `--replication`.'),
     !verbose && scenarios.length > 0 && verboseOffer,
   ]
 
@@ -92,9 +95,9 @@ export function buildResilienceDocument(
   ]
 }
 
-/** The first notice about a partly known cluster counts its assumed nodes, which the footer does. */
-const describeNotices = ({ notices, cluster }: Scenario): string =>
-  joinSentences(...notices.slice(cluster.hasAssumedNodes ? 1 : 0))
+/** Leaves out the count of assumed nodes, which comes first, and the missing schema. Both are said elsewhere. */
+const describeNotices = ({ notices, schemaNotice, cluster }: Scenario): string =>
+  joinSentences(...notices.slice(cluster.hasAssumedNodes ? 1 : 0).filter(notice => notice !== schemaNotice))
 
 const describeSingleNode = ({ scenario: { cluster } }: ResilienceTextReportData): ReportBlock => ({
   kind: 'paragraph',

@@ -84,6 +84,9 @@ export function buildVerdictAssumptionBlocks(
 export const offerCheck = (doubts: readonly Doubt[]): string | false =>
   doubts.some(hasFinding) && 'Run `foretell check` to see what to change.'
 
+export const schemaOffer =
+  'To simulate your own keyspaces, save the output of `DESCRIBE SCHEMA` in a .cql file here, or add `--replication`.'
+
 const findFactBlock = (answers: readonly AnsweredCluster[]): FactBlock | undefined =>
   askForFacts(answers.flatMap(({ missing, isUnknown }) => (isUnknown ? missing : [])))
 

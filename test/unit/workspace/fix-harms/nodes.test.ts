@@ -28,7 +28,9 @@ describe('a misspelled datacenter', () => {
   test('has a condition that an operator can check, and a way out only for a node that stored it', () => {
     const { help, titles, isSafe } = findAdvice(rule, typo)
     expect(titles).toEqual(['Replace with dc1 (only if db4 last ran with dc1, or its data directory is empty)'])
-    expect(help).toMatch(/empty\. If db4 has stored DC1, remove it from the ring if it has joined .* empty its data/)
+    expect(help).toMatch(
+      /empty\. If db4 has stored DC1, \(1\) remove it from the ring if it has joined .* empty its data/,
+    )
     expect(isSafe).toBe(false)
   })
 
@@ -77,7 +79,7 @@ describe('a wrong cluster name', () => {
     expect(titles).toEqual([
       'Set cluster_name to prod (only if db4 last ran with prod, or its data directory is empty)',
     ])
-    expect(help).toMatch(/If db4 has stored prdo, go on only if .* back up .* empty its data/)
+    expect(help).toMatch(/If db4 has stored prdo, \(1\) go on only if .* back up .* empty its data/)
   })
 
   test('has no fix if saved output shows the node in a ring of its own', () => {
@@ -96,7 +98,7 @@ describe('a node that is its own only seed', () => {
     expect(titles).toEqual([
       'Use 10.20.1.11 and 10.20.1.12 as seeds on db4 (only if db4 last ran in the ring of db1, or its data directory is empty)',
     ])
-    expect(help).toMatch(/If db4 has formed a ring of its own, go on only if .* back up .* empty its data/)
+    expect(help).toMatch(/If db4 has formed a ring of its own, \(1\) go on only if .* back up .* empty its data/)
   })
 
   test.each([
@@ -117,7 +119,7 @@ describe('a node that is its own only seed', () => {
 })
 
 test.each([
-  ['topology/names-nearly-equal', locate('db4', 'DC1'), 'Replace with dc1'],
+  ['topology/names-nearly-equal', locate('db4', 'DC1'), 'Replace the name with dc1'],
   ['seeds/islands', formatSeeds('db4', '10.20.1.14'), 'Use the seed list of node db1 on all nodes'],
 ])('in a diff, the base shows that the node is right, and %s needs only its fix', (rule, edit, help) => {
   expect(getFindings(rule, `${cluster}#- edit\n${edit}`).map(finding => finding.help)).toEqual([help])

@@ -22,7 +22,7 @@ describe.each([
 
   test('is decommissioned at RF 1', () => {
     expect(getHelp(formatSchema(1))).toMatch(
-      /before any cleanup: .*`nodetool decommission`.* does not list it, stop it, empty/,
+      /before any cleanup: .*`nodetool decommission`.* does not list it, \(\d\) stop it, \(\d\) empty/,
     )
   })
 
@@ -49,10 +49,10 @@ test('a node that lists itself is not chosen as the second seed', () => {
 })
 
 test.each([
-  [4, 3, '5.0', /R1, remove it .*\(`nodetool decommission`\)/],
-  [3, 3, '5.0', /R1, run `nodetool repair --full` on it, .*\(`nodetool decommission --force`\)/],
-  [3, 2, '5.0', /R1, remove it .*\(`nodetool decommission --force`\)/],
-  [3, 3, '3.11', /R1, run `nodetool repair --full` on it, .*\(`nodetool decommission`\)/],
+  [4, 3, '5.0', /R1, \(1\) remove it .*\(`nodetool decommission`\)/],
+  [3, 3, '5.0', /R1, \(1\) run `nodetool repair --full` on it, .*\(`nodetool decommission --force`\)/],
+  [3, 2, '5.0', /R1, \(1\) remove it .*\(`nodetool decommission --force`\)/],
+  [3, 3, '3.11', /R1, \(1\) run `nodetool repair --full` on it, .*\(`nodetool decommission`\)/],
 ])('with %i nodes and RF %i, Cassandra %s accepts the decommission', (count, rf, version, advice) => {
   const fixture = withLast(count, { rack: 'R1' }, version) + formatSchema(rf)
   expect(findAdvice('topology/names-nearly-equal', fixture).help).toMatch(advice)
@@ -70,11 +70,11 @@ test('the removal of one of three nodes gets a decommission that is accepted, an
 
 test('a keyspace at RF 1 does not keep a node in its own ring', () => {
   expect(findAdvice('seeds/islands', withLast(4, { seeds: [4] }) + formatSchema(1)).help).toMatch(
-    /only if `nodetool status` on db1 does not list it, back up any rows .* empty its data.* write those rows again$/,
+    /only if `nodetool status` on db1 does not list it, \(2\) back up any rows .* empty its data.* write those rows again$/,
   )
 })
 
 test('the nodes of a separate ring all stop before one starts again', () => {
   const hosts = formatHosts([healthy, healthy, healthy, { seeds: [4] }, { seeds: [4] }])
-  expect(findAdvice('seeds/islands', hosts).help).toMatch(/stop them all, empty .* start them one at a time/)
+  expect(findAdvice('seeds/islands', hosts).help).toMatch(/stop them all, \(4\) empty .* start them one at a time/)
 })

@@ -84,6 +84,8 @@ export interface KnownCause {
   readonly tag?: CauseTag
   /** The mistakes in a query that give this error, by the start of their kind. */
   readonly queryErrors?: readonly string[]
+  /** Adds to `next` when a node that is down may be started. */
+  readonly startsNode?: true
   /** Adds to `next` whether the node can be replaced, which depends on who else has its data. */
   readonly losesNode?: true
   /** Returns false if the values in the message rule the cause out. */

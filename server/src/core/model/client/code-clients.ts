@@ -117,7 +117,7 @@ function skipProjects(uses: readonly DriverUse[]): readonly SkippedInput[] {
   return [...groupBy(uses, use => `${use.name} ${getProject(use)}`).values()].map(([first]) => {
     const { driver, name, span } = first!
     const problem = driver ? 'Cassandra, but its session was not found' : `${name}, whose settings are not read`
-    return skipClient(span, `It uses ${problem}.`)
+    return skipClient(span, `This code uses ${problem}.`)
   })
 }
 

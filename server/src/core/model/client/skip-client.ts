@@ -18,12 +18,12 @@ import {
 
 /** Lists a client whose requests are unknown, with the ways to settle that. `problem` is a sentence. */
 export function skipClient(span: Span, problem: string): SkippedInput {
-  return { span, reason: `${problem} Describe it as a workload in foretell.yaml.`, kind: 'client' }
+  return { span, reason: `${problem} Describe the client as a workload in foretell.yaml.`, kind: 'client' }
 }
 
 export const skipTransactions = (span: Span, problem: string): SkippedInput => ({
   span,
-  reason: `${problem} Describe it as a workload with \`serial\` in foretell.yaml.`,
+  reason: `${problem} Describe the client as a workload with \`serial\` in foretell.yaml.`,
   hasTransactions: true,
 })
 

@@ -9,7 +9,7 @@ import { describeCauseStep, type ErrorKind } from '../../help/errors/known-error
 import { type Log, readLog } from '../../help/errors/log-reader.ts'
 import type { HealthyRun, LogWarning } from '../../help/errors/recognize-error.ts'
 import { readLogError } from '../../help/errors/recognize-error.ts'
-import { adviseOnDownNodes, adviseOnNodes } from '../../simulation/recovery/down-node-advice.ts'
+import { adviseOnDownNodes, adviseOnNodes, type DownNodeAdvice } from '../../simulation/recovery/down-node-advice.ts'
 import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { redactMessage } from '../../source/redact-secrets.ts'
 import { baseName, pastedFileName } from '../../source/source-file.ts'
@@ -116,7 +116,11 @@ function buildDiagnosisDocument(
       'Mistakes in the quoted statement',
       statementFindings.slice(0, maxItems).map(describeFinding),
     ),
-    ...buildPlacesBlock('Findings in your files that can cause it', findings.causing.map(toFindingPlace), options),
+    ...buildPlacesBlock(
+      'Findings in your files that can cause this error',
+      findings.causing.map(toFindingPlace),
+      options,
+    ),
     ...buildPlacesBlock(
       `${findings.causing.length > 0 ? 'Other findings' : 'Findings'} ${otherFindings}`,
       findings.ofKind.map(toFindingPlace),
@@ -273,6 +277,8 @@ function buildCausesBlock(
   ]
     .flat()
     .flatMap(({ candidates }) => candidates)
+  const firstToStart = causes.find(({ startsNode }) => startsNode)
+
   const items = causes.slice(0, maxItems).map(cause => {
     const { text, rules, losesNode } = cause
     const shown = rules.find(id => findings.causing.slice(0, maxItems).some(({ rule }) => rule === id))
@@ -281,7 +287,8 @@ function buildCausesBlock(
     return joinSentences(
       text,
       !(isProven && shown) && describeCauseStep(cause, snapshot.meshes, versions),
-      losesNode && adviseOnLostNode(snapshot, error.facts),
+      !(isProven && shown) && cause === firstToStart && `${adviseOnLostNode(snapshot, error.facts).start}.`,
+      losesNode && `${adviseOnLostNode(snapshot, error.facts).fallback}.`,
       cause.tag === 'stored-mistake' && adviseOnStoredMistake({ snapshot, facts: error.facts }),
       rule && `(${rule})`,
     )
@@ -290,11 +297,11 @@ function buildCausesBlock(
 }
 
 /** The node is the one that the message names, or else those that are down, or else any. */
-function adviseOnLostNode(snapshot: Snapshot, facts: ErrorFacts): string {
+function adviseOnLostNode(snapshot: Snapshot, facts: ErrorFacts): DownNodeAdvice {
   const clusters = selectErrorClusters({ snapshot, facts })
   const advice = clusters.map(cluster => adviseOnNodes(cluster, node => isNamedNode(node, facts)))
   const atRisk = advice.find(({ copies }) => copies === 'only-here')
-  return `${(atRisk ?? (advice.length === 1 ? advice[0]! : adviseOnDownNodes(undefined))).fallback}.`
+  return atRisk ?? (advice.length === 1 ? advice[0]! : adviseOnDownNodes(undefined))
 }
 
 const describeWarning = ({ quote: text, meaning, count }: LogWarning): string =>
@@ -302,9 +309,9 @@ const describeWarning = ({ quote: text, meaning, count }: LogWarning): string =>
 
 function describeNextStep(snapshot: Snapshot, isAssumed: boolean | undefined): string {
   if (listConfigurationPaths(snapshot).length === 0 && snapshot.clients.length === 0)
-    return 'No configuration was found. In the folder of your files, Foretell also looks for the cause there.'
+    return 'No configuration was found. To look for the cause in your files, ask again from the folder that has them.'
   return joinSentences(
     isAssumed && 'Add the output of `DESCRIBE FULL SCHEMA` to use the real replication.',
-    'Use `foretell explain RULE` for details.',
+    'To read about a rule that is named above, run `foretell explain RULE`.',
   )
 }

@@ -133,7 +133,7 @@ function nameSavedOutput({ scenario }: Shortage['subject'], { formatPath }: Shor
 }
 
 export const describeContradiction = (source: string): string =>
-  `The error contradicts the saved state (${source}), which does not show that. Run \`nodetool status\` again.`
+  `The error contradicts the saved output (${source}), which shows no such outage. Run \`nodetool status\` again.`
 
 function describePossibleFailures(group: readonly Shortage[], context: ShortageContext): string {
   const { subject, lostReplicas } = group[0]!
@@ -146,7 +146,7 @@ function describePossibleFailures(group: readonly Shortage[], context: ShortageC
     .join(', or of ')
   if (context.isTimeout) return singles ? `Besides slow replicas, a failure of ${singles} leaves too few of them.` : ''
   return joinSentences(
-    msg`It fails like this with ${lostReplicas} [node|nodes] down or cut off${singles && `, or with a failure of ${singles}`}.`,
+    msg`You get this error with ${lostReplicas} [node|nodes] down or cut off${singles && `, or after a failure of ${singles}`}.`,
     subject.scenario.savedState && describeContradiction(nameSavedOutput(subject, context)),
   )
 }

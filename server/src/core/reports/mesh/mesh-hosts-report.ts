@@ -87,7 +87,7 @@ export function buildMeshHostsBlock({ mesh, hosts, tunnels }: ReportedMesh, verb
     columns: ['Host', 'Address', 'Endpoint', 'Peers', 'Defined in'],
     rows,
     notes: hosts.some(({ peerOnly }) => peerOnly)
-      ? ['Peer only: other hosts list this host, but its own configuration was not found.']
+      ? ['"Peer only" means that other hosts list a host, but its own configuration was not found.']
       : [],
   }
 }

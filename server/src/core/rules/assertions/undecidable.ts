@@ -103,7 +103,7 @@ function reportUndecided({ value, span }: Located<string>, entity: Entity, reaso
     span,
     headline: `Assertion "${value}" cannot be checked`,
     detail: `It is undecided because ${reason}.`,
-    help: help ?? 'Add the missing fact to the files of the cluster, or to foretell.yaml',
+    help: help ?? 'Add what is missing to the files of the cluster, or to foretell.yaml',
     missingFact: reason,
     entities: [entity],
   }

@@ -169,5 +169,5 @@ function adviseLocalSerial({ client, profile, commitLevel = 'LOCAL_QUORUM' }: St
     `set ${code(client.driver?.serialOption ?? 'serial-consistency')} to LOCAL_SERIAL`,
     toLocalLevel(commitLevel) === 'LOCAL_QUORUM' && 'write at LOCAL_QUORUM',
   ].filter(step => step !== false)
-  return `If only one datacenter writes each row, ${formatList(steps)}. It does not prevent conflicts between datacenters`
+  return `If only one datacenter writes each row, ${formatList(steps)}. LOCAL_SERIAL does not prevent conflicts between datacenters`
 }

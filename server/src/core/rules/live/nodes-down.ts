@@ -182,7 +182,9 @@ function describeNextStep(cluster: Cluster, down: readonly Node[], advice: DownN
   const leftovers = compareMemberCounts(cluster).flatMap(count => count.leftovers)
   if (down.every(({ declared }) => leftovers.includes(declared!)))
     return 'Restart no other node while the leftover members are in the ring'
-  return advice ? `${advice.start}; restart no other node` : 'Restart no other node until every node answers again'
+  return advice
+    ? `${advice.start}. Restart no other node in the meantime`
+    : 'Restart no other node until every node answers again'
 }
 
 function listRequests({ cluster, logins }: Scenario): readonly ExpectedRequest[] {

@@ -266,7 +266,7 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload): Violation | unde
       : (findFactSpan(getClassSetting(node, 'authenticator')) ?? node.span),
     // Administrators often run this one statement manually, so the default is only an assumption.
     effect: 'informs',
-    headline: `By default, keyspace system_auth has SimpleStrategy with RF ${rf}, which can make logins fail`,
+    headline: `No file sets the replication of system_auth, and its default (SimpleStrategy, RF ${rf}) can make logins fail`,
     detail: joinSentences(
       `Unless you changed it manually, ${consequence}.`,
       'Keyspaces `system_distributed` and `system_traces` need replicas in every datacenter too.',

@@ -120,7 +120,7 @@ function reportVariant(
     span: span ?? node.span,
     headline: text`Node ${node} is in ${kind} "${name}", but other nodes are in "${expected}"`,
     detail: `Cassandra treats these as two different ${kind}s.`,
-    help: msg`Replace with ${expected}`,
+    help: msg`Replace the name with ${expected}`,
     changesStored: [{ nodes: [node], property: kind, value: expected }],
     related: referenceSpan ? [{ span: referenceSpan, message: msg`spelled "${expected}" here` }] : [],
     entities: [node],

@@ -98,7 +98,7 @@ export function adviseOnMissingData(cluster: Cluster, nodes: readonly Node[]): s
 type Step = string | false
 
 function joinSteps(all: readonly Step[]): string {
-  const steps = all.filter(Boolean)
+  const steps = all.filter(Boolean).map((step, index) => `(${index + 1}) ${step}`)
   return `${steps.slice(0, -1).join(', ')}, and ${steps.at(-1)}`
 }
 

@@ -77,6 +77,8 @@ export interface Scenario {
   readonly isStrict: boolean
   /** Sentences to show above the results. They also appear in `assuming`. */
   readonly notices: readonly string[]
+  /** The one of `notices` which says that a keyspace is made up, because the files have none to simulate. */
+  readonly schemaNotice: string | undefined
   /** Keyspaces whose replication is a guess, because no file states one. */
   readonly assumedKeyspaces: ReadonlySet<string>
   /** The replication that is assumed or requested instead of one from the files. */
@@ -176,6 +178,7 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
       ...keyspaces.filter(({ name }) => rivalKeyspaces.some(rival => rival.name === name)).map(describeReading),
       ...(placement ? [placement.assumption] : []),
     ],
+    schemaNotice: describeMissingSchema(original, chosen),
     assumedKeyspaces: new Set(isAssumed ? replications.keys() : []),
     substitute: changed,
     derived,
@@ -310,6 +313,11 @@ function describeReplications(
     ...(derived ? [describeDerivation(derived)] : []),
     ...(first ? [describeChange(original, [...others.keys()], first, isAssumed)] : []),
   ]
+}
+
+function describeMissingSchema(original: Cluster, chosen: ChosenReplications): string | undefined {
+  const isMadeUp = chosen.isAssumed && !chosen.derived && chosen.replications.has(assumedKeyspaceName)
+  return isMadeUp ? describeReplications(original, chosen)[0] : undefined
 }
 
 function describeChange(

@@ -11,10 +11,10 @@ export function countAssumedNodes(cluster: Cluster): string | undefined {
   const { nodes } = cluster
   const assumed = nodes.filter(({ isAssumed }) => isAssumed).length
   const known = nodes.length - assumed
-  const verb = (count: number): string => (count === 1 ? 'is' : 'are')
-  if (known === 0) return `${pluralize(assumed, 'node')} ${verb(assumed)} assumed from the replication map.`
-  const rest = assumed === 0 ? 'there may be more' : `${assumed} ${verb(assumed)} assumed from the replication map`
-  return `${pluralize(known, 'node')} ${verb(known)} known, and ${rest}.`
+  if (known === 0) return msg`Foretell found no nodes, so it assumed ${assumed}, one for each replica.`
+
+  const rest = assumed === 0 ? 'there may be more' : `assumed ${assumed} more, so that each replica has a node`
+  return `Foretell found ${pluralize(known, 'node')}, and ${rest}.`
 }
 
 /** For the end of a code lens. */

@@ -211,9 +211,9 @@ function describeOutsiders({ nodes, differences }: Extract<Doubt, { reason: 'out
 
 function describeUnmatchedDatacenters(entries: readonly UnmatchedDatacenter[]): DoubtText {
   const { kind, other } = entries[0]!
-  const source = kind === 'map-typo' ? 'another has' : 'the known nodes are in'
+  const source = kind === 'map-typo' ? 'another has them in' : 'the known nodes are in'
   return {
-    cause: msg`a replication map has [datacenter|datacenters] ${entries.map(({ name }) => name)}, but ${source} ${other}`,
+    cause: msg`a keyspace has replicas in [datacenter|datacenters] ${entries.map(({ name }) => name)}, but ${source} ${other}`,
     help: 'If the same datacenter is meant, the names must be equal. `nodetool status` shows the real ones.',
   }
 }
@@ -224,7 +224,7 @@ function describeSavedError({ file, level, isExplained }: SavedErrorDoubt): Doub
   const diagnose = 'The command "Diagnose Error or nodetool Output" lists the causes of the error.'
   if (!isExplained)
     return {
-      cause: `the saved state does not explain ${error}`,
+      cause: `the saved output does not explain ${error}`,
       help: joinSentences('Run `nodetool status` again.', explain),
       editorHelp: `Run \`nodetool status\` again. ${diagnose}`,
     }

@@ -27,7 +27,8 @@ import {
 } from './dependency-messages.ts'
 import { describeDoubts, describeUnknownSeeds, formatDoubt } from './doubt-messages.ts'
 import { nameTruncation, requestOperationNouns } from './operation-nouns.ts'
-import { describeKeyspaces, describeNoCoordinator } from './summary-lines.ts'
+import { nameKeyspaces } from './request-names.ts'
+import { describeNoCoordinator } from './summary-lines.ts'
 import { describeChronicFailures, describeIgnoredKeyspaces } from './verdict-messages.ts'
 
 type Sentences = readonly (string | false)[]
@@ -48,9 +49,7 @@ export function describeGateProblems(input: GateInput, obstacles: readonly GateO
         : `${result.level} ${nameRequests(result)}${hasOneDatacenter ? '' : ` from ${result.client}`} ${describeEffect(result)}`,
   )
   return [
-    ...[...groups].map(
-      ([effect, group]) => `${describeKeyspaces(unique(group.map(({ keyspace }) => keyspace)))}: ${effect}.`,
-    ),
+    ...[...groups].map(([effect, group]) => `On ${nameKeyspaces(group)}, ${effect}.`),
     ...(login && !obstacles.some(({ kind }) => kind === 'assumed-logins') ? [`Logins ${describeEffect(login)}.`] : []),
     ...(chronic ? [chronic] : []),
     ...describeDoubts(assessment.doubts.filter(({ reason }) => reason !== 'unknown-authentication')).map(formatDoubt),
@@ -92,7 +91,7 @@ export function describeObstacle(obstacle: GateObstacle, scenario: Scenario): st
     case 'possible-logins':
       return 'Logins may fail if authentication is enabled. If it is not, add `--no-auth`.'
     case 'unplaced-client':
-      return 'Requests may fail for a client whose cluster or keyspace is unknown. Describe it as a workload in foretell.yaml.'
+      return 'Requests may fail for a client whose cluster or keyspace is unknown. Describe that client as a workload in foretell.yaml.'
     case 'assumed-datacenter':
       return `${obstacle.setting.text} List the \`clients\` of its workload in foretell.yaml, or use \`--client-dc\`.`
     case 'assumed-switch':
@@ -118,7 +117,7 @@ function describeAssumedReplication({ observed }: Cluster): string {
   if (observed?.hasAllKeyspaces) return 'The cluster has no user keyspace that can be checked.'
   const hasOldOutput = observed?.outputs.some(({ kind, isIncomplete }) => kind === 'describecluster' && !isIncomplete)
   return joinSentences(
-    'The replication is assumed.',
+    'The replication is assumed, because your files do not show it.',
     hasOldOutput
       ? 'This `nodetool describecluster` lists no keyspaces, so add the output of `cqlsh -e "DESCRIBE FULL SCHEMA"`.'
       : 'Add the output of `nodetool describecluster` or `DESCRIBE SCHEMA`.',
@@ -147,7 +146,7 @@ export function listPassNotes({ subject, assessment, failure }: GateInput, { all
       'Without the output of `nodetool info`, Foretell cannot see whether the node that ran nodetool has stopped gossiping. Such a node shows all as up.',
     describeIgnoredKeyspaces(subject),
     leftOut.length > 0 &&
-      `Not checked, because foretell.yaml has workloads only for others: ${formatList(leftOut, 20)}.`,
+      `These keyspaces were not checked, because foretell.yaml has no workload for them: ${formatList(leftOut, 20)}.`,
     !isLimited &&
       !isKeyspaceListWhole(scenario.cluster) &&
       'The cluster may have keyspaces that the input does not list.',

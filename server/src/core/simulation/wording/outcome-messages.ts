@@ -42,7 +42,7 @@ export function explainOutcome(outcome: ExplainableOutcome, context: FailureCont
 }
 
 function describeJoining(datacenters: readonly string[]): string {
-  return msg`${datacenters} [is|are] joining and [has|have] no data until nodetool rebuild has finished`
+  return msg`[datacenter|datacenters] ${datacenters} [is|are] joining and [has|have] no data until nodetool rebuild has finished`
 }
 
 function describeReason(

@@ -43,7 +43,7 @@ export interface VerdictAssumption {
   readonly gap?: string
 }
 
-type Candidate = readonly [kind: VerdictAssumption['kind'], text: string | false, gap?: string]
+type Candidate = readonly [kind: VerdictAssumption['kind'], text: string | false, gap?: string | undefined]
 
 /** Why each kind is assumed. Each can follow "Your files do not show". */
 const gapsByKind: { readonly [K in Exclude<VerdictAssumption['kind'], 'ordinary-role' | 'replication'>]: string } = {
@@ -63,18 +63,19 @@ export interface AssumptionText {
   /** What the files leave open: a whole sentence, the start of one that `items` complete, or nothing. */
   readonly lead: string
   readonly items: readonly string[]
-  /** The sentences about the superuser, whom no file can rule out, and a replication, which may have been entered. */
+  /** The sentences about the superuser, whom no file can rule out, and a replication that was entered or derived. */
   readonly rest: string
 }
 
 /** No assumption is ever left out, however many there are. */
 export function describeAssumptions(assumptions: readonly VerdictAssumption[]): AssumptionText {
-  const open = assumptions.flatMap(({ kind, text, gap }) =>
-    kind === 'ordinary-role' || kind === 'replication' ? [] : { text, gap: gap ?? gapsByKind[kind] },
-  )
-  const others = assumptions.flatMap(({ kind, text }) => {
+  const open = assumptions.flatMap(({ kind, text, gap }) => {
+    if (gap) return { text, gap }
+    return kind === 'ordinary-role' || kind === 'replication' ? [] : { text, gap: gapsByKind[kind] }
+  })
+  const others = assumptions.flatMap(({ kind, text, gap }) => {
     if (kind === 'ordinary-role') return `${text}, whose login needs QUORUM and can fail`
-    return kind === 'replication' ? text : []
+    return kind === 'replication' && !gap ? text : []
   })
   const rest = joinSentences(
     ...others.map((text, index) => msg`Foretell ${open.length + index > 0 && 'also '}assumed that ${text}.`),
@@ -170,10 +171,14 @@ function describeAssumedLevels(
 }
 
 function listScenarioAssumptions({ scenario, expected }: AssessedCluster): readonly Candidate[] {
-  const { cluster, substitute, derived } = scenario
+  const { cluster, substitute, derived, schemaNotice } = scenario
   const replication = derived?.total === 0 ? 'no replicas' : substitute !== undefined && formatReplication(substitute)
   return [
-    ['replication', replication && `the keyspace has ${replication}${derived ? ' (derived from `Owns`)' : ''}`],
+    [
+      'replication',
+      replication && `the keyspace has ${replication}${derived ? ' (derived from `Owns`)' : ''}`,
+      schemaNotice && 'the replication',
+    ],
     ['datacenters', hasAssumedDatacenter(scenario) && 'there is a single datacenter'],
     ...cluster.keyspaces.map(
       ({ name, writtenName }): Candidate => [

@@ -44,10 +44,11 @@ export const loginErrors: readonly KnownError[] = [
       {
         ...cause(
           'Keyspace `system_auth` has too few live replicas here. By default it has one, on any node of any datacenter.',
-          'Start the nodes that are DN in `nodetool status`. Then give it replicas in each datacenter with `foretell plan change-strategy`.',
+          'Look for DN in `nodetool status`. Once all nodes are up, give the keyspace replicas in each datacenter with `foretell plan change-strategy`.',
           'replication/system-keyspace-not-per-datacenter',
           'live/nodes-down',
         ),
+        startsNode: true,
         tag: 'auth-replication',
       },
       {

@@ -44,10 +44,11 @@ const unavailableCauses: readonly KnownCause[] = [
   {
     ...cause(
       'ALL needs every replica, so one node that is down is enough.',
-      'Start the node that is DN in `nodetool status`. QUORUM for both reads and writes also sees the latest write.',
+      'QUORUM for both reads and writes also sees the latest write. Look for a node that `nodetool status` shows as DN.',
       'live/nodes-down',
       'failure/lost-with-one-node',
     ),
+    startsNode: true,
     tag: 'level-needs-all',
     when: ({ level, available }) => level === 'ALL' && available !== 0,
   },
@@ -113,9 +114,10 @@ const unavailableCauses: readonly KnownCause[] = [
   {
     ...cause(
       'The keyspace has a single replica, and its node is down.',
-      'Start that node, and then use `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF`.',
+      'Once that node is back, use `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF`.',
       'replication/single-copy',
     ),
+    startsNode: true,
     tag: 'single-replica',
     when: ({ required = 1, available = 0 }) => required === 1 && available === 0,
   },
@@ -133,9 +135,10 @@ const unavailableCauses: readonly KnownCause[] = [
   {
     ...cause(
       "With authentication on, the node could not read the client's role from keyspace `system_auth`.",
-      'Check `DESCRIBE KEYSPACE system_auth`. Start the missing nodes before you raise its factor.',
+      'Check `DESCRIBE KEYSPACE system_auth`. Every node must be up before you raise its replication factor.',
       'replication/system-keyspace-not-per-datacenter',
     ),
+    startsNode: true,
     tag: 'auth-replication',
     when: ({ level, keyspace = 'system_auth' }) =>
       keyspace === 'system_auth' && ['LOCAL_ONE', 'QUORUM', 'LOCAL_QUORUM'].includes(level ?? 'QUORUM'),
@@ -146,10 +149,11 @@ const unavailableCauses: readonly KnownCause[] = [
 const viewReplicaDown: KnownCause = {
   ...cause(
     'The table has a materialized view, and a replica of the view is down.',
-    'Look for DN in `nodetool status`, and start that node.',
+    'Look for a node that `nodetool status` shows as DN.',
     'failure/view-writes-fail',
     'live/nodes-down',
   ),
+  startsNode: true,
   tag: 'view-replica-down',
 }
 

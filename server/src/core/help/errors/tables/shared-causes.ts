@@ -27,12 +27,13 @@ export const largePacketsLost = cause(
 export const nodesDown: KnownCause = {
   ...cause(
     'Nodes are down or cut off.',
-    'Look for DN in `nodetool status`, and start those nodes.',
+    'Look for a node that `nodetool status` shows as DN.',
     'live/nodes-down',
     'live/views-differ',
     ...brokenTunnelRules,
   ),
   tag: 'nodes-down',
+  startsNode: true,
 }
 
 export const overloaded = cause(

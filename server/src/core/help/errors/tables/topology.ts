@@ -71,10 +71,11 @@ export const topologyErrors: readonly KnownError[] = [
       {
         ...cause(
           'The only replicas of the range are down. If one is the node that is being replaced, its data exists nowhere else.',
-          'Start the nodes that are DN in `nodetool status`, with their data.',
+          'Look for a node that `nodetool status` shows as DN, and keep its data.',
           'replication/single-copy',
           'live/nodes-down',
         ),
+        startsNode: true,
         tag: 'source-replicas-down',
         losesNode: true,
       },
@@ -231,14 +232,14 @@ export const topologyErrors: readonly KnownError[] = [
     ],
     meaning: 'The node will not join, because it could not fetch every schema version that gossip lists.',
     causes: [
-      tagged(
-        'nodes-down',
-        cause(
+      tagged('nodes-down', {
+        ...cause(
           'A node that is down or removed still has an old version in gossip.',
-          'Find it in `nodetool describecluster` and `nodetool gossipinfo`, and start it if you can.',
+          'Find it in `nodetool describecluster` and `nodetool gossipinfo`.',
           'live/nodes-down',
         ),
-      ),
+        startsNode: true,
+      }),
       schemasDiffer,
     ],
   },
