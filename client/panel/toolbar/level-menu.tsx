@@ -51,7 +51,7 @@ export function LevelMenu(): JSX.Element | null {
               look="link"
               onClick={() => host.send({ kind: 'state', subject: 'levels', keyspace: selected.name })}
             >
-              State the real levels…
+              Enter the real levels…
             </Button>
           )}
         </div>

@@ -3,6 +3,7 @@
  * diagnoses an error message, whether that is alone or beside such output.
  */
 
+import { nameEditorCommands } from '../core/help/editor-equivalents.ts'
 import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { selectScenarios } from '../core/reports/select-scenarios.ts'
@@ -61,7 +62,8 @@ function diagnose(
   const document = explainText(text, snapshot, {
     replication: entered && selectScenarios(snapshot, { replication: entered }).ok ? entered : undefined,
     toLink,
+    isEditor: true,
     errorsOnly: hasOutput,
   })
-  return document && withStaleNotice(analysis, { markdown: renderMarkdown(document) }).markdown
+  return document && withStaleNotice(analysis, { markdown: nameEditorCommands(renderMarkdown(document)) }).markdown
 }

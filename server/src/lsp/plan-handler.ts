@@ -4,6 +4,7 @@ import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vs
 import { LruCache } from '../core/cache/lru-cache.ts'
 import { keepBest } from '../core/collections/lists.ts'
 import { escapeControlCharacters, renderMarkdownText } from '../core/format/escape.ts'
+import { nameEditorCommands } from '../core/help/editor-equivalents.ts'
 import { type Cluster, hasKnownNodes } from '../core/model/cluster/cluster.ts'
 import { canSimulate } from '../core/model/cluster/complete-cluster.ts'
 import { getKnowledge } from '../core/model/cluster/knowledge.ts'
@@ -110,7 +111,11 @@ export function handlePlanRequest(
 
   // If the plan was rejected because it would lose data, one more question lets the user accept that.
   const question = findDataLossQuestion(result.error)
-  return { ...listing, problem: describePlanError(result.error, 'answers'), ...(question ? { question } : {}) }
+  return {
+    ...listing,
+    problem: nameEditorCommands(describePlanError(result.error, 'answers')),
+    ...(question ? { question } : {}),
+  }
 }
 
 /** Generates a plan as a page, for a client that applies no edits. */
@@ -164,13 +169,13 @@ function describePlan(
     ...step,
     lines: step.lines.map(line => ({
       ...line,
-      text: escapeControlCharacters(line.text),
+      text: escapeControlCharacters(nameEditorCommands(line.text)),
       ...(line.diff && { diff: line.diff.map(({ kind, text }) => ({ kind, text: escapeControlCharacters(text) })) }),
     })),
   }))
   return {
     markdown: renderPlanMarkdown(buildPlanPage(plan)) + renderCoverageMarkdown(coverage),
-    page: { ...page, steps, editableSteps, coverage },
+    page: { ...page, notes: page.notes.map(note => nameEditorCommands(note)), steps, editableSteps, coverage },
     ...(next && edit ? { next: { number, title: next.title, files: next.files.length, edit } } : {}),
   }
 }

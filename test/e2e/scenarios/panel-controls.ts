@@ -65,7 +65,7 @@ export async function stateAndTry(stage: Stage): Promise<void> {
     await whatIf.locator('.levels-menu > button').click()
     await whatIf.getByLabel('Read level').selectOption('ONE')
     await whatIf.locator('.overlap', { hasText: 'may miss' }).waitFor()
-    await press('State the real levels…')
+    await press('Enter the real levels…')
     const line = editor.page.locator('.monaco-editor.focused .view-line', { hasText: '<LEVEL>' })
     await line.waitFor()
     await editor.page.keyboard.press('Control+Z')

@@ -74,7 +74,7 @@ test.each<[string, Files]>([
     'It can delete data',
     spoil([['schema', /$/, 'CREATE TABLE routes.stops (id int PRIMARY KEY);\nDROP TABEL routes.stops;\n']]),
   ],
-  ['You may have meant something else', spoil([['porto1/cassandra.yaml', /^/, 'num_tokens: 8\n']])],
+  ['The files do not show whether you want this change', spoil([['porto1/cassandra.yaml', /^/, 'num_tokens: 8\n']])],
   ['It can lock someone out', spoil([['cassandra.yaml', /^/, 'authorizer: CassandraAuthorizer\n']])],
   [
     'It weakens a guarantee',

@@ -22,7 +22,7 @@ test('the dots keep the level of the verdict, until another level is tried', asy
 
   await click(findAll('.levels-menu > button')[0]!)
   expect(read('.overlap')[0]).toContain('4 + 4 > RF 6')
-  expect(read('.popup button')).toEqual(['State the real levels…'])
+  expect(read('.popup button')).toEqual(['Enter the real levels…'])
 
   await click('End trial')
   expect(read('.badge')).toEqual(['OK'])

@@ -201,6 +201,7 @@ test('a pasted error message is explained with the findings of the workspace', a
   lsp = await startLspSession({ ...createFiles(), 'schema.cql': schema })
   const params = { output: 'Cannot achieve consistency level ALL', uri: 'foretell-paste:/Pasted' }
   const { explanation } = await lsp.request<PasteResponse>('foretell/paste', params)
+  expect(explanation).not.toMatch(/foretell (?:explain|plan)|\([a-z]+\/[a-z-]+\\?\)/)
   expect(explanation).toMatch(/^ALL on keyspace shop needs 5 of 5[\s\S]*\[schema\.cql:1\]\(<command:.*schema\.cql/)
 })
 

@@ -71,7 +71,7 @@ test('assertions that cannot be checked for one reason are one problem, and thre
   expect(foldConsequences(undecided)).toMatchObject([
     {
       headline: 'Assertion "shop LOCAL_QUORUM survives any 1 node" cannot be checked, and neither can 2 more',
-      help: 'Correct what Foretell could not analyze. `foretell init` lists the facts that you can state',
+      help: 'Correct what Foretell could not analyze, or describe it in foretell.yaml with the lines from `foretell init`',
       related: [],
     },
   ])

@@ -128,7 +128,8 @@ function settle(cluster: Cluster, assertion: ValidAssertion, workspace: Workspac
   return needsOrdinaryRole(cluster, subject, assertion) ? assumedRoleResult : result
 }
 
-const makeReadable = 'Correct what Foretell could not analyze. `foretell init` lists the facts that you can state'
+const makeReadable =
+  'Correct what Foretell could not analyze, or describe it in foretell.yaml with the lines from `foretell init`'
 
 const assumedRoleResult: AssertionResult = { kind: 'holds', assuming: ordinaryRoleAssumption }
 
@@ -162,7 +163,7 @@ function settleLocality({ scenario: { cluster, logins }, doubts, expected }: Ass
 export const assumedNodesResult: AssertionResult = {
   kind: 'undecidable',
   missing: 'no file has the nodes, so they are only assumed',
-  help: 'State them with the lines that `foretell init` prints, or add the output of `nodetool status`',
+  help: 'List the nodes in foretell.yaml with the lines from `foretell init`, or add the output of `nodetool status`',
 }
 
 /** A replication map can refute that an outage is survived. Only real nodes can confirm it, or show settings. */

@@ -1,7 +1,7 @@
-/** What the extension has in place of the commands that a finding names. It does not install the command line. */
+/** What the extension has in place of the commands that a text names. It does not install the command line. */
 
 import type { Finding } from '../findings/finding.ts'
-import { code } from '../format/message-template.ts'
+import { code, msg } from '../format/message-template.ts'
 import type { PlanLink } from '../format/plan-link.ts'
 import { listPlanLinks, type PlanPart, renderPlanPart } from '../format/text.ts'
 import { formatExplainCommand } from './documentation-url.ts'
@@ -30,11 +30,23 @@ export function replaceCommands(
   const equivalents: readonly (readonly [inTerminal: string, inEditor: string])[] = [
     ...[...planParts, replaceAnyNode].map(part => [renderPlanPart(part), renderPlans(part)] as const),
     [code(formatExplainCommand(rule)), rulePage("the rule's page")],
-    [code('foretell nodes'), 'the Clusters view'],
-    [code('foretell resilience'), command('Simulate Failure…')],
   ]
-  return equivalents.reduce(
+  const linked = equivalents.reduce(
     (result, [inTerminal, inEditor]) => result.replaceAll(text(inTerminal), () => inEditor),
     text(original),
   )
+  return nameEditorCommands(linked, command)
+}
+
+/** Replaces the code spans that are commands of Foretell, in a text or in Markdown. It makes no links. */
+export function nameEditorCommands(text: string, command: (title: string) => string = String): string {
+  const namePlan = (_: string, procedure: string, options: string | undefined): string =>
+    msg`the ${procedure} plan${options !== undefined && ` with ${code(options)}`}`
+
+  return text
+    .replace(/`foretell plan ([a-z-]{1,40})(?: ([^`]{1,200}))?`/g, namePlan)
+    .replaceAll(code('foretell nodes'), 'the Clusters view')
+    .replaceAll(code('foretell resilience'), command('Simulate Failure…'))
+    .replaceAll(code('foretell diff'), command('Compare with Branch…'))
+    .replaceAll(code('foretell init'), command('Create foretell.yaml'))
 }

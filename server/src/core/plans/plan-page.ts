@@ -181,22 +181,25 @@ function buildFindingLines(steps: readonly PlannedStep[], index: number): readon
     return laterIndex < 0 ? undefined : laterIndex + 1
   }
   const lines: PlanLine[] = []
-  const rulesByResolvingStep = new Map<number, Set<string>>()
+  const headlinesByResolvingStep = new Map<number, Map<string, string>>()
   const previousIds = new Set(steps[index - 1]?.result.findings.map(({ id }) => id))
   for (const { id, rule, severity, headline, help } of steps[index]!.result.findings) {
     if (previousIds.has(id) && severity !== 'error') continue
     const resolvingStep = severity === 'error' ? undefined : findResolvingStep(id)
-    const text = joinSentences(`${headline} (${rule}).`, help !== '' && `${help}.`)
+    const text = joinSentences(`${headline}.`, help !== '' && `${help}.`)
     if (resolvingStep !== undefined)
-      rulesByResolvingStep.set(resolvingStep, (rulesByResolvingStep.get(resolvingStep) ?? new Set()).add(rule))
+      headlinesByResolvingStep.set(
+        resolvingStep,
+        (headlinesByResolvingStep.get(resolvingStep) ?? new Map()).set(rule, `"${headline}"`),
+      )
     else if (lines.length < maxListedFindings)
       lines.push({ label: 'After', kind: severity === 'error' ? 'fails' : 'to check', text })
   }
-  for (const [resolvingStep, rules] of rulesByResolvingStep)
+  for (const [resolvingStep, headlineByRule] of headlinesByResolvingStep)
     lines.push({
       label: 'After',
       kind: 'text',
-      text: `Until step ${resolvingStep}, ${code('foretell check')} will report ${formatList([...rules], 4)}.`,
+      text: `Until step ${resolvingStep}, expect Foretell to report ${formatList([...headlineByRule.values()], 4)}.`,
     })
   return lines
 }

@@ -68,7 +68,7 @@ const createMtuStep = (interfaces: readonly MeshInterface[], newMtu: number): Pl
   },
   actions: state => [...listMtuActions(interfaces, newMtu), ...listRepairActions(state, interfaces, newMtu)],
   outOfOrder: joinSentences(
-    'Until both ends of a tunnel have the new MTU, `foretell check` reports the difference.',
+    'Until both ends of a tunnel have the new MTU, Foretell reports the difference.',
     'No packets are lost as long as the larger MTU fits the network path.',
   ),
 })

@@ -53,7 +53,7 @@ export function generateSavedOutputPlan(
   )
   if (!planned)
     return err(
-      'Foretell cannot combine your files and the saved nodetool output into one cluster. Run `foretell nodes`.',
+      'Foretell cannot combine your files and the saved nodetool output into one cluster. For the clusters that it found, see `foretell nodes`.',
     )
 
   const hostIds = new Map(

@@ -172,7 +172,7 @@ function listBlockers(
   const omitted = descriptions.length - maxListedBlockers
   const rest = joinSentences(
     msg`${omitted} more [problem|problems] must be fixed.`,
-    `To list them, add ${code(`upgradeTo: "${target.series}"`)} to foretell.yaml and run \`foretell check\`.`,
+    `To list them, add ${code(`upgradeTo: "${target.series}"`)} to foretell.yaml and check the files again.`,
   )
   return [...descriptions.slice(0, maxListedBlockers), ...(omitted > 0 ? [rest] : [])].map(description => ({
     description,

@@ -4,6 +4,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import type { FindingOccurrence } from '../../findings/finding.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
+import { replaceCommands } from '../../help/editor-equivalents.ts'
 import type { ErrorFacts } from '../../help/errors/error-facts.ts'
 import { describeCauseStep, type ErrorKind } from '../../help/errors/known-error.ts'
 import { type Log, readLog } from '../../help/errors/log-reader.ts'
@@ -33,6 +34,8 @@ export interface DiagnosisOptions {
   readonly toLink?: (span: Span) => string | undefined
   /** Set by a front end that shows the findings of saved output itself. */
   readonly errorsOnly?: boolean
+  /** Leaves out the ids of rules, which serve only as arguments of `foretell explain`. */
+  readonly isEditor?: boolean
 }
 
 const maxItems = 3
@@ -83,7 +86,7 @@ export function explainLog(
 }
 
 const buildOutputFindingsBlock = (findings: readonly FindingOccurrence[], options: DiagnosisOptions) =>
-  buildPlacesBlock('Findings in the output', findings.map(toFindingPlace), options, maxOutputFindings)
+  buildPlacesBlock('Findings in the output', toFindingPlaces(findings, options), options, maxOutputFindings)
 
 function buildOutputDocument({ findings, gaps }: OutputFindings, options: DiagnosisOptions): readonly ReportBlock[] {
   const summary = `The text is the output of a command, and has no error message${findings.length > 0 ? '' : ' or finding'}.`
@@ -91,7 +94,10 @@ function buildOutputDocument({ findings, gaps }: OutputFindings, options: Diagno
     { kind: 'paragraph', text: summary },
     ...buildOutputFindingsBlock(findings, options),
     ...buildReportListBlock('Not analyzed', gaps.slice(0, maxItems)),
-    { kind: 'footnote', text: 'For a full check, save the output beside your files and run `foretell check`.' },
+    {
+      kind: 'footnote',
+      text: msg`For a full check, save the output beside your files${!options.isEditor && ' and run `foretell check`'}.`,
+    },
   ]
 }
 
@@ -114,28 +120,28 @@ function buildDiagnosisDocument(
     ...listParagraphs(diagnosis, snapshot, options).map((text): ReportBlock => ({ kind: 'paragraph', text })),
     ...buildReportListBlock(
       'Mistakes in the quoted statement',
-      statementFindings.slice(0, maxItems).map(describeFinding),
+      statementFindings.slice(0, maxItems).map(finding => describeFinding(finding, options)),
     ),
     ...buildPlacesBlock(
       'Findings in your files that can cause this error',
-      findings.causing.map(toFindingPlace),
+      toFindingPlaces(findings.causing, options),
       options,
     ),
     ...buildPlacesBlock(
       `${findings.causing.length > 0 ? 'Other findings' : 'Findings'} ${otherFindings}`,
-      findings.ofKind.map(toFindingPlace),
+      toFindingPlaces(findings.ofKind, options),
       options,
     ),
-    ...buildPlacesBlock('Named in the message', listNamedPlaces(diagnosis), options),
+    ...buildPlacesBlock('Named in the message', listNamedPlaces(diagnosis, options), options),
     ...buildPlacesBlock('Where the level is set', listLevelPlaces(diagnosis), options),
     ...(statementFindings.length > 0 || findings.causing[0]?.rule === 'syntax/cql-unreadable'
       ? []
-      : buildCausesBlock(diagnosis, snapshot)),
+      : buildCausesBlock(diagnosis, snapshot, options)),
     ...buildReportListBlock(
       'Related rules',
       findings.causing.length + statementFindings.length > 0
         ? []
-        : error.relatedRules.slice(0, maxItems).map(({ id, title }) => `${id}: ${title}`),
+        : error.relatedRules.slice(0, maxItems).map(({ id, title }) => (options.isEditor ? title : `${id}: ${title}`)),
     ),
     ...buildReportListBlock('Also in the log', error.warnings.map(describeWarning)),
     ...buildReportListBlock('Errors before that start', (error.run?.earlierErrors ?? []).map(describeWarning)),
@@ -147,6 +153,7 @@ function buildDiagnosisDocument(
             text: describeNextStep(
               snapshot,
               request?.shortages.some(({ isAssumed }) => isAssumed),
+              options,
             ),
           } as const,
         ]),
@@ -219,9 +226,18 @@ interface Place {
 
 const getLine = ({ file, start }: Span): number => offsetToPosition(file, start).line
 
-const describeFinding = ({ headline, help, rule }: FindingOccurrence): string => `${headline}. ${help}. (${rule})`
+const citeRule = (rule: string | undefined, { isEditor }: DiagnosisOptions): string | false =>
+  rule !== undefined && !isEditor && `(${rule})`
 
-const toFindingPlace = (finding: FindingOccurrence): Place => ({ span: finding.span, text: describeFinding(finding) })
+const describeFinding = (finding: FindingOccurrence, options: DiagnosisOptions): string =>
+  joinSentences(
+    `${finding.headline}.`,
+    `${options.isEditor ? replaceCommands(finding.help, finding) : finding.help}.`,
+    citeRule(finding.rule, options),
+  )
+
+const toFindingPlaces = (findings: readonly FindingOccurrence[], options: DiagnosisOptions): readonly Place[] =>
+  findings.map(finding => ({ span: finding.span, text: describeFinding(finding, options) }))
 
 /** Any value may be a secret, except a name that the message itself has. */
 function quoteLine(span: Span, { keyspace, table, datacenter }: ErrorFacts): string {
@@ -231,7 +247,7 @@ function quoteLine(span: Span, { keyspace, table, datacenter }: ErrorFacts): str
   return quote(redactQuotedLine(span.file, getLine(span), subject).trim().slice(0, maxQuotedLength))
 }
 
-function listNamedPlaces({ findings, lines, error }: Diagnosis): readonly Place[] {
+function listNamedPlaces({ findings, lines, error }: Diagnosis, options: DiagnosisOptions): readonly Place[] {
   const isReported = (span: Span): boolean =>
     findings.named.some(other => other.span.file.path === span.file.path && getLine(other.span) === getLine(span))
   const quoted = lines.filter(span => !isReported(span)).map(span => ({ span, text: quoteLine(span, error.facts) }))
@@ -239,7 +255,7 @@ function listNamedPlaces({ findings, lines, error }: Diagnosis): readonly Place[
     const count = new Set(rest.map(({ span }) => span.file.path).filter(path => path !== first!.span.file.path)).size
     return { ...first!, text: joinSentences(first!.text, count > 0 && msg`(and ${count} more [file|files])`) }
   })
-  return [...findings.named.map(toFindingPlace), ...distinct]
+  return [...toFindingPlaces(findings.named, options), ...distinct]
 }
 
 function listLevelPlaces({ request }: Diagnosis): readonly Place[] {
@@ -270,6 +286,7 @@ function buildPlacesBlock(
 function buildCausesBlock(
   { causes, findings, isProven, error }: Diagnosis,
   snapshot: Snapshot,
+  options: DiagnosisOptions,
 ): readonly ReportBlock[] {
   const headings = isProven ? ['Cause', 'Causes'] : ['Likely cause', 'Likely causes, in order']
   const versions = [
@@ -290,7 +307,7 @@ function buildCausesBlock(
       !(isProven && shown) && cause === firstToStart && `${adviseOnLostNode(snapshot, error.facts).start}.`,
       losesNode && `${adviseOnLostNode(snapshot, error.facts).fallback}.`,
       cause.tag === 'stored-mistake' && adviseOnStoredMistake({ snapshot, facts: error.facts }),
-      rule && `(${rule})`,
+      citeRule(rule, options),
     )
   })
   return buildReportListBlock(headings[Number(items.length > 1)]!, items)
@@ -307,11 +324,13 @@ function adviseOnLostNode(snapshot: Snapshot, facts: ErrorFacts): DownNodeAdvice
 const describeWarning = ({ quote: text, meaning, count }: LogWarning): string =>
   joinSentences(quote(text), count > 1 && `(${count} times)`, meaning && redactMessage(meaning))
 
-function describeNextStep(snapshot: Snapshot, isAssumed: boolean | undefined): string {
+function describeNextStep(snapshot: Snapshot, isAssumed: boolean | undefined, { isEditor }: DiagnosisOptions): string {
   if (listConfigurationPaths(snapshot).length === 0 && snapshot.clients.length === 0)
     return 'No configuration was found. To look for the cause in your files, ask again from the folder that has them.'
   return joinSentences(
     isAssumed && 'Add the output of `DESCRIBE FULL SCHEMA` to use the real replication.',
-    'To read about a rule that is named above, run `foretell explain RULE`.',
+    isEditor
+      ? 'The Problems view lists all findings in your files.'
+      : 'To read about a rule that is named above, run `foretell explain RULE`.',
   )
 }

@@ -11,7 +11,7 @@ const sentenceByReason: Readonly<Record<SkipReason, string>> = {
   'deletes-data': 'It can delete data.',
   'weakens-guarantee': 'It weakens a guarantee.',
   'locks-out': 'It can lock someone out.',
-  guess: 'You may have meant something else.',
+  guess: 'The files do not show whether you want this change.',
   'application-code': 'It edits the code of an application.',
   shared: 'It edits a file that another cluster or mesh may use.',
   'brings-finding': 'It brings a new error or warning.',
