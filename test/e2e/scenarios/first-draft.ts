@@ -56,7 +56,6 @@ export async function run({ editor, step, status }: Stage): Promise<void> {
   await step('one undo takes back the edits of every file', async () => {
     await findLine(/^dc=west/).click()
     await page.keyboard.press('Control+z')
-    await dialog.getByRole('button', { name: /Undo in \d+ Files/i }).click()
     await findLine(/^dc=West/).waitFor()
     await problems.filter({ hasText: 'cluster_name' }).first().waitFor()
     await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
