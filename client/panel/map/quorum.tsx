@@ -15,6 +15,7 @@ import { type PanelView, useView } from '../view.ts'
 const maxDots = 12
 const maxListedClients = 8
 const maxTightLength = 24
+const maxTightClause = 16
 
 /** A tight card has two lines for the count, and each dot takes the room of some letters. */
 const [maxTightLetters, lettersPerDot] = [48, 4]
@@ -101,7 +102,7 @@ export function Quorum({ datacenter, clients, isRoomy }: QuorumProps): JSX.Eleme
     <div class={joinClasses('quorum', deciding && chooseTone(deciding, isAtRisk), exception && 'doubted')}>
       {hasDots && dotted.map(count => <Dots key={count.text} count={count} isAtRisk={isAtRisk} />)}
       <span class={absent ? 'count name' : 'count'} data-tip={deciding?.longText}>
-        {absent ? `No replicas of ${selected!.name}` : text && wrapAtCommas(text)}
+        {absent ? `No replicas of ${selected!.name}` : wrapAtCommas(text, isRoomy && !isNarrow)}
         {exception && <b class="exception"> {exception}</b>}
       </span>
       {clients.sign && (
@@ -120,13 +121,16 @@ function describeException({ selected }: PanelView, failing: string): string {
 }
 
 /** "ber2 reaches 1, 2 needed" would be misread with "1, 2 needed" on a line of its own. */
-const wrapAtCommas = (text: string): ComponentChildren =>
-  text
-    .split(', ')
-    .map((clause, index, { length }) => [
-      index > 0 && ' ',
-      <span key={clause}>{index < length - 1 ? `${clause},` : clause}</span>,
-    ])
+function wrapAtCommas(text: string | undefined, isWide: boolean): ComponentChildren {
+  // A clause that wraps by itself would push the next one to a third line.
+  const clauses = text?.split(', ') ?? []
+  if (clauses.some(({ length }) => length > (isWide ? maxTightLength : maxTightClause))) return text
+
+  return clauses.map((clause, index) => [
+    index > 0 && ' ',
+    <span key={clause}>{index < clauses.length - 1 ? `${clause},` : clause}</span>,
+  ])
+}
 
 /** The counts are for the worst range, unless the user has selected one on the ring. */
 function listCounts(
