@@ -3,7 +3,7 @@
  * single failures, findings, assertions, the changes since a base, and the same data as JSON for programs.
  */
 
-import { createRequire } from 'node:module'
+import { Module } from 'node:module'
 import { groupChanges, summarizeChangeReport } from '../core/change-review/change-groups.ts'
 import { packJson } from '../core/collections/pack-json.ts'
 import type { Finding } from '../core/findings/finding.ts'
@@ -246,7 +246,7 @@ function renderReportPage(
   const code = script.replaceAll('</script', '<\\/script')
 
   // An import would slow the start of every command.
-  const { createHash }: typeof import('node:crypto') = createRequire(process.execPath)('node:crypto')
+  const { createHash }: typeof import('node:crypto') = Module.createRequire(process.execPath)('node:crypto')
   const hash = createHash('sha256').update(code).digest('base64')
   const policy = `default-src 'none'; style-src 'unsafe-inline'; script-src 'sha256-${hash}'`
   return `<!DOCTYPE html>

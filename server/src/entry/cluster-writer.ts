@@ -1,7 +1,7 @@
 /** Generates the keys of a new cluster, and writes its folder completely or not at all. */
 
 import { lstatSync, mkdirSync, readdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
-import { createRequire } from 'node:module'
+import { Module } from 'node:module'
 import { basename, dirname, join, resolve } from 'node:path'
 import type { ClusterWriter, NewFile } from '../core/new-cluster/create-cluster.ts'
 import { describeFileError } from './file-errors.ts'
@@ -10,7 +10,7 @@ import { isFolder } from './workspace-boundary.ts'
 export const createClusterWriter = (workingFolder: string): ClusterWriter => ({
   createKeyPair() {
     // An import would slow the start of every command.
-    const { generateKeyPairSync }: typeof import('node:crypto') = createRequire(process.execPath)('node:crypto')
+    const { generateKeyPairSync }: typeof import('node:crypto') = Module.createRequire(process.execPath)('node:crypto')
     const { privateKey, publicKey } = generateKeyPairSync('x25519', {
       privateKeyEncoding: { type: 'pkcs8', format: 'der' },
       publicKeyEncoding: { type: 'spki', format: 'der' },

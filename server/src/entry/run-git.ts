@@ -1,5 +1,5 @@
 /** Runs git so that nothing that a repository could configure is run: no hooks, filters, monitors or fetches. */
-import { createRequire } from 'node:module'
+import { Module } from 'node:module'
 import { dirname } from 'node:path'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 
@@ -8,7 +8,9 @@ export type GitFailure = 'not-installed' | 'other-owner' | 'failed'
 /** Runs git and returns its standard output. */
 export function runGit(folder: string, args: readonly string[], input = ''): Result<Buffer, GitFailure> {
   // Most commands run no Git, and an import would slow the start of all.
-  const { spawnSync }: typeof import('node:child_process') = createRequire(process.execPath)('node:child_process')
+  const { spawnSync }: typeof import('node:child_process') = Module.createRequire(process.execPath)(
+    'node:child_process',
+  )
   const { status, stdout, stderr, error } = spawnSync('git', ['-C', folder, '-c', 'core.fsmonitor=false', ...args], {
     input,
     // Windows looks for a program in the working directory first, which may be an untrusted repository.
