@@ -148,7 +148,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, verd
       .click({ position: { x: 20, y: 60 } })
     await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(`${output}\n${error}\n`)})`)
     await runCommand('Foretell: Diagnose Error or nodetool Output')
-    await whatIf.getByText('The error contradicts the saved state').waitFor()
+    await whatIf.getByText('The error contradicts the saved output').waitFor()
     await picture('both')
     await runCommand('View: Close All Editors')
     await editor.showMap()

@@ -16,6 +16,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'workspace/fix-harms/assess-fixes maxAssessedHelps',
     'workspace/fix-harms/edited-nodes maxCachedNodes',
     'workspace/incremental-check maxOwners',
+    'entry/code-cache/cache-file maxFiles',
     'entry/content-scan overlapLength',
     'entry/node maxBusyTime',
     'lsp/read-files maxConcurrentReads',
