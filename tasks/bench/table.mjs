@@ -279,17 +279,16 @@ async function oneLargeWorkspace(folder) {
   return { keystrokes, cold }
 }
 
+const cli = join(root, 'dist/cli.cjs')
+
 /** Runs in the folder, because a path alone is checked with the workspace around it. */
-export const processorOfCommand = (folder, words) => processorOf([installedCommand, ...words], 1, folder)
+export const processorOfCommand = (folder, words) => processorOf([cli, ...words], 1, folder)
 
 function diffBesideCheck() {
   const [before, after] = [workspaceOf(1000, true), join(cache, 'edited')]
   cpSync(before, after, { recursive: true })
   appendFileSync(join(after, stockFile), 'phi_convict_threshold: 10\n')
-  const pair = () => [
-    processorOf([installedCommand, 'diff', '--base', before, after]),
-    2 * processorOf([installedCommand, 'check', after]),
-  ]
+  const pair = () => [processorOf([cli, 'diff', '--base', before, after]), 2 * processorOf([cli, 'check', after])]
   return ratioOf(Array.from({ length: rounds }, pair))
 }
 
@@ -302,7 +301,7 @@ function hostileRows() {
       mkdirSync(folder)
       writeFileSync(join(folder, 'foretell.yaml'), 'exclude: []\n')
       writeFileSync(join(folder, name), text(count))
-      return processorOf([installedCommand, 'check', '--format', 'concise', folder])
+      return processorOf([cli, 'check', '--format', 'concise', folder])
     })
     return `| ${name} with ${most.toLocaleString('en')} ${what} | ${shown(whole / 1000)} | ${shown(whole / quarter)} |`
   })

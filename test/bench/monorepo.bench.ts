@@ -1,4 +1,4 @@
-/** `check` on the monorepo. With `EARLIER=FILE`, also against that command of an earlier version. */
+/** `check` on the monorepo. With `EARLIER=FILE`, also against that cli.cjs of an earlier version. */
 import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { loadBenchTools, printRatio, writeBenchFolder } from './measure.ts'
