@@ -280,7 +280,8 @@ async function checkPlan(spec: ClusterSpec, { plan, change, title }: Remedy): Pr
   const last = [...statements.matchAll(/ALTER KEYSPACE shop WITH replication = (\{[^}]*\})/g)].at(-1)
   const { class: _, ...reached } = last ? JSON.parse(last[1]!.replaceAll("'", '"')) : Object(spec.replication)
   // Nodes come first, and their plan leads on to the replication.
-  if (change.addNodes && sum(reached) !== sum(change.replication)) expect(output, title).toContain('After this plan, a finding remains: ')
+  if (change.addNodes && sum(reached) !== sum(change.replication))
+    expect(output, title).toContain('After this plan, a finding remains: ')
   else expect(reached, title).toEqual(change.replication)
 }
 

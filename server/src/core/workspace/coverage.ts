@@ -291,8 +291,7 @@ function listUnrenderedTemplates({ deployments }: Model, files: readonly ParsedF
   const rendered = new Set(
     deployments.filter(deployment => hasHosts(deployment) || deployment.unreadableFile).flatMap(listDeploymentPaths),
   )
-  const reason =
-    'It is a template, and its hosts and variables were not found. Only its fixed values were checked.'
+  const reason = 'It is a template, and its hosts and variables were not found. Only its fixed values were checked.'
   return files
     .filter(parsed => 'template' in parsed && parsed.template && !parsed.encryption && !rendered.has(parsed.file.path))
     .filter(({ kind, file }) => kind !== 'cql' && file.readError === undefined)
