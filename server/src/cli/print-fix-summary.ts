@@ -37,14 +37,16 @@ function summarizeFixes(fixCount: number, unwritten: number, remaining: readonly
   ]
 }
 
-function offerMending(findings: readonly Finding[], { request, snapshot }: CheckRun): readonly string[] {
+function offerMending(findings: readonly Finding[], run: CheckRun): readonly string[] {
+  const { request, snapshot, workspace, host, formatPath } = run
   if (request.isolated || request.stdinFilename !== undefined || request.paths.includes('-')) return []
   const { count, cluster } = countMendable(snapshot, findings, request.cluster)
   if (count === 0) return []
 
-  // The command must read the same files.
+  // The command must read the same files. With forward slashes, a path of Windows needs no quotes.
+  const paths = request.paths.map(path => formatPath(host.toRootRelativePath(workspace.root, path)) || '.')
   const options = [
-    ...request.paths.map(quoteShellWord),
+    ...paths.map(quoteShellWord),
     ...(cluster === undefined ? [] : ['--cluster', quoteShellWord(cluster)]),
   ]
   const command = ['foretell check --fix --not-deployed', ...options].join(' ')
