@@ -11,9 +11,9 @@ import {
   StreamMessageReader,
   StreamMessageWriter,
 } from 'vscode-languageserver/node'
-import { share } from '../support/test-size.ts'
+import { share } from '../../support/test-size.ts'
 
-const root = join(import.meta.dirname, '../..')
+const root = join(import.meta.dirname, '../../..')
 const samples = readdirSync(join(root, 'samples'), { withFileTypes: true }).filter(entry => entry.isDirectory())
 
 let home = ''
