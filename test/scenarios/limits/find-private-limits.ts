@@ -4,7 +4,7 @@ import { type Expression, parseSync, Visitor } from 'oxc-parser'
 /** Smaller numbers describe a format, such as the parts of an address. */
 const smallestLimit = 5
 const limitNamePattern = /^(?:max[A-Z]|limits?$)|(?:Limit|Length|Depth)$/
-const amountPattern = /(?:length|size|count|depth|level|round|attempts?|steps?)$/i
+const amountPattern = /(?:length|size|count|depth|level|round|attempts?|steps?)$|^getTextLength\(/i
 
 function evaluate(node: Expression | { readonly type: string } | null | undefined): number {
   const expression = node as Expression | null | undefined
