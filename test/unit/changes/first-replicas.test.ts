@@ -5,6 +5,7 @@ import { findAlterableFactors } from '../../../server/src/core/plans/replication
 import { chooseFirstRf } from '../../../server/src/core/rules/shared/factor-plan.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { createCluster, createKeyspace, runText } from '../simulation/simulation-fixtures.ts'
 
 const createSchema = (factors: string, strategy = 'NetworkTopologyStrategy'): string =>
   `#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': '${strategy}', ${factors}};\n`
@@ -49,4 +50,29 @@ test.each([
   ["'replication_factor': '3/1'", 'SimpleStrategy', undefined],
 ])('a plan writes %s back only if no replica is transient', (factors, strategy, expected) => {
   expect(findAlterableFactors(buildCluster(createSchema(factors, strategy)), 'shop')).toEqual(expected)
+})
+
+test.each([
+  ['the most replicas', [{ east: 1, north: 3, west: 2 }], 'north'],
+  [
+    'every keyspace',
+    [
+      { east: 2, north: 3, west: 2 },
+      { east: 1, west: 2 },
+    ],
+    'east',
+  ],
+])('after a long outage, the source is the datacenter with %s', async (_, replications, source) => {
+  const keyspaces = replications.map((factors, index) => createKeyspace(`shop${index}`, factors))
+  const files = { ...createCluster({ east: 'abc', north: 'abc', west: 'abc' }), 'schema.cql': keyspaces.join('\n') }
+  expect(await runText(files, 'simulate --lose west --for 11d')).toContain(`nodetool rebuild -- ${source}`)
+})
+
+test('the add-datacenter plan rebuilds from the datacenter with the most replicas', async () => {
+  const files = {
+    ...createCluster({ east: 'abc', north: 'abc' }),
+    'schema.cql': createKeyspace('shop', { east: 2, north: 3 }),
+  }
+  const hosts = [1, 2, 3].map(number => `--new south${number}=10.0.9.${number},r${number}`).join(' ')
+  expect(await runText(files, `plan add-datacenter --dc south ${hosts}`)).toContain('nodetool rebuild -- north')
 })

@@ -9,8 +9,7 @@ import { getWorkloads } from '../model/client/workload.ts'
 import { type Cluster, unnamedDatacenter } from '../model/cluster/cluster.ts'
 import { countAllNodes, lacksDatacenter } from '../model/cluster/exact-counts.ts'
 import { type RfByDatacenter, toRingReplication } from '../model/keyspace/plain-factors.ts'
-import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
-import { compareAscending } from '../strings/compare-strings.ts'
+import { findRebuildSource } from '../simulation/recovery/rebuild-source.ts'
 import { holdsRoles } from './data-risks.ts'
 import { findReadSafeguard, type ReadSafeguard } from './read-safeguard.ts'
 import { type ClientAccess, getKeyspaceLayout, type ReplicaLayout, withTriedClients } from './replica-layout.ts'
@@ -108,7 +107,10 @@ export function assessReplicationChange(change: ReplicationChange): ReplicationS
     raises,
     needsSteps: raises.length > datacenters.length,
     needsOneDatacenterAtATime: !isSafeTogether,
-    rebuildSource: findRebuildSource(change),
+    rebuildSource:
+      typeof from === 'number'
+        ? undefined
+        : findRebuildSource(cluster, [from], listDatacentersWithReplicas(cluster, from)),
     rebuild: change.rebuild ?? 'one-keyspace',
     dropped: changesStrategy ? [] : listDroppedDatacenters(change),
     movesReplicas,
@@ -200,22 +202,6 @@ function keepsPlacement({ keyspace, cluster, from, to }: ReplicationChange, layo
   const [rf, { length }] = [countReplicas(to), cluster!.nodes]
   const ignoresRacks = layout.isPlacementSameInBothStrategies || rf === 1 || rf === length
   return ignoresRacks && rf === Math.min(countReplicas(from), length)
-}
-
-/**
- * Finds the datacenter from which `nodetool rebuild` should copy a keyspace. A rebuild from one that is still joining
- * would succeed without the data. A datacenter with known nodes comes first, and then the one with the most replicas.
- */
-function findRebuildSource({ cluster, from }: ReplicationChange): string | undefined {
-  const joining = cluster && findJoiningNodes(cluster).datacenters
-  const known = new Set<string>(cluster?.datacenters.map(({ name }) => name))
-
-  return listDatacentersWithReplicas(cluster, from)
-    .filter(name => !joining?.has(name))
-    .sort(
-      (a, b) =>
-        Number(known.has(b)) - Number(known.has(a)) || getRf(from, b) - getRf(from, a) || compareAscending(a, b),
-    )[0]
 }
 
 /** Lists the datacenters that a replication map gives replicas, without those that certainly have no node. */

@@ -32,7 +32,7 @@ export interface NewDatacenter {
   readonly replicated: FactorsByKeyspace
   /** The keyspaces that it does not get. */
   readonly omitted: readonly string[]
-  /** The datacenters to rebuild from, the one with the most keyspaces first. */
+  /** The existing datacenters that a rebuild could copy from. */
   readonly sources: readonly string[]
 }
 

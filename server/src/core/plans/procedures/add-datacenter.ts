@@ -13,6 +13,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { type RfByDatacenter, toRingReplication } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
+import { findRebuildSource } from '../../simulation/recovery/rebuild-source.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
 import { clockPrecondition, schemaAgreementPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
@@ -298,13 +299,13 @@ function createReplicationStep(params: NewDatacenter): PlanStep {
 
 /** One rebuild is enough if one datacenter has every keyspace. Otherwise, each keyspace names its own source. */
 function buildRebuildActions(
-  { datacenter, replicated, sources }: NewDatacenter,
+  { start, datacenter, replicated, sources }: NewDatacenter,
   cluster: Cluster,
 ): readonly PlanStepAction[] {
-  const common = sources.find(source => [...replicated.values()].every(factors => factors.get(source)))
+  const common = findRebuildSource(start, [...replicated.values()], sources)
   if (common !== undefined) return [buildRebuildAction(cluster, datacenter, common)]
   return [...replicated].map(([name, factors]) =>
-    buildRebuildAction(cluster, datacenter, sources.find(source => factors.get(source))!, name),
+    buildRebuildAction(cluster, datacenter, findRebuildSource(start, [factors], sources)!, name),
   )
 }
 

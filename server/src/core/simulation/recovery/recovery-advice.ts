@@ -13,6 +13,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isSketch } from '../../model/cluster/cluster.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
+import { toFactors } from '../../model/keyspace/plain-factors.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting, getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -36,6 +37,7 @@ import {
   type PartitionState,
   restartAdvice,
 } from './partition-state.ts'
+import { findRebuildSource } from './rebuild-source.ts'
 import { describeRepairNeed } from './repair-need.ts'
 
 type RecoverySubject = Pick<AssessedCluster, 'scenario' | 'selection' | 'expected'>
@@ -319,19 +321,17 @@ export function describeRestartWithOldData({ scenario, down }: Outage, atRisk: r
 }
 
 export function describeRebuild({ scenario: { cluster }, down, downNodes, isInEditor }: Outage): string {
-  const { joiningDatacenters } = getClusterAnalysisInput(cluster).simulated
-  const datacenterLists = cluster.keyspaces
-    .flatMap(keyspace => getRingReplication(keyspace) ?? [])
-    .map(replication => listReplicaDatacenters(cluster, replication))
-    .filter(names => names.some(name => down.datacenters.includes(name)))
-  const source = cluster.datacenters.find(
-    ({ name }) =>
-      !down.datacenters.includes(name) &&
-      !joiningDatacenters?.has(name) &&
-      datacenterLists.every(names => names.includes(name)),
-  )
+  // SimpleStrategy ignores datacenters, so it rules out no source.
+  const affected = cluster.keyspaces.flatMap(keyspace => {
+    const replication = getRingReplication(keyspace)
+    const factors = replication && toFactors(replication)
+    return typeof factors === 'object' && down.datacenters.some(name => factors.get(name)) ? [factors] : []
+  })
+  const others = cluster.datacenters.map(({ name }) => name).filter(name => !down.datacenters.includes(name))
+  const source = findRebuildSource(cluster, affected, others)
+
   const rebuild = source
-    ? `run \`nodetool rebuild -- ${source.name}\` on each`
+    ? `run \`nodetool rebuild -- ${source}\` on each`
     : 'rebuild each keyspace from a datacenter that has it'
   const summary = `Remove ${formatList(down.names)}, add it again with empty nodes, and ${rebuild}.`
   if (downNodes.some(({ deployed }) => deployed?.operator))
