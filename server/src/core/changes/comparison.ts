@@ -18,6 +18,7 @@ import type { Node } from '../model/node/node.ts'
 import { indexNodesByFile } from '../model/node/node.ts'
 import { isOnlyListed } from '../model/node/node-draft.ts'
 import { findListSource } from '../model/observed/cluster-membership.ts'
+import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
@@ -41,6 +42,8 @@ export interface ClusterEdit {
   readonly schemaChanges: readonly SchemaChange[]
   readonly upgrades: readonly SchemaUpgrade[]
   readonly operators: MatchResult<ManagedDatacenter>
+  /** The new revision's foretell.yaml files, where there is no cluster to ask for its own. */
+  readonly configs?: ProjectConfigIndex
 }
 
 /** A procedure whose steps an edit skips or combines. */
@@ -149,6 +152,7 @@ export function compareModels(
     after,
     clusters,
     outsideClusters: {
+      configs: after.configs,
       keyspaces: ignoreStated(matchStandaloneKeyspaces(before.keyspaces, after.keyspaces)),
       schemaChanges: otherChanges,
       upgrades: reviewScriptUpgrades(otherScripts, { ...upgradeContext, schemaChanges: otherChanges }),

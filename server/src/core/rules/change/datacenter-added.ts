@@ -14,11 +14,10 @@ import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { toFactors } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
-import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
-import { defineRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
+import { defineEditRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
 import { adviseOnEdit } from './edit-safety.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/datacenter-added',
   scope: 'change',
   effects: ['breaks-later', 'informs'],
@@ -103,10 +102,9 @@ CREATE KEYSPACE shop WITH replication =
 #- cluster: 2x3
 `,
   check: checkEdit,
-  checkRevisions: ({ outsideClusters, after }) => checkEdit(outsideClusters, after.configs),
 })
 
-function* checkEdit({ after: cluster, keyspaces }: ClusterEdit, configs?: ProjectConfigIndex): Iterable<Violation> {
+function* checkEdit({ after: cluster, keyspaces, configs }: ClusterEdit): Iterable<Violation> {
   for (const pair of keyspaces.pairs) {
     const replication = getRingReplication(pair.before)
     if (!replication || pair.after.isSystem) continue

@@ -10,12 +10,11 @@ import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
-import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
 import { adviseOnEdit } from './edit-safety.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/datacenter-dropped',
   scope: 'change',
   effects: ['breaks-later', 'never-works'],
@@ -82,10 +81,9 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   check: checkEdit,
-  checkRevisions: ({ outsideClusters, after }) => checkEdit(outsideClusters, after.configs),
 })
 
-function* checkEdit({ after: cluster, keyspaces }: ClusterEdit, configs?: ProjectConfigIndex): Iterable<Violation> {
+function* checkEdit({ after: cluster, keyspaces, configs }: ClusterEdit): Iterable<Violation> {
   for (const pair of keyspaces.pairs)
     for (const { datacenter, after: newRf } of listReplicationFactorChanges(pair) ?? []) {
       const nodes = cluster?.datacenters.find(({ name }) => name === datacenter)?.nodes

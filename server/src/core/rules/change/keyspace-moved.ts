@@ -2,12 +2,11 @@ import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { joinParagraphs, msg, numberedList } from '../../format/message-template.ts'
-import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
-import { defineRule, type Violation } from '../rule.ts'
+import { defineEditRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
 import { adviseOnEdit } from './edit-safety.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/keyspace-moved',
   scope: 'change',
   effects: ['loses-data'],
@@ -53,10 +52,9 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
   check: checkEdit,
-  checkRevisions: ({ outsideClusters, after }) => checkEdit(outsideClusters, after.configs),
 })
 
-function* checkEdit({ keyspaces }: ClusterEdit, configs?: ProjectConfigIndex): Iterable<Violation> {
+function* checkEdit({ keyspaces, configs }: ClusterEdit): Iterable<Violation> {
   for (const pair of keyspaces.pairs) {
     const rfChanges = listReplicationFactorChanges(pair) ?? []
     const oldNames = rfChanges.flatMap(({ datacenter, after }) => (after === 0 ? datacenter : []))

@@ -13,13 +13,12 @@ import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../fo
 import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { countAllNodes } from '../../model/cluster/exact-counts.ts'
-import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
-import { defineRule, type Violation, type ViolationText } from '../rule.ts'
+import { defineEditRule, type Violation, type ViolationText } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
 import { adviseOnEdit } from './edit-safety.ts'
 
-export default defineRule({
+export default defineEditRule({
   id: 'change/replicas-dropped',
   scope: 'change',
   effects: ['breaks-later', 'informs'],
@@ -76,10 +75,9 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
   check: checkEdit,
-  checkRevisions: ({ outsideClusters, after }) => checkEdit(outsideClusters, after.configs),
 })
 
-function* checkEdit({ keyspaces }: ClusterEdit, configs?: ProjectConfigIndex): Iterable<Violation> {
+function* checkEdit({ keyspaces, configs }: ClusterEdit): Iterable<Violation> {
   for (const pair of keyspaces.pairs)
     for (const { datacenter, before: oldRf, after: newRf } of listAnyFactorChanges(pair)) {
       if (newRf === 0 || newRf >= oldRf || isGeneratedByOperator(pair.after)) continue
