@@ -50,5 +50,9 @@ export async function fixUndeployedCluster(client: BaseLanguageClient, cluster?:
     return void vscode.window.showWarningMessage(
       'Nothing was fixed, because the files have changed or cannot be edited. Run the command again.',
     )
-  void vscode.window.showInformationMessage('Review the fixes, and then save all files.')
+
+  // The comparison with HEAD cannot know that the committed files were never deployed.
+  void vscode.window.showInformationMessage(
+    'Review the fixes, and then save all files. If you use Git, commit them, or Foretell reports them as edits of a running cluster.',
+  )
 }

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { withholdRepository } from '../repository.ts'
+import { commitAll } from '../repository.ts'
 import type { Stage } from './stage-types.ts'
 
 export function write(folder: string): void {
@@ -17,12 +17,9 @@ export function write(folder: string): void {
   spoil('db6/cassandra-rackdc.properties', 'dc=west', 'dc=West')
   spoil('db2/cassandra.yaml', /^cluster_name: .*/m, 'cluster_name: Test Cluster')
   spoil('wg0.conf', /^MTU = .*/m, 'MTU = 1500')
-
-  // The comparison with HEAD would take a committed draft for deployed, and report its new names.
-  withholdRepository(folder)
 }
 
-export async function run({ editor, step, status }: Stage): Promise<void> {
+export async function run({ editor, folder, step, status }: Stage): Promise<void> {
   const { page, openFile, runCommand } = editor
   const problems = page.locator('.markers-panel .monaco-list-row:has(.codicon-error, .codicon-warning)')
   const dialog = page.locator('.monaco-dialog-box')
@@ -50,7 +47,7 @@ export async function run({ editor, step, status }: Stage): Promise<void> {
     await page.keyboard.press('Enter')
     await dialog.getByRole('button', { name: 'It Has Never Run' }).click()
     await findLine(/^dc=west/).waitFor()
-    await problems.first().waitFor({ state: 'detached' })
+    await page.locator('.notification-toast', { hasText: 'If you use Git, commit them' }).waitFor()
   })
 
   await step('one undo takes back the edits of every file', async () => {
@@ -59,5 +56,17 @@ export async function run({ editor, step, status }: Stage): Promise<void> {
     await findLine(/^dc=West/).waitFor()
     await problems.filter({ hasText: 'cluster_name' }).first().waitFor()
     await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
+  })
+
+  await step('no error or warning is left once the fixes are committed', async () => {
+    await runCommand('Foretell: Fix a Cluster That Has Never Run')
+    await dialog.getByRole('button', { name: 'It Has Never Run' }).click()
+    await findLine(/^dc=west/).waitFor()
+    await runCommand('File: Save All Files')
+    await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
+    await status('Rejected at the next start')
+
+    commitAll(folder)
+    await problems.first().waitFor({ state: 'detached' })
   })
 }
