@@ -17,7 +17,7 @@ const sourceKinds: readonly (readonly [name: string, checked: string, pattern: R
   ['Default files of Cassandra', '`npm test`', /^shipped: |^jvm-server\.options of Cassandra/],
   [
     'Recorded responses and measurements',
-    '`npm run conformance -- cql`, `:jvm`, `:wireguard`, `npm run lab`',
+    '`npm run conformance` with `cql`, `jvm` or `wireguard`, and `npm run lab`',
     /^(?:test\/|Answers of|asked of|Asked of|Measured|OpenJDK|Java: )/,
   ],
   ["Foretell's own behavior", '`npm test`', /^(?:Foretell: |server\/)/],
