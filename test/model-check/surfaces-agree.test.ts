@@ -138,7 +138,8 @@ test.each(seeds)('a hidden fact makes a verdict unknown or is named as an assump
     const { result, passesGate, verdict } = simulate(snapshot, units)
     const truth = judgeInModel(model, requests, units)
     if (passesGate) expect(truth.result, fact).toBe('ok')
-    const isNamed = fact === 'the schema' && /assumed that the keyspace has .*RF /.test(verdict)
+    const isNamed =
+      fact === 'the schema' && /assumed (that clients use \w+, and )?that the keyspace has .*RF /.test(verdict)
     if (!isNamed) expect([truth.result, 'unknown'], `${fact}: ${verdict}`).toContain(result)
   }
 })

@@ -33,7 +33,7 @@ function findCluster(files: Files): Cluster | undefined {
   return workspace.snapshot().clusters[0]
 }
 
-/** Replaces the words in capitals, as the user would. */
+/** Replaces the words in capitals, as the user would. No example or sample has an address in 10.213.0.0/24. */
 function toArguments(command: string, cluster: Cluster | undefined): readonly string[] {
   const datacenters = cluster?.datacenters.map(({ name }) => name) ?? []
   const values: Readonly<Record<string, string | undefined>> = {
@@ -45,14 +45,14 @@ function toArguments(command: string, cluster: Cluster | undefined): readonly st
     RF: '5',
     RULE: allRules[0]!.id,
     VERSION: '5.0',
-    ADDRESS: '10.99.0.1',
+    ADDRESS: '10.213.0.1',
     NAME: datacenters[0],
     MTU: '1380',
     PORT: '9142',
     DURATION: '1h',
   }
   return command
-    .replace(/NAME(\d*)=ADDRESS\d*/g, (_, number) => `new${number}=10.99.0.${number || 1}`)
+    .replace(/NAME(\d*)=ADDRESS\d*/g, (_, number) => `new${number}=10.213.0.${number || 1}`)
     .replace(/\b[A-Z][A-Z_]+\b/g, word => values[word] ?? word)
     .match(/'[^']*'|\S+/g)!
     .map(word => word.replaceAll("'", ''))
