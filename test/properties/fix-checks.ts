@@ -90,6 +90,8 @@ const successorRules: Readonly<Record<string, string>> = {
   'live/drift-keyspace': 'failure/lost-with-one-node',
   // Traffic between datacenters exists only once the snitch tells them apart.
   'snitch/simple-in-multi-datacenter': 'security/internode-plaintext',
+  // Too few racks are too few with either strategy, but each has its own rule.
+  'failure/data-in-one-rack': 'topology/racks-fewer-than-factor',
   // Once a host's key is unknown, a section without its address looks like a section for another host.
   'mesh/address-not-allowed': 'mesh/one-sided-peer',
 }
