@@ -108,7 +108,7 @@ describe('a joining datacenter', () => {
     expect(helps).toEqual([
       expect.stringContaining('Keep QUORUM until `nodetool rebuild` has finished'),
       expect.stringContaining('Keep ONE until `nodetool rebuild` has finished'),
-      'If reads must see the latest write, read and write at QUORUM',
+      'If reads must see the latest write, read and write at QUORUM. Requests at QUORUM can fail while another datacenter is down',
     ])
   })
 

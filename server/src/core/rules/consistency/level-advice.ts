@@ -1,5 +1,7 @@
-/** Text shared by the rules about consistency levels that reach beyond the clients' datacenter. */
+/** Advice shared by the rules about consistency levels that reach beyond the clients' datacenter. */
 
+import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
+import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Workload, WorkloadUse } from '../../model/client/workload.ts'
@@ -18,6 +20,15 @@ export function describeUsePlainly(keyspace: Keyspace, { kinds, level }: Workloa
 /** Checks whether some clients are in a datacenter without data, where a read at a local level would find no rows. */
 export function hasClientsInJoiningDatacenter({ keyspace: { cluster }, clients }: Workload): boolean {
   return cluster !== undefined && [...findJoiningNodes(cluster).datacenters].some(name => clients.includes(name))
+}
+
+/** Checks whether a majority of all replicas, as QUORUM and SERIAL need, is left while any one datacenter is down. */
+export function toleratesDatacenterFailure(replication: RingReplication): boolean {
+  if (replication.kind === 'simple') return false
+  const total = getTotalRf(replication)
+  return [...replication.rfByDatacenter.keys()].every(
+    name => total - getDatacenterRf(replication, name) >= computeQuorum(total),
+  )
 }
 
 export function adviseLocalLevel(

@@ -1,5 +1,3 @@
-import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
-import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -7,6 +5,7 @@ import { getRingReplication, getWorkloads } from '../../model/client/workload.ts
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 import { createLevelFixes, formatDatacenters, locateConsistencyLevel } from '../shared/workload-findings.ts'
+import { toleratesDatacenterFailure } from './level-advice.ts'
 
 export default defineRule({
   id: 'consistency/local-serial-in-two-datacenters',
@@ -97,12 +96,3 @@ workloads:
     }
   },
 })
-
-/** Checks whether SERIAL, which needs a majority of all replicas, still succeeds while any one datacenter is down. */
-function toleratesDatacenterFailure(replication: RingReplication): boolean {
-  if (replication.kind === 'simple') return false
-  const total = getTotalRf(replication)
-  return [...replication.rfByDatacenter.keys()].every(
-    name => total - getDatacenterRf(replication, name) >= computeQuorum(total),
-  )
-}

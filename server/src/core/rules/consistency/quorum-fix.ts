@@ -2,16 +2,33 @@
 
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
-import type { Access, StaleRead } from '../../simulation/verdict/stale-reads.ts'
+import { type Access, hasOneDatacenter, type StaleRead } from '../../simulation/verdict/stale-reads.ts'
 import { createSpan, getSpanKey, getSpanText } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-import type { Fix } from '../rule.ts'
+import type { Fix, Violation } from '../rule.ts'
 import { recommendedRf } from '../shared/factor-plan.ts'
+import { toleratesDatacenterFailure } from './level-advice.ts'
 
 export type Quorum = 'LOCAL_QUORUM' | 'QUORUM'
 
 /** `isRequired` is set if foretell.yaml says that the reads must see the latest write. */
-export function offerQuorums(pairs: readonly StaleRead[], quorum: Quorum, isRequired: boolean): readonly Fix[] {
+export function offerQuorums(
+  pairs: readonly StaleRead[],
+  quorum: Quorum,
+  isRequired: boolean,
+): Pick<Violation, 'fixes' | 'helpNote'> {
+  const { read, cause } = pairs[0]!
+  if (cause === 'joining') return {}
+
+  // With two datacenters, QUORUM trades stale reads for an outage. That is a choice for a person, and not a fix.
+  const { keyspace } = read.workload
+  if (quorum === 'QUORUM' && !hasOneDatacenter(keyspace) && !toleratesDatacenterFailure(getRingReplication(keyspace)!))
+    return { helpNote: 'Requests at QUORUM can fail while another datacenter is down' }
+
+  return { fixes: () => createFixes(pairs, quorum, isRequired) }
+}
+
+function createFixes(pairs: readonly StaleRead[], quorum: Quorum, isRequired: boolean): readonly Fix[] {
   if (pairs.some(({ cause }) => cause === 'joining') || !canSpareReplica(pairs[0]!.read)) return []
 
   // A write at EACH_QUORUM overlaps either quorum.
