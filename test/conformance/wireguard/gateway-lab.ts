@@ -5,6 +5,7 @@
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { foldConsequences } from '../../../server/src/core/findings/consequences.ts'
 import { listRouteFaults } from '../../../server/src/core/simulation/scenario/cluster-projection.ts'
 import {
   analyzeFiles,
@@ -77,7 +78,7 @@ export async function compareGateways(scratch: string): Promise<number> {
         if (!mistakes[mistake](findHost(hosts, host), peer)) continue
         const [files, label] = [writeNetwork(hosts), `${options.shape}, ${mistake} on ${host}`]
         results.push(await compare(scratch, label, hosts, files, true))
-        const [finding] = listNetworkFindings(analyzeFiles(files))
+        const [finding] = foldConsequences(listNetworkFindings(analyzeFiles(files)))
         if (finding)
           results.push(await compare(scratch, `${label}, fixed`, hosts, applyFirstFix(files, finding), false))
       }
@@ -127,7 +128,7 @@ async function compare(
   )
   const agrees =
     cut.length > 0 === isBroken &&
-    listNetworkFindings(snapshot).length === Number(isBroken) &&
+    foldConsequences(listNetworkFindings(snapshot)).length === Number(isBroken) &&
     cut.join() === [...reported].sort().join()
   console.log(`${label}: ${cut.length} pairs cut${agrees ? '' : ` (${cut}), but we report ${[...reported]}`}`)
   return agrees
