@@ -53,6 +53,6 @@ export async function fixUndeployedCluster(client: BaseLanguageClient, cluster?:
 
   // The comparison with HEAD cannot know that the committed files were never deployed.
   void vscode.window.showInformationMessage(
-    'Review the fixes, and then save all files. If you use Git, commit them, or Foretell reports them as edits of a running cluster.',
+    'Review the fixes, and then save and commit them. In a Git repository, uncommitted fixes are reported as edits of a running cluster.',
   )
 }

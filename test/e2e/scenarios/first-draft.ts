@@ -47,7 +47,7 @@ export async function run({ editor, folder, step, status }: Stage): Promise<void
     await page.keyboard.press('Enter')
     await dialog.getByRole('button', { name: 'It Has Never Run' }).click()
     await findLine(/^dc=west/).waitFor()
-    await page.locator('.notification-toast', { hasText: 'If you use Git, commit them' }).waitFor()
+    await page.locator('.notification-toast', { hasText: 'save and commit them' }).waitFor()
   })
 
   await step('one undo takes back the edits of every file', async () => {
