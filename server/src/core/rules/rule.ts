@@ -119,6 +119,12 @@ export interface RelatedLocation {
  */
 export type FixCaution = 'deletes-data' | 'weakens-guarantee' | 'locks-out' | 'guess'
 
+/**
+ * Why a fix may be applied unread to a cluster that has never run. A `repair` makes a line do what it says, and `tuning`
+ * completes the usual design of a cluster on several machines.
+ */
+export type FixGround = 'repair' | 'tuning'
+
 /** The parts of a title that has conditions, for a front end that shows them apart. */
 export interface FixCaveat {
   /** The title without them. */
@@ -291,6 +297,8 @@ export interface Rule<S extends RuleScope> {
   readonly appliesTo?: RuleApplicability
   /** The rule is about data that gets lost or corrupted in normal use, so `appliesTo` does not lower it in a lab. */
   readonly warnsInLabs?: boolean
+  /** Without one, the rule's fixes are choices, which only a person applies. */
+  readonly fixGround?: FixGround
   /** A noun phrase that reads well after "allow", such as `datacenter with a single seed`. */
   readonly title: string
   /**

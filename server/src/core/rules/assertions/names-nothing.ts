@@ -26,6 +26,7 @@ export default defineRule({
   scope: 'foretell',
   effects: ['breaks-promise', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'unknown name in foretell.yaml',
   description: joinParagraphs(
     joinSentences(

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'entity that maps a column which its table lacks',
   description: joinParagraphs(
     'Reports a column name in an annotation of Spring Data Cassandra, or of the mapper of a Java driver, that the table does not have.',

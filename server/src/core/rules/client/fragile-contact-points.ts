@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  fixGround: 'tuning',
   title: 'client that contacts only one node or datacenter at startup',
   description: joinParagraphs(
     'Reports a client that cannot start when one node or one datacenter is down. There are three cases:',

@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'invalid value in a client setting',
   description:
     'Reports a consistency level, timeout, port, number or list that the driver, Spring Boot or Cassandra rejects.',

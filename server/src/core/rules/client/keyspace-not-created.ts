@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'client keyspace that nothing creates',
   description: joinParagraphs(
     'Reports a client of a local Compose cluster whose keyspace no script, program or README creates. A program cannot create the keyspace that its only session opens.',

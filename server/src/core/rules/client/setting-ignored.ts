@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'client setting without effect',
   description: joinParagraphs(
     'Reports a key that neither Spring Boot nor the Java driver reads:',

@@ -28,6 +28,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'missing or unknown local datacenter in a client',
   description: joinParagraphs(
     'Reports a client whose local datacenter is not set, or names a datacenter that has no nodes.',

@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'contact point on the wrong port or address',
   description: joinParagraphs(
     'Reports a contact point in any of these cases:',

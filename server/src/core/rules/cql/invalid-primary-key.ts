@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'primary key that Cassandra rejects',
   description: joinSentences(
     'Reports a table without a primary key, or with one that names an unknown column.',

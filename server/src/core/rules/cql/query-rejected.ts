@@ -7,6 +7,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'query that Cassandra rejects',
   description: joinSentences(
     'Reports a SELECT, INSERT, UPDATE, DELETE or BATCH that Cassandra rejects for its table.',

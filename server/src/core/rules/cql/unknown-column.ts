@@ -7,6 +7,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'query with an unknown column or field',
   description: joinSentences(
     'Reports a query that names a column that its table lacks, or a field that its type lacks.',

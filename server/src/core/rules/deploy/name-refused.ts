@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'name that the Kubernetes operator or Compose rejects',
   description: joinSentences(
     'Reports a datacenter or rack name that the Kubernetes operator rejects, such as `dc-1` with CassKop.',

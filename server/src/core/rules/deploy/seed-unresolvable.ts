@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'seed name that a container cannot resolve',
   description: joinParagraphs(
     'Reports a seed name that will not resolve inside a container. These causes are typical:',

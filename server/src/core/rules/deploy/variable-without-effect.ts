@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works', 'breaks-later', 'exposes', 'informs'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'environment variable without effect',
   description: joinParagraphs(
     'Reports an environment variable that the Cassandra image ignores, for one of these reasons:',

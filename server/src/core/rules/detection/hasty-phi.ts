@@ -26,6 +26,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
+  fixGround: 'tuning',
   title: 'phi_convict_threshold too low for multiple datacenters',
   description: joinSentences(
     'Reports a phi_convict_threshold below 10 in a cluster with several datacenters.',

@@ -14,6 +14,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
   appliesTo: 'production',
+  fixGround: 'tuning',
   title: 'node that ignores disk failures',
   description:
     'Reports `disk_failure_policy: ignore` and `commit_failure_policy: ignore`. Also reports a missing disk_failure_policy, which defaults to `ignore`.',

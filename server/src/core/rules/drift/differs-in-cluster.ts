@@ -44,6 +44,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
+  fixGround: 'repair',
   title: 'cluster-wide setting that differs between nodes',
   description: joinSentences(
     'Reports a cluster-wide setting in cassandra.yaml that differs between nodes,',

@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
+  fixGround: 'repair',
   title: 'line that differs from the other hosts and causes other findings',
   description: joinParagraphs(
     joinSentences(

@@ -37,6 +37,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   appliesTo: 'multi-node',
+  fixGround: 'tuning',
   title: 'consistency level that fails when one node is down',
   description: joinParagraphs(
     'Reports client requests that fail for some or all of the data when a single node is down.',

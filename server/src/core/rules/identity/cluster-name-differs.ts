@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'different cluster names in one cluster',
   description: 'Reports a node whose cluster_name differs from the name that the other nodes in its cluster use.',
   rationale: joinSentences(

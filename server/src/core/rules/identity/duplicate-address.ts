@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'two nodes with the same address',
   description:
     'Reports two nodes of a cluster that have the same broadcast address, and containers that listen on the same host name.',

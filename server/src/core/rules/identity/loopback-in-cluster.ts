@@ -20,6 +20,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   supersededBy: [supersededByEntrypointBypassed],
+  fixGround: 'repair',
   title: 'loopback address in a multi-node cluster',
   description: joinSentences(
     'Reports a node that gives other nodes or clients a loopback address, such as 127.0.0.1, to connect to.',

@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'tuning',
   title: 'heap above the limit for compressed object pointers',
   description: joinSentences(
     'Reports a heap of about 32 GiB or more.',

@@ -18,6 +18,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'costs'],
   certainty: 'advice',
+  fixGround: 'tuning',
   title: "heap larger than half of the node's memory",
   description: joinParagraphs(
     joinSentences(

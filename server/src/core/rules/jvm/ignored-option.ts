@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'JVM option that has no effect',
   description: joinParagraphs(
     'Reports a JVM option that has no effect, for one of these reasons:',

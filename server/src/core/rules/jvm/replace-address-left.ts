@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'replace_address still set in the JVM options',
   description: 'Reports `-Dcassandra.replace_address` in the JVM options of a node.',
   rationale: joinSentences(

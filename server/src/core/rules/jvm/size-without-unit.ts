@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'node',
   effects: ['informs'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'JVM size without a unit',
   description: joinSentences(
     'Reports a small JVM size without a unit, such as `-XX:G1HeapRegionSize=32`.',

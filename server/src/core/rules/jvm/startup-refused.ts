@@ -32,6 +32,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'JVM options that prevent startup',
   description: joinParagraphs(
     'Reports these JVM problems, which keep a node from starting:',

@@ -23,6 +23,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'same WireGuard address on two hosts',
   description: joinParagraphs(
     'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',

@@ -15,6 +15,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'advice',
+  fixGround: 'repair',
   title: 'WireGuard endpoint that is almost the one that the other hosts use',
   description: joinParagraphs(
     joinSentences(

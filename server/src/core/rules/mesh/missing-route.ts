@@ -49,6 +49,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'AllowedIPs entry without a route in systemd-networkd or netplan',
   description: joinParagraphs(
     'Reports an AllowedIPs entry in a .netdev or netplan file if no route sends its traffic into the tunnel.',

@@ -19,6 +19,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'route into a WireGuard tunnel that no peer allows',
   description: joinSentences(
     'Reports a route into a WireGuard interface if no peer has any part of its destination in AllowedIPs.',

@@ -23,6 +23,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'subnet that a WireGuard hub does not route to its host',
   description: joinParagraphs(
     'Reports a subnet that the files show to be behind one host, if traffic for it or from it reaches a host that does not route it there.',

@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'WireGuard peer with the wrong public key',
   description: joinSentences(
     'Reports a [Peer] section that has the wrong PublicKey.',

@@ -24,6 +24,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'refuses', 'tidies'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'configuration that needs a change for the planned upgrade',
   description: joinParagraphs(
     joinSentences(

@@ -15,6 +15,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'tuning',
   title: 'WireGuard MTU that is too large for the network',
   description: joinParagraphs(
     'Reports a WireGuard MTU that makes encrypted packets too large for the network between the hosts.',

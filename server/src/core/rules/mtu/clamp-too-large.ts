@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'tuning',
   title: 'TCP MSS clamp that is too large for the network',
   description: joinParagraphs(
     'Reports an iptables `--set-mss` value that is too large, in a WireGuard hook such as PostUp.',

@@ -22,6 +22,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'tuning',
   title: 'missing MTU setting in a WireGuard file',
   description: joinSentences(
     'Reports a WireGuard interface without an MTU setting, on a Cassandra node or on a gateway between nodes.',

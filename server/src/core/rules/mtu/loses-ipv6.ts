@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'WireGuard MTU below 1280 with an IPv6 address',
   description: joinParagraphs(
     'Reports a WireGuard interface that has an IPv6 address and an MTU below 1280. The rule skips netplan tunnels.',

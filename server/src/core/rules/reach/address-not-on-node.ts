@@ -13,6 +13,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'listen address that the node does not have',
   description: joinSentences(
     'Reports a listen_address or rpc_address that is in the WireGuard network but does not belong to this node.',

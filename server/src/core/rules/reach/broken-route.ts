@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'broken route through a WireGuard gateway or hub',
   description: joinParagraphs(
     'Reports nodes or sites that cannot reach each other through their gateways, on the line that must change:',

@@ -24,6 +24,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(
     'Reports a node that does not broadcast its tunnel address, although at least half of the nodes do.',

@@ -25,6 +25,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'Cassandra node that cannot reach another node through the tunnel',
   description: joinSentences(
     'Reports a node that cannot reach another node of its cluster through WireGuard.',

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'node that does not listen on its broadcast_address in a WireGuard mesh',
   description: joinSentences(
     'Reports a node whose broadcast_address is its WireGuard address, but which listens only on a different',

@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'table option that Cassandra rejects',
   description: joinParagraphs(
     joinSentences(

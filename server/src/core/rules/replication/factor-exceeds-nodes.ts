@@ -27,6 +27,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'tuning',
   title: 'replication factor above the number of nodes',
   description: joinSentences(
     'Reports a user keyspace whose replication factor is higher than the number of nodes in the datacenter.',

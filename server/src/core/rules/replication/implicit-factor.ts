@@ -26,6 +26,7 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
   appliesTo: 'multi-node',
+  fixGround: 'tuning',
   title: 'replication factor that is not set per datacenter',
   description: joinParagraphs(
     joinSentences(

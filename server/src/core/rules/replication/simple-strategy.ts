@@ -14,6 +14,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
   appliesTo: 'multi-node',
+  fixGround: 'tuning',
   title: 'user keyspace with SimpleStrategy',
   description: joinSentences(
     'Reports a user keyspace that uses SimpleStrategy.',

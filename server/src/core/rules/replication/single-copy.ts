@@ -18,6 +18,7 @@ export default defineRule({
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
   appliesTo: 'multi-node',
+  fixGround: 'tuning',
   title: 'keyspace with a single replica',
   description: joinSentences(
     'Reports a user keyspace that has only one replica (RF 1) in the whole cluster. With exactly one node, it is an info at most.',

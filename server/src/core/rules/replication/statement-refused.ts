@@ -26,6 +26,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'keyspace statement that Cassandra rejects or ignores',
   description: joinParagraphs(
     joinSentences(

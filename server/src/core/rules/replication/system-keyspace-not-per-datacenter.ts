@@ -46,6 +46,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
+  fixGround: 'tuning',
   title: 'system_auth with too few replicas for logins',
   description: joinParagraphs(
     'With authentication enabled, reports keyspace `system_auth` if one node failure can block logins, or if logins depend on another datacenter.',

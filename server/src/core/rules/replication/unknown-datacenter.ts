@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'replication to an unknown datacenter',
   description: joinSentences(
     'Reports a replication map that names a datacenter without nodes.',

@@ -21,6 +21,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   appliesTo: 'multi-node',
+  fixGround: 'tuning',
   title: 'datacenter without a local seed',
   description: joinParagraphs(
     'Reports a datacenter whose nodes list only seeds in other datacenters.',

@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'empty entry in a seed list',
   description: joinSentences(
     'Reports an empty entry in a seed list, such as the one after the comma in `"10.20.1.11,"`.',

@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'seed lists that split a cluster',
   description: joinParagraphs(
     'Reports seed lists that split a cluster into groups of nodes that cannot find each other. For example:',

@@ -24,6 +24,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs', 'breaks-later'],
   certainty: 'advice',
+  fixGround: 'tuning',
   title: 'nodes of one cluster with different seed lists',
   description: joinSentences(
     'Reports a node whose seed list differs from the most common seed list in the cluster.',

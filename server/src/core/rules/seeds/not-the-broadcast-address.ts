@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'seed listed by its listen address instead of its broadcast address',
   description: joinSentences(
     'Reports a seed list that names a node by its listen_address, although the node has a different broadcast_address.',

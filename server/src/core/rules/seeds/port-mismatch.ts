@@ -20,6 +20,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'seed entry with the wrong port',
   description: joinSentences(
     'Reports a seed entry whose port differs from the storage_port of the seed node.',

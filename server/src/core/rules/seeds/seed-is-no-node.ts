@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'advice',
+  fixGround: 'repair',
   title: 'seed address that does not match any node',
   description: joinParagraphs(
     'Reports a seed address that matches no node of the cluster, for example because of a typo.',

@@ -17,6 +17,7 @@ export default defineRule({
   effects: ['breaks-later', 'costs'],
   certainty: 'advice',
   appliesTo: 'multi-node',
+  fixGround: 'tuning',
   title: 'datacenter with a single seed',
   description: 'Reports a cluster or a datacenter that has three or more nodes but only one seed.',
   rationale: joinParagraphs(

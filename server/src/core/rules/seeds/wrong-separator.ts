@@ -20,6 +20,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'seeds separated by spaces or semicolons',
   description: joinSentences(
     'Reports a seed list that uses spaces or semicolons instead of commas, such as `"10.20.1.11 10.20.1.12"`.',

@@ -44,6 +44,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'advice',
+  fixGround: 'tuning',
   title: 'timeout or hint window far below its default',
   description: joinSentences(
     'Reports a request timeout, an internode TCP timeout or max_hint_window that is at least 100 times below its default.',

@@ -24,6 +24,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'setting from another Cassandra version',
   description: joinSentences(
     'Reports a key in cassandra.yaml that exists only in an earlier or later Cassandra version.',

@@ -22,6 +22,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'malformed address or seed',
   description: joinParagraphs(
     joinSentences(

@@ -42,6 +42,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'missing required setting',
   description: joinSentences(
     'Reports a cassandra.yaml without a setting that Cassandra needs to start, such as partitioner.',

@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'setting without a value',
   description: joinSentences(
     'Reports a key in cassandra.yaml that needs a value but is empty or null, such as `native_transport_port:` with',

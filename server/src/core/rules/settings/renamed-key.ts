@@ -14,6 +14,7 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
+  fixGround: 'repair',
   title: 'old name of a setting',
   description: joinSentences(
     'Reports an old setting name that Cassandra still accepts.',

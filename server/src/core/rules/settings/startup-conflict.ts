@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'conflicting settings',
   description: joinSentences(
     'Reports settings in cassandra.yaml that Cassandra does not accept together, such as listen_address and',

@@ -30,6 +30,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'unknown setting',
   description: joinSentences(
     'Reports a key in cassandra.yaml that no supported Cassandra version has.',

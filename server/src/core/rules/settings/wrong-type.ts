@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'setting value of the wrong type',
   description: joinParagraphs(
     'Reports a value in cassandra.yaml that does not fit its setting:',

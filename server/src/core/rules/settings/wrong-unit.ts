@@ -14,6 +14,7 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   versions: listSeriesSince('4.1'),
+  fixGround: 'repair',
   title: 'duration, size or rate with a missing or invalid unit',
   description: joinSentences(
     'Reports a duration, size or rate in cassandra.yaml that Cassandra 4.1 and later cannot parse.',

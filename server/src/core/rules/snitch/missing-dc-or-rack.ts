@@ -22,6 +22,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'cassandra-rackdc.properties without dc or rack',
   description: joinSentences(
     'Reports a missing or misspelled `dc` or `rack` key in cassandra-rackdc.properties, such as `Rack=r3`.',

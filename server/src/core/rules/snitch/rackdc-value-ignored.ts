@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'line in cassandra-rackdc.properties that has no effect',
   description: joinSentences(
     'Reports a key in cassandra-rackdc.properties that the snitch does not read.',

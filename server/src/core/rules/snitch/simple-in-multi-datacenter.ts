@@ -25,6 +25,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'SimpleSnitch in a multi-datacenter cluster',
   description: joinSentences(
     'Reports SimpleSnitch in a cluster that needs a datacenter other than datacenter1.',

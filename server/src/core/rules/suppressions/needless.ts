@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'file',
   effects: ['tidies'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'suppression that hides no finding or has an ambiguous name',
   description: joinParagraphs(
     joinSentences(

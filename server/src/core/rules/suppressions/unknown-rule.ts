@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'unknown rule id in an ignore comment or in foretell.yaml',
   description: joinParagraphs(
     'Reports an unknown rule id in a `foretell: ignore` comment, or under `suppress` or `rules` in foretell.yaml.',

@@ -27,6 +27,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'CQL syntax error',
   description: joinSentences(
     'Reports a syntax error in a query, or in a CQL statement for a keyspace or table.',

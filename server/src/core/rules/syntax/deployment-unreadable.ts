@@ -38,6 +38,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'syntax error in a Compose, Kubernetes or Ansible file',
   description: joinParagraphs(
     'Reports the first syntax error in a file that deploys Cassandra or WireGuard.',

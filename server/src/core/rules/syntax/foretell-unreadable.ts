@@ -51,6 +51,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-promise', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'invalid content in foretell.yaml',
   description: joinParagraphs(
     'Reports these mistakes in foretell.yaml:',

@@ -13,6 +13,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'advice',
+  fixGround: 'repair',
   title: 'number that YAML may read as a different value',
   description: 'Reports an integer setting in cassandra.yaml whose value has a leading zero, an underscore or a colon.',
   rationale: joinSentences(

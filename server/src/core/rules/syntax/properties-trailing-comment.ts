@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'comment after a value in a properties file',
   description:
     'Reports a `#` or `!` comment after a value in cassandra-rackdc.properties or cassandra-topology.properties.',

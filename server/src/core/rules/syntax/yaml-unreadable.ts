@@ -15,6 +15,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'YAML syntax error in cassandra.yaml',
   description: 'Reports a YAML syntax error that prevents Cassandra from reading cassandra.yaml.',
   rationale: joinSentences(

@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'advice',
+  fixGround: 'repair',
   title: 'nodes of one datacenter with different num_tokens',
   description: 'Reports a node whose num_tokens differs from that of the other nodes in its datacenter.',
   rationale: joinSentences(

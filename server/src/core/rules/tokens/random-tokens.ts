@@ -26,6 +26,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'costs'],
   certainty: 'proven',
+  fixGround: 'tuning',
   title: 'small number of random tokens per node',
   description: joinSentences(
     'Reports nodes with 32 or fewer random tokens.',

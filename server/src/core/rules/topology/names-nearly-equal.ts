@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'two spellings of one datacenter or rack name',
   description: joinSentences(
     'Reports two datacenter names that differ only in case, spaces, hyphens or underscores, such as `DC1` and `dc1`.',

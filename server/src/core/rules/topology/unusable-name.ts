@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'datacenter or rack name with quotes, separators or non-ASCII characters',
   description: joinSentences(
     'Reports a datacenter or rack name that contains quotes, a colon, a comma or a character outside printable ASCII.',

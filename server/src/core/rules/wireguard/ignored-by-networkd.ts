@@ -28,6 +28,7 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'WireGuard line that systemd-networkd ignores',
   description: joinSentences(
     'Reports a line that systemd-networkd ignores in the .netdev or .network file of a WireGuard interface.',

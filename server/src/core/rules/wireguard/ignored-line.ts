@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'WireGuard line that has no effect',
   description: joinSentences(
     'Reports an Address, MTU, Table, DNS or hook line that has no value, such as `PostUp =`.',

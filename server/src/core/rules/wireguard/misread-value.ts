@@ -19,6 +19,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs', 'tidies'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'address, range or port that WireGuard reads in an unexpected way',
   description: joinSentences(
     'Reports an address, address range or port that WireGuard accepts, but reads differently than you would expect.',

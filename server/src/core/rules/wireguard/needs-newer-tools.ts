@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'WireGuard line that needs newer wireguard-tools',
   description: joinParagraphs(
     'Reports a line that works only with newer versions of wireguard-tools. For example:',

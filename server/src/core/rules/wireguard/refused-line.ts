@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'WireGuard line that wg rejects',
   description: joinParagraphs(
     'Reports a line that makes wg reject the WireGuard file. For example:',

@@ -30,6 +30,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'invalid WireGuard value',
   description: joinSentences(
     'Reports a value that wg, wg-quick or the `ip` command rejects.',

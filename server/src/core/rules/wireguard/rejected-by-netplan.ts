@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'WireGuard tunnel that netplan rejects',
   description:
     'Reports syntax errors, invalid values and misspelled setting names in the netplan configuration for WireGuard.',

@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'WireGuard peer with two [Peer] sections',
   description: 'Reports two [Peer] sections in one file that have the same PublicKey.',
   rationale: joinParagraphs(

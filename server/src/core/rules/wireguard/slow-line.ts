@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'very long line in a WireGuard file',
   description: joinParagraphs(
     'Reports an AllowedIPs line with thousands of characters, because wg-quick is slow to read such a line.',

@@ -22,6 +22,7 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'same AllowedIPs range on several WireGuard peers',
   description: joinSentences(
     'Reports an address range that is in the AllowedIPs of more than one peer in the same file.',
