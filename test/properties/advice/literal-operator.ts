@@ -21,10 +21,10 @@ interface Request {
 /** The words for each kind of condition. */
 export const conditionPatterns = {
   nodes: /Make sure that [^.]* at least (\d) nodes/,
-  repairFirst: /full repair before the change/,
+  repairFirst: /Before the change, run `nodetool repair -full[^`]*` on every node/,
   stepsOfOne: /by 1 at a time/,
   oneDatacenter: /one datacenter (at a time|before)/,
-  repairAfter: /(full repair|second repair) after (the change|each step)/,
+  repairAfter: /[Aa]fter (the change|each step), (run `nodetool repair -full[^`]*`|repeat that repair) on every node/,
   rebuild: /nodetool rebuild -ks shop -- (\w+)/,
   clientsOff: /keep clients off/,
   switchedReads: /Switch reads(?: from ([A-Z_, and]+))? to ([A-Z_]+) first|Stop all reads/,

@@ -20,6 +20,8 @@ export interface ReplicationChange {
   /** Undefined for a keyspace that is checked without nodes. */
   readonly cluster: Cluster | undefined
   readonly from: RfByDatacenter | number
+  /** The files leave an RF open, and `from` has 1 for it. */
+  readonly isRfAssumed?: boolean | undefined
   /** The whole new replication. Datacenters get their new replicas in this order. */
   readonly to: RfByDatacenter | number
   /** The clients have only just got their write level, so it says nothing about where earlier writes are. */
@@ -97,13 +99,13 @@ export function assessReplicationChange(change: ReplicationChange): ReplicationS
 
   // A rebuild copies each range from one replica, and a removed replica may be the only one with some writes.
   const mayLoseWrites = raises.some(({ isFirst }) => isFirst) || movesReplicas || lowers
-  const repairsFirst = reads.needsRepairFirst || mayLoseWrites || change.hasNewWriteLevel === true
+  const needsEqualReplicas = reads.needsRepairFirst || mayLoseWrites || change.hasNewWriteLevel === true
 
   return {
     keyspace,
     nodes: listNodeNeeds(change),
     mayOmitDatacenters: changesStrategy && !layout.isComplete,
-    repairsFirst,
+    repairsFirst: needsEqualReplicas && !hasSingleCopy(change),
     raises,
     needsSteps: raises.length > datacenters.length,
     needsOneDatacenterAtATime: !isSafeTogether,
@@ -114,7 +116,7 @@ export function assessReplicationChange(change: ReplicationChange): ReplicationS
     rebuild: change.rebuild ?? 'one-keyspace',
     dropped: changesStrategy ? [] : listDroppedDatacenters(change),
     movesReplicas,
-    needsCleanup: movesReplicas || lowers,
+    needsCleanup: changesStrategy ? movesReplicas && !keepsOldReplicas(change, layout) : lowersReplicaCount(change),
     reads,
     unknownReaders: findUnknownReaders(cluster, keyspace),
     holdsRoles: holdsRoles(keyspace, cluster),
@@ -204,6 +206,26 @@ function keepsPlacement({ keyspace, cluster, from, to }: ReplicationChange, layo
   return ignoresRacks && rf === Math.min(countReplicas(from), length)
 }
 
+/** A single copy has nothing to be compared with, so `nodetool repair` returns at once. */
+const hasSingleCopy = ({ from, isRfAssumed }: ReplicationChange): boolean => countReplicas(from) === 1 && !isRfAssumed
+
+/** Checks that a change of strategy only adds replicas. Both strategies start at the node that owns the token. */
+function keepsOldReplicas(change: ReplicationChange, layout: ReplicaLayout): boolean {
+  const { keyspace, cluster, from, to } = change
+  if (hasSingleCopy(change) && typeof from === 'number') return true
+  if (!layout.isComplete || layout.keyspaces.get(keyspace)?.isAssumed !== false) return false
+
+  const isEverywhere = cluster!.datacenters.every(({ name, nodes }) => getRf(to, name) >= nodes.length)
+  return isEverywhere || (layout.isPlacementSameInBothStrategies && countReplicas(to) >= countReplicas(from))
+}
+
+/** An RF that falls to the number of nodes takes no range from any of them. */
+const lowersReplicaCount = ({ cluster, from, to }: ReplicationChange): boolean =>
+  listFactors(from).some(([name, rf]) => {
+    const present = name === unnamedDatacenter ? undefined : countAllNodes(cluster, name)
+    return getRf(to, name) < Math.min(rf, present ?? rf)
+  })
+
 /** Lists the datacenters that a replication map gives replicas, without those that certainly have no node. */
 export const listDatacentersWithReplicas = (
   cluster: Cluster | undefined,
@@ -212,9 +234,6 @@ export const listDatacentersWithReplicas = (
   listFactors(factors).flatMap(([name, rf]) =>
     name !== undefined && rf > 0 && !lacksDatacenter(cluster, name) ? name : [],
   )
-
-/** Stands in a command where no datacenter is known to have the data. */
-export const unknownRebuildSource = 'SOURCE_DATACENTER'
 
 export function findUnknownReaders(cluster: Cluster | undefined, name: string): ReplicationSafety['unknownReaders'] {
   if (!cluster) return 'all'

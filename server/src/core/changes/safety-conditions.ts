@@ -2,10 +2,10 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
-import { quoteShellWord } from '../format/escape.ts'
-import { code, msg } from '../format/message-template.ts'
+import { msg } from '../format/message-template.ts'
+import { formatCleanup, formatRebuild, formatRepair } from '../format/nodetool-phrases.ts'
 import { formatList } from '../format/text-format.ts'
-import { type NodeNeed, type ReplicationSafety, unknownRebuildSource } from './safe-replication.ts'
+import type { NodeNeed, ReplicationSafety } from './safe-replication.ts'
 
 /**
  * Returns sentences without their periods, in the order in which they matter. Keyspaces that change together share
@@ -21,17 +21,22 @@ export function listSafetyConditions(
   const gaining = safeties.filter(({ raises, movesReplicas }) => movesReplicas || raises.length > 0)
   const dropped = unique(safeties.flatMap(safety => safety.dropped))
 
+  // A command takes one keyspace, or all of them.
+  const scope = { keyspace: safeties.length === 1 ? safeties[0]!.keyspace : undefined }
+  const repair = `run ${formatRepair(scope)}`
+  const repairsFirst = has(safety => safety.repairsFirst)
+
   return [
     needs.length > 0 && describeNodeNeeds(needs),
     has(safety => safety.mayOmitDatacenters) && 'Name every datacenter, because one that you leave out loses its data',
     dropped.length > 0 && describeDrop(dropped, gaining.length > 0),
     ...describeReads(gaining, 'before'),
-    has(safety => safety.repairsFirst) && 'Run a full repair before the change',
-    isRepaired && describeRepair(safeties),
+    repairsFirst && `Before the change, ${repair}`,
+    isRepaired && describeRepair(safeties, repairsFirst ? 'repeat that repair on every node' : repair),
     describeRebuild(safeties, newDatacenters),
     !isRepaired && has(safety => safety.needsOneDatacenterAtATime) && 'Finish one datacenter before you start the next',
     ...describeReads(gaining, 'during'),
-    has(safety => safety.needsCleanup) && 'Run `nodetool cleanup` last',
+    has(safety => safety.needsCleanup) && `As the last step, run ${formatCleanup(scope)}`,
   ].filter(sentence => sentence !== false)
 }
 
@@ -51,16 +56,15 @@ function describeDrop(names: readonly string[], addsReplicas: boolean): string {
     : msg`Move any clients in ${names} to another datacenter first`
 }
 
-function describeRepair(safeties: readonly ReplicationSafety[]): string {
+function describeRepair(safeties: readonly ReplicationSafety[], repair: string): string {
   const limits = [
     safeties.some(({ needsSteps }) => needsSteps) && 'by 1 at a time',
     safeties.some(({ needsOneDatacenterAtATime }) => needsOneDatacenterAtATime) && 'in one datacenter at a time',
   ].filter(limit => limit !== false)
-  if (limits.length > 0)
-    return `New replicas are empty, so raise the RF ${limits.join(' and ')}, and run a full repair after each step`
 
-  const again = safeties.some(({ repairsFirst }) => repairsFirst) ? 'a second repair' : 'a full repair'
-  return `New replicas are empty, so run ${again} after the change`
+  return limits.length > 0
+    ? `New replicas are empty, so raise the RF ${limits.join(' and ')}. After each step, ${repair}`
+    : `New replicas are empty, so after the change, ${repair}`
 }
 
 function describeRebuild(safeties: readonly ReplicationSafety[], newDatacenters: readonly string[]): string | false {
@@ -89,11 +93,11 @@ function describeFilling(rebuilds: readonly Rebuild[]): string {
   if (first.rebuild === 'task')
     return `rebuild them from ${first.rebuildSource ?? 'another datacenter'} with a CassandraTask`
 
-  const commands = rebuilds.map(({ keyspace, rebuild, rebuildSource = unknownRebuildSource }) => {
-    const selection = rebuild === 'one-keyspace' ? ` -ks ${quoteShellWord(keyspace)}` : ''
-    return code(`nodetool rebuild${selection} -- ${quoteShellWord(rebuildSource)}`)
-  })
-  return `run ${formatList(commands, commands.length)} on each node there`
+  const commands = rebuilds.map(({ keyspace, rebuild, rebuildSource }) => ({
+    keyspace: rebuild === 'one-keyspace' ? keyspace : undefined,
+    source: rebuildSource,
+  }))
+  return `run ${formatRebuild('each node there', commands)}`
 }
 
 /** Clients must switch their level `before` the change. Keyspaces are named only if they need different things. */
@@ -118,7 +122,7 @@ function describeRestriction(
   if (holdsRoles)
     return restriction === 'normal'
       ? undefined
-      : `Logins can fail ${until}, so keep your cqlsh session open, and do not start or restart clients`
+      : `Logins and the requests of connected clients can fail ${until}, so choose a quiet time, keep your cqlsh session open, and do not start or restart clients`
 
   const of = names.length > 0 && msg` of ${names}`
   if (restriction === 'paused') return msg`Stop all reads${of} first, because no consistency level is safe ${until}`

@@ -4,7 +4,12 @@
  */
 
 import { describeEmptyRoleReplicas } from '../../changes/data-risks.ts'
-import { assessReplicationChange, type Raise, type ReplicationSafety } from '../../changes/safe-replication.ts'
+import {
+  assessReplicationChange,
+  assessWrittenChange,
+  type Raise,
+  type ReplicationSafety,
+} from '../../changes/safe-replication.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
@@ -99,7 +104,7 @@ export const changeRfProcedure: Procedure = {
         ...safeties.flatMap(safety => listRaisingSteps(safety, safeties.length > 1)),
         ...[...groupBy(lowered, ({ keyspace }) => keyspace).values()].flatMap(group =>
           group
-            .flatMap(change => listLoweringSteps(change, changes.length > 1))
+            .flatMap(change => listLoweringSteps(change, cluster, changes.length > 1))
             // The first repair covers every datacenter, so one edit may lower them all.
             .map((step, index) => ({ ...step, isCombinable: group.length > 1 && index > 0 })),
         ),
@@ -291,8 +296,14 @@ function describeRebuild(change: Statement, source: string): Pick<PlanStep, 'tit
   }
 }
 
-function listLoweringSteps(change: FactorChange, isOneOfSeveral: boolean): readonly PlanStep[] {
+function listLoweringSteps(change: FactorChange, start: Cluster, isOneOfSeveral: boolean): readonly PlanStep[] {
   const { keyspace: name, datacenter, rf, before } = change
+  const { needsCleanup } = assessWrittenChange({
+    keyspace: name,
+    cluster: start,
+    from: before,
+    to: getNewFactors(change),
+  })
 
   return [
     ...listRepairSteps(
@@ -312,17 +323,21 @@ function listLoweringSteps(change: FactorChange, isOneOfSeveral: boolean): reado
       actions: ({ cluster }) => [buildAlterAction(cluster, name, getNewFactors(change), before)],
       outOfOrder: 'If you lower the RF before the repair, reads can miss writes that only the removed replicas have.',
     },
-    {
-      title: `Clean up keyspace ${name} in datacenter ${datacenter}`,
-      guarantee: 'as before',
-      preconditions: () => [
-        { description: 'Client requests succeed with the new RF, and you have decided to keep that RF.' },
-      ],
-      actions: ({ cluster }) => [
-        buildCleanupAction(listDatacenterNodes(cluster, datacenter), `each node of datacenter ${datacenter}`, name),
-      ],
-      outOfOrder:
-        'Without the cleanup, no disk space is freed, and deleted data can come back if you raise the RF later.',
-    },
+    ...(needsCleanup ? [createCleanupStep(change)] : []),
   ]
+}
+
+function createCleanupStep({ keyspace: name, datacenter }: FactorChange): PlanStep {
+  return {
+    title: `Clean up keyspace ${name} in datacenter ${datacenter}`,
+    guarantee: 'as before',
+    preconditions: () => [
+      { description: 'Client requests succeed with the new RF, and you have decided to keep that RF.' },
+    ],
+    actions: ({ cluster }) => [
+      buildCleanupAction(listDatacenterNodes(cluster, datacenter), `each node of datacenter ${datacenter}`, name),
+    ],
+    outOfOrder:
+      'Without the cleanup, no disk space is freed, and deleted data can come back if you raise the RF later.',
+  }
 }

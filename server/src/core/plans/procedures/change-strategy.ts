@@ -66,18 +66,19 @@ export const changeStrategyProcedure: Procedure = {
     if (problem !== undefined) return err(problem)
     const selected = [...simple].filter(([name]) => keyspace === undefined || name === keyspace)
     const factors = spreadFactors(new Map(selected.map(([name, rf]) => [name, Number(to ?? rf)])), cluster.datacenters)
-    const moved = assessMoves(cluster, factors).map(safety => safety.keyspace)
+    const moves = assessMoves(cluster, factors)
+    const cleaned = moves.flatMap(safety => (safety.needsCleanup ? safety.keyspace : []))
     return ok({
       title: msg`Move [keyspace|keyspaces] ${[...factors.keys()]} to NetworkTopologyStrategy`,
       rationale:
-        moved.length === 0
+        moves.length === 0
           ? 'In this cluster, both strategies choose the same replicas, so no data moves.'
           : joinSentences(
               'NetworkTopologyStrategy chooses replicas by datacenter and rack, so other nodes can become replicas.',
               'The new replicas lack the existing data until you run a repair.',
               'Every datacenter gets replicas, because each one may currently hold the only replica of some data.',
             ),
-      steps: [...listStrategySteps(cluster, factors), ...(moved.length > 0 ? [createCleanupStep(moved)] : [])],
+      steps: [...listStrategySteps(cluster, factors), ...(cleaned.length > 0 ? [createCleanupStep(cleaned)] : [])],
     })
   },
 }
@@ -120,14 +121,16 @@ export function spreadFactors(
 
 /** Assesses the keyspaces whose replicas may be on other nodes afterward. */
 function assessMoves(cluster: Cluster, factors: FactorsByKeyspace): readonly ReplicationSafety[] {
-  const { keyspaces } = getReplicaLayout(cluster)
   return filterDurableKeyspaces(factors.keys())
-    .map(keyspace => {
-      const replication = keyspaces.get(keyspace)?.replication
-      const from = replication?.kind === 'simple' ? replication.rf.total : 0
-      return assessReplicationChange({ keyspace, cluster, from, to: factors.get(keyspace)! })
-    })
+    .map(keyspace =>
+      assessReplicationChange({ keyspace, cluster, from: getSimpleRf(cluster, keyspace), to: factors.get(keyspace)! }),
+    )
     .filter(({ movesReplicas }) => movesReplicas)
+}
+
+function getSimpleRf(cluster: Cluster, keyspace: string): number {
+  const replication = getReplicaLayout(cluster).keyspaces.get(keyspace)?.replication
+  return replication?.kind === 'simple' ? replication.rf.total : 0
 }
 
 /** Lists the steps that change the strategy of the keyspaces. The old replicas keep their data until a cleanup. */
@@ -142,7 +145,7 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
     preconditions: () => [
       ...(getPreparation(start).hasAssumedNodes ? checkDatacenters(start, factors) : []),
       stableRingPrecondition,
-      ...(factors.has(authKeyspaceName) && isAuthAssumed(start) ? [assumedAuthPrecondition] : []),
+      ...(factors.has(authKeyspaceName) && isAuthAssumed(start) ? [checkDefaultAuth(start)] : []),
       ...listAssumedReadPreconditions(start, moved),
     ],
     edit(state) {
@@ -165,7 +168,7 @@ export function listStrategySteps(start: Cluster, factors: FactorsByKeyspace): r
 
   return [
     ...listRepairSteps(
-      moved,
+      moves.flatMap(({ keyspace, repairsFirst }) => (repairsFirst ? keyspace : [])),
       'Repair before the strategy changes',
       joinSentences(
         'For each token range, only one of the current replicas is certain to remain a replica.',
@@ -187,13 +190,13 @@ function checkDatacenters(cluster: Cluster, factors: FactorsByKeyspace): readonl
   ]
 }
 
-const assumedAuthPrecondition: PlanPrecondition = {
+const checkDefaultAuth = (cluster: Cluster): PlanPrecondition => ({
   description: joinSentences(
-    'Keyspace `system_auth`, which your files do not define, still uses SimpleStrategy.',
+    `Keyspace \`system_auth\`, which your files do not define, still uses SimpleStrategy with RF ${getSimpleRf(cluster, authKeyspaceName)}.`,
     'If not, add its ALTER KEYSPACE statement to your schema files and plan again.',
   ),
   query: listKeyspacesQuery,
-}
+})
 
 const createCleanupStep = (keyspaces: readonly string[]): PlanStep => ({
   title: 'Clean up the old replicas',

@@ -4,6 +4,7 @@
  */
 
 import { joinSentences } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Node } from '../../model/node/node.ts'
 import { type DownNodeAdvice, describeData } from '../../simulation/recovery/down-node-advice.ts'
@@ -24,6 +25,7 @@ import {
   listHintLimits,
   noRepairText,
   type Outage,
+  repairNewNode,
   selectSeeds,
 } from '../../simulation/recovery/recovery-advice.ts'
 
@@ -129,7 +131,7 @@ export function adviseOnRepair(subject: PhaseSubject): PhaseAdvice {
 
 function listRepairSteps({ outage, cut, isAnyNode }: PhaseSubject): readonly string[] {
   return listSentences(
-    isAnyNode ? 'Run `nodetool repair --full` on the node.' : describeRepair(outage),
+    isAnyNode ? `Run ${formatRepair({ on: 'the node', isOneNode: true })}.` : describeRepair(outage),
     cut && describeRepair(cut),
     describeRepairDeadline(outage),
   )
@@ -187,11 +189,11 @@ function wordReplacement({ outage, cut, isAnyNode, mayBeRunning }: PhaseSubject)
   const { cluster } = outage.scenario
   const [node, other] = outage.downNodes
   if (isAnyNode && isReplacedByOperator(node!)) return { step: describeOperatorReplacement('it') }
-  if (isAnyNode) return { step: 'Remove it from any seed lists, replace it with an empty node, then run a repair.' }
+  if (isAnyNode) return { step: `Remove it from any seed lists, replace it with an empty node, then ${repairNewNode}.` }
   if (other || cut || mayBeRunning || !hasReplacementPlan(cluster, node!))
     return { step: describeReplacement({ ...outage, isInEditor: true }) }
 
   const isSeed = selectSeeds(cluster, [node!]).length > 0
   const step = isSeed ? 'Remove it from the seed lists, replace it' : 'Replace it with an empty node'
-  return { step: `${step}, then run a repair.`, replaces: node!.name }
+  return { step: `${step}, then ${repairNewNode}.`, replaces: node!.name }
 }

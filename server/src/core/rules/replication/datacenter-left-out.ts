@@ -1,4 +1,5 @@
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { formatRebuild, formatRepair } from '../../format/nodetool-phrases.ts'
 import { formatList } from '../../format/text-format.ts'
 import { countAllNodes } from '../../model/cluster/exact-counts.ts'
 import { datacenterEntity } from '../../model/entity.ts'
@@ -43,14 +44,14 @@ export default defineRule({
     numberedList(
       'Add the datacenter to the replication map.',
       joinSentences(
-        'On each of its nodes, run `nodetool rebuild -ks KEYSPACE -- SOURCE_DC`,',
-        'where SOURCE_DC is a datacenter that has the data.',
-        'Without SOURCE_DC, a node may stream from empty replicas.',
+        `Run ${formatRebuild('each of its nodes', [{ keyspace: 'KEYSPACE' }])},`,
+        'where SOURCE_DATACENTER is a datacenter that has the data.',
+        'Without SOURCE_DATACENTER, a node may stream from empty replicas.',
         'Without `-ks`, Cassandra 5.0 aborts the rebuild on a node that has bootstrapped or been rebuilt before.',
       ),
     ),
     joinSentences(
-      'If the keyspace has had replicas on these nodes before, run `nodetool repair --full KEYSPACE` on each instead.',
+      `If the keyspace has had replicas on these nodes before, instead run ${formatRepair({ keyspace: 'KEYSPACE', on: 'each of them' })}.`,
       'A rebuild skips or rejects the ranges that a node has already streamed.',
     ),
     'If the datacenter serves no clients, set its `role` to `analytics` or `search` in foretell.yaml instead.',

@@ -11,6 +11,7 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { msg } from '../../format/message-template.ts'
+import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
@@ -47,7 +48,7 @@ export interface AdviceOptions {
 
 /** The same advice for the page of a rule, which knows no cluster. */
 export const generalDownNodeAdvice: readonly string[] = [
-  'Start the node again. Hints cover an outage of up to max_hint_window (3 hours by default). After a longer one, run `nodetool repair --full` on it.',
+  `Start the node again. Hints cover an outage of up to max_hint_window (3 hours by default). After a longer one, run ${formatRepair(onThatNode)}.`,
   'After gc_grace_seconds, its old data can bring deleted rows back. Then, or if it cannot start, use `foretell plan replace-node --node NODE`, which checks that live nodes have all its data.',
   'Never replace or remove a node that has the only copy of some data. Start it with its disk, or restore a backup.',
 ]
@@ -66,6 +67,7 @@ export function adviseOnDownNodes(
   const [it, its, has] = nodes.length > 1 ? ['them', 'their', 'they have'] : ['it', 'its', 'it has']
   const named = omitsNames ? [] : nodes
   const subject = named.length > 0 ? msg`${named}` : `the node${nodes.length > 1 ? 's' : ''}`
+  const repair = `To repair ${it}, run ${formatRepair({ on: it, isOneNode: nodes.length < 2 })}`
 
   // Old data is better than none, so gc_grace_seconds sets no limit for the only copy.
   if (keyspacesAtRisk.length > 0) {
@@ -78,7 +80,7 @@ export function adviseOnDownNodes(
       keyspacesAtRisk,
       start: `Start ${subject} again with ${its} data, because ${data} may have no other copy`,
       fallback,
-      restore: { action: `start ${subject} again with ${its} data and repair ${it}`, conditions: [fallback] },
+      restore: { action: `start ${subject} again with ${its} data and repair ${it}`, conditions: [repair, fallback] },
     }
   }
 
@@ -86,7 +88,7 @@ export function adviseOnDownNodes(
     scenario && failure && findGraceSeconds(scenario.cluster, getOutageSettings(scenario.cluster, failure, undefined))
   const limit = grace ? `${formatDuration(grace * 1000, 'rounded')} (gc_grace_seconds)` : 'gc_grace_seconds'
   const command = removes
-    ? `remove ${it} with \`nodetool removenode HOST_ID\`, then run a full repair`
+    ? `remove ${it} with \`nodetool removenode HOST_ID\`, then run ${formatRepair()}`
     : `use \`foretell plan replace-node --node ${toArgument(named[0]?.name, 'NODE')}\``
 
   // No known keyspace is at risk, but one that the files do not show may be.
@@ -99,6 +101,7 @@ export function adviseOnDownNodes(
     restore: {
       action: `start ${subject} and repair ${it}`,
       conditions: [
+        repair,
         `If ${has} been down for more than ${limit}, do not start ${it}, because deleted rows can come back`,
         `Instead, ${command}${isVerified ? '' : ', once you know that every keyspace has replicas on live nodes'}`,
       ],
@@ -156,7 +159,10 @@ const listDataKeyspaces = ({ keyspaces }: Cluster): readonly Keyspace[] =>
     keyspace => getRingReplication(keyspace) && (!keyspace.isSystem || keyspace.name === authKeyspaceName),
   )
 
-const hasSingleReplica = (keyspace: Keyspace): boolean => getTotalRf(getRingReplication(keyspace)!) === 1
+export function hasSingleReplica(keyspace: Keyspace): boolean {
+  const replication = getRingReplication(keyspace)
+  return replication !== undefined && getTotalRf(replication) === 1
+}
 
 /** A single replica misses no write that succeeded, so it needs no repair, and no deleted data can come back. */
 export const hasOnlySingleReplicas = (scenario: Scenario): boolean =>

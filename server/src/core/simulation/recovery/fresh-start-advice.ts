@@ -5,6 +5,7 @@
 
 import { computeQuorum } from '../../analysis/requests/consistency-level.ts'
 import { code, msg } from '../../format/message-template.ts'
+import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseRunningNode, getMainRing } from '../../model/cluster/rank-sides.ts'
 import { isOwnSeed } from '../../model/cluster/seed-map.ts'
@@ -33,8 +34,6 @@ export interface FreshStart {
 /** For nodes that disagree, when the evidence does not show which of them are wrong. */
 export const undecidedAdvice =
   'keep the data of all nodes, because it is unclear which are right. Save `nodetool status` and `nodetool describecluster` from only the ring that your clients use, and check again'
-
-const repairCommand = code('nodetool repair --full')
 
 /** Says how nodes start over with the corrected files. Without `nodes`, the advice holds for any one node. */
 export function adviseOnFreshStart(cluster: Cluster, nodes: readonly Node[], start: FreshStart): string {
@@ -68,7 +67,7 @@ export function adviseOnFreshStart(cluster: Cluster, nodes: readonly Node[], sta
  */
 export function adviseOnMissingData(cluster: Cluster, nodes: readonly Node[]): string {
   const { copies, keyspacesAtRisk } = assessCopies(cluster, nodes)
-  const repair = `run ${repairCommand} on it before any cleanup. Until then, reads ${nodes.length > 1 ? '' : 'below a quorum '}can miss rows`
+  const repair = `run ${formatRepair(onThatNode)} before any cleanup. Until then, reads ${nodes.length > 1 ? '' : 'below a quorum '}can miss rows`
   // The only node of a datacenter has nobody to hand its ranges to, and an operator decommissions its pods itself.
   const canLeave = ({ nodes: all }: Pick<Cluster, 'nodes'>) => all.length > 1 || !nodes.includes(all[0]!)
   if (copies === 'elsewhere' || !cluster.datacenters.every(canLeave)) return repair
@@ -134,7 +133,7 @@ function listLeavingSteps(
   const losesQuorum = shortages.some(({ rf, remaining }) => remaining < computeQuorum(rf))
   return [
     // No node takes over these replicas, so a write that only this node has would be lost.
-    shortages.length + skippedKeyspaces.size > 0 && `run ${repairCommand} on it`,
+    shortages.length + skippedKeyspaces.size > 0 && `run ${formatRepair(onThatNode)}`,
     remove(`${code(formatDecommission(isForced))}${losesQuorum ? '; quorums fail until it is back' : ''}`),
   ]
 }

@@ -1,6 +1,7 @@
 /** The commands that take nodes out of the ring, in the form that Cassandra accepts. Plans and advice share them. */
 
 import { isSince } from '../../catalog/cassandra-version.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -62,5 +63,4 @@ export const formatRemoveNode = ({ version }: Cluster, isForced: boolean, hostId
   `nodetool removenode ${isForced && isSince(version.series, '6.0') ? '--force ' : ''}${hostId}`
 
 /** For the page of a rule, which knows no cluster. */
-export const generalDecommissionAdvice =
-  'Since 4.0, Cassandra refuses a decommission that leaves fewer nodes than a keyspace has replicas, and `system_distributed` has RF 3 by default. In that case, run a full repair first, and add `--force`.'
+export const generalDecommissionAdvice = `Since 4.0, Cassandra refuses a decommission that leaves fewer nodes than a keyspace has replicas, and \`system_distributed\` has RF 3 by default. In that case, first run ${formatRepair({ on: 'the node that leaves', isOneNode: true })}, and add \`--force\` to the decommission.`

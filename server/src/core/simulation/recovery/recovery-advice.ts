@@ -7,6 +7,7 @@ import { type FailureSummary, summarizeFailure } from '../../analysis/failure/fa
 import { type Failure, isAnythingDown } from '../../analysis/network/reachability.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { getShownName, joinSentences, msg } from '../../format/message-template.ts'
+import { formatRebuild, formatRepair } from '../../format/nodetool-phrases.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/client/workload.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -123,10 +124,12 @@ export const needsNoRepair = ({ scenario, failure, down }: Outage): boolean =>
 export const isClusterDown = ({ downNodes, scenario }: Outage): boolean =>
   downNodes.length === getClusterAnalysisInput(scenario.cluster).nodes.length
 
+const onReturningNodes = { on: 'each node that missed writes' }
+
 export function describeTablesWithoutGrace({ tables = [], noHintsReason }: OutageSettings): string | false {
   const withoutGrace = tables.filter(({ gcGraceSeconds }) => gcGraceSeconds === 0)
   if (withoutGrace.length === 0 || noHintsReason !== undefined) return false
-  return msg`Repair [table|tables] ${withoutGrace} after any outage, because gc_grace_seconds is 0.`
+  return msg`[Table|Tables] ${withoutGrace} [has|have] a gc_grace_seconds of 0, so after any outage, run ${formatRepair(onReturningNodes)}.`
 }
 
 export function buildOutage(
@@ -165,7 +168,7 @@ function findHintStorageLimit(cluster: Cluster, failure: Failure, outageSeconds:
   return seconds ?? Number.POSITIVE_INFINITY
 }
 
-const lostHintsText = 'Hints are lost with their coordinator, so repair if one loses its disk before it delivers them.'
+const lostHintsText = `Hints are lost with their coordinator. If one loses its disk before it delivers them, run ${formatRepair()}.`
 
 function adviseAnyDuration(outage: Outage): readonly string[] {
   const { hintSeconds, graceSeconds } = outage
@@ -230,7 +233,7 @@ export function describeCrash(nodes: readonly Node[]): string | false {
   const periods = periodic.map(node => knownValue(getNumberSetting(node, 'commitlog_sync_period')) ?? 0)
   const period = periods.reduce((a, b) => Math.max(a, b))
   const writes = period > 0 ? `the last ${formatDuration(period)} of writes` : 'the last writes'
-  return `After a crash or power loss, repair anyway, because ${writes} may not be on disk (commitlog_sync: periodic).`
+  return `After a crash or power loss, ${writes} may not be on disk (commitlog_sync: periodic), so run ${formatRepair({ on: 'each node that crashed' })}.`
 }
 
 export function describeMissingHints({ settings, hintSeconds, isHintStorageFull }: Outage): string {
@@ -247,14 +250,15 @@ const describeDeadline = ({ graceSeconds }: Outage): string =>
   `within ${formatDuration(graceSeconds * 1000, 'rounded')} of the start of the outage (gc_grace_seconds)`
 
 export function describeRepair({ down, downNodes, partition: { cutNodes } }: Outage): string {
-  const run = 'Run `nodetool repair --full` on'
-  if (down.kind === 'way')
-    return `${run} ${cutNodes.length > 0 && cutNodes.length <= 5 ? formatList(cutNodes, 5) : 'each node of both sides'}, one at a time.`
-  const targets =
+  if (down.kind === 'way') {
+    const on = cutNodes.length > 0 && cutNodes.length <= 5 ? formatList(cutNodes, 5) : 'each node of both sides'
+    return `Run ${formatRepair({ on })}.`
+  }
+
+  const on =
     downNodes.length > 5 ? `each node of ${formatList(down.names)}` : formatList(downNodes.map(getShownName), 5)
-  const order = downNodes.length > 1 ? ', one at a time' : ''
   const clients = down.kind === 'datacenter' ? `, before clients return to ${formatList(down.datacenters)}` : ''
-  return `${run} ${targets}${order}${clients}.`
+  return `Run ${formatRepair({ on, isOneNode: downNodes.length < 2 })}${clients}.`
 }
 
 /** What is left to do once tombstones may have been purged. */
@@ -267,7 +271,7 @@ export function chooseLateAction({ down, partition }: Outage, { copies }: DownNo
 }
 
 export const lateAdvice = {
-  reconnect: 'Restore the connection and run a repair.',
+  reconnect: `Restore the connection, and run ${formatRepair()}.`,
   expectDeleted: 'Expect some deleted data to come back.',
   keepApart: 'Do not reconnect the two sides as they are',
   copyOut:
@@ -311,11 +315,11 @@ export function describeRestartWithOldData({ scenario, down }: Outage, atRisk: r
     return isAffected && !atRisk.includes(name) ? name : []
   })
   if (down.kind !== 'datacenter' || copied.length === 0)
-    return `Restart with the old data and run a repair. ${lateAdvice.expectDeleted}`
+    return `Restart with the old data, and run ${formatRepair()}. ${lateAdvice.expectDeleted}`
   return joinSentences(
     `Before the start, move the data folders of ${copied.length === 1 ? 'keyspace' : 'keyspaces'}`,
     `${formatList(copied, copied.length)} off those nodes, because other datacenters have current copies.`,
-    'Then start the nodes and run a full repair. Until it ends, read only in other datacenters, at LOCAL levels.',
+    `Then start the nodes, and run ${formatRepair({ on: 'each of them' })}. Until that ends, read only in other datacenters, at LOCAL levels.`,
     msg`Expect some deleted data of ${atRisk} to come back.`,
   )
 }
@@ -331,8 +335,8 @@ export function describeRebuild({ scenario: { cluster }, down, downNodes, isInEd
   const source = findRebuildSource(cluster, affected, others)
 
   const rebuild = source
-    ? `run \`nodetool rebuild -- ${source}\` on each`
-    : 'rebuild each keyspace from a datacenter that has it'
+    ? `run ${formatRebuild('each of them', [{ source }])}`
+    : `run ${formatRebuild('each of them', [{ keyspace: 'KEYSPACE' }])}, for each keyspace with a source that has it`
   const summary = `Remove ${formatList(down.names)}, add it again with empty nodes, and ${rebuild}.`
   if (downNodes.some(({ deployed }) => deployed?.operator))
     return joinSentences(
@@ -348,6 +352,9 @@ export function describeRebuild({ scenario: { cluster }, down, downNodes, isInEd
     'Then run the `add-datacenter` plan.',
   )
 }
+
+/** A replacement streams each range from one replica, which may have missed writes. */
+export const repairNewNode = `run ${formatRepair({ on: 'the new node', isOneNode: true })}`
 
 /**
  * Describes how to replace nodes. StorageService.prepareForReplacement rejects a node that is in its own seed list,
@@ -371,7 +378,7 @@ export function describeReplacement({ scenario: { cluster }, downNodes: nodes, i
   return joinSentences(
     seeds.length > 0 &&
       msg`First remove ${seeds} from the seed lists, because a replacement node that is a seed will not start.`,
-    `Replace ${subject} with an empty node started with ${flag}, then run a repair.`,
+    `Replace ${subject} with an empty node started with ${flag}, then ${repairNewNode}.`,
     !(isSingle && addresses[0]) && `ADDRESS is ${address}.`,
     hasReplacementPlan(cluster, nodes[0]!) &&
       (isInEditor
@@ -382,7 +389,7 @@ export function describeReplacement({ scenario: { cluster }, downNodes: nodes, i
 }
 
 export const describeOperatorReplacement = (subject: string): string =>
-  `Have the operator replace ${subject} (a CassandraTask with \`command: replacenode\`), then run a repair.`
+  `Have the operator replace ${subject} (a CassandraTask with \`command: replacenode\`), then ${repairNewNode}.`
 
 export const isReplacedByOperator = ({ deployment }: Node): boolean =>
   deployment?.kind === 'k8ssandra' || deployment?.kind === 'cass-operator'

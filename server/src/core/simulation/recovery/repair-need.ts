@@ -3,6 +3,7 @@
 import type { FailureSummary } from '../../analysis/failure/failure-summary.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { getShownName, msg } from '../../format/message-template.ts'
+import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Node } from '../../model/node/node.ts'
 
@@ -31,14 +32,14 @@ function describeReturn(
   { kind, names }: FailureSummary,
   nodes: readonly Node[],
 ): { readonly subject: string; readonly pronoun?: string; readonly action: string } {
-  if (kind === 'way') return { subject: 'both sides', action: 'Repair them when the connection is back.' }
+  if (kind === 'way') return { subject: 'both sides', action: `When the connection is back, run ${formatRepair()}.` }
 
-  const [subject, action] = [formatList(names), 'Repair them when they are back.']
+  const [subject, action] = [formatList(names), `When they are back, run ${formatRepair({ on: 'each of them' })}.`]
   if (names.length > 1)
     return names.every(name => nodes.some(node => getShownName(node) === name))
       ? { subject, pronoun: 'they', action }
       : { subject: 'the affected nodes', action }
   return nodes.length > 1
     ? { subject, pronoun: 'its nodes', action }
-    : { subject, pronoun: 'it', action: 'Repair it when it is back.' }
+    : { subject, pronoun: 'it', action: `When it is back, run ${formatRepair(onThatNode)}.` }
 }

@@ -1,0 +1,49 @@
+/**
+ * The phrases for a repair, a rebuild and a cleanup. Each command works only on the node where it runs, and still
+ * reports success, so advice must name the nodes too. A phrase follows the verb "run".
+ */
+
+import { quoteShellWord } from './escape.ts'
+import { code } from './message-template.ts'
+import { formatList } from './text-format.ts'
+
+interface Scope {
+  /** Without it, the command covers all keyspaces. */
+  readonly keyspace?: string | undefined
+  /** Names the nodes, such as "every node of east". The default is every node. */
+  readonly on?: string
+  /** `on` names one node, so there is no order to keep. */
+  readonly isOneNode?: boolean
+}
+
+/** For a sentence that has named the node before. */
+export const onThatNode: Scope = { on: 'it', isOneNode: true }
+
+/** Without `-full`, a repair skips the data that an earlier one has marked as repaired. */
+export const formatRepair = (scope: Scope & { readonly table?: string | undefined } = {}): string =>
+  `${formatCommand('repair -full', scope.keyspace, scope.table)} on ${formatTurns(scope)}`
+
+export const formatCleanup = (scope: Scope = {}): string =>
+  `${formatCommand('cleanup', scope.keyspace)} on ${formatTurns(scope)}`
+
+/** Stands in a command where no datacenter is known to have the data. */
+const unknownRebuildSource = 'SOURCE_DATACENTER'
+
+interface Rebuild {
+  readonly keyspace?: string | undefined
+  readonly source?: string | undefined
+}
+
+/** The nodes may rebuild at the same time. Each runs one command for each of `rebuilds`. */
+export function formatRebuild(on: string, rebuilds: readonly Rebuild[] = [{}]): string {
+  const commands = rebuilds.map(({ keyspace, source = unknownRebuildSource }) => {
+    const selection = keyspace === undefined ? '' : ` -ks ${quoteShellWord(keyspace)}`
+    return formatCommand(`rebuild${selection} --`, source)
+  })
+  return `${formatList(commands, commands.length)} on ${on}`
+}
+
+const formatCommand = (command: string, ...names: readonly (string | undefined)[]): string =>
+  code(['nodetool', command, ...names.flatMap(name => (name === undefined ? [] : quoteShellWord(name)))].join(' '))
+
+const formatTurns = ({ on = 'every node', isOneNode }: Scope): string => (isOneNode ? on : `${on}, one at a time`)
