@@ -245,6 +245,7 @@ function mergeFixes([first, ...others]: readonly (readonly Fix[])[]): readonly F
       ...fix,
       title,
       edits: [...edits.values()],
+      ...(!hasSameTitle && { parts: [fix, ...matching] }),
       ...(harms.length > 0 && { harms }),
       ...(caution && { caution }),
     }

@@ -154,6 +154,13 @@ export interface Fix {
   readonly caution?: FixCaution | undefined
   /** It writes the value that the other files agree on, so it is no guess. */
   readonly isRestoring?: true
+  /**
+   * What it replaces cannot have been chosen, such as a copied host's address or a key that no version has. So
+   * `--fix --not-deployed` does not protect the words and comments there.
+   */
+  readonly replacesLeftover?: true
+  /** The fixes that it merges, if their titles differ. */
+  readonly parts?: readonly Fix[]
 }
 
 /** The information that a fix can use in addition to its rule's subject. */
