@@ -124,6 +124,14 @@ export function mayHaveOtherAddresses({ file }: MeshInterface): boolean {
 const scriptPattern = /\.sh\b|\bsource\b/
 const portForwardingPattern = /\bDNAT\b|\bdnat\b|\bREDIRECT\b|\bredirect\b|\bsocat\b/
 
+/** Checks for a hook that may pass connections on to an address at which the node listens. */
+export const mayForwardPorts = (node: Node): boolean =>
+  node.wireguard.some(file =>
+    file.interface.hooks.some(
+      ({ fullCommand }) => portForwardingPattern.test(fullCommand) || scriptPattern.test(fullCommand),
+    ),
+  )
+
 /**
  * Finds a tunnel address that the node has and broadcasts but does not listen on. Cassandra binds only `listen_address`
  * unless `listen_on_broadcast_address` is set. Returns undefined if a hook may forward the packets.
@@ -140,10 +148,5 @@ export function findUnboundBroadcastAddress(
   )
   const listensOnBoth = getBooleanSetting(node, 'listen_on_broadcast_address', false)
   if (filesWithAddress.length === 0 || listensOnBoth.kind !== 'known' || listensOnBoth.value) return undefined
-  const mayForward = node.wireguard.some(file =>
-    file.interface.hooks.some(
-      ({ fullCommand }) => portForwardingPattern.test(fullCommand) || scriptPattern.test(fullCommand),
-    ),
-  )
-  return mayForward ? undefined : { address: broadcast.value, span: broadcast.span }
+  return mayForwardPorts(node) ? undefined : { address: broadcast.value, span: broadcast.span }
 }
