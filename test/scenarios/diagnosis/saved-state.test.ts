@@ -44,7 +44,7 @@ describe('advice on a node that is down', () => {
     })
     const { output } = await runCommand(['simulate', '--for', '11d'], files, { columns: 200 })
     expect(output).toContain('nothing to repair')
-    expect(output).not.toMatch(/deleted data|repair --full/)
+    expect(output).not.toMatch(/deleted data|repair -full/)
   })
 })
 

@@ -242,7 +242,7 @@ test('pretty output fits in 80 columns and names the nodes that are down', async
   const { output, status } = await runCommand(['simulate', '--lose', 'rack:dc1/r1'], files)
   expect(status).toBe(0)
   expect(output).toContain('With rack dc1/r1 down')
-  expect(output).toMatch(/If db1 crashed, .* Repair it/)
+  expect(output).toMatch(/If db1 crashed, .* When it is\sback, run `nodetool repair -full` on it/)
   expect(Math.max(...output.split('\n').map(line => line.length))).toBeLessThanOrEqual(80)
 })
 

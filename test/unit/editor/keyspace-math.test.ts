@@ -163,7 +163,7 @@ test.each([undefined, 'QUORUM'])(
     const toUri = (command: EditorCommand): string => `command:${commands.push(command)}`
     const linked = getHover(snapshot, 'schema.cql', nameOffset, { findings, toUri })!.markdown
     expect(linked.split('\n\n').at(findings.length > 0 ? 0 : -2)).toMatch(
-      /^\*\*Help:\*\* \[(?:R|Use QUORUM for reads from shop, then r)aise the RF of shop to 3\]\(<command:\d>\)\. New replicas are empty, so run a full repair/,
+      /^\*\*Help:\*\* \[(?:R|Use QUORUM for reads from shop, then r)aise the RF of shop to 3\]\(<command:\d>\)\. New replicas are empty, so after the change, run `nodetool repair -full shop`/,
     )
     expect(commands).toContainEqual({
       name: 'foretell.openPlan',

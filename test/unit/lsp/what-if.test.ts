@@ -57,7 +57,7 @@ test('advice depends on the duration of the outage', async () => {
   const { advice } = await lsp.request<SimulateResponse>('foretell/simulate', { lose: ['node:db11'], cluster: 'prod' })
   expect(advice!.map(({ after, says }) => [after, says[0]])).toEqual([
     [0, expect.stringContaining('no repair is needed')],
-    [10800, expect.stringContaining('Run `nodetool repair --full` on db11')],
+    [10800, expect.stringContaining('Run `nodetool repair -full` on db11')],
     [864000, expect.stringContaining('db11')],
   ])
 })

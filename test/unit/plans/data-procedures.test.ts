@@ -77,8 +77,7 @@ describe('add-datacenter', () => {
 
   test('moves the default system_auth to NetworkTopologyStrategy before a node starts', () => {
     const { steps } = plan(command, { nodes: [3], keyspaces: { shop: [3] }, hasAuthentication: true })
-    expect(steps.slice(0, 6).map(({ title }) => title)).toEqual([
-      'Repair before the strategy changes',
+    expect(steps.slice(0, 5).map(({ title }) => title)).toEqual([
       'Pause logins for the strategy change',
       'Switch keyspace system_auth to NetworkTopologyStrategy',
       'Resume logins after the strategy change',

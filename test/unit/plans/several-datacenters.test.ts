@@ -44,6 +44,6 @@ test('one repair is enough to lower the RF in several datacenters', async () => 
 
 test('an edit of one datacenter keeps its short recipe', async () => {
   expect(await review([2, 2], [2, 3])).toContain(
-    'Do not deploy this edit by itself. New replicas are empty, so run a full repair after the change',
+    'Do not deploy this edit by itself. New replicas are empty, so after the change, run `nodetool repair -full shop` on every node, one at a time',
   )
 })

@@ -87,9 +87,12 @@ test.each([
     ['schema.cql', create('tickets', `'north': ${rf}`)],
   ]
   const output = await print('simulate --lose 10.7.0.3 --no-auth', files)
-  expect(/first start 10\.7\.0\.2 and repair it\. If it has been down for more than 10 days/.test(output), output).toBe(
-    isEnough,
-  )
+  expect(
+    /first start 10\.7\.0\.2 and repair it\. To repair it, run `nodetool repair -full` on it\. If it has been down for more than 10 days/.test(
+      output,
+    ),
+    output,
+  ).toBe(isEnough)
 })
 
 test('a remedy with two plans names both, and each runs', async () => {

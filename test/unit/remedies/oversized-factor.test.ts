@@ -11,9 +11,17 @@ test.each([
   [3, simple(4), /^move shop to NetworkTopologyStrategy with RF 3\..* foretell plan change-strategy/i],
   [3, simple(7), /^move shop to NetworkTopologyStrategy with RF 3\..* foretell plan change-strategy/i],
   [4, simple(6), /^move shop to NetworkTopologyStrategy with RF 3\..* The data then has fewer copies/i],
-  [3, perDatacenter(5), /^lower the replication factor of shop to 3\. Run a full repair before .*foretell plan/i],
+  [
+    3,
+    perDatacenter(5),
+    /^lower the replication factor of shop to 3\. Before the change, run `nodetool repair -full shop` .*foretell plan/i,
+  ],
   [2, simple(4), /^1\. Add a node to dc1 in a new rack\..* 2\. Move shop to NetworkTopologyStrategy with RF 3/],
-  [2, perDatacenter(5), /^lower the replication factor of shop to 3\. Run a full repair before .*foretell plan/i],
+  [
+    2,
+    perDatacenter(5),
+    /^lower the replication factor of shop to 3\. Before the change, run `nodetool repair -full shop` .*foretell plan/i,
+  ],
 ])('%i nodes with %s', async (count, replication, remedy) => {
   const files = toFiles(
     `#- cluster: 1x${count}\n#- schema.cql\nCREATE KEYSPACE shop WITH replication = {'class': ${replication}};`,

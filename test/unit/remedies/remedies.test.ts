@@ -17,12 +17,12 @@ describe('the search', () => {
   test('a higher RF comes first with its plan, and no level falls to one replica', async () => {
     const { help, remedies } = await find(rfTwo, oneNode)
     expect(help).toBe(
-      'Raise the replication factor of shop to 3. New replicas are empty, so run a full repair after the change. This command prints the steps: `foretell plan change-factor --keyspace shop --dc east --to 3`',
+      'Raise the replication factor of shop to 3. New replicas are empty, so after the change, run `nodetool repair -full shop` on every node, one at a time. This command prints the steps: `foretell plan change-factor --keyspace shop --dc east --to 3`',
     )
     expect(remedies).toEqual([
       {
         title: 'Raise the RF of shop to 3',
-        cost: 'New replicas are empty, so run a full repair after the change. The keyspace has 50 % more data per node in east.',
+        cost: 'New replicas are empty, so after the change, run `nodetool repair -full shop` on every node, one at a time. The keyspace has 50 % more data per node in east.',
         change: { replication: { east: 3 } },
         plan: ['change-factor', '--keyspace', 'shop', '--dc', 'east', '--to', '3'],
       },
@@ -234,10 +234,10 @@ describe('the choice of an operator', () => {
     const [workload, other] = ['east', 'west'].map(name => use('LOCAL_QUORUM', name))
     const spec = { ...twoSites, replication: { east: 2, west: 2 }, workload, moreWorkloads: [other!] }
     const help =
-      'to 3 in east and west. New replicas are empty, so run a full repair after the change. This command prints the steps: `foretell plan change-factor --keyspace shop --dc east,west --to 3`'
+      'to 3 in east and west. New replicas are empty, so after the change, run `nodetool repair -full shop` on every node, one at a time. This command prints the steps: `foretell plan change-factor --keyspace shop --dc east,west --to 3`'
     const { findings } = JSON.parse(await run(`check --format json --select ${oneNode}`, spec))
     expect(findings.map((finding: { help: string }) => finding.help.endsWith(help))).toEqual([true, true])
-    expect(await run('resilience', spec)).toContain(help.replaceAll('`', ''))
+    expect(await run('resilience', spec)).toContain(help.replace(/`(foretell .*)`/, '$1'))
   })
 
   test('no datacenter gets the majority while another has clients', async () => {
@@ -267,7 +267,7 @@ describe('the choice of an operator', () => {
   test('one plan raises the RF of the keyspace and of system_auth', async () => {
     const { help } = await find({ ...rfTwo, authReplication: { east: 2 } }, oneNode)
     expect(help).toBe(
-      'Raise the replication factor of shop and system_auth to 3. New replicas are empty, so run a full repair after the change. This command prints the steps: `foretell plan change-factor --keyspace shop,system_auth --dc east --to 3`',
+      'Raise the replication factor of shop and system_auth to 3. New replicas are empty, so after the change, run `nodetool repair -full` on every node, one at a time. This command prints the steps: `foretell plan change-factor --keyspace shop,system_auth --dc east --to 3`',
     )
   })
 
@@ -313,7 +313,7 @@ describe('the command line', () => {
   test('a plan that leaves a finding says what comes next', async () => {
     const spec = { ...twoSites, replication: { east: 2, west: 2 }, workload: use('LOCAL_QUORUM', 'east', 'west') }
     expect(await run('plan change-factor --keyspace shop --dc east --to 3', spec)).toContain(
-      'is down. Raise the replication factor of shop to 3 in west. New replicas are empty, so run a full repair after the change. This command prints the steps: `foretell plan change-factor --keyspace shop --dc west --to 3`.',
+      'is down. Raise the replication factor of shop to 3 in west. New replicas are empty, so after the change, run `nodetool repair -full shop` on every node, one at a time. This command prints the steps: `foretell plan change-factor --keyspace shop --dc west --to 3`.',
     )
     expect(await run('plan change-factor --keyspace shop --dc east,west --to 3', spec)).not.toContain(
       'a finding remains',

@@ -53,7 +53,7 @@ test('an event belongs to the phase that it ends', () => {
 
 test('one node leads to its plan, and a seed leaves the seed lists first', () => {
   expect(readLastPhase(createFiles(), 'node:east1')).toMatchObject({
-    text: 'Do not restart east1 with its old data: deleted data can come back. Remove it from the seed lists, replace it, then run a repair.',
+    text: 'Do not restart east1 with its old data: deleted data can come back. Remove it from the seed lists, replace it, then run `nodetool repair -full` on the new node.',
     replaces: 'east1',
   })
   expect(readLastPhase(createFiles(), 'node:east2').text).not.toContain('seed')

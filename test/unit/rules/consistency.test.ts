@@ -21,7 +21,7 @@ describe('level-never-met', () => {
     )
     expect(messages).toHaveLength(2)
     expect(messages[0]).toBe(
-      'error LOCAL_QUORUM for reads from keyspace shop always fails: it has no replicas in dc2. Requests from datacenter dc2 will fail even with every node up. Another consistency level may work. Give shop RF 3 in dc2. Run a full repair before the change. The replicas in dc2 start empty, so run `nodetool rebuild -ks shop -- dc1` on each node there, and keep clients off dc2 until that has finished. This command prints the steps: `foretell plan change-factor --keyspace shop --dc dc2 --to 3`.',
+      'error LOCAL_QUORUM for reads from keyspace shop always fails: it has no replicas in dc2. Requests from datacenter dc2 will fail even with every node up. Another consistency level may work. Give shop RF 3 in dc2. Before the change, run `nodetool repair -full shop` on every node, one at a time. The replicas in dc2 start empty, so run `nodetool rebuild -ks shop -- dc1` on each node there, and keep clients off dc2 until that has finished. This command prints the steps: `foretell plan change-factor --keyspace shop --dc dc2 --to 3`.',
     )
   })
 

@@ -11,7 +11,7 @@ const getHelp = (rule: string, before: string, after: string, others = nodes): s
 test.each([nodes, ''])('a new datacenter needs a repair and a rebuild, and local reads stay (%j)', others => {
   const help = getHelp('datacenter-added', "'dc1': 3", "'dc1': 3, 'dc2': 3", others)
   expect(help).toMatch(
-    /full repair before the change.*`nodetool rebuild -- dc1`.*keep clients off dc2.*Read at LOCAL_QUORUM/,
+    /Before the change, run `nodetool repair -full shop`.*`nodetool rebuild -- dc1`.*keep clients off dc2.*Read at LOCAL_QUORUM/,
   )
   expect(help).not.toContain('Switch reads')
 })
@@ -25,7 +25,7 @@ test('reads that can reach the empty datacenter switch first', () => {
 
 test('the clients leave a datacenter before the repair', () => {
   expect(getHelp('datacenter-dropped', "'dc1': 3, 'dc2': 3", "'dc1': 3")).toMatch(
-    /^Move any clients in dc2 to another datacenter first\. Run a full repair before/,
+    /^Move any clients in dc2 to another datacenter first\. Before the change, run `nodetool repair -full shop`/,
   )
 })
 
@@ -40,7 +40,7 @@ test.each([
 test.each([
   ['datacenter-added', "'dc1': 3", "'dc1': 3, 'dc2': 2000000000", 'rebuild'],
   ['replicas-moved', "'dc1': 2", "'dc1': 2000000000", 'by 1 at a time'],
-  ['replicas-dropped', "'dc1': 2000000000", "'dc1': 1000000000", 'full repair before'],
+  ['replicas-dropped', "'dc1': 2000000000", "'dc1': 1000000000", 'Before the change, run `nodetool repair -full shop`'],
 ])('%s has advice for an absurd RF', (rule, before, after, words) => {
   expect(getHelp(rule, before, after, '')).toContain(words)
 })

@@ -21,7 +21,12 @@ test.each([
   ['ALL', '1x3', "'dc1': 2", `QUORUM needs RF 3. Use QUORUM instead of ALL. Raise ${raiseTo(3)}.`],
   ['THREE', '1x4', "'dc1': 3", `QUORUM would still work. Add a node to dc1 in a new rack, then raise ${raiseTo(5)}.`],
   ['THREE', '1x3', "'dc1': 3", `Add 2 nodes to dc1 in 2 new racks, then raise ${raiseTo(5)}.`],
-  ['TWO', '1x3', "'dc1': 2", ` ONE ${ifStale} Raise ${raiseTo(3)}. New replicas are empty, so run a full repair`],
+  [
+    'TWO',
+    '1x3',
+    "'dc1': 2",
+    ` ONE ${ifStale} Raise ${raiseTo(3)}. New replicas are empty, so after the change, run \`nodetool repair`,
+  ],
   ['QUORUM', '2x3', "'dc1': 1, 'dc2': 1", '`foretell plan change-factor --keyspace shop --dc dc1,dc2 --to 3`'],
   ['LOCAL_QUORUM', '1x3', "'dc1': 2", `LOCAL_ONE ${ifStale} Raise ${raiseTo(3)}.`],
   ['LOCAL_QUORUM', '1x2', "'dc1': 2", `Add a node to dc1 in a new rack, then raise ${raiseTo(3)}.`],
@@ -60,7 +65,7 @@ test.each([
   [
     'replication/datacenter-left-out',
     "'DC1': 3, 'dc2': 3",
-    '. A new replication moves replicas, so edit this statement only if it is not deployed yet. On a running cluster, the change takes more steps. Stop all reads first, because no consistency level is safe until the new replicas have their data. Run a full repair before the change. The replicas in dc1 start empty, so run `nodetool rebuild -ks shop -- dc2` on each node there, and keep clients off dc1 until that has finished. This command prints the steps: `foretell plan change-factor --keyspace shop --dc dc1 --to 3`',
+    '. A new replication moves replicas, so edit this statement only if it is not deployed yet. On a running cluster, the change takes more steps. Stop all reads first, because no consistency level is safe until the new replicas have their data. Before the change, run `nodetool repair -full shop` on every node, one at a time. The replicas in dc1 start empty, so run `nodetool rebuild -ks shop -- dc2` on each node there, and keep clients off dc1 until that has finished. This command prints the steps: `foretell plan change-factor --keyspace shop --dc dc1 --to 3`',
   ],
 ])('%s asks to correct a misspelled datacenter before anything else', (rule, factors, caveat) => {
   const fixture = `#- cassandra: 3.11\n${workspace('2x3', factors, 'ONE')}`

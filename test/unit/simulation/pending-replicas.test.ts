@@ -146,7 +146,7 @@ describe('a node whose native transport is off', () => {
     )
     expect(status).toBe(1)
     expect(output).toContain('enablebinary')
-    expect(output).toMatch(/If 10\.1\.0\.1 crashed, .*\sRepair it/)
+    expect(output).toMatch(/If 10\.1\.0\.1 crashed, .* When\sit is back, run `nodetool repair -full` on it/)
     expect(await runText(refuse(2, 3), 'resilience')).not.toContain('foretell plan')
   })
 })

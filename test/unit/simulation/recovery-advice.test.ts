@@ -14,7 +14,7 @@ async function getAdvice(files: Record<string, string>, options: string) {
 test('a crash with periodic commit log sync needs a repair inside the hint window', async () => {
   const periodic = await getAdvice(twoDatacenters(), '--lose east2 --for 1h')
   expect(periodic).toContain('after a clean shutdown no repair is needed')
-  expect(periodic).toContain('After a crash or power loss, repair anyway, because the last 10 s of writes')
+  expect(periodic).toContain('After a crash or power loss, the last 10 s of writes')
   const batch = await getAdvice(twoDatacenters('commitlog_sync: batch'), '--lose east2 --for 1h')
   expect(batch).toContain('Hints are stored for 3 hours, so no repair is needed.')
   expect(batch).not.toContain('crash')
@@ -24,7 +24,7 @@ test('repair advice includes the deadline', async () => {
   const files = twoDatacenters()
   files['schema.cql'] += 'CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 259200;'
   const output = await getAdvice(files, '--lose east2 --for 2d')
-  expect(output).toContain('Run `nodetool repair --full` on east2.')
+  expect(output).toContain('Run `nodetool repair -full` on east2.')
   expect(output).toContain('Finish the repair within 3 days of the start of the outage')
 })
 

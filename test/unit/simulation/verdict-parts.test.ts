@@ -156,7 +156,7 @@ describe('a remedy', () => {
     async command => {
       const text = await runText(weak, command)
       expect(text.replace(/\s+/g, ' ')).toContain(
-        ', raise the replication factor of shop to 3 in east. New replicas are empty, so run a full repair after the change. Read at LOCAL_QUORUM until the new replicas have their data. This command prints the steps:',
+        ', raise the replication factor of shop to 3 in east. New replicas are empty, so after the change, run `nodetool repair -full shop` on every node, one at a time. Read at LOCAL_QUORUM until the new replicas have their data. This command prints the steps:',
       )
       expect(text).toContain(':\n  foretell plan change-factor --keyspace shop --dc east --to 3\n\n')
       expect(await runText(weak, `${command} --verbose`)).toContain('50 % more data')

@@ -17,7 +17,7 @@ test('with nothing down, the weakest point has a remedy with its condition, its 
     {
       title: 'Raise shop to RF 3 in west',
       condition:
-        'New replicas are empty, so run a full repair after the change. Read at LOCAL_QUORUM until the new replicas have their data.',
+        'New replicas are empty, so after the change, run `nodetool repair -full shop` on every node, one at a time. Read at LOCAL_QUORUM until the new replicas have their data.',
       effort: 'The keyspace has 50 % more data per node in west.',
       plan: { command: 'foretell plan change-factor --keyspace shop --dc west --to 3' },
     },

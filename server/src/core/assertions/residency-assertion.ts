@@ -2,6 +2,7 @@
 
 import { sumBy, unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
+import { formatCleanup, formatRebuild, formatRepair } from '../format/nodetool-phrases.ts'
 import { formatList } from '../format/text-format.ts'
 import { type Cluster, type Keyspace, unnamedDatacenter } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
@@ -129,11 +130,14 @@ function createFailure(
 /** The replicas that go may have the only copy of a write, or of all data. */
 function adviseOnRemoval(keyspace: Keyspace, outside: readonly string[]): string {
   const hasOthers = listKnownFactors(keyspace).length > outside.length
+  const scope = { keyspace: keyspace.name }
   return joinSentences(
     namesItsDatacenters(keyspace) && hasOthers
       ? msg`Remove ${outside} from the replication map.`
       : 'Name only the allowed datacenters in the replication map.',
-    `If it is deployed, first ${hasOthers ? '' : 'add and rebuild replicas in those, '}move the clients and run a full repair,`,
-    msg`and afterward run \`nodetool cleanup\` in ${outside}`,
+    !hasOthers &&
+      `If it is deployed, first add replicas in those, and run ${formatRebuild('each node there', [scope])}.`,
+    `${hasOthers ? 'If it is deployed, first' : 'Then'} move the clients, and run ${formatRepair(scope)}.`,
+    `After the change, run ${formatCleanup({ ...scope, on: msg`every node of ${outside}` })}`,
   )
 }

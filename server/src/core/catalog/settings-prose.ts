@@ -132,7 +132,7 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
     'Selects the class that authenticates clients, by password or by certificate.',
     '`AllowAllAuthenticator` lets anyone connect without logging in.',
     'Require logins before you make a node reachable from outside your network.',
-    'To enable logins, first replicate keyspace `system_auth` to every datacenter and run a full repair of it.',
+    'To enable logins, first replicate keyspace `system_auth` to every datacenter, and run `nodetool repair -full system_auth` on every node.',
     'Next, configure credentials in all clients. Only after that, switch to `PasswordAuthenticator`.',
   ],
   authorizer: [

@@ -3,6 +3,7 @@
 import { isSince } from '../catalog/cassandra-version.ts'
 import { formatCqlIdentifier } from '../catalog/cql-keywords.ts'
 import { code, joinSentences, msg, numberedList } from '../format/message-template.ts'
+import { formatRepair } from '../format/nodetool-phrases.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatIpPrefix } from '../ip/ip-network.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -148,7 +149,7 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
       `Run ${code(`nodetool cms reconfigure ${cmsFactors.join(' ')}`)}. Until then, one node holds the cluster metadata.`,
     joinSentences(
       `Copy both \`.cql\` files to ${order[0]!.name}, and run ${formatCqlsh('cassandra', systemSchemaPath)} there. The default password is \`cassandra\`.`,
-      `Then run ${code(nodetoolCommands.repair(authKeyspaceName))} on each node, one at a time. Logins can fail until you do.`,
+      `Then run ${formatRepair({ keyspace: authKeyspaceName })}. Logins can fail until you do.`,
     ),
     joinSentences(
       "Create your own superuser with `CREATE ROLE admin WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '…'`.",
@@ -173,7 +174,7 @@ function listNextSteps({ network, datacenters }: ClusterDesign): readonly (strin
       datacenters.length > 1 &&
         joinSentences(
           'Drivers do not fail over to another datacenter by default, so plan that switch. After it, reads may miss the latest writes.',
-          'Switch back only when the hints are delivered, and repair first if the outage lasted more than 3 hours.',
+          `Switch back only when the hints are delivered. If the outage lasted more than 3 hours, first run ${formatRepair({ on: 'each node that was down' })}.`,
         ),
     ),
     network === 'mesh' &&

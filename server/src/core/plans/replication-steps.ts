@@ -4,6 +4,7 @@ import { hasTransientReplicas } from '../analysis/ring/cluster-topology.ts'
 import { findSystemKeyspace, hasReplicationBehavior, replicatedSystemKeyspaces } from '../catalog/cql-replication.ts'
 import { findUnknownReaders } from '../changes/safe-replication.ts'
 import { code, joinSentences } from '../format/message-template.ts'
+import { formatCleanup, formatRepair } from '../format/nodetool-phrases.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -56,7 +57,7 @@ export function buildAlterAction(
     verify: '`nodetool describecluster` shows one schema version for all live nodes.',
     undo:
       before === undefined
-        ? `Restore the previous replication of keyspace ${code(name)} with ALTER KEYSPACE, and repair it.`
+        ? `Restore the previous replication of keyspace ${code(name)} with ALTER KEYSPACE, and run ${formatRepair({ keyspace: name })}.`
         : listAlterUndo(cluster, name, factors, before),
   }
 }
@@ -95,7 +96,7 @@ function listAlterUndo(
   const [added] = [...factors].find(([datacenter, rf]) => rf > 0 && !before.get(datacenter)) ?? []
   if (added === undefined) return [finishRepair, statement]
   const cleanup = joinSentences(
-    `If you try again after more than gc_grace_seconds, first run \`nodetool cleanup\` in datacenter ${added},`,
+    `If you try again after more than gc_grace_seconds, first run ${formatCleanup({ on: `each node of datacenter ${added}` })},`,
     'or deleted data can come back.',
   )
   return [

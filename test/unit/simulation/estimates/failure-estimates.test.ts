@@ -116,7 +116,7 @@ test('a second outage gets no hints while old hints are pending', () => {
   const workload = ', writesPerSecond: 5000, meanWriteSize: 300B'
   const { times } = simulateOutage({ workload }, twoHours)
   expect(times).toContain(
-    'If datacenter dc2 goes down again before all hints are delivered, run a repair. A node gets no new hints while its undelivered hints are older than the hint window (hint_window_persistent_enabled). Counted from the start of the first outage, this risk lasts from about 3 hours to at least 12 hours.',
+    'If datacenter dc2 goes down again before all hints are delivered, run `nodetool repair -full` on each node that was down, one at a time. A node gets no new hints while its undelivered hints are older than the hint window (hint_window_persistent_enabled). Counted from the start of the first outage, this risk lasts from about 3 hours to at least 12 hours.',
   )
   const nonPersistent = withDc1Settings('hint_window_persistent_enabled: false')
   expect(simulateOutage({ workload, ...nonPersistent }, twoHours).times.join()).not.toContain('no new hints')

@@ -16,7 +16,7 @@ describe.each([
 
   test('is repaired before any cleanup', () => {
     expect(getHelp(formatSchema(3))).toMatch(
-      /If db4 has already joined .* `nodetool repair --full` on it before any cleanup\. Until then, reads below a quorum can miss rows$/,
+      /If db4 has already joined .* `nodetool repair -full` on it before any cleanup\. Until then, reads below a quorum can miss rows$/,
     )
   })
 
@@ -27,7 +27,7 @@ describe.each([
   })
 
   test('learns both ways if the RF is unknown', () => {
-    expect(getHelp('')).toMatch(/repair --full.* as at RF 1, run `nodetool decommission`/)
+    expect(getHelp('')).toMatch(/repair -full.* as at RF 1, run `nodetool decommission`/)
   })
 
   test('needs only the fix if it has not joined', () => {
@@ -50,9 +50,9 @@ test('a node that lists itself is not chosen as the second seed', () => {
 
 test.each([
   [4, 3, '5.0', /R1, \(1\) remove it .*\(`nodetool decommission`\)/],
-  [3, 3, '5.0', /R1, \(1\) run `nodetool repair --full` on it, .*\(`nodetool decommission --force`\)/],
+  [3, 3, '5.0', /R1, \(1\) run `nodetool repair -full` on it, .*\(`nodetool decommission --force`\)/],
   [3, 2, '5.0', /R1, \(1\) remove it .*\(`nodetool decommission --force`\)/],
-  [3, 3, '3.11', /R1, \(1\) run `nodetool repair --full` on it, .*\(`nodetool decommission`\)/],
+  [3, 3, '3.11', /R1, \(1\) run `nodetool repair -full` on it, .*\(`nodetool decommission`\)/],
 ])('with %i nodes and RF %i, Cassandra %s accepts the decommission', (count, rf, version, advice) => {
   const fixture = withLast(count, { rack: 'R1' }, version) + formatSchema(rf)
   expect(findAdvice('topology/names-nearly-equal', fixture).help).toMatch(advice)
@@ -64,7 +64,7 @@ test('the removal of one of three nodes gets a decommission that is accepted, an
     `${withLast(3, {})}${formatSchema(3)}#- edit\n#- removed: hosts/db3`,
   )
   expect(finding!.help).toMatch(
-    /full repair and then `nodetool decommission --force` on db3.* fewer nodes than replicas/,
+    /repair -full` on every node, one at a time, and then `nodetool decommission --force` on db3.* fewer nodes than replicas/,
   )
 })
 

@@ -88,7 +88,7 @@ test.each<[string, FixHarm[], RegExp, Partial<Finding>?]>([
   [
     'a move without a plan',
     [{ ...move, hasPlan: false }],
-    /by 1 at a time, and run a full repair after each step\. Read at LOCAL_QUORUM[^`]*$/,
+    /by 1 at a time\. After each step, run `nodetool repair -full shop` on every node, one at a time\. Read at LOCAL_QUORUM[^`]*$/,
   ],
 ])('the help for %s', (_, harms, expected, fields = {}) => expect(state(harms, fields).help).toMatch(expected))
 

@@ -3,6 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { findSystemKeyspace } from '../../catalog/cql-replication.ts'
 import { msg } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { parseAssertion, type ResidencyAssertion } from '../../project-config/assertion.ts'
 import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { type Cluster, hasKnownNodes } from '../cluster/cluster.ts'
@@ -82,4 +83,4 @@ export const describeResidency = ({ keyspace, allowed, outside }: ResidencyBreac
 
 /** A direct switch to the allowed datacenters would lose the rows that only the others have. */
 export const adviseOnSimpleResidency = ({ outside, allowed }: ResidencyBreach): string =>
-  msg`If the keyspace is not deployed yet, use NetworkTopologyStrategy with only ${allowed}. Otherwise some rows may be only in ${outside}: suspend the assertion, change the strategy, repair, and only then remove ${outside} from the map`
+  msg`If the keyspace is not deployed yet, use NetworkTopologyStrategy with only ${allowed}. Otherwise some rows may be only in ${outside}: suspend the assertion, change the strategy, run ${formatRepair()}, and only then remove ${outside} from the map`

@@ -13,6 +13,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { type RfByDatacenter, toRingReplication } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
+import { hasSingleReplica } from '../../simulation/recovery/down-node-advice.ts'
 import { findRebuildSource } from '../../simulation/recovery/rebuild-source.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -87,6 +88,7 @@ export const addDatacenterProcedure: Procedure = {
     const repaired = strategySteps
       .flatMap(step => step.actions?.(state) ?? [])
       .flatMap(({ data }) => (data?.kind === 'repair' ? data.keyspaces : []))
+    const single: readonly string[] = state.cluster.keyspaces.filter(hasSingleReplica).map(({ name }) => name)
 
     return ok({
       title: `Add datacenter ${datacenter}`,
@@ -103,7 +105,7 @@ export const addDatacenterProcedure: Procedure = {
       steps: [
         ...strategySteps,
         ...listRepairSteps(
-          filterDurableKeyspaces(replicated.keys()).filter(name => !repaired.includes(name)),
+          filterDurableKeyspaces(replicated.keys()).filter(name => !repaired.includes(name) && !single.includes(name)),
           'Repair the existing replicas',
           joinSentences(
             `A rebuild copies each token range from only one replica.`,

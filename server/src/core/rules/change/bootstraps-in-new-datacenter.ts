@@ -1,5 +1,6 @@
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
-import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { formatRebuild } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
@@ -30,7 +31,7 @@ export default defineRule({
       'If a keyspace uses SimpleStrategy, change it to NetworkTopologyStrategy.',
       'Start the new nodes with `auto_bootstrap: false`.',
       'After they have joined, add the datacenter to the replication of each keyspace.',
-      'Run `nodetool rebuild -- SOURCE_DC` on each new node.',
+      `Run ${formatRebuild('each new node')}.`,
       'Remove `auto_bootstrap: false`.',
     ),
   ),
@@ -78,7 +79,7 @@ seed_provider:
           msg`No keyspace in your files has replicas in ${datacenter}.`,
           'You can set `auto_bootstrap: false`,',
           'but only if all non-system keyspaces in the running cluster use NetworkTopologyStrategy.',
-          msg`After the nodes have joined, add ${datacenter} to the keyspaces and run ${code('nodetool rebuild')}.`,
+          msg`After the nodes have joined, add ${datacenter} to the keyspaces, and run ${formatRebuild('each new node')}.`,
         ),
         help: 'To save time, follow the steps in `foretell explain change/bootstraps-in-new-datacenter`',
         entities: [datacenter],

@@ -9,6 +9,7 @@ import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { listDatacentersWithReplicas } from '../../changes/safe-replication.ts'
 import { bulletList, joinParagraphs, msg, numberedList } from '../../format/message-template.ts'
+import { formatRebuild } from '../../format/nodetool-phrases.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
@@ -41,7 +42,7 @@ export default defineEditRule({
       'Switch the clients in the existing datacenters to LOCAL_QUORUM.',
       'Start the new nodes with `auto_bootstrap: false`.',
       'Add the new datacenter to the keyspace.',
-      'Run `nodetool rebuild -- SOURCE_DC` on each new node.',
+      `Run ${formatRebuild('each new node')}.`,
       'Wait for every rebuild to finish before you send clients to the new datacenter.',
     ),
   ),

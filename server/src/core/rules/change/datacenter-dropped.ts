@@ -4,6 +4,7 @@ import type { ClusterEdit } from '../../changes/comparison.ts'
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { getWorkloads } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { lacksDatacenter } from '../../model/cluster/exact-counts.ts'
@@ -32,7 +33,7 @@ export default defineEditRule({
   remedy: joinParagraphs(
     numberedList(
       'Move the clients to another datacenter.',
-      'Run `nodetool repair --full`, so that the remaining datacenters have the latest writes.',
+      `Run ${formatRepair({ keyspace: 'KEYSPACE' })}, so that the remaining datacenters have the latest writes.`,
       'Remove the datacenter from the keyspace.',
     ),
     'If you are removing the whole datacenter, run `nodetool decommission` afterward, on one node at a time. ' +

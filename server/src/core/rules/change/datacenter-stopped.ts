@@ -1,6 +1,7 @@
 import { findStopChange } from '../../changes/deployment/lifecycle-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, fileEntity } from '../../model/entity.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -27,7 +28,7 @@ export default defineRule({
       'Run `foretell simulate --lose dc:NAME --for DURATION` to see what fails and how to recover.',
       'Move the clients to another datacenter.',
       'Stop the datacenter, and start it again before gc_grace_seconds have passed.',
-      'If it was down for longer than max_hint_window, repair it before the clients return.',
+      `If it was down for longer than max_hint_window, run ${formatRepair({ on: 'each of its nodes' })}, before the clients return.`,
     ),
   ),
   sources: ['cass-operator: CheckRackStoppedState'],

@@ -26,9 +26,11 @@ export function assessEdit(pair: BeforeAfter<Keyspace>, configs?: ProjectConfigI
   const { from: edited, ...subject } = toAdvised(pair.after)
   const to = typeof edited === 'number' ? edited : new Map([...edited].filter(([name]) => !forbidden.includes(name)))
 
+  const { from, isRfAssumed } = toAdvised(pair.before)
   return assessWrittenChange({
     ...subject,
-    from: toAdvised(pair.before).from,
+    from,
+    isRfAssumed,
     to,
     isEdited: true,
     rebuild: chooseRebuild(pair, added),

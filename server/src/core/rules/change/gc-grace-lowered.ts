@@ -2,7 +2,8 @@ import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { describeSchemaObject } from '../../changes/schema/list-schema-changes.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { code, joinParagraphs, numberedList } from '../../format/message-template.ts'
+import { joinParagraphs, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { defineEditRule, type Violation } from '../rule.ts'
 import { listOptionChanges, locateSchemaChange } from './schema-change-locations.ts'
 
@@ -19,7 +20,7 @@ export default defineEditRule({
     'compaction may purge the older ones. A replica that missed one of those deletions then brings the data back.',
   remedy: joinParagraphs(
     numberedList(
-      'Run a full repair of the table right before the change.',
+      `Right before the change, run ${formatRepair({ keyspace: 'KEYSPACE', table: 'TABLE' })}.`,
       'After the change, keep the repair interval plus the repair duration below gc_grace_seconds.',
     ),
     'If the data only expires by TTL and is never deleted or overwritten, you can skip both steps.',
@@ -45,20 +46,19 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
     const newSeconds = Number(change.after?.normalized)
     if (!(newSeconds >= 0 && newSeconds < oldSeconds)) continue
     const [oldPeriod, newPeriod] = [oldSeconds, newSeconds].map(seconds => formatDuration(seconds * 1000))
-    const repair = code(
-      `nodetool repair --full ${change.name.includes('.') ? '' : 'KEYSPACE '}${change.name.replace('.', ' ')}`,
-    )
+    const [table, keyspace = 'KEYSPACE'] = change.name.split('.').toReversed()
+    const repair = formatRepair({ keyspace, table })
     yield {
       ...locateSchemaChange(edit, change),
       headline: `Deleted data may come back in ${describeSchemaObject(change, String)}, because gc_grace_seconds goes from ${oldPeriod}${change.before ? '' : ' (the default)'} to ${newPeriod}`,
       detail:
         newSeconds > 0
           ? `After the change, the repair interval plus the repair duration must stay below ${newPeriod}.`
-          : `Run ${repair} on every node right before this change.`,
+          : 'Compaction may then purge a tombstone before every replica has it.',
       help:
         newSeconds > 0
-          ? `Run ${repair} on every node right before this change, and then in cycles under ${newPeriod}`
-          : 'Use 0 only if clients never delete or overwrite data in the table, and repair it first',
+          ? `Right before this change, run ${repair}. Repeat that in cycles under ${newPeriod}`
+          : `Use 0 only if clients never delete or overwrite data in the table, and first run ${repair}`,
     }
   }
 }

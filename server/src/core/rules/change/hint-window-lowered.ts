@@ -1,4 +1,5 @@
 import { formatDuration } from '../../format/duration.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
@@ -20,7 +21,7 @@ export default defineRule({
     'If a node is down for longer than max_hint_window, it misses writes and needs a repair. With a lower value, ' +
     'this happens sooner.',
   remedy:
-    'Keep the old max_hint_window, or repair each node that is down for longer than the new value. ' +
+    `Keep the old max_hint_window, or run ${formatRepair({ on: 'any node that was down for longer than the new value', isOneNode: true })}. ` +
     'Since Cassandra 4.0, `nodetool setmaxhintwindow` changes the value without a restart.',
   sources: ['Cassandra: StorageProxy.shouldHint', 'cassandra.yaml: max_hint_window'],
   supersededBy: [
@@ -43,7 +44,7 @@ max_hint_window: 30m
       yield {
         span: getSettingSpan(after, settingName),
         headline: text`${describeNodeCapitalized(after)} will store hints for ${formatDuration(newWindow)} instead of ${formatDuration(oldWindow)}`,
-        help: `Keep the old window, or repair each node that is down for longer than ${formatDuration(newWindow)}`,
+        help: `Keep the old window, or run ${formatRepair({ on: `any node that was down for longer than ${formatDuration(newWindow)}`, isOneNode: true })}`,
         entities: [nodeSettingEntity(after, settingName)],
         relatedEntities: [after],
         fixes: () => createSettingRevertFixes(before, after, settingName),

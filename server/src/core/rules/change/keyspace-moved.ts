@@ -2,6 +2,7 @@ import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { joinParagraphs, msg, numberedList } from '../../format/message-template.ts'
+import { formatRebuild, formatRepair } from '../../format/nodetool-phrases.ts'
 import { defineEditRule, type Violation } from '../rule.ts'
 import { createRevertFixes } from './change-advice.ts'
 import { adviseOnEdit } from './edit-safety.ts'
@@ -25,9 +26,9 @@ export default defineEditRule({
     'To move a keyspace safely:',
     numberedList(
       'Add the new datacenter to the keyspace, and keep the old one.',
-      'Rebuild the new nodes from the old datacenter.',
+      `Run ${formatRebuild('each node of the new datacenter', [{ keyspace: 'KEYSPACE', source: 'OLD_DATACENTER' }])}.`,
       'Move the clients to the new datacenter.',
-      'Run a full repair.',
+      `Run ${formatRepair({ keyspace: 'KEYSPACE' })}.`,
       'In a second edit, remove the old datacenter from the keyspace.',
     ),
   ),

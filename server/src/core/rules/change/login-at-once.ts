@@ -1,4 +1,5 @@
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
@@ -20,7 +21,7 @@ export default defineRule({
     'keyspace `system_auth` are down, because the credentials are stored there.',
   remedy: joinParagraphs(
     numberedList(
-      'Replicate `system_auth` to every datacenter and repair it.',
+      `Replicate \`system_auth\` to every datacenter, and run ${formatRepair({ keyspace: 'system_auth' })}.`,
       'Enable the authenticator on one node that no client uses.',
       'Create the roles on that node.',
       'Give all clients their credentials. Nodes that still use AllowAllAuthenticator ignore them.',
@@ -50,7 +51,7 @@ authenticator: PasswordAuthenticator
         headline: text`${describeNodeCapitalized(after)} will reject clients without credentials after its restart`,
         detail: joinSentences(
           'The cluster must be prepared before you deploy this authenticator.',
-          'First, replicate `system_auth` to every datacenter and repair it.',
+          `First, replicate \`system_auth\` to every datacenter, and run ${formatRepair({ keyspace: 'system_auth' })}.`,
           'Second, enable authentication on one node that no client uses, and create the roles there.',
           'Third, give all clients their credentials.',
         ),

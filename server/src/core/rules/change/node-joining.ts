@@ -8,6 +8,7 @@ import { listOverriddenNodes } from '../../changes/deployment/operator-changes.t
 import { findEditedSize } from '../../changes/list-changes.ts'
 import { findDisabledBootstrap } from '../../changes/skipped-bootstraps.ts'
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
+import { formatCleanup } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
 import { defineRule, type ViolationText } from '../rule.ts'
@@ -27,7 +28,7 @@ export default defineRule({
   remedy: joinParagraphs(
     numberedList(
       'Start the new nodes one at a time, and wait until all have joined.',
-      'Run `nodetool cleanup` on every node of the datacenter, except the node that joined last.',
+      `Run ${formatCleanup({ on: 'every node of the datacenter' })}. The node that joined last needs none.`,
     ),
     'K8ssandra and cass-operator start the nodes themselves, and by default also run the cleanup.',
   ),
@@ -80,7 +81,7 @@ function describeJoin(datacenter: string, joining: readonly Node[]): ViolationTe
     headline,
     help:
       joining.length > 1
-        ? 'Start the nodes one at a time, and when all have joined, run `nodetool cleanup` on the other nodes of the datacenter'
-        : 'When the node has joined, run `nodetool cleanup` on the other nodes of the datacenter',
+        ? `Start the nodes one at a time. When all have joined, run ${formatCleanup({ on: 'every node of the datacenter but the last' })}`
+        : `When the node has joined, run ${formatCleanup({ on: 'the other nodes of the datacenter' })}`,
   }
 }

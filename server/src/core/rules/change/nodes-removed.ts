@@ -7,6 +7,7 @@ import { listOverriddenNodes } from '../../changes/deployment/operator-changes.t
 import { findEditedSize } from '../../changes/list-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -116,7 +117,7 @@ function describeOperatorRemoval(
         ? msg`The Kubernetes operator will not remove datacenter ${datacenter}, because [keyspace|keyspaces] ${blocking} still [has|have] replicas there`
         : `The Kubernetes operator will decommission datacenter ${datacenter} and delete its data volumes`,
     detail: 'Do not run `nodetool decommission` yourself.',
-    help: `First move the clients to another datacenter, run a full repair, and then remove ${datacenter} from your keyspaces`,
+    help: `First move the clients to another datacenter, and run ${formatRepair()}. Then remove ${datacenter} from your keyspaces`,
   }
 }
 
@@ -130,7 +131,7 @@ function describeManualRemoval(change: ChangedCluster): ViolationText {
   const running = getRunningCluster(before)
   const oversized = listReplicaShortages(running, removed).map(({ keyspace }) => keyspace)
   const command = code(formatDecommission(needsForce(running, removed)))
-  const decommission = text`${oversized.length > 0 && 'a full repair and then '}${command} on ${removed.length > 1 ? 'one node at a time' : removed}`
+  const decommission = text`${oversized.length > 0 && `${formatRepair()}, and then `}${command} on ${removed.length > 1 ? 'one node at a time' : removed}`
   const loss =
     oversized.length > 0 && msg`. That leaves [keyspace|keyspaces] ${oversized} with fewer nodes than replicas`
   const [datacenter] = removedDatacenters
@@ -147,7 +148,7 @@ function describeManualRemoval(change: ChangedCluster): ViolationText {
         (datacenter ? 'No seed will remain, so add other nodes to every seed list first.' : 'No seed will remain.'),
       datacenter &&
         joinSentences(
-          'Before you decommission, run a full repair',
+          `Before you decommission, run ${formatRepair()},`,
           msg`and remove [datacenter|datacenters] ${removedDatacenters} from the replication of your keyspaces.`,
           'Then run `nodetool decommission` on one node at a time.',
         ),

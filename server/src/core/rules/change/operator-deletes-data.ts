@@ -4,6 +4,7 @@ import type { ClusterEdit } from '../../changes/comparison.ts'
 import { deleteClaimsAnnotation } from '../../changes/deployment/lifecycle-changes.ts'
 import { listOperatorChanges, type OperatorChange } from '../../changes/deployment/operator-changes.ts'
 import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { defineEditRule, type Violation, type ViolationText } from '../rule.ts'
 import { locateOperatorChange } from './locate-operator-change.ts'
 
@@ -29,7 +30,7 @@ export default defineEditRule({
     'To remove one CassandraDatacenter from a cluster:',
     numberedList(
       'Move its clients to another datacenter.',
-      'Run a full repair.',
+      `Run ${formatRepair()}.`,
       'Remove the datacenter from the replication of every keyspace except `system_auth`. From 4.1, Cassandra ' +
         'rejects that change while the datacenter has nodes.',
       `Add the annotation ${code(decommissionAnnotation)} to the resource, and apply that change.`,
@@ -124,7 +125,7 @@ function describeRemoval(edit: ClusterEdit, change: OperatorChange, resource: st
     headline,
     detail: joinSentences(
       trigger,
-      `Before you delete it, run a full repair and remove datacenter ${before.datacenter} from every keyspace except \`system_auth\`.`,
+      `Before you delete it, run ${formatRepair()}, and remove datacenter ${before.datacenter} from every keyspace except \`system_auth\`.`,
       !before.annotations.has(decommissionAnnotation) &&
         `Also apply the annotation ${code(decommissionAnnotation)} before the deletion, or its nodes will stay in the ring as down.`,
     ),

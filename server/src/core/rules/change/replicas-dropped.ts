@@ -9,7 +9,8 @@ import { describeDataRisks } from '../../changes/data-risks.ts'
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
-import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { formatCleanup, formatRepair } from '../../format/nodetool-phrases.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { countAllNodes } from '../../model/cluster/exact-counts.ts'
@@ -35,9 +36,9 @@ export default defineEditRule({
   remedy: joinParagraphs(
     numberedList(
       'Make sure that the lower replication factor still tolerates the failures that you expect.',
-      'Run a full repair, so that the remaining replicas have every write.',
+      `Run ${formatRepair({ keyspace: 'KEYSPACE' })}, so that the remaining replicas have every write.`,
       'Lower the replication factor.',
-      'Run `nodetool cleanup` for the keyspace on each node of the datacenter.',
+      `Run ${formatCleanup({ keyspace: 'KEYSPACE', on: 'every node of the datacenter' })}.`,
     ),
   ),
   sources: ['Cassandra: AlterKeyspaceStatement', 'Cassandra: NetworkTopologyStrategy'],
@@ -131,7 +132,7 @@ function describeDrop(
       describeDataRisks(risks)[0] ?? 'Some writes may exist only on the replicas that are removed.',
       cluster?.nodes.every(isOperatorManaged)
         ? 'After the change, a cleanup CassandraTask frees the disk space.'
-        : `After the change, ${code(`nodetool cleanup ${name}`)} frees the disk space.`,
+        : `To free the disk space after the change, run ${formatCleanup({ keyspace: name })}.`,
     ),
   }
 }

@@ -16,6 +16,7 @@ import { listSafetyConditions } from '../../changes/safety-conditions.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { formatCleanup, formatRepair } from '../../format/nodetool-phrases.ts'
 import { text, type Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
@@ -28,6 +29,8 @@ import { linkFactorPlan, linkSimplePlan, linkStrategyPlan } from '../shared/fact
 import { toAdvised } from '../shared/replication-advice.ts'
 import { createRevertFixes, referToPlan } from './change-advice.ts'
 import { assessEdit } from './edit-safety.ts'
+
+const inDatacenter = { on: 'every node of the datacenter' }
 
 export default defineEditRule({
   id: 'change/replicas-moved',
@@ -50,10 +53,9 @@ export default defineEditRule({
   remedy: joinParagraphs(
     'The fix depends on the change:',
     bulletList(
-      'Higher replication factor: raise it by 1 at a time. After each step, run `nodetool repair --full` for the ' +
-        'keyspace on every node of the datacenter. Wait until the repair finishes.',
+      `Higher replication factor: raise it by 1 at a time. After each step, run ${formatRepair({ keyspace: 'KEYSPACE' })}.`,
       'New replication strategy: follow `foretell plan change-strategy`.',
-      'New rack name: run a full repair and then `nodetool cleanup` on every node of the datacenter.',
+      `New rack name: run ${formatRepair(inDatacenter)}. Only then run ${formatCleanup(inDatacenter)}.`,
     ),
   ),
   errorMessages: ['When increasing replication factor you need to run a full (-full) repair to distribute the data'],
@@ -126,7 +128,7 @@ function* checkFirstAuthReplication({ before, keyspaces }: ChangedCluster): Iter
       describeEmptyRoleReplicas('repair'),
       'This does not apply if the cluster already has this replication.',
     ),
-    help: `Right after this change, run \`nodetool repair --full ${authKeyspaceName}\` on each node`,
+    help: `Right after this change, run ${formatRepair({ keyspace: authKeyspaceName })}`,
     entities: [keyspace],
   }
 }
@@ -134,7 +136,6 @@ function* checkFirstAuthReplication({ before, keyspaces }: ChangedCluster): Iter
 function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText | undefined {
   const { name } = pair.after
   const [oldKind, newKind] = [pair.before, pair.after].map(keyspace => getRingReplication(keyspace)?.kind)
-  const repairCommand = `\`nodetool repair --full ${name}\``
 
   if (oldKind && newKind && oldKind !== newKind) {
     const losesData = listReplicationRisks(pair).some(({ kind }) => kind === 'data-lost')
@@ -142,7 +143,7 @@ function describeReplicationChange(pair: BeforeAfter<Keyspace>): ViolationText |
     return {
       headline: `Keyspace ${name} changes its replication strategy, so token ranges may move without their data`,
       detail: joinSentences(
-        `Reads may miss data until you have run ${repairCommand} on every node.`,
+        `Reads may miss data until you have run ${formatRepair({ keyspace: name })}.`,
         losesData && 'Some ranges may lose all their old replicas, and a repair cannot restore that data.',
       ),
       help:
@@ -202,8 +203,8 @@ function* checkRackChanges(change: ChangedCluster): Iterable<Violation> {
       yield {
         span: span ?? pair.after.span,
         headline: text`Node ${pair.after} will start in rack ${configured}, so token ranges will move without their data`,
-        detail: msg`Reads of [keyspace|keyspaces] ${movedKeyspaces.map(code)} may miss data until a repair has finished. Only then run \`nodetool cleanup\`.`,
-        help: 'Restore the old rack before the restart, or run `nodetool repair --full` on each node of the datacenter after it',
+        detail: msg`Reads of [keyspace|keyspaces] ${movedKeyspaces.map(code)} may miss data until a repair has finished. Only then run ${formatCleanup(inDatacenter)}.`,
+        help: `Restore the old rack before the restart. Otherwise, after the restart, run ${formatRepair(inDatacenter)}`,
         entities: [pair.after],
         relatedEntities: datacenter.kind === 'known' ? [datacenterEntity(change.after, datacenter.value)] : [],
       }

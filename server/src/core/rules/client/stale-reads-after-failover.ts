@@ -1,6 +1,7 @@
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import { listFailoverDatacenters, listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
@@ -37,7 +38,7 @@ export default defineRule({
         'This keeps their client port closed.',
       ),
       'Wait until all hints are delivered.',
-      'If the outage was longer than the hint window (`max_hint_window`), run a repair.',
+      `If the outage was longer than the hint window (\`max_hint_window\`), run ${formatRepair({ on: 'these nodes' })}.`,
       'Run `nodetool enablebinary` on these nodes to let clients connect.',
     ),
     joinSentences(
@@ -94,7 +95,7 @@ datastax-java-driver {
         detail: joinSentences(
           `It may do so again when it returns to ${local}.`,
           `After an outage, keep the client port of the nodes in ${local} closed until all hints are delivered.`,
-          msg`If the outage was longer than the hint window${window}, also run a repair before you open the port.`,
+          msg`If the outage was longer than the hint window${window}, first run ${formatRepair({ on: 'those nodes' })}.`,
         ),
         help: 'After an outage, follow the steps in `foretell explain client/stale-reads-after-failover`',
       }

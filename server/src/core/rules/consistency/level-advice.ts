@@ -39,7 +39,10 @@ export function adviseLocalLevel(
   const failoverWarning = describeLocalLevelFailover(workload)
   const detail = joinSentences(msg`${level} waits only for local replicas.`, failoverWarning)
   if (hasClientsInJoiningDatacenter(workload))
-    return { detail, help: msg`Keep ${use.level} until \`nodetool rebuild\` has finished, and then consider ${level}` }
+    return {
+      detail,
+      help: msg`Keep ${use.level} until \`nodetool rebuild\` has finished on every joining node, and then consider ${level}`,
+    }
   return {
     detail,
     help: msg`If you do not need consistency${failoverWarning && ' or failover'} across datacenters, use ${level}`,

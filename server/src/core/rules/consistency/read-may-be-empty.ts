@@ -109,7 +109,7 @@ workloads:
             localLevel && describeLocalLevelFailover(workload),
             workload.levelsAssumed && describeAssumedLevel(workload),
           ),
-          help: msg`Until \`nodetool rebuild\` has finished, ${steps}`,
+          help: msg`Until \`nodetool rebuild\` has finished on every joining node, ${steps}`,
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace), ...empty.map(name => datacenterEntity(cluster, name))],
         }

@@ -1,5 +1,6 @@
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { getRingReplication, getWorkloads } from '../../model/client/workload.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -30,7 +31,7 @@ export default defineRule({
     'After an outage:',
     numberedList(
       'Wait until all hints are delivered.',
-      'If the outage was longer than the hint window (`max_hint_window`), run a repair.',
+      `If the outage was longer than the hint window (\`max_hint_window\`), run ${formatRepair({ on: 'each node of that datacenter' })}.`,
       'Move the clients back to their original datacenter.',
     ),
     joinSentences(
@@ -69,7 +70,7 @@ workloads:
           msg`may miss the latest ${use.level} writes`,
         ),
         detail: 'The same can happen when clients return to their original datacenter.',
-        help: 'Move clients back only after hints are delivered, and repair first if the outage outlasted the hint window',
+        help: `Move clients back only after hints are delivered. If the outage outlasted the hint window, first run ${formatRepair({ on: 'each node of their datacenter' })}`,
         entities: [keyspace],
         relatedEntities: [workloadEntity(keyspace), ...failover.map(name => datacenterEntity(cluster, name))],
       }

@@ -3,6 +3,7 @@
 import { acceptsTableOption } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { formatDuration } from '../../format/duration.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import type { CqlConstant, CqlMap } from '../../syntax/cql/syntax-tree.ts'
 import { findCqlMapValue } from '../../validation/cql/replication-map.ts'
 import { readNumberOption, type SchemaTable } from '../../validation/cql/schema/schema-state.ts'
@@ -182,7 +183,7 @@ export const tableOptionRisks: readonly TableOptionRisk[] = [
       Number(read()) > 0 &&
       versions.every(series => acceptsTableOption('read_repair_chance', series)) && {
         headline: `Some reads of ${label} will query all replicas in every datacenter, whatever their consistency level`,
-        help: 'Set read_repair_chance to 0, and run repair regularly',
+        help: `Set read_repair_chance to 0, and regularly run ${formatRepair()}`,
       },
   },
 ]

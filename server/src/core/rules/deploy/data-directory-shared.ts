@@ -1,6 +1,7 @@
 import { describeStorage, hasKnownStorage, listStorageLocations } from '../../changes/deployment/storage-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
@@ -37,7 +38,7 @@ export default defineRule({
         'Otherwise give it an empty volume, keep it out of its own seed list, and let it bootstrap.',
         'Start these nodes one at a time.',
       ),
-      'Run a full repair. If data is still missing, load the SSTables of the backup with `sstableloader`.',
+      `Run ${formatRepair()}. If data is still missing, load the SSTables of the backup with \`sstableloader\`.`,
     ),
   ),
   sources: ['cassandra.yaml: data_file_directories', 'Docker documentation: Volumes'],

@@ -2,6 +2,7 @@ import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
@@ -29,7 +30,7 @@ export default defineRule({
   remedy: joinParagraphs(
     'Raise max_hints_size_per_host to the amount of data that clients write during max_hint_window.',
     joinSentences(
-      'If you keep the limit, run a repair after any outage in which the hints reach that size.',
+      `If you keep the limit, and the hints for a node reach that size, run ${formatRepair(onThatNode)} when it is back.`,
       'This may happen before max_hint_window ends.',
     ),
   ),

@@ -7,6 +7,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { tableEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -35,7 +36,7 @@ export default defineRule({
       "Raise the table's gc_grace_seconds to at least max_hint_window.",
       'Preferably, make it longer than the time between repairs.',
     ),
-    'If you keep the lower value, run a repair after every outage.',
+    `If you keep the lower value, then after every outage, run ${formatRepair({ on: 'each node that was down' })}.`,
   ),
   sources: ['Cassandra: Hint, HintsService', 'Apache Cassandra documentation: Hints'],
   supersededBy: [{ rule: 'replication/single-copy', sharing: 'keyspace' }],

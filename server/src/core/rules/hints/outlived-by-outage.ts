@@ -1,6 +1,7 @@
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -76,8 +77,8 @@ longestOutage: 6h
       ),
       help:
         tablesAtRisk.length > 0
-          ? 'Raise gc_grace_seconds above longestOutage, and repair a returning node before it serves clients'
-          : `Raise ${getNodeSettingName(minWindowNode, 'max_hint_window')}, or repair nodes that were down for longer before they serve clients again`,
+          ? `Raise gc_grace_seconds above longestOutage, and run ${formatRepair({ on: 'a returning node', isOneNode: true })} before it serves clients`
+          : `Raise ${getNodeSettingName(minWindowNode, 'max_hint_window')}, or run ${formatRepair({ on: 'a node that was down for longer', isOneNode: true })} before it serves clients again`,
       related:
         setting.kind === 'known' && setting.span
           ? [{ span: setting.span, message: `hints are stored for ${formatDuration(minWindow)}` }]

@@ -4,10 +4,12 @@
  * Since Cassandra 4.1, a coordinator stores no new hints for a node while hints older than the hint window await
  * delivery.
  */
+
 import { listSeriesSince } from '../../catalog/cassandra-version.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import { findSignificantHintGap, forecastDatacenterOutages } from '../../simulation/estimates/hint-forecast.ts'
 import { defineRule } from '../rule.ts'
 
@@ -38,7 +40,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'Raise hinted_handoff_throttle to deliver hints faster.',
-    'Run a repair if a node goes down again before all its hints are delivered.',
+    `If a node goes down again before all its hints are delivered, run ${formatRepair(onThatNode)}.`,
   ),
   sources: [
     'Cassandra: StorageProxy.shouldHint',
@@ -81,7 +83,7 @@ longestOutage: 150m
         `Foretell estimates that this will happen ${gapStart} after the start of an outage`,
         `of ${formatDuration(outage.value)} (\`longestOutage\` in foretell.yaml).`,
       ),
-      help: `Run a repair if ${datacenter} goes down again before all hints are delivered`,
+      help: `If ${datacenter} goes down again before all hints are delivered, run ${formatRepair({ on: 'each of its nodes' })}`,
       entities: [cluster],
     }
   },

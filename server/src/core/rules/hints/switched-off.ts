@@ -6,6 +6,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import { hasExactlyOneNode } from '../../model/cluster/single-node.ts'
 import { datacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
@@ -37,7 +38,7 @@ export default defineRule({
       'Set hinted_handoff_enabled to `true`.',
       'If the finding names a datacenter, remove that name from hinted_handoff_disabled_datacenters.',
     ),
-    'If you disabled hints on purpose, run a repair after every outage.',
+    `If you disabled hints on purpose, then after every outage, run ${formatRepair({ on: 'each node that was down' })}.`,
   ),
   sources: ['Cassandra: StorageProxy.shouldHint', 'Apache Cassandra documentation: Hints'],
   supersededBy: [{ rule: 'hints/off-on-one-coordinator', sharing: 'setting' }],
@@ -96,7 +97,7 @@ hinted_handoff_disabled_datacenters: [dc1]
           effect: 'informs',
           headline: `No hints are stored for the nodes in datacenter ${value}`,
           detail: 'Only a repair will restore the writes that these nodes miss while they are down.',
-          help: `Remove ${value} from hinted_handoff_disabled_datacenters, or run a repair after every outage`,
+          help: `Remove ${value} from hinted_handoff_disabled_datacenters, or after every outage, run ${formatRepair({ on: 'each node that was down' })}`,
           entities: [datacenterEntity(cluster, value)],
           relatedEntities: [nodeSettingEntity(node, 'hinted_handoff_disabled_datacenters')],
         }

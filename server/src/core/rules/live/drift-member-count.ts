@@ -1,5 +1,6 @@
 import { noFailure } from '../../analysis/network/reachability.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -38,7 +39,7 @@ export default defineRule({
     'A pod that is missing from the ring has not started, or has formed a cluster of its own.',
   ),
   remedy: bulletList(
-    'If a down member is gone for good, and live nodes have replicas of all its data, remove it with `nodetool removenode HOST_ID` and run a full repair. Check first that its volume is gone too.',
+    `If a down member and its volume are gone for good, and live nodes have replicas of all its data, remove it with \`nodetool removenode HOST_ID\`. Then run ${formatRepair()}.`,
     'If a pod is missing, save `nodetool status` from every pod, and compare the outputs.',
   ),
   sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],

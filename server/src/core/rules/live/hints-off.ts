@@ -1,6 +1,7 @@
 /** Reports a running node without files whose hinted handoff is disabled. Other rules cover nodes that have files. */
 
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { findObservedSetting } from '../../model/observed/observed-settings.ts'
@@ -28,7 +29,7 @@ export default defineRule({
     numberedList(
       'Run `nodetool enablehandoff` on the node.',
       'Check that its cassandra.yaml does not disable hints.',
-      'Repair the nodes that were down at any time with hints disabled.',
+      `Run ${formatRepair({ on: 'each node that was down while hints were disabled' })}.`,
     ),
   ),
   sources: ['cassandra.yaml: hinted_handoff_enabled'],

@@ -1,6 +1,7 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -41,8 +42,8 @@ export default defineRule({
     'Run no `nodetool cleanup` on the other nodes, because they may hold the only copies. Then restore the data:',
     bulletList(
       'If a volume is missing, stop the node and mount it.',
-      'If the node replaced or lost its own data, run a full repair on it.',
-      'If it is an additional node, run a full repair on it too. That cannot restore a keyspace at RF 1: then decommission the node, and add it again with `foretell plan add-node --dc DATACENTER --new NAME=ADDRESS,RACK`.',
+      `If the node replaced or lost its own data, run ${formatRepair(onThatNode)}.`,
+      'If it is an additional node, do the same. That cannot restore a keyspace at RF 1: then decommission the node, and add it again with `foretell plan add-node --dc DATACENTER --new NAME=ADDRESS,RACK`.',
       'If the datacenter is new, finish `foretell plan add-datacenter --dc DATACENTER --new NAME=ADDRESS,RACK`.',
     ),
     generalDecommissionAdvice,

@@ -1,4 +1,5 @@
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { findUnansweredView } from '../../model/observed/state-doubts.ts'
@@ -42,7 +43,7 @@ export default defineRule({
     'Save both outputs again, to rule out a node that was restarting or paused.',
     'Run `ping -M do -s SIZE ADDRESS` between the nodes, with the MTU of the interface minus 28 as SIZE.',
     'If only smaller packets get through, lower the MTU. For WireGuard, use `foretell plan change-mtu --to MTU`.',
-    'If the fault lasted longer than max_hint_window, run a repair.',
+    `If the fault lasted longer than max_hint_window, run ${formatRepair()}.`,
   ),
   sources: ['Measured: two sites of 5.0.9 behind a tunnel whose MTU is too large, with ICMP filtered'],
   invalid: `${createOutput('UN')}

@@ -4,6 +4,7 @@ import type { ModelComparison } from '../../changes/comparison.ts'
 import type { ReviewedBlocker, SchemaUpgrade } from '../../changes/schema/schema-upgrade.ts'
 import type { RemovedClass, RemovedLanguage } from '../../changes/schema/upgrade-blockers.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { statementEntity } from '../../model/entity.ts'
 import type { ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -34,7 +35,7 @@ function describeClass(blocker: RemovedClass & ReviewedBlocker, { from, to }: Sc
   // Another replication strategy moves replicas, so no single statement is safe.
   const action =
     objectKind === 'keyspace'
-      ? 'alter the keyspace to NetworkTopologyStrategy, with a full repair before and after'
+      ? `run ${formatRepair()}, alter the keyspace to NetworkTopologyStrategy, and repeat that repair`
       : `run ${code(alter)}`
 
   return {

@@ -1,5 +1,6 @@
 import { computeOuterPacketLength } from '../../analysis/network/tunnel-mtu.ts'
 import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { hostEntity, settingEntity } from '../../model/entity.ts'
 import { findExplicitMtu, findTightestMtuBudget } from '../../model/mesh/mesh-mtu.ts'
@@ -40,7 +41,7 @@ export default defineRule({
     numberedList(
       'Find the path MTU (the largest packet size between the hosts), for example with `tracepath`.',
       'Set MTU in the WireGuard file to the path MTU minus 60, or minus 80 with IPv6 endpoints.',
-      'If packets were dropped for longer than max_hint_window, run a full repair.',
+      `If packets were dropped for longer than max_hint_window, run ${formatRepair()}.`,
     ),
     joinSentences(
       'On the internet, the path MTU is at most 1500 bytes.',

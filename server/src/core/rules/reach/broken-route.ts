@@ -1,4 +1,5 @@
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { findAllowedRoute } from '../../model/mesh/host-graph.ts'
 import type { Mesh } from '../../model/mesh/mesh.ts'
 import { findUncoveredAddresses, isInTunnelNetwork } from '../../model/mesh/mesh-queries.ts'
@@ -38,7 +39,7 @@ export default defineRule({
   ),
   remedy: joinSentences(
     'On every host along the path, list the subnet of each remote site under the peer that leads to it.',
-    'If the sites were apart for longer than max_hint_window, run a full repair afterward.',
+    `If the sites were apart for longer than max_hint_window, then run ${formatRepair()}.`,
   ),
   sources: [
     'wireguard-go: device/receive.go',

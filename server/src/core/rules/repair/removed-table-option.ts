@@ -2,6 +2,7 @@ import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import { acceptsTableOption, listTableOptionNames } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { createSpan } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
@@ -38,7 +39,7 @@ export default defineRule({
   remedy: joinParagraphs(
     'Use an option and value that your Cassandra version accepts, or remove the option.',
     joinSentences(
-      'If you remove read_repair_chance or dclocal_read_repair_chance, run repair regularly.',
+      `If you remove read_repair_chance or dclocal_read_repair_chance, regularly run ${formatRepair()}.`,
       'These two options have no replacement.',
     ),
   ),

@@ -1,4 +1,5 @@
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
@@ -34,7 +35,7 @@ export default defineRule({
     ),
     numberedList(
       'Run ALTER KEYSPACE with a replication factor for each datacenter.',
-      'Run a full repair of the keyspace. Do not run `nodetool cleanup` until the repair has finished.',
+      `Run ${formatRepair({ keyspace: 'KEYSPACE' })}. Do not run \`nodetool cleanup\` until that has finished.`,
     ),
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],

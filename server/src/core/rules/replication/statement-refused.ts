@@ -1,6 +1,7 @@
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { cqlFalseValues, cqlTrueValues, replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace, KeyspaceStatementExecution } from '../../model/cluster/cluster.ts'
 import {
@@ -158,7 +159,9 @@ function* checkCreateOfSystemKeyspace(keyspace: Keyspace, executed: KeyspaceStat
       'Cassandra creates the keyspace at startup.',
       statement.conditional && 'With IF NOT EXISTS, it keeps its default replication.',
     ),
-    help: isAltered ? 'Remove the statement' : 'Use ALTER KEYSPACE, then run a full repair',
+    help: isAltered
+      ? 'Remove the statement'
+      : `Use ALTER KEYSPACE, then run ${formatRepair({ keyspace: keyspace.name })}`,
     entities: [keyspace],
     fixes: () => (isAltered ? [] : replaceWithAlter(keyspace, executed)),
   }

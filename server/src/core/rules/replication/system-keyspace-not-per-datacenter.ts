@@ -4,6 +4,7 @@ import { getDatacenterRf, type RingReplication } from '../../analysis/ring/clust
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import type { Wording } from '../../format/text.ts'
 import { isStated } from '../../model/client/client.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
@@ -73,7 +74,7 @@ export default defineRule({
     numberedList(
       'If a datacenter has fewer than three nodes, add nodes first. Otherwise, logins there can fail.',
       'Use ALTER KEYSPACE to set NetworkTopologyStrategy with RF 3 in every datacenter.',
-      'Run a full repair of `system_auth`.',
+      `Run ${formatRepair({ keyspace: 'system_auth' })}. Until then, logins and the requests of connected clients can fail.`,
       'Repeat steps 2 and 3 for `system_distributed` and `system_traces`.',
     ),
   ),

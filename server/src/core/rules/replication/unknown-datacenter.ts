@@ -1,5 +1,6 @@
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
@@ -138,5 +139,5 @@ function adviseOnName(suggestion: string | undefined, isRejected: boolean): stri
   const advice = suggestion
     ? `If you meant "${suggestion}", correct the name`
     : 'Correct or remove the name, or add the datacenter first'
-  return isRejected ? advice : `${advice}, then run a full repair if the keyspace has data`
+  return isRejected ? advice : `${advice}. If the keyspace has data, then run ${formatRepair()}`
 }

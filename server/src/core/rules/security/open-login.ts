@@ -1,5 +1,6 @@
 import { memoize } from '../../cache/memoize.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { joinTexts, namePlan, text } from '../../format/text.ts'
 import { hasSeveralNodes } from '../../model/cluster/cluster-extent.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -28,7 +29,7 @@ export default defineRule({
   remedy: joinParagraphs(
     'Enable authentication in this order, or clients will be locked out:',
     numberedList(
-      'Replicate keyspace `system_auth` to every datacenter, and repair it.',
+      `Replicate keyspace \`system_auth\` to every datacenter, and run ${formatRepair({ keyspace: 'system_auth' })}.`,
       'On one node that no client uses, set `authenticator: PasswordAuthenticator`.',
       'On that node, create the roles and change the password of the `cassandra` role.',
       'Give all clients their credentials.',

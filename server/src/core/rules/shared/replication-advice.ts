@@ -25,6 +25,7 @@ export interface AdvisedKeyspace {
   readonly cluster: Cluster | undefined
   /** A number is the RF of SimpleStrategy. */
   readonly from: RfByDatacenter | number
+  readonly isRfAssumed?: boolean
 }
 
 /** An RF that the files leave open is taken for 1, which needs the most care. */
@@ -34,7 +35,7 @@ export function toAdvised(keyspace: Keyspace): AdvisedKeyspace {
   if (known) return { keyspace: name, cluster, from: toFactors(known) }
 
   const factors = new Map(listMapFactors(keyspace).map(([datacenter, rf = 1]) => [datacenter, rf]))
-  return { keyspace: name, cluster, from: replication.kind === 'simple' ? 1 : factors }
+  return { keyspace: name, cluster, from: replication.kind === 'simple' ? 1 : factors, isRfAssumed: true }
 }
 
 /** Advises these RFs in some datacenters of a keyspace with NetworkTopologyStrategy. `intro` starts the sentence. */

@@ -1,7 +1,9 @@
 /** Messages for the errors with which Cassandra rejects a table statement. */
+
 import { acceptsTableOption } from '../../catalog/cql-table-options.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { code } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { CqlTableStatement } from '../../syntax/cql/syntax-tree.ts'
 import { describeExpectedTableOption } from '../../validation/cql/table-messages.ts'
@@ -21,7 +23,10 @@ export function describeTableError(
     case 'removed-option':
       return {
         headline: `${serverName} will reject the table option ${option}, which was removed in 4.0`,
-        help: replacement === 'read_repair' ? 'Remove the option, and run repair regularly' : 'Remove the option',
+        help:
+          replacement === 'read_repair'
+            ? `Remove the option, and regularly run ${formatRepair()}`
+            : 'Remove the option',
       }
     case 'option-from-another-release':
       return {

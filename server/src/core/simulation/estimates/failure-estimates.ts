@@ -11,6 +11,7 @@ import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import { sum } from '../../collections/lists.ts'
 import { formatEstimate, formatEstimateAmount } from '../../format/estimate.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getNodeSettingName } from '../../model/node/setting.ts'
 import type { UnknownFact } from '../assessment/simulate-failure.ts'
@@ -119,7 +120,7 @@ function describeHintGap({ from, until }: HintBlackout, names: readonly string[]
   const first = formatEstimate({ value: from, unit: 's', relation: 'about' })
   const last = formatEstimate({ value: until, unit: 's', relation: 'atLeast' })
   return joinSentences(
-    msg`If ${names} [goes|go] down again before all hints are delivered, run a repair.`,
+    msg`If ${names} [goes|go] down again before all hints are delivered, run ${formatRepair({ on: 'each node that was down' })}.`,
     'A node gets no new hints while its undelivered hints are older than the hint window',
     '(hint_window_persistent_enabled).',
     `Counted from the start of the first outage, this risk lasts from ${first} to ${last}.`,

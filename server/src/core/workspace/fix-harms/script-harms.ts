@@ -184,9 +184,10 @@ function createMove(
 
   // Saved output knows better than the script where the data is.
   const current = known.at(-1) ?? (modeled && toPlacement(modeled.replication, target))
+  const isRfAssumed = !current || [...current.factors.values()].includes(undefined)
   return {
     kind: 'moves-replicas',
-    change: { keyspace, cluster, from: assumeFactors(current), to: assumeFactors(placement) },
+    change: { keyspace, cluster, from: assumeFactors(current), to: assumeFactors(placement), isRfAssumed },
     changesStrategy: strategy !== placement.strategy,
     hasPlan: canPlan(keyspace, target),
     datacenter,

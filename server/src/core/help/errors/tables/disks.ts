@@ -1,4 +1,5 @@
 /** Disks, permissions, and damaged files. */
+import { formatRepair, onThatNode } from '../../../format/nodetool-phrases.ts'
 import { cause, type KnownError } from '../known-error.ts'
 
 const wrongOwner = cause(
@@ -91,7 +92,7 @@ export const diskErrors: readonly KnownError[] = [
     causes: [
       cause(
         'A crash or a full disk left the file damaged.',
-        'Move that file elsewhere, start the node and repair it. Writes that were only in that file are lost, unless another replica has them.',
+        `Move that file elsewhere, start the node, and run ${formatRepair(onThatNode)}. Writes that were only in that file are lost, unless another replica has them.`,
       ),
       cause(
         'Another version wrote the file.',
@@ -118,7 +119,7 @@ export const diskErrors: readonly KnownError[] = [
     causes: [
       cause(
         'A crash, a failing disk or an incomplete copy damaged the file.',
-        'Check `dmesg`. Run `nodetool scrub`, or `sstablescrub` on a stopped node, and then a full repair. Scrubbing drops unreadable rows, which only other replicas can restore.',
+        `Check \`dmesg\`. Run \`nodetool scrub\`, or \`sstablescrub\` on a stopped node, and then ${formatRepair({ on: 'that node', isOneNode: true })}. Scrubbing drops unreadable rows, which only other replicas can restore.`,
       ),
     ],
   },
@@ -164,7 +165,7 @@ export const diskErrors: readonly KnownError[] = [
     causes: [
       cause(
         'A crash or a full disk left it damaged.',
-        'Move it out of the hints directory, and repair the cluster, because its writes will not be delivered.',
+        `Move it out of the hints directory. Its writes will not be delivered, so run ${formatRepair()}.`,
       ),
     ],
   },

@@ -1,4 +1,5 @@
 /** Logins and permissions. */
+import { formatRepair } from '../../../format/nodetool-phrases.ts'
 import { cause, type KnownError, nameOrThe, tagged } from '../known-error.ts'
 import { nodesDown, overloaded } from './shared-causes.ts'
 
@@ -85,7 +86,7 @@ export const loginErrors: readonly KnownError[] = [
         'auth-replication-changed',
         cause(
           'The replication of `system_auth` or the set of nodes changed without a repair.',
-          'Run `nodetool repair --full system_auth` on every node.',
+          `Run ${formatRepair({ keyspace: 'system_auth' })}.`,
         ),
       ),
     ],
@@ -133,7 +134,7 @@ export const loginErrors: readonly KnownError[] = [
         'auth-replication-changed',
         cause(
           'Some replicas of `system_auth` lack the grant, after a change of replication.',
-          'Run `nodetool repair --full system_auth` on every node.',
+          `Run ${formatRepair({ keyspace: 'system_auth' })}.`,
         ),
       ),
     ],
