@@ -1,7 +1,7 @@
 /**
  * `npm run catalogue -- settings`: reads the releases' jars and writes server/src/core/catalog/versions/*.json. With `--check` it
- * only says what is stale. default-files.json comes from Cassandra's default configuration files, so it is only written
- * when FORETELL_CORPUS is set.
+ * only says what is stale. default-files.json and shipped-comments.json come from Cassandra's default configuration files,
+ * so they are only written when FORETELL_CORPUS is set.
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -31,9 +31,9 @@ for (const { line, version } of releases) {
 }
 const { corpus } = await loadSources('test/support/read-corpus.ts')
 if (corpus) {
-  const { defaultConfigsPath, generateDefaultConfigsJson } = await loadSources(
-    'tasks/generators/generated-default-configs.ts',
-  )
+  const { defaultConfigsPath, generateDefaultConfigsJson, shippedCommentsPath, generateShippedCommentsJson } =
+    await loadSources('tasks/generators/generated-default-configs.ts')
   update(join(root, defaultConfigsPath), generateDefaultConfigsJson(corpus), 'default files', 'corpus')
+  update(join(root, shippedCommentsPath), generateShippedCommentsJson(corpus), 'shipped comments', 'corpus')
 } else console.log('default files: skipped, because FORETELL_CORPUS is not set')
 if (checkOnly && stale > 0) process.exitCode = 1

@@ -2,12 +2,17 @@
  * Generates `core/catalog/versions/default-files.json` from the default cassandra.yaml of each version. Comments are
  * removed, except for the commented-out settings that the entry points of container images also set.
  *
+ * `shipped-comments.json` beside it has a checksum of each comment line in the default files of all releases.
+ *
  * The input comes from the corpus, so this runs in `npm run catalogue -- settings` and not in `npm run generate`.
  */
+
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
+import { hashComment } from '../../server/src/core/workspace/mending/shipped-comments.ts'
 import type { FileCollection } from '../../test/support/read-corpus.ts'
 
 export const defaultConfigsPath = 'server/src/core/catalog/versions/default-files.json'
+export const shippedCommentsPath = 'server/src/core/catalog/versions/shipped-comments.json'
 
 /** The folder below `stock` in the corpus with the unmodified files of each version series. */
 const stockFolderBySeries: Readonly<Record<string, string>> = {
@@ -29,6 +34,11 @@ export function generateDefaultConfigsJson(corpus: FileCollection): string {
     ]
   })
   return `${JSON.stringify(Object.fromEntries(files), undefined, 1)}\n`
+}
+
+export function generateShippedCommentsJson(corpus: FileCollection): string {
+  const comments = corpus.read('stock').flatMap(({ text }) => [...text.matchAll(/#(.*)/g)].map(match => match[1]!))
+  return `${JSON.stringify([...new Set(comments.map(hashComment))].sort().join(' '))}\n`
 }
 
 /** Returns the settings of a default file, or undefined if the version has no file of that name. */

@@ -4,7 +4,12 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { getDefaultYamlFiles } from '../../server/src/core/catalog/default-config-files.ts'
 import { allVersionSeries } from '../../server/src/core/catalog/versions/version-series.ts'
-import { defaultConfigsPath, generateDefaultConfigsJson } from '../../tasks/generators/generated-default-configs.ts'
+import {
+  defaultConfigsPath,
+  generateDefaultConfigsJson,
+  generateShippedCommentsJson,
+  shippedCommentsPath,
+} from '../../tasks/generators/generated-default-configs.ts'
 import { isQuotationFound, isQuotedFromDefaultFile, proseEvidence } from '../../tasks/generators/prose-claims.ts'
 import { describeCorpus } from './corpus-suites.ts'
 import { generateDefaultFolders, generateDefaultYaml } from './default-files.ts'
@@ -33,6 +38,7 @@ describeCorpus("Cassandra's own default files", collection => {
 
   test('have the settings that the catalog lists (npm run catalogue -- settings)', () => {
     expect(readFileSync(defaultConfigsPath, 'utf8')).toBe(generateDefaultConfigsJson(collection))
+    expect(readFileSync(shippedCommentsPath, 'utf8')).toBe(generateShippedCommentsJson(collection))
   })
 
   test('contain the quotations that support the hover text', () => {

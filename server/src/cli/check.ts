@@ -12,12 +12,12 @@ import type { Finding } from '../core/findings/finding.ts'
 import { reportUnusedBaselineEntries } from '../core/findings/suppressions.ts'
 import { escapeCiCommands } from '../core/format/escape.ts'
 import { joinSentences } from '../core/format/message-template.ts'
-import { listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { emptyWorkspaceHelp } from '../core/reports/document.ts'
 import { getOriginPath } from '../core/source/rendered-file.ts'
 import { compareByLocation } from '../core/workspace/finding-order.ts'
 import { internalErrorRuleId } from '../core/workspace/internal-error-findings.ts'
+import { listMendableClusters } from '../core/workspace/mending/mending-scope.ts'
 import { listCheckedPaths, listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import { readBaseline, updateBaseline } from './baseline-file.ts'
 import { type CheckRequest, matchesRuleSelector, meetsSeverityThreshold, parseCheckRequest } from './check-request.ts'
@@ -133,7 +133,7 @@ function createFindingFilter(
 
 function collectClusterPaths(snapshot: Snapshot, name: string): ReadonlySet<string> {
   return new Set(
-    selectClusters(listClustersWithNodes(snapshot), name).flatMap(cluster => [
+    selectClusters(listMendableClusters(snapshot), name).flatMap(cluster => [
       ...cluster.nodes.flatMap(node => node.files.map(file => file.path)),
       ...cluster.keyspaces.map(keyspace => getOriginPath(keyspace.statement)),
       ...(cluster.mesh?.interfaces.map(iface => iface.file.file.path) ?? []),

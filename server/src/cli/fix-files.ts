@@ -69,28 +69,34 @@ export function applyFixes(
     attempt = fix(canEdit)
   }
 
-  if (write) for (const [path, reason] of writeChanges(attempt.changes, workspace, host)) failures.set(path, reason)
+  // The steps of mending rest on each other, so it writes all files or none.
+  const { mending } = attempt
+  const errors = write ? writeChanges(attempt.changes, workspace, host) : []
+  for (const [path, reason] of errors) failures.set(path, reason)
+  const kept = attempt.changes.filter(({ before }) => !failures.has(before.path))
+  const isUndone = mending !== undefined && errors.length > 0
+  if (isUndone) for (const [path, reason] of undoChanges(kept, workspace, host)) failures.set(path, reason)
+
   for (const [path, reason] of failures)
     host.writeStderr(
       `foretell: Cannot fix ${escapeControlCharacters(host.formatPath(workspace.root, path))}: ${reason}\n`,
     )
 
-  const unwritten = attempt.changes.filter(({ before }) => failures.has(before.path))
-  const isWritten = (paths: readonly string[]) => paths.every(path => !failures.has(path))
-  const { mending } = attempt
+  const changes = isUndone ? [] : kept
+  const unwritten = attempt.changes.filter(change => !changes.includes(change))
+  const snapshot =
+    unwritten.length > 0 ? workspace.updateFiles(unwritten.map(({ before }) => before)) : workspace.workspace.snapshot()
+  const isWritten = (paths: readonly string[]) => !isUndone && paths.every(path => !failures.has(path))
   return {
-    mending: mending && { ...mending, applied: mending.applied.filter(({ paths }) => isWritten(paths)) },
-    snapshot:
-      unwritten.length > 0
-        ? workspace.updateFiles(unwritten.map(({ before }) => before))
-        : workspace.workspace.snapshot(),
+    mending: isUndone ? undefined : mending,
+    snapshot,
     fixCount: attempt.fixes.filter(isWritten).length,
     failedWrites: failures.size,
-    changes: attempt.changes.filter(change => !unwritten.includes(change)),
+    changes,
   }
 }
 
-/** Throws a UsageError if it is unclear which cluster has never run, or if saved output shows that it has. */
+/** Throws a UsageError if it is unclear which cluster has never run, or if a file shows that it has. */
 function createMender(
   { cluster }: CheckRequest,
   workspace: LoadedWorkspace,
@@ -114,7 +120,11 @@ function createMender(
     const canEdit = (file: SourceFile) => paths.has(file.path) && isEditable(file)
     const mending = runWithProgress(mendCluster(snapshot, { scope: scope.value, isSelected, canEdit }), 'Fixing', host)
     workspace.updateFiles(mending.changes.map(({ after }) => after))
-    return { fixes: mending.applied.map(step => step.paths), changes: mending.changes, mending }
+    return {
+      fixes: mending.applied.map(({ parts }) => parts.flatMap(part => part.paths)),
+      changes: mending.changes,
+      mending,
+    }
   }
 }
 
@@ -187,6 +197,18 @@ function findObstacles(
     const reason = findObstacle(change)
     return reason === undefined ? [] : [[change.before.path, reason] as const]
   })
+}
+
+function undoChanges(
+  written: readonly FixedFileChange[],
+  workspace: LoadedWorkspace,
+  host: CliHost,
+): readonly PathAndReason[] {
+  const reversed = written.map(({ before, after }) => ({ before: after, after: before }))
+  return writeChanges(reversed, workspace, host).map(([path, reason]) => [
+    path,
+    `its fixes could not be undone: ${reason}`,
+  ])
 }
 
 /** Writes each real file once, however many links lead to it. Returns the paths that could not be written. */

@@ -9,7 +9,6 @@ const flaws = {
   wildcardAddress: ['cassandra.yaml', /listen_address: .*/, 'listen_address: 0.0.0.0'],
   loopbackAddress: ['cassandra.yaml', /listen_address: .*/, 'listen_address: localhost'],
   wideRanges: ['wg0.conf', /\/32/g, '/24'],
-  youngGeneration: ['.options', '-Xms8G', '-Xms4G\n-Xmn800M'],
   copiedFile: ['graz3/cassandra.yaml', /10\.44\.2\.3/g, '10.44.2.2'],
   simpleSnitch: ['cassandra.yaml', 'GossipingPropertyFileSnitch', 'SimpleSnitch'],
   rolesInOneSite: [
@@ -34,10 +33,12 @@ test.each(Object.entries(flaws))('%s is mended by one fix', async (_name, flaw) 
 describe('a draft with five mistakes', () => {
   const draft = spoil([flaws.simpleSnitch, flaws.largeMtu, flaws.wideRanges, flaws.copiedFile, flaws.otherName])
 
-  test('becomes the healthy cluster, with the edits of WireGuard listed apart', async () => {
+  test('becomes the healthy cluster, with repairs and tuning listed apart', async () => {
     const { files, output } = await mend(draft)
     expect(files).toEqual(healthy)
-    expect(output).toMatch(/applied 3 fixes to the cluster:(?:\n {2}.*){3}\nForetell applied 2 fixes to WireGuard/)
+    expect(output).toMatch(
+      /applied 4 fixes for mistakes:(?:\n {2}.*)+\nForetell applied 1 fix for the usual design.*\n.*MTU.*\nWireGuard gets 2 of these/,
+    )
     expect(await mend(files)).toMatchObject({ files: healthy, output: expect.stringContaining('found no fix') })
   })
 
@@ -50,7 +51,7 @@ describe('a draft with five mistakes', () => {
     )
     expect(Object.fromEntries(files)).toEqual(draft)
     expect(output).toContain('+MTU = 1420')
-    expect(errorOutput).toContain('would apply 3 fixes')
+    expect(errorOutput).toContain('would apply 4 fixes')
     expect(steps).toContain('4 fixes so far')
   })
 
@@ -74,7 +75,8 @@ test.each<[string, Files]>([
     'It can delete data',
     spoil([['schema', /$/, 'CREATE TABLE routes.stops (id int PRIMARY KEY);\nDROP TABEL routes.stops;\n']]),
   ],
-  ['The files do not show whether you want this change', spoil([['porto1/cassandra.yaml', /^/, 'num_tokens: 8\n']])],
+  ['The files do not show whether you want this change', spoil([['cassandra.yaml', /^/, 'auto_snapshot: false\n']])],
+  ['It takes away something that you wrote', spoil([['.options', '-Xms8G', '-Xms4G\n-Xmn800M']])],
   ['It can lock someone out', spoil([['cassandra.yaml', /^/, 'authorizer: CassandraAuthorizer\n']])],
   [
     'It weakens a guarantee',

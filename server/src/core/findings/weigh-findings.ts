@@ -119,18 +119,22 @@ export function stateAssumptions(finding: RawFinding): RawFinding {
   const condition = conditionsByAssumption[finding.assumptions[0]!.kind]
   const headline =
     severityByEffect[finding.effect] === 'error' ? `${finding.headline} (${condition})` : finding.headline
+
+  // A heap that is too large is so with every collector.
+  const needsNoAssumption =
+    finding.effect !== 'refuses' && finding.assumptions.every(({ kind }) => kind === 'shipped-collector')
   return {
     ...finding,
     headline,
     detail,
     message: renderText(composeMessage({ ...finding, headline, detail })),
-    fixes: context => finding.fixes(context).map(doubtFix),
+    fixes: context => finding.fixes(context).map(fix => doubtFix(fix, needsNoAssumption)),
   }
 }
 
 /** A value that the other files agree on does not depend on the assumption. */
-const doubtFix = (fix: Fix): Fix => ({
+const doubtFix = (fix: Fix, needsNoAssumption: boolean): Fix => ({
   ...fix,
   safe: false,
-  caution: fix.caution ?? (fix.isRestoring ? undefined : 'guess'),
+  caution: fix.caution ?? (fix.isRestoring || needsNoAssumption ? undefined : 'guess'),
 })

@@ -1,6 +1,7 @@
 /** Decides which fixes need a person's choice, even in a cluster that has never run. */
 
 import type { RawFinding } from '../../findings/finding.ts'
+import { ruleById } from '../../findings/rule-by-id.ts'
 import { judgeCorrection } from '../../model/cluster/rank-values.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
 import type { Fix, FixCaution } from '../../rules/rule.ts'
@@ -9,27 +10,7 @@ import { listWrittenLines } from './copied-errors.ts'
 import { hasPlace } from './describe-harm.ts'
 
 /** The rules whose every unsafe fix has the same caution. Any other rule marks the fix itself. */
-const rulesByCaution: Readonly<Record<Exclude<FixCaution, 'deletes-data'>, readonly string[]>> = {
-  guess: [
-    // Either of two lines may be the wrong one.
-    'assertions/contradicts-files',
-    'settings/old-and-new-name',
-    'settings/repeated-key',
-    'tokens/allocation-refused',
-    'wireguard/peer-is-self',
-    'wireguard/repeated-key',
-    // What is reported may be intended.
-    'consistency/local-serial-in-two-datacenters',
-    'hints/gc-grace-below-window',
-    'mesh/hub-advice',
-    'migration/changed-default',
-    'replication/datacenter-left-out',
-    'replication/zero-factor',
-    'settings/deprecated-key',
-    'wireguard/needs-resolvconf',
-    // The nearest valid value need not be the intended one.
-    'settings/out-of-range',
-  ],
+const rulesByCaution: Readonly<Record<Exclude<FixCaution, 'deletes-data' | 'guess'>, readonly string[]>> = {
   'weakens-guarantee': ['mesh/unsummarised-prefixes', 'reach/storage-port-blocked'],
   'locks-out': [
     'mesh/leaks-around-the-tunnel',
@@ -52,8 +33,10 @@ export function findCaution(fix: Fix, { rule }: RawFinding, hasRival: boolean): 
   if (harms.some(({ kind }) => kind === 'deletes-data')) return 'deletes-data'
   if (edits.some(edit => listWrittenLines(edit).some(line => weakens(line, line.value)))) return 'weakens-guarantee'
 
-  // Saved output shows that a running cluster differs from the files, and not which of them is right.
-  const isGuess = rule.startsWith('live/') || (!isRestoring && (hasRival || isTie(harms[0])))
+  // A rule without a ground reports what may be intended. The fix of a change rule only takes an edit back.
+  const { fixGround, scope } = ruleById.get(rule) ?? {}
+  const isChoice = !fixGround && scope !== 'change'
+  const isGuess = !isRestoring && (isChoice || hasRival || isTie(harms[0]))
   return fix.caution ?? cautionByRule.get(rule) ?? (isGuess ? 'guess' : undefined)
 }
 

@@ -1,28 +1,39 @@
 /** Decides which fix of a finding is applied to a cluster that has never run, and in which order. */
 
+import { groupBy } from '../../collections/group-by.ts'
 import { type Finding, isErrorOrWarning } from '../../findings/finding.ts'
 import { dropQuietFindings } from '../../findings/quiet-findings.ts'
-import { type Fix, type FixCaution, severities } from '../../rules/rule.ts'
+import { type Fix, type FixGround, severities } from '../../rules/rule.ts'
 import { isRespelling } from '../causes/blame-fix.ts'
 import type { Snapshot } from '../snapshot.ts'
+import { judgeFix, type Objection } from './judge-fix.ts'
 import { type FileObstacle, listMendableClusters, type MendingScope, selectMendingScope } from './mending-scope.ts'
 
-export type SkipReason = FixCaution | Exclude<FileObstacle, 'foreign'> | 'brings-finding'
+export type SkipReason =
+  | Objection
+  | Exclude<FileObstacle, 'foreign'>
+  | 'unwritable'
+  | 'rests-on-unwritten'
+  | 'keeps-finding'
+  | 'brings-finding'
 
 export interface ChosenFix {
   readonly finding: Finding
   readonly fix: Fix
+  readonly ground?: FixGround | undefined
   /** Set if the fix is left to the user. */
   readonly skipped?: SkipReason | undefined
 }
 
 /** Lists the first fix of each cause in the scope, in the order in which to apply them. */
 export function chooseFixes(
+  snapshot: Snapshot,
   findings: readonly Finding[],
   { findObstacle }: MendingScope,
   listFixes: (finding: Finding) => readonly Fix[],
 ): readonly ChosenFix[] {
   const shown = new Set(dropQuietFindings(findings))
+  const byCause = groupBy(snapshot.findings, ({ causedBy }) => causedBy)
   const chosen = findings.flatMap((finding): ChosenFix | [] => {
     if (finding.causedBy || finding.occurrences.every(({ span }) => findObstacle(span.file.path) === 'foreign'))
       return []
@@ -34,7 +45,9 @@ export function chooseFixes(
     if (!fix) return []
 
     const obstacle = fix.edits.map(({ span }) => findObstacle(span.file.path)).find(Boolean)
-    return { finding, fix, skipped: obstacle === 'foreign' ? 'shared' : (obstacle ?? fix.caution) }
+    if (obstacle) return { finding, fix, skipped: obstacle === 'foreign' ? 'shared' : obstacle }
+    const { ground, objection } = judgeFix(finding, fix, snapshot, byCause.get(finding.id))
+    return { finding, fix, ground, skipped: objection }
   })
   return chosen.sort((a, b) => rank(a) - rank(b))
 }
@@ -59,7 +72,9 @@ export function countMendable(snapshot: Snapshot, findings: readonly Finding[], 
 
   const counts = names.slice(0, maxCountedClusters).map(cluster => {
     const scope = findings.length > 0 ? selectMendingScope(snapshot, cluster) : undefined
-    const chosen = scope?.ok ? chooseFixes(findings, scope.value, listFixes).filter(({ skipped }) => !skipped) : []
+    const chosen = scope?.ok
+      ? chooseFixes(snapshot, findings, scope.value, listFixes).filter(({ skipped }) => !skipped)
+      : []
     const count = chosen.every(({ fix }) => fix.safe) ? 0 : chosen.length
     return { count, cluster: choices.length > 1 ? cluster : undefined }
   })

@@ -4,19 +4,21 @@
  */
 
 import { groupBy } from '../../collections/group-by.ts'
+import { sumBy } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
+import { foldConsequences } from '../../findings/consequences.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { pluralize } from '../../format/text-format.ts'
-import type { Fix } from '../../rules/rule.ts'
-import { offsetToPosition } from '../../source/line-index.ts'
+import type { Fix, Severity } from '../../rules/rule.ts'
 import { getLinkTarget, type SourceFile, withText } from '../../source/source-file.ts'
-import { getSpanKey } from '../../source/span.ts'
+import { getSpanKey, getSpanText } from '../../source/span.ts'
 import { applyEdits } from '../../source/text-edit.ts'
 import { countBlamed, mayReveal } from '../causes/blame-fix.ts'
 import { compareFindings, splitsCluster } from '../causes/try-fix.ts'
-import { getInterfacesByPath, type Snapshot } from '../snapshot.ts'
+import type { Snapshot } from '../snapshot.ts'
 import { type ChosenFix, chooseFixes, type SkipReason } from './choose-fixes.ts'
 import type { MendingScope } from './mending-scope.ts'
+import { type MendingStep, toStep } from './mending-step.ts'
 
 /** A file before and after fixes. */
 export interface FixedFileChange {
@@ -24,23 +26,12 @@ export interface FixedFileChange {
   readonly after: SourceFile
 }
 
-/** A fix as it is listed. It holds no finding, because that would keep the whole analysis of its step in memory. */
-export interface MendingStep {
-  readonly rule: string
-  /** The title of the fix, without the conditions that hold for a cluster that has never run. */
-  readonly action: string
-  /** The edited files. The line, from 1, is that of the first edit at the time. */
-  readonly paths: readonly string[]
-  readonly line: number
-  /** Tunnels may run before Cassandra does. */
-  readonly editsTunnel: boolean
-  readonly skipped?: SkipReason | undefined
-}
-
 export interface Mending {
   readonly applied: readonly MendingStep[]
   readonly skipped: readonly MendingStep[]
   readonly changes: readonly FixedFileChange[]
+  /** The causes that are left afterward, with or without a fix. */
+  readonly remaining: { readonly errors: number; readonly warnings: number }
   /** It ended at `maxTries`, so a second run may fix more. */
   readonly isCutShort: boolean
 }
@@ -56,41 +47,71 @@ export interface MendingRequest {
 const maxTries = 100
 
 export function* mendCluster(original: Snapshot, request: MendingRequest): Task<Mending> {
-  const { scope, isSelected = () => true, canEdit } = request
+  const { canEdit } = request
+  const planned = new Set<string>()
+  const whole = yield* applySteps(original, request, () => undefined, planned)
+  if (whole.changes.every(({ before }) => canEdit(before))) return whole
+
+  // Without a step, a later one may adapt the files to its mistake. So only the steps that come out the same are applied.
+  return yield* applySteps(original, request, ({ edits }) => {
+    if (!edits.every(({ span }) => canEdit(span.file))) return 'unwritable'
+    return planned.has(getContentKey(edits)) ? undefined : 'rests-on-unwritten'
+  })
+}
+
+/** A fix that was tried and taken back, when `appliedCount` others had been applied. */
+interface Rejection {
+  readonly reason: SkipReason
+  readonly appliedCount: number
+}
+
+/** `object` leaves further fixes to the user. `contentKeys` receives the key of each fix that is applied. */
+function* applySteps(
+  original: Snapshot,
+  { scope, isSelected = () => true }: MendingRequest,
+  object: (fix: Fix) => SkipReason | undefined,
+  contentKeys?: Set<string>,
+): Task<Mending> {
   const applied: MendingStep[] = []
   const changes = new Map<string, FixedFileChange>()
   /** Fixes that undo each other would otherwise never end. */
   const appliedKeys = new Set<string>()
-  /** Maps a fix that brought a finding to the number of fixes that had been applied before. */
-  const rejected = new Map<string, number>()
+  const rejected = new Map<string, Rejection>()
 
   let snapshot = original.withMending(path => !scope.findObstacle(path))
   yield* checkWithProgress(snapshot, 0)
 
   for (let tries = 0; ; tries++) {
     const current = snapshot
-    const isWritable = ({ fix }: ChosenFix) =>
-      fix.edits.every(({ span }) => current.parsed.has(span.file.path) && canEdit(span.file))
-    const chosen = chooseFixes(current.findings.filter(isSelected), scope, listFixes).filter(isWritable)
+    const findings = current.findings.filter(isSelected)
+    const chosen = chooseFixes(current, findings, scope, listFixes)
+      .filter(({ fix }) => fix.edits.every(({ span }) => current.parsed.has(span.file.path)))
+      .map(other => ({ ...other, skipped: other.skipped ?? object(other.fix) }))
 
     // A fix that was rejected gets another try after the others, which may have removed what it depended on.
     const open = chosen.filter(({ fix, skipped }) => !skipped && !appliedKeys.has(getKey(fix)))
     const next =
       open.find(({ fix }) => !rejected.has(getKey(fix))) ??
-      open.find(({ fix }) => rejected.get(getKey(fix))! < applied.length)
+      open.find(({ fix }) => rejected.get(getKey(fix))!.appliedCount < applied.length)
     if (!next || tries === maxTries) {
-      const skipped = chosen.flatMap(other => {
-        const reason = other.skipped ?? (rejected.has(getKey(other.fix)) ? 'brings-finding' : undefined)
-        return reason ? { ...toStep(other, current), skipped: reason } : []
-      })
-      const effective = [...changes.values()].filter(({ before, after }) => before.text !== after.text)
-      return { applied, skipped, changes: effective, isCutShort: next !== undefined }
+      const left = chosen.map(other => ({
+        ...other,
+        skipped: other.skipped ?? rejected.get(getKey(other.fix))?.reason,
+      }))
+      return {
+        applied,
+        skipped: left.filter(({ skipped }) => skipped).map(other => toStep(other, current)),
+        changes: [...changes.values()].filter(({ before, after }) => before.text !== after.text),
+        remaining: countCauses(findings),
+        isCutShort: next !== undefined,
+      }
     }
 
     const { after, edited } = applyFix(current, next.fix)
     yield* checkWithProgress(after, applied.length)
-    if (bringsFinding(next, current, after)) {
-      rejected.set(getKey(next.fix), applied.length)
+    const reason = vetStep(next, current, after)
+    if (reason) {
+      rejected.set(getKey(next.fix), { reason, appliedCount: applied.length })
       continue
     }
 
@@ -98,8 +119,15 @@ export function* mendCluster(original: Snapshot, request: MendingRequest): Task<
       changes.set(change.after.path, { ...change, before: changes.get(change.after.path)?.before ?? change.before })
     applied.push(toStep(next, current))
     appliedKeys.add(getKey(next.fix))
+    contentKeys?.add(getContentKey(next.fix.edits))
     snapshot = after
   }
+}
+
+function countCauses(findings: readonly Finding[]): Mending['remaining'] {
+  const causes = foldConsequences(findings)
+  const count = (wanted: Severity) => causes.filter(({ severity }) => severity === wanted).length
+  return { errors: count('error'), warnings: count('warning') }
 }
 
 function* checkWithProgress(snapshot: Snapshot, appliedCount: number): Task<void> {
@@ -116,6 +144,10 @@ function listFixes(finding: Finding): readonly Fix[] {
 
 const getKey = ({ edits }: Fix): string => edits.map(({ span, newText }) => `${getSpanKey(span)} ${newText}`).join('\n')
 
+/** Is equal for the same edits, wherever earlier steps have moved them. */
+const getContentKey = (edits: Fix['edits']): string =>
+  JSON.stringify(edits.map(({ span, newText }) => [span.file.path, getSpanText(span), newText]))
+
 function applyFix(snapshot: Snapshot, { edits }: Fix): { after: Snapshot; edited: readonly FixedFileChange[] } {
   const editsByTarget = groupBy(edits, ({ span }) => getLinkTarget(snapshot.parsed.get(span.file.path)!.file))
   const edited: FixedFileChange[] = []
@@ -131,26 +163,22 @@ function applyFix(snapshot: Snapshot, { edits }: Fix): { after: Snapshot; edited
 }
 
 /** The check after a fix also vets it. A further slip on a rejected line is left to the next step. */
-function bringsFinding({ finding, fix }: ChosenFix, before: Snapshot, after: Snapshot): boolean {
-  if (splitsCluster(before, after) && !fix.isRestoring && finding.effect !== 'refuses') return true
-  const { added } = compareFindings(before.findings, after.findings, before.wasReported)
+function vetStep({ finding, fix }: ChosenFix, before: Snapshot, after: Snapshot): SkipReason | undefined {
+  if (splitsCluster(before, after) && !fix.isRestoring && finding.effect !== 'refuses') return 'brings-finding'
+
+  const { added, removed } = compareFindings(before.findings, after.findings, before.wasReported)
   const isDeadEnd = (other: Finding) => other.severity === 'error' && !fix.safe && other.fixes().length === 0
   const lasting = mayReveal(finding, fix) ? added.filter(isDeadEnd) : added
-  return countBlamed(lasting, finding, fix) > 0
+  if (countBlamed(lasting, finding, fix) > 0) return 'brings-finding'
+
+  // A finding about several places is mended step by step.
+  const isGone = removed.has(finding) || countPlaces(after, finding) < countPlaces(before, finding)
+  const isRepeated = ({ message, span }: Finding) =>
+    message === finding.message && getSpanKey(span) === getSpanKey(finding.span)
+  return isGone || (mayReveal(finding, fix) && !after.findings.some(isRepeated)) ? undefined : 'keeps-finding'
 }
 
-function toStep({ finding, fix }: ChosenFix, snapshot: Snapshot): MendingStep {
-  const { file, start } = fix.edits[0]!.span
-  const { title, caveat, premise } = fix
-  const paths = [...new Set(fix.edits.map(({ span }) => span.file.path))]
-  return {
-    rule: finding.rule,
-    action: `${caveat?.action ?? title}${premise ? ` (only if ${premise})` : ''}`,
-    paths,
-    line: offsetToPosition(file, start).line + 1,
-    editsTunnel: tunnelRulePattern.test(finding.rule) || paths.some(path => getInterfacesByPath(snapshot).has(path)),
-  }
+function countPlaces({ findings }: Snapshot, { rule }: Finding): number {
+  const occurrences = findings.flatMap(finding => (finding.rule === rule ? finding.occurrences : []))
+  return sumBy(occurrences, ({ related }) => 1 + related.length)
 }
-
-/** The fixes of these rules reach a tunnel even if they edit a template or a variable. */
-const tunnelRulePattern = /^(?:mesh|mtu|wireguard)\//

@@ -8,7 +8,8 @@ import type { Mesh } from '../../model/mesh/mesh.ts'
 import { listOriginFiles } from '../../source/rendered-file.ts'
 import { getLinkTarget, type SourceFile } from '../../source/source-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import { listSavedOutputPaths, type Snapshot } from '../snapshot.ts'
+import type { Snapshot } from '../snapshot.ts'
+import { findRunSign, type RunSign } from './run-signs.ts'
 
 /** Why a file is not edited. A `foreign` one has nothing to do with the cluster. */
 export type FileObstacle = 'application-code' | 'shared' | 'foreign'
@@ -20,8 +21,7 @@ export interface MendingScope {
 
 export type MendingRefusal =
   | { readonly kind: 'needs-cluster'; readonly names: readonly string[] }
-  /** The files at these paths have saved output, so the cluster has run. */
-  | { readonly kind: 'has-run'; readonly paths: readonly string[] }
+  | { readonly kind: 'has-run'; readonly sign: RunSign }
 
 /** A cluster without nodes is a choice only if there is no other kind. */
 export function listMendableClusters(snapshot: Snapshot): readonly Cluster[] {
@@ -37,8 +37,8 @@ export function selectMendingScope(snapshot: Snapshot, name: string | undefined)
   if (matches.length > 1 || (!cluster && name !== undefined))
     return err({ kind: 'needs-cluster', names: choices.map(other => other.name) })
 
-  const paths = listSavedOutputPaths(matches)
-  return paths.length > 0 ? err({ kind: 'has-run', paths }) : ok(createScope(snapshot, cluster))
+  const sign = cluster && findRunSign(cluster)
+  return sign ? err({ kind: 'has-run', sign }) : ok(createScope(snapshot, cluster))
 }
 
 function createScope({ clusters, meshes, parsed }: Snapshot, cluster: Cluster | undefined): MendingScope {

@@ -1,0 +1,41 @@
+/** Finds what shows that a cluster has run. Beside such a sign, nobody can say that it is not deployed. */
+
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import type { Span } from '../../source/span.ts'
+import { isTableStatement } from '../../syntax/cql/syntax-tree.ts'
+
+export interface RunSign {
+  /** Only a ring that exists has a node to replace, and only a running cluster gives a table its ID. */
+  readonly kind: 'saved-output' | 'replacement' | 'table-id'
+  /** It is in a file of the workspace. */
+  readonly span: Span
+}
+
+export function findRunSign(cluster: Cluster): RunSign | undefined {
+  const toSign = (kind: RunSign['kind'], span: Span | undefined) => span && { kind, span: resolveOrigin(span) }
+  return (
+    toSign('saved-output', findSavedOutput(cluster)) ??
+    toSign('replacement', findReplacement(cluster)) ??
+    toSign('table-id', findTableId(cluster))
+  )
+}
+
+const findSavedOutput = ({ observed, schemas }: Cluster): Span | undefined =>
+  observed?.outputs[0]?.span ?? schemas.find(({ isSchemaDump }) => isSchemaDump)?.statements[0]?.span
+
+const replacementProperties = ['cassandra.replace_address', 'cassandra.replace_address_first_boot']
+
+function findReplacement({ nodes, templates }: Cluster): Span | undefined {
+  const flags = [...nodes, ...templates].flatMap(node =>
+    replacementProperties.flatMap(name => getJvmFacts(node).properties.get(name) ?? []),
+  )
+  // A template may only be prepared for a later replacement.
+  return flags.find(({ value, placeholder }) => value !== '' && !placeholder)?.span
+}
+
+function findTableId({ schemas }: Cluster): Span | undefined {
+  const tables = schemas.flatMap(({ statements }) => statements.filter(isTableStatement))
+  return tables.flatMap(({ properties }) => properties).find(({ name }) => name.value === 'id')?.span
+}

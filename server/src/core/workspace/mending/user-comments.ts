@@ -1,0 +1,62 @@
+/** Finds the comments with which a user explains a value. */
+
+import { getLineText, offsetToPosition } from '../../source/line-index.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import { isShippedComment } from './shipped-comments.ts'
+
+/** The markers of all formats count, because one file may hold another, as a manifest holds a script. */
+const commentPattern = /(?:(?<![^\s{])#|(?<![^\s;,{}()'])(?:--(?![a-z]{1,20}[-=])|\/\/|\/\*)|^[!;])(.*)/gim
+
+/** Lists the text of each comment, up to the end of its first line. */
+export const listComments = (text: string): readonly string[] =>
+  [...text.matchAll(commentPattern)].map(match => match[1]!.trim())
+
+/** A setting that is commented out explains nothing. */
+const settingPattern = /^(?:-[XD]|[a-z]{1,40}_\w{1,80} ?[:=] ?\S{0,200}$)/i
+
+const isOfUser = (comment: string): boolean =>
+  /[\p{L}\d]/u.test(comment) && !settingPattern.test(comment) && !isShippedComment(comment)
+
+/** Further up, the shipped comments differ too much between releases. */
+const maxLinesAbove = 3
+
+/** Checks for a comment of the user's beside a value or directly above it. A replication's value is its statement. */
+export function hasUserComment(span: Span): boolean {
+  const { file } = span
+  const { first, last } = findEntryLines(span)
+  const comments: string[] = []
+  for (let line = first; line <= last; line++) comments.push(...listComments(getLineText(file, line)))
+
+  for (let line = first - 1; line >= Math.max(0, first - maxLinesAbove); line--) {
+    const text = getLineText(file, line).trim()
+    // Only CQL, code and templates have comments of several lines, and Cassandra ships none of those.
+    if (text.endsWith('*/') || text.endsWith('#}')) return true
+    if (text.search(commentPattern) !== 0) break
+    comments.push(...listComments(text))
+  }
+  return comments.some(isOfUser)
+}
+
+function findEntryLines({ file, start, end }: Span): { readonly first: number; readonly last: number } {
+  const getLine = (offset: number) => offsetToPosition(file, offset).line
+  const statement = findKeyspaceStatement(file, start)
+  if (statement) return { first: getLine(statement.start), last: getLine(statement.end) }
+
+  // In Kubernetes, a variable has its name on one line and its value on the next.
+  const line = getLine(start)
+  const isSecondLine = getLineText(file, line).trimStart().startsWith('value:')
+  return { first: isSecondLine ? line - 1 : line, last: getLine(Math.max(start, end - 1)) }
+}
+
+const maxStatementLength = 1000
+/** It reads over comments, which may have a semicolon. */
+const keyspacePattern = /\b(?:create|alter)\s{1,20}keyspace\b(?:(?:--|\/\/).{0,200}|[^;]){0,1000}/gi
+
+/** Searches the text, because the statement may be a part of a shell script or a manifest. */
+function findKeyspaceStatement({ text }: SourceFile, offset: number): Pick<Span, 'start' | 'end'> | undefined {
+  const from = Math.max(0, offset - maxStatementLength)
+  return [...text.slice(from, offset + maxStatementLength).matchAll(keyspacePattern)]
+    .map(({ index, 0: statement }) => ({ start: from + index, end: from + index + statement.length }))
+    .find(({ start, end }) => start <= offset && offset <= end)
+}
