@@ -3,11 +3,11 @@
 import { createCauseLookup } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
-import { listPlanArguments } from '../core/format/plan-link.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { getRuleDocsLocation } from '../core/help/documentation-url.ts'
 import type { QueryCount } from '../core/model/client/checked-statements.ts'
-import { addRemedies, describeConditionsAndCost } from '../core/remedies/finding-remedies.ts'
+import { addRemedies } from '../core/remedies/finding-remedies.ts'
+import { reportRemedy } from '../core/remedies/reported-remedies.ts'
 import type { Fix } from '../core/rules/rule.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
@@ -105,14 +105,7 @@ function findingToJson(reported: Finding, causedBy: string | undefined, formatPa
       ...(caution && { caution }),
       edits: edits.map(({ span, newText }) => ({ ...toLocation(span), newText })),
     })),
-    ...(finding.remedies && {
-      remedies: finding.remedies.map(({ title, change, plan, ...remedy }) => ({
-        title,
-        cost: describeConditionsAndCost(remedy),
-        change,
-        ...(plan && { plan: [...listPlanArguments(plan), ...(plan.cluster ? ['--cluster', plan.cluster] : [])] }),
-      })),
-    }),
+    ...(finding.remedies && { remedies: finding.remedies.map(reportRemedy) }),
   }
 }
 

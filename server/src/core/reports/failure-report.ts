@@ -11,6 +11,7 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
+import { addFailureAdvice, type FailureAdvice } from '../remedies/reported-remedies.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import { addDownNodes } from '../simulation/assessment/down-node-impact.ts'
 import type { ExplainedOutcome } from '../simulation/assessment/simulate-failure.ts'
@@ -58,6 +59,7 @@ import { buildOutageGate, type GatedFailure, type OutageGate } from './gate-repo
 import { addLostMembers } from './lost-members.ts'
 import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
+import { searchFailure } from './next-steps.ts'
 import { createRealTargetTest, describeNonMemberTarget, refuseSimulation, refuseTarget } from './refused-targets.ts'
 import { checkLostNodes } from './restart-errors.ts'
 import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
@@ -78,7 +80,7 @@ export interface FailureRequest extends ScenarioRequest {
   readonly onlyRepresentatives?: boolean
 }
 
-export interface ClusterFailureReport extends AnswerAssumptions, MovedTraffic, VerdictText {
+export interface ClusterFailureReport extends AnswerAssumptions, MovedTraffic, VerdictText, FailureAdvice {
   readonly cluster: string
   /** The verdict for the expected requests, under the listed assumptions. */
   readonly result: Verdict
@@ -225,7 +227,9 @@ export function* buildFailureReportTask(
   for (const candidate of candidates.filter(entry => lose.length === 0 || entry.targets.length > 0)) {
     const restartErrors = yield* checkLostNodes(snapshot, candidate)
     const { failure, page } = yield* simulateCluster({ ...candidate, restartErrors }, request.onlyRepresentatives)
-    clusters.push(failure)
+    // As in the text, a gate gets no remedy.
+    const search = () => (request.failOnOutage ? [] : searchFailure(page.subject, page.assessment, page.targets))
+    clusters.push(addFailureAdvice(failure, search))
     pages.push(page)
   }
 
@@ -267,10 +271,12 @@ interface ClusterRequest extends Pick<FailureTextReportData, 'subject' | 'target
   readonly namedFailure: FailureWithNames
 }
 
+type SimulatedReport = Omit<ClusterFailureReport, keyof FailureAdvice>
+
 function* simulateCluster(
   request: ClusterRequest & Pick<GatedFailure, 'restartErrors'>,
   onlyRepresentatives = false,
-): Task<{ readonly failure: ClusterFailureReport; readonly page: FailureTextReportData }> {
+): Task<{ readonly failure: SimulatedReport; readonly page: FailureTextReportData }> {
   const { subject, namedFailure, forSeconds } = request
   const { scenario, selection } = subject
   const { cluster } = scenario
@@ -305,7 +311,7 @@ function* simulateCluster(
   )
 
   const statements = listFailingStatements(assessment)
-  const clusterFailure: ClusterFailureReport = {
+  const clusterFailure: SimulatedReport = {
     cluster: cluster.name,
     result: assessment.result,
     ...combineMovedTraffic([assessment]),

@@ -14,7 +14,7 @@ import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projecti
 import { parseFailure } from '../simulation/scenario/failure-targets.ts'
 import { type AssessedCluster, type Assessment, assessFailure } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnDatacenter } from '../simulation/verdict/lost-datacenters.ts'
-import type { Scorecard } from '../simulation/verdict/scorecard.ts'
+import type { Scorecard, ScorecardRow } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
 import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { ReportBlock, ReportStep } from './document.ts'
@@ -57,17 +57,19 @@ function omitRepeats<S extends KeyspaceRemedies>(groups: readonly (readonly S[])
   return [...byAction.values()].map(([first]) => first!)
 }
 
+/** A row whose traffic only has to move needs no remedy. */
+export const searchRow = (subject: AssessedCluster, row: ScorecardRow, verbose = false): readonly KeyspaceRemedies[] =>
+  row.result === 'fails' && !row.trafficMovesTo
+    ? searchHeadline(subject, row.assessment, row.kind, verbose ? 10 : undefined)
+    : []
+
 /** Lists the steps for the failing rows. */
 export function listScorecardSteps(
   subject: AssessedCluster,
   { rows }: Scorecard,
   verbose: boolean,
 ): readonly ReportStep[] {
-  const searches = rows
-    .filter(({ result, trafficMovesTo }) => result === 'fails' && !trafficMovesTo)
-    .flatMap(({ kind, assessment }) =>
-      searchHeadline(subject, assessment, kind, verbose ? 10 : undefined).map(search => ({ ...search, kind })),
-    )
+  const searches = rows.flatMap(row => searchRow(subject, row, verbose).map(search => ({ ...search, kind: row.kind })))
 
   const groups = verbose ? groupBySteps(searches) : omitRepeats(groupBySteps(searches))
   const steps = groups.map((group, index) => {
@@ -82,16 +84,14 @@ export function listScorecardSteps(
   return unit ? [...steps, describeTrafficStep(formatFailureTarget(unit))] : steps
 }
 
-/** Lists the steps for the keyspaces of the headline, or with `verbose` for the first few that fail. */
-export function listFailureSteps(
+/** Searches for the keyspaces of the headline, or with `verbose` for the first few that fail. */
+export function searchFailure(
   subject: AssessedCluster,
   assessment: Assessment,
   targets: readonly string[],
-  verbose: boolean,
-): readonly ReportStep[] {
+  verbose = false,
+): readonly KeyspaceRemedies[] {
   if (assessment.result !== 'fails' || assessment.trafficMovesTo) return []
-  const restore = findReturnStep(subject, targets)
-  if (restore) return [restore]
 
   // A remedy for the level of an option could break the requests that the clients really make.
   const { levels, operations } = subject.selection
@@ -102,10 +102,20 @@ export function listFailureSteps(
   const searches = searchHeadline(subject, assessment, failure, verbose ? maxKeyspaces : undefined)
   // That no RF helps is worth a step only if it leaves the clients to move.
   const isStranded = selectWorstResults(assessment).every(losesOnlyOwnDatacenter)
-  const useful = searches.filter(search => isStranded || search.remedies[0] || search.firstStep)
+  return searches.filter(search => isStranded || search.remedies[0] || search.firstStep)
+}
+
+export function listFailureSteps(
+  subject: AssessedCluster,
+  assessment: Assessment,
+  targets: readonly string[],
+  verbose: boolean,
+): readonly ReportStep[] {
+  const restore = assessment.result === 'fails' && !assessment.trafficMovesTo && findReturnStep(subject, targets)
+  if (restore) return [restore]
 
   const named = listHeadlineKeyspaces(assessment)
-  return groupBySteps(useful).map(group => {
+  return groupBySteps(searchFailure(subject, assessment, targets, verbose)).map(group => {
     const keyspaces = listKeyspaces(group)
     const isForHeadline = keyspaces.length === named.length && named.every(name => keyspaces.includes(name))
     return toStep(group, msg`To prevent this${!isForHeadline && msg` for ${keyspaces}`}`, verbose)
@@ -163,7 +173,8 @@ function toStep(
     ...alternatives.map(({ help, expenses }) => joinSentences(`Or: ${help}.`, ...expenses)),
   ]
 
-  const { steps, plans } = omitPrevious(adviseGroup(group), previous)
+  const whole = adviseGroup(group)
+  const { steps, plans } = omitPrevious(whole, previous)
   const offer = plans && describePlanOffer(plans, isSketch(recommended.target.keyspace.cluster!))
   const ending = {
     ...(offer && { lead: offer.sentence + (offer.commands.length > 0 ? ':' : '.'), commands: offer.commands }),
@@ -171,7 +182,8 @@ function toStep(
   }
 
   // The title of a remedy names what it weakens, which its steps alone do not.
-  const loss = recommended.loss
+  const isSaid = steps !== whole.steps && recommended.loss === previous!.at(-1)!.remedies[0]!.loss
+  const loss = !isSaid && recommended.loss
   if (steps.length === 1)
     return {
       action: joinSentences(toParagraph(`${purpose}, ${steps[0]!.action}`, steps[0]!.conditions), loss),

@@ -18,6 +18,7 @@ import type { Estimate } from '../format/estimate.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
+import { addFailureAdvice, type FailureAdvice } from '../remedies/reported-remedies.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import { toTimedRequest } from '../simulation/estimates/latency-estimates.ts'
 import { computeRequestMinLatency } from '../simulation/estimates/min-latency.ts'
@@ -32,7 +33,7 @@ import { canOverturn } from '../simulation/verdict/doubts.ts'
 import type { UnstatedFact } from '../simulation/verdict/missing-facts.ts'
 import type { MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import { type ClusterRestartPlan, getRestartPlan } from '../simulation/verdict/restart-plan.ts'
-import { computeScorecard, type Scorecard } from '../simulation/verdict/scorecard.ts'
+import { computeScorecard, type Scorecard, type ScorecardRow } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
 import { listVerdictAssumptions, type VerdictAssumption } from '../simulation/wording/verdict-assumptions.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
@@ -41,6 +42,7 @@ import type { FactRequest } from './fact-request.ts'
 import { requestAllFacts, requestFacts } from './fact-request.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
+import { searchRow } from './next-steps.ts'
 import { findRestartWarning, type RestartWarning, type UnstartableNodes } from './restart-errors.ts'
 import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
 import {
@@ -57,7 +59,7 @@ export interface ResilienceRowWithLatency extends ResilienceRow {
   readonly latencyFloor?: Estimate
 }
 
-export interface ScorecardEntry extends MovedTraffic {
+export interface ScorecardEntry extends MovedTraffic, FailureAdvice {
   readonly failure: FailureKind
   /** The worst `result` of `simulate` over all single failures of this kind. */
   readonly result: Verdict
@@ -165,12 +167,7 @@ function reportCluster(page: ResilienceTextReportData): ClusterResilience {
 
   return {
     cluster: scenario.cluster.name,
-    scorecard: scorecard.rows.map(({ kind, result, unit, assessment, trafficMovesTo }) => ({
-      failure: kind,
-      result,
-      ...(trafficMovesTo && { trafficMovesTo }),
-      example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
-    })),
+    scorecard: scorecard.rows.map(row => reportRow(page, row)),
     decidingAssumptions: listVerdictAssumptions(page, [
       scorecard.current,
       ...scorecard.rows.map(row => row.assessment),
@@ -188,6 +185,17 @@ function reportCluster(page: ResilienceTextReportData): ClusterResilience {
     ...(page.restartWarning && { restartErrors: page.restartWarning.errors }),
     assuming,
   }
+}
+
+function reportRow(subject: AssessedCluster, row: ScorecardRow): ScorecardEntry {
+  const { kind, result, unit, assessment, trafficMovesTo } = row
+  const entry = {
+    failure: kind,
+    result,
+    ...(trafficMovesTo && { trafficMovesTo }),
+    example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
+  }
+  return addFailureAdvice(entry, () => searchRow(subject, row))
 }
 
 /** Returns the report. A cluster with more than `maxRows` rows keeps those of one keyspace of each replication. */
