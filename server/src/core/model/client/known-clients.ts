@@ -14,12 +14,21 @@ import { usesTables } from './table-clients.ts'
 export const hasOnlyKnownClients = ({ cluster, name }: Keyspace): boolean =>
   getPreparation(cluster).purpose === 'answer' && listKeyspacesWithKnownClients(getClientSource(cluster!)).has(name)
 
-/** A running cluster usually has more clients than one repository shows, and an unread one may use any keyspace. */
+/** Checks for a client that was not read, or only in part. It may use any keyspace. */
+export const hasUnreadClients = memoize((cluster: Cluster): boolean => {
+  const { clients, mayHaveOtherClients, unplacedClients = [] } = cluster
+  return (
+    mayHaveOtherClients === true ||
+    unplacedClients.length + listOwnClientGaps(cluster).length > 0 ||
+    clients.some(mayHideLevel)
+  )
+})
+
+/** A running cluster usually has more clients than one repository shows. */
 const listKeyspacesWithKnownClients = memoize((cluster: Cluster): ReadonlySet<string> => {
-  const { clients, observed, mayHaveOtherClients, unplacedClients = [] } = cluster
-  if (observed || mayHaveOtherClients || unplacedClients.length + listOwnClientGaps(cluster).length > 0)
-    return new Set()
-  if (clients.some(mayHideLevel)) return new Set()
+  const { clients, observed } = cluster
+  if (observed || hasUnreadClients(cluster)) return new Set()
+
   const hasChoice = cluster.keyspaces.filter(({ isSystem }) => !isSystem).length > 1
   const statements = clients.flatMap(client => listClientStatements(cluster, client))
   if (hasChoice && statements.some(({ keyspace }) => keyspace === undefined)) return new Set()

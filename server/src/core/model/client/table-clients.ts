@@ -28,8 +28,8 @@ const isOnSystemTable = (code: CodeStatement): boolean =>
 export const isProbe = ({ codeFile, statements = [], showsEveryRequest }: Client): boolean =>
   codeFile !== undefined && showsEveryRequest === true && statements.length > 0 && statements.every(isOnSystemTable)
 
-/** Checks whether a client reads or changes the rows of a keyspace, beyond inserting some. */
-export function usesTables(cluster: Cluster, client: Client, keyspace: string): boolean {
+/** Checks whether a client reads or changes the rows of a keyspace. By default, inserting some is not enough. */
+export function usesTables(cluster: Cluster, client: Client, keyspace: string, countsInserts = false): boolean {
   const { codeFile, isSetupJob } = client
   if (!codeFile) return !isSetupJob
   if (findDriverUse(codeFile)!.baseClass) return true
@@ -40,7 +40,7 @@ export function usesTables(cluster: Cluster, client: Client, keyspace: string): 
       (statement.keyspace ?? keyspace) === keyspace &&
       !isInHelper(statement.code.span) &&
       !/migration|schema_?version|changelog/.test(statement.table ?? '') &&
-      !isInsert(statement),
+      (countsInserts || !isInsert(statement)),
   )
 }
 

@@ -27,6 +27,7 @@ import { findOutcome } from '../assessment/simulated-failure.ts'
 import { type ExpectedRequests, listExpectedRequests, listLoginRequests } from '../requests/expected-requests.ts'
 import { hasUnknownUser } from '../requests/role-levels.ts'
 import { type RequestSelection, selectKeyspaceRequests } from '../requests/select-requests.ts'
+import { isUnseenRequest } from '../requests/unseen-requests.ts'
 import { type ExpectedRequest, findTriedClient, listOmittedDefaults } from '../requests/workload-requests.ts'
 import { createNodeFailure, getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { LoginScenario } from '../scenario/login-scenario.ts'
@@ -127,7 +128,8 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const { scenario, expected } = subject
   const simulated = { basis: scenario, failure, onlyCertain }
   const { requests: tried, settled } = assessEachReplication(subject, simulated)
-  const { requests, clientDoubts } = doubtTriedClients(scenario.cluster, tried)
+  const { requests: placed, clientDoubts } = doubtTriedClients(scenario.cluster, tried)
+  const { requests, unseenDoubts } = doubtUnseenRequests(subject, placed)
   const { topology } = getClusterAnalysisInput(scenario.cluster)
 
   // If the lost node was really the last one in east, its clients fail over, and nobody logs in there.
@@ -155,6 +157,7 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   const failsForPendingReplicas = requests.some(({ result, outcome }) => result === 'fails' && outcome.changingNodes)
   const gatewayDoubt = findGatewayDoubt(subject, failure)
   const doubts: readonly Doubt[] = [
+    ...(judgeResults(results) === 'fails' ? [] : unseenDoubts),
     ...subject.doubts
       .filter(doubt => !isAssumedAway(doubt, requests, simulated))
       .filter(doubt => doubt.reason !== 'skipped-keyspace' || !settled.has(doubt.keyspace))
@@ -230,6 +233,22 @@ function doubtTriedClients(
   if (undecided.size === 0) return { requests: results, clientDoubts: [] }
   const requests = results.map(result => (undecided.has(findTriedClient(result)!) ? castDoubt(result) : result))
   return { requests, clientDoubts: [{ reason: 'not-analyzed', entries: listTriedClientGaps([...undecided], cluster) }] }
+}
+
+/** A promise counts every request, and so does a question that names its operations. */
+export const mayBeUnsent = ({ scenario, selection }: AssessedCluster, request: ExpectedRequest): boolean =>
+  scenario.cluster.purpose === 'answer' && !selection.operations && isUnseenRequest(request)
+
+function doubtUnseenRequests(
+  subject: AssessedCluster,
+  results: readonly RequestResult[],
+): { readonly requests: readonly RequestResult[]; readonly unseenDoubts: readonly Doubt[] } {
+  const unseen = results.filter(result => result.result === 'fails' && mayBeUnsent(subject, result))
+  if (unseen.length === 0) return { requests: results, unseenDoubts: [] }
+  return {
+    requests: results.map(result => (unseen.includes(result) ? castDoubt(result) : result)),
+    unseenDoubts: [{ reason: 'unseen-requests', levels: unique(unseen.map(({ level }) => level)) }],
+  }
 }
 
 /** Lists what would not succeed at LOCAL_QUORUM, in the keyspaces whose clients all use other levels. */

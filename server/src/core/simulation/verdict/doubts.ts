@@ -4,6 +4,7 @@ import { summarizeFailure } from '../../analysis/failure/failure-summary.ts'
 import { countReplicasPerRange } from '../../analysis/failure/single-points-of-failure.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { noFailure } from '../../analysis/network/reachability.ts'
+import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
@@ -69,6 +70,7 @@ export type Doubt =
       readonly isAssumption?: true
     }
   | { readonly reason: 'unknown-authentication' }
+  | { readonly reason: 'unseen-requests'; readonly levels: readonly ConsistencyLevel[] }
   | { readonly reason: 'unmatched-datacenters'; readonly entries: readonly UnmatchedDatacenter[] }
   | { readonly reason: 'unknown-place'; readonly nodes: readonly string[] }
   | { readonly reason: 'stalled-join' | 'unanswered'; readonly nodes: readonly string[] }

@@ -21,6 +21,7 @@ import {
   isAssumedToSwitch,
   isNewFailure,
   listFailingDefaults,
+  mayBeUnsent,
   type RequestResult,
 } from './assess-failure.ts'
 import type { Doubt } from './doubts.ts'
@@ -153,10 +154,12 @@ const leavesCountsValid: ReadonlySet<Doubt['reason']> = new Set([
   'stalled-join',
   'missing-nodes',
   'unknown-racks',
+  'unseen-requests',
 ])
 
 /** The tokens or the missing nodes may leave undecided only which unit it is that a request cannot do without. */
-function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assessment, kind: FailureKind): boolean {
+function mustSomeFail(subject: AssessedCluster, { results, doubts }: Assessment, kind: FailureKind): boolean {
+  const { scenario } = subject
   if (
     scenario.derived ||
     // An assumed RF is limited by the known nodes, so it says nothing about a larger cluster.
@@ -169,6 +172,7 @@ function mustSomeFail({ scenario }: AssessedCluster, { results, doubts }: Assess
       request.result === 'unknown' &&
       request.source !== 'login' &&
       !needsAssumedRole(request) &&
+      !mayBeUnsent(subject, request) &&
       computeTolerance(scenario, request, kind, { upTo: 1, samplesRings: true }).fails.size <= 1,
   )
 }

@@ -1,5 +1,6 @@
 /** Says what makes a verdict unknown. */
 
+import { isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
@@ -123,6 +124,13 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
     case 'unknown-authentication':
       return {
         cause: 'the authenticator is unknown, so clients may need to log in',
+      }
+    case 'unseen-requests':
+      return {
+        cause: msg`${doubt.levels} would lack replicas, but Foretell found no request that uses [it|them]`,
+        ...(doubt.levels.every(isSerialLevel) && {
+          help: 'If the application has no lightweight transactions, remove its serial consistency level.',
+        }),
       }
     case 'unmatched-datacenters':
       return describeUnmatchedDatacenters(doubt.entries)

@@ -209,7 +209,12 @@ function describeRows(
     const effect = msg`${group[0]!.effect}${cause}`
     if (isNew) stated.add(doubt.cause)
 
-    const reason = joinSentences(group.find(row => row.reason)?.reason, isNew && doubt.help)
+    // That perhaps nobody sends the failing requests is the reason why the row is unknown.
+    const [unseen] = describeDoubts(group[0]!.assessment.doubts.filter(({ reason }) => reason === 'unseen-requests'))
+    const explanation = unseen && !stated.has(unseen.cause) && formatDoubt(unseen)
+    if (unseen) stated.add(unseen.cause)
+
+    const reason = joinSentences(group.find(row => row.reason)?.reason, isNew && doubt.help, explanation)
     const sentence = result === 'ok' && describeSurvival(subject, group, isMore)
     return {
       ...{ result, condition, effect, unit, kinds: group.map(({ kind }) => kind) },

@@ -7,6 +7,7 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
+import { hasUnreadClients } from '../../model/client/known-clients.ts'
 import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { isGuessed } from '../../source/basis.ts'
@@ -143,8 +144,16 @@ export function listVerdictAssumptions(
   return [...groupBy(found, ({ text }) => text).values()].map(([first]) => first!)
 }
 
+const clientLevelGap = 'the consistency level of your clients'
+
+/** A script, an unread client or a workload of another keyspace can name a level that no request gets. */
+const mayNameLevel = (cluster: Cluster): boolean =>
+  cluster.clients.length + cluster.config.workloads.length > 0 ||
+  hasUnreadClients(cluster) ||
+  cluster.schemas.some(({ statements }) => statements.some(statement => statement.kind === 'cqlsh' && statement.level))
+
 function describeAssumedLevels(
-  { expected, selection }: AssessedCluster,
+  { expected, selection, scenario }: AssessedCluster,
   requests: readonly RequestResult[],
 ): Candidate {
   // A role that cannot be read fails a request at any level.
@@ -155,7 +164,8 @@ function describeAssumedLevels(
   if (levels.length === 0) return ['level', false]
 
   const known = expected.requests.filter(({ source }) => source !== 'default' && source !== 'login')
-  if (known.length === 0 && !selection.keyspaces) return ['level', msg`clients use ${levels}`]
+  if (known.length === 0 && !selection.keyspaces)
+    return ['level', msg`clients use ${levels}`, mayNameLevel(scenario.cluster) ? clientLevelGap : undefined]
 
   // The clients are named by their keyspace or their datacenter, if none of those has a known level.
   const listOwn = (key: 'keyspace' | 'client'): readonly string[] =>
