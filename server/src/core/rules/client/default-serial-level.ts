@@ -11,7 +11,7 @@ import type { StatementUse } from '../../model/client/statement-uses.ts'
 import { listReplicaDatacenters } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { fileEntity } from '../../model/entity.ts'
-import { listKeyspaceRequests } from '../../simulation/requests/workload-requests.ts'
+import { type KeyspaceRequest, listKeyspaceRequests } from '../../simulation/requests/workload-requests.ts'
 import { evaluateWorkloadUses } from '../../simulation/tolerance/workload-tolerance.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule, type Violation } from '../rule.ts'
@@ -32,6 +32,7 @@ export default defineRule({
     joinSentences(
       'If no transaction is found, reports a client that uses a local consistency level, such as LOCAL_QUORUM,',
       'but does not set `serial-consistency`.',
+      'That info is left out if the keyspace has clients in several datacenters, because they need SERIAL.',
       "If the client's queries were read, only `--verbose` and the formats for programs list that info.",
     ),
     "The rule applies only if the client's keyspace has replicas in several datacenters.",
@@ -99,7 +100,11 @@ const checkSettings = (cluster: Cluster): Iterable<Violation> =>
     const statements = listClientStatements(cluster, client)
     if (statements.some(isTransaction)) return
     if (consistency.kind !== 'known' || !isLocalLevel(consistency.value)) return
+
+    // At LOCAL_SERIAL, the transactions of clients in two datacenters could conflict.
     const { keyspace, replication } = target
+    if (listSenders(listKeyspaceRequests(keyspace)).length > 1) return
+
     const datacenters = cluster.datacenters.filter(datacenter => hasReplicasIn(replication, datacenter.name))
     // The other profiles inherit the fix.
     if (
@@ -120,6 +125,10 @@ const checkSettings = (cluster: Cluster): Iterable<Violation> =>
       help: 'If each row is always updated from the same datacenter, set `serial-consistency` to LOCAL_SERIAL',
     }
   })
+
+/** Lists the datacenters that the files give as the place of some requests. */
+const listSenders = (requests: readonly KeyspaceRequest[]): readonly string[] =>
+  unique(requests.flatMap(({ client, isLocationAssumed }) => (isLocationAssumed ? [] : client)))
 
 function checkTransactions(keyspace: Keyspace): readonly Violation[] {
   const transactions = listKeyspaceRequests(keyspace).flatMap(request =>
@@ -155,7 +164,7 @@ function checkTransactions(keyspace: Keyspace): readonly Violation[] {
         help:
           replication.kind === 'simple'
             ? 'Move the keyspace to NetworkTopologyStrategy before you consider LOCAL_SERIAL'
-            : adviseLocalSerial(statement),
+            : adviseOnSerialLevel(keyspace, statement),
         entities: [keyspace.cluster!, fileEntity(statement.span.file), keyspace],
       }
     },
@@ -163,7 +172,12 @@ function checkTransactions(keyspace: Keyspace): readonly Violation[] {
 }
 
 /** LOCAL_SERIAL is unsafe with coordinators in every datacenter, and useless with a commit that needs them all. */
-function adviseLocalSerial({ client, profile, commitLevel = 'LOCAL_QUORUM' }: StatementUse): string {
+function adviseOnSerialLevel(keyspace: Keyspace, statement: StatementUse): string {
+  const senders = listSenders(listKeyspaceRequests(keyspace).filter(({ operation }) => operation === 'lwt'))
+  if (senders.length > 1)
+    return msg`Keep SERIAL as long as clients in ${senders} run transactions, because they could conflict at a local level`
+
+  const { client, profile, commitLevel = 'LOCAL_QUORUM' } = statement
   const steps = [
     usesEveryDatacenter(profile.loadBalancing) && 'use a datacenter-aware policy',
     `set ${code(client.driver?.serialOption ?? 'serial-consistency')} to LOCAL_SERIAL`,

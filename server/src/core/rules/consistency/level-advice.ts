@@ -8,7 +8,12 @@ import type { Workload, WorkloadUse } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import type { Violation, ViolationText } from '../rule.ts'
-import { createLocalLevelFixes, describeLocalLevelFailover, toLocalLevel } from '../shared/workload-findings.ts'
+import {
+  createLocalLevelFixes,
+  describeLocalLevelFailover,
+  ignoresDatacenters,
+  toLocalLevel,
+} from '../shared/workload-findings.ts'
 
 const operationNames = { read: 'reads', write: 'writes', serial: 'lightweight transactions' } as const
 
@@ -42,6 +47,11 @@ export function adviseLocalLevel(
     return {
       detail,
       help: msg`Keep ${use.level} until \`nodetool rebuild\` has finished on every joining node, and then consider ${level}`,
+    }
+  if (ignoresDatacenters(workload.keyspace))
+    return {
+      detail,
+      help: msg`Keep ${use.level} until the keyspace uses NetworkTopologyStrategy, and then consider ${level}`,
     }
   return {
     detail,

@@ -1,8 +1,10 @@
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { formatList } from '../../format/text-format.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
 import { getRingReplication, getWorkloads } from '../../model/client/workload.ts'
 import { datacenterEntity, workloadEntity } from '../../model/entity.ts'
+import { isUnseenTransaction } from '../../simulation/requests/unseen-requests.ts'
+import { listKeyspaceRequests } from '../../simulation/requests/workload-requests.ts'
 import { defineRule } from '../rule.ts'
 import { createLevelFixes, formatDatacenters, locateConsistencyLevel } from '../shared/workload-findings.ts'
 import { toleratesDatacenterFailure } from './level-advice.ts'
@@ -10,12 +12,12 @@ import { toleratesDatacenterFailure } from './level-advice.ts'
 export default defineRule({
   id: 'consistency/local-serial-in-two-datacenters',
   scope: 'keyspace',
-  effects: ['breaks-later'],
+  effects: ['breaks-later', 'informs'],
   certainty: 'proven',
   title: 'LOCAL_SERIAL used from several datacenters',
   description: joinSentences(
     'Reports a keyspace that gets lightweight transactions at LOCAL_SERIAL from clients in several',
-    'datacenters.',
+    'datacenters. It is only an info if the clients set that level, but no transaction is found in their code.',
   ),
   rationale: joinSentences(
     'Two conflicting transactions on the same row may both succeed, and the later timestamp wins.',
@@ -52,6 +54,26 @@ workloads:
 #           ^^^^^^^^^^^^ 💡 warning[consistency/local-serial-in-two-datacenters]: Use SERIAL
     clients: [dc1, dc2]
 `,
+    `
+#- cluster: 2x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
+#- dc1/application.conf
+datastax-java-driver.basic {
+  contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  session-keyspace = shop
+  load-balancing-policy.local-datacenter = dc1
+  request.serial-consistency = LOCAL_SERIAL
+#                              ^^^^^^^^^^^^ info[consistency/local-serial-in-two-datacenters]: no transaction
+}
+#- dc2/application.conf
+datastax-java-driver.basic {
+  contact-points = ["10.20.2.11:9042", "10.20.2.12:9042"]
+  session-keyspace = shop
+  load-balancing-policy.local-datacenter = dc2
+  request.serial-consistency = LOCAL_SERIAL
+}
+`,
   ],
   valid: { replace: 'clients: [dc1, dc2]', with: 'clients: [dc1]\n    failover: [dc2]' },
   *check(keyspace) {
@@ -71,17 +93,24 @@ workloads:
     if (!first || datacenters.length < 2) return
 
     const location = locateConsistencyLevel(first.workload, first.use, 'serial')
+    const isUsed = listKeyspaceRequests(keyspace).some(
+      request => request.operation === 'lwt' && !isUnseenTransaction(request),
+    )
+    const advice = toleratesDatacenterFailure(replication)
+      ? 'use SERIAL, or run the transactions in only one datacenter'
+      : 'run the transactions in only one datacenter'
     yield {
       span: location.span,
+      effect: isUsed ? 'breaks-later' : 'informs',
       headline: msg`Transactions at LOCAL_SERIAL on keyspace ${keyspace} may conflict between ${formatDatacenters(datacenters, 3)}`,
       detail: joinSentences(
-        'Clients in each of them run lightweight transactions,',
-        'so two datacenters may apply conflicting updates to the same row.',
+        isUsed
+          ? 'Clients in each of them run lightweight transactions, so'
+          : 'Foretell found no transaction in the files. If clients in each of them run one,',
+        'two datacenters may apply conflicting updates to the same row.',
         !toleratesDatacenterFailure(replication) && 'SERIAL is also safe, but may fail if a datacenter is down.',
       ),
-      help: toleratesDatacenterFailure(replication)
-        ? 'Use SERIAL, or run the transactions in only one datacenter'
-        : 'Run the transactions in only one datacenter',
+      help: isUsed ? capitalize(advice) : `If the clients use lightweight transactions, ${advice}`,
       related: serialUses.slice(serialUses.indexOf(first) + 1).map(({ workload, use }) => ({
         span: locateConsistencyLevel(workload, use, 'serial').span,
         message: `clients in ${formatList(workload.clients)} also use LOCAL_SERIAL`,

@@ -14,6 +14,7 @@ import {
   describeLocalLevelFailover,
   getFailureEntities,
   groupBySmallestFailure,
+  ignoresDatacenters,
   locateWorkloadUse,
   nameWorkloadUse,
   toLocalLevel,
@@ -128,8 +129,8 @@ function nameFailure({ client, failures }: WorkloadUseTolerance): string {
 function adviseOnLevel({ workload, use, failures }: WorkloadUseTolerance): Wording {
   if (failures[0]!.critical[0]!.short.joining)
     return 'Do not fail over to a joining datacenter until its rebuild has finished'
-  const local = toLocalLevel(use.level)
-  if (local === undefined || workload.config?.strong === true || !keepsStrongReads(workload.keyspace, use, local))
+  const local = !ignoresDatacenters(workload.keyspace) && toLocalLevel(use.level)
+  if (!local || workload.config?.strong === true || !keepsStrongReads(workload.keyspace, use, local))
     return adviseOnFurtherDatacenter(workload.keyspace)
   return `If clients have local replicas and need no consistency across datacenters, use ${local}`
 }

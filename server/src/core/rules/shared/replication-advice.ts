@@ -74,10 +74,10 @@ export function listStrategyDatacenters(cluster: Cluster | undefined): readonly 
   return areKnown && !names.some(name => name === unnamedDatacenter) ? names : undefined
 }
 
-/** The usual RF is chosen at once, because a weaker one would be reported next. A small datacenter limits the RF. */
+/** The usual RF is chosen at once, because a weaker one would be reported next, if any datacenter has room for it. */
 export function chooseStrategyRf({ cluster, replication }: Keyspace): number | undefined {
   const rf = replication.kind === 'simple' ? knownValue(replication.rf)?.total : undefined
-  const hasRoom = cluster!.datacenters.every(
+  const hasRoom = cluster!.datacenters.some(
     ({ name }) => (countAllNodes(cluster, name) ?? recommendedRf) >= recommendedRf,
   )
   return rf && hasRoom ? Math.max(rf, recommendedRf) : rf

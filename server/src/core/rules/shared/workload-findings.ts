@@ -156,10 +156,14 @@ export function createLevelFixes(
   ]
 }
 
-/** Offers the local counterpart of a level, unless that could give up the strong consistency that is required. */
+/** SimpleStrategy ignores datacenters, so a datacenter can be without a replica of some rows. */
+export const ignoresDatacenters = ({ replication, cluster }: Keyspace): boolean =>
+  replication.kind === 'simple' && cluster!.datacenters.length > 1
+
+/** Offers the local counterpart of a level, unless it could fail, or give up the strong consistency that is required. */
 export function createLocalLevelFixes(subject: Pick<WorkloadUseTolerance, 'workload' | 'use'>): readonly Fix[] {
   const { workload, use } = subject
-  const level = toLocalLevel(use.level)
+  const level = !ignoresDatacenters(workload.keyspace) && toLocalLevel(use.level)
   const isSafe = level && workload.config?.strong !== true && keepsStrongReads(workload.keyspace, use, level)
   return isSafe ? createLevelFixes(subject, level) : []
 }
