@@ -11,8 +11,8 @@ import { useKindByOperation } from '../simulation/requests/workload-requests.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
 import type { Goal } from './goals.ts'
 import {
-  findDeclaration,
   findFactors,
+  isRoutedByDriver,
   isSameSpan,
   type LevelChange,
   listLevelChanges,
@@ -82,14 +82,16 @@ function listOptions(goal: Goal, kind: WorkloadOperation, isLocal: boolean): rea
 export const usesLocalLevel = ({ requests }: Goal, { read, write }: RemedyChange): boolean =>
   requests.some(({ operation, level }) => isLocalLevel((operation === 'read' ? read : write) ?? level))
 
-/** Only foretell.yaml can declare a failover. That of a driver has further conditions, which its own rules explain. */
+/**
+ * Only foretell.yaml can declare a failover. That of a driver has further conditions, which its own rules explain. But
+ * no driver helps an application that is lost with its datacenter, so that one has to run elsewhere too.
+ */
 export function listFailovers(goal: Goal, change: RemedyChange): readonly RemedyChange[] {
   const { keyspace, workloads, kinds } = goal
   // Clients stay in a datacenter whose nodes are up, unless they leave on an error.
   const areNodesUp = kinds.every(kind => kind === 'link' || isMeshKind(kind))
   if (areNodesUp && workloads.every(({ config }) => config?.failoverWhen !== 'unavailable')) return []
-  if (workloads.some(workload => workload.config && (!findDeclaration(workload) || workload.config.failoverFrom)))
-    return []
+  if (workloads.some(isRoutedByDriver) && !kinds.includes('datacenter')) return []
   const joining = findJoiningNodes(keyspace.cluster!).datacenters
   const isSetAside = (name: string): boolean =>
     joining.has(name) || (keyspace.cluster!.config.datacenters.get(name)?.role ?? 'operational') !== 'operational'

@@ -19,8 +19,8 @@ import { findBlocker } from './blockers.ts'
 import { listFactorChanges } from './change-facts.ts'
 import type { Remedy } from './describe-remedy.ts'
 import { combineGoals, createAssertionGoal, createFindingGoal, type Goal } from './goals.ts'
-import { explainWhyNoRfWorks } from './obstacles.ts'
-import { applyChange, listLevelChanges, type RemedyChange } from './remedy-change.ts'
+import { adviseOnSecondSite, explainWhyNoRfWorks } from './obstacles.ts'
+import { applyChange, isRoutedByDriver, listLevelChanges, type RemedyChange } from './remedy-change.ts'
 import {
   canReachWithout,
   changesLostDatacenter,
@@ -49,9 +49,16 @@ export function findRemedies(goal: Goal, isHypothetical = false): RemedySearch {
   if (goal.workloads.length === 0 || !getRingReplication(goal.keyspace)) return { remedies: [] }
   const blocker = findBlocker(goal)
   if (blocker) return deferTo(blocker.finding, goal)
-  const { remedies, rejection } = isHypothetical ? searchRemedies(goal) : searchInContext(goal)
+
+  // If an application only has to run in a second datacenter, nothing changes in the files, and the obstacle says so.
+  const { rejection, ...found } = isHypothetical ? searchRemedies(goal) : searchInContext(goal)
+  const remedies = goal.workloads.some(isRoutedByDriver) && onlyFailsOver(found.remedies[0]) ? [] : found.remedies
+
   const superuser = (!remedies[0] || countMachines(remedies[0]) > 0) && findSuperuserRead(goal)
   if (superuser) return { remedies: [], firstStep: adviseOnDependency(superuser) }
+  const secondSite = remedies.length === 0 && adviseOnSecondSite(goal)
+  if (secondSite) return { remedies, obstacle: secondSite }
+
   const isRfEnough = remedies[0] && Object.keys(remedies[0].change).every(key => keysWithoutObstacle.includes(key))
   const limit = goal.kinds.length > 0 && !isRfEnough && explainWhyNoRfWorks(goal, remedies.length > 0)
   const obstacle = [limit, remedies.length === 0 && rejection].filter(Boolean).join(' ')
@@ -121,12 +128,14 @@ function searchWithKeyspace(goal: Goal): SearchResult {
   if (joint.remedies.length > 0 && !isInflated) return joint
 
   const alone = searchRemedies(goal)
-  if (isInflated) return Object.keys(alone.remedies[0]?.change ?? {}).join() === 'failover' ? alone : joint
+  if (isInflated) return onlyFailsOver(alone.remedies[0]) ? alone : joint
 
   const apart = alone.remedies.filter(({ change }) => Object.keys(change).every(key => !(key in first.change)))
   const isPostponed = apart.length < alone.remedies.length
   return { remedies: apart, rejection: isPostponed ? `Another remedy comes first: ${first.title}.` : alone.rejection }
 }
+
+const onlyFailsOver = (remedy: Remedy | undefined): boolean => Object.keys(remedy?.change ?? {}).join() === 'failover'
 
 const copiesForFailover = (remedy: Remedy | undefined): boolean =>
   remedy?.change.failover !== undefined && remedy.change.replication !== undefined

@@ -41,7 +41,7 @@ export interface Goal extends ChangeTarget {
   readonly moves: readonly Move[]
   /** A remedy may lower a consistency level. */
   readonly mayWeaken: boolean
-  readonly isAssertion?: true
+  readonly isAssertion?: boolean
   /** Set if the goal is to survive one particular failure. It lists the datacenters that are then down. */
   readonly lostDatacenters?: readonly string[]
   /** Only an info reports it. */
@@ -59,7 +59,8 @@ export interface Goal extends ChangeTarget {
 /** The failures that each move can make up for. Where a new node would be in the mesh is unknown. */
 const kindsByPurchase: { readonly [M in Move]?: readonly FailureKind[] } = {
   nodes: ['node', 'rack', 'zone', 'datacenter', 'link'],
-  racks: ['rack', 'zone'],
+  // With two racks, the step from QUORUM to LOCAL_QUORUM needs a third, whichever failure it is taken for.
+  racks: ['node', 'rack', 'zone', 'datacenter', 'link'],
   datacenter: ['datacenter', 'link'],
 }
 
@@ -250,6 +251,7 @@ export function combineGoals(goals: readonly Goal[]): Goal {
       move => !(move in kindsByPurchase && kinds.some(isMeshKind)),
     ),
     mayWeaken: goals.some(({ mayWeaken }) => mayWeaken),
+    isAssertion: goals.some(({ isAssertion }) => isAssertion),
     isOptional: goals.every(({ isOptional }) => isOptional),
     isReached: changed => !some(goals, goal => !goal.isReached(changed)),
     survivesAlone: changed => !some(goals, goal => !goal.survivesAlone(changed)),

@@ -42,7 +42,11 @@ export const layoutListers: { readonly [M in LayoutMove]: (target: LayoutTarget)
     (findFactors(target.keyspace) ? combineLayouts(target, listWithMoreNodes) : listStrategyChanges(target)).filter(
       ({ addNodes }) => addNodes,
     ),
-  racks: target => combineLayouts(target, listWithMoreRacks).filter(({ addNodes }) => addNodes),
+  racks: target =>
+    (findFactors(target.keyspace)
+      ? combineLayouts(target, listWithMoreRacks)
+      : listStrategyChanges(target, growByRack)
+    ).filter(({ addNodes }) => addNodes),
   datacenter: listNewDatacenters,
 }
 
@@ -155,15 +159,11 @@ function toChange(datacenters: readonly Datacenter[], layouts: readonly Layout[]
  * A keyspace with SimpleStrategy gets what `change-strategy` gives it: the same RF in every datacenter. It keeps
  * its number of replicas, unless that exceeds the nodes.
  */
-function listStrategyChanges(target: ChangeTarget): readonly RemedyChange[] {
+function listStrategyChanges(target: ChangeTarget, grow = growByNodes): readonly RemedyChange[] {
   const replication = getRingReplication(target.keyspace)
   const cluster = target.keyspace.cluster!
   if (replication?.kind !== 'simple' || !canChangeReplicas(target) || !isClusterComplete(cluster)) return []
   const { datacenters } = cluster
-  const grow = (datacenter: Datacenter, rf: number): Layout => ({
-    rf,
-    racks: chooseRacks(datacenter, rf - datacenter.nodes.length),
-  })
   return commonRfs
     .filter(rf => rf * datacenters.length >= replication.rf.total || replication.rf.total > cluster.nodes.length)
     .filter(rf => datacenters.every(datacenter => datacenter.nodes.length >= rf || canGrow(datacenter)))
@@ -175,6 +175,16 @@ function listStrategyChanges(target: ChangeTarget): readonly RemedyChange[] {
       ),
     )
 }
+
+const growByNodes = (datacenter: Datacenter, rf: number): Layout => ({
+  rf,
+  racks: chooseRacks(datacenter, rf - datacenter.nodes.length),
+})
+
+/** A datacenter with one rack keeps it, because that name is often only the default. */
+const growByRack = (datacenter: Datacenter, rf: number): Layout =>
+  (datacenter.racks.length === 2 && listWithMoreRacks(datacenter, rf, rf).find(({ racks }) => racks.length > 0)) ||
+  growByNodes(datacenter, rf)
 
 function listWithMoreNodes(datacenter: Datacenter, current: number, highest: number): readonly Layout[] {
   const { length } = datacenter.nodes

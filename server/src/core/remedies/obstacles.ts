@@ -2,10 +2,13 @@
 
 import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { unique } from '../collections/lists.ts'
-import { msg } from '../format/message-template.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
+import { renderText } from '../format/text.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
+import { adviseOnFurtherDatacenter } from '../rules/shared/replica-advice.ts'
 import type { Goal } from './goals.ts'
 import { canChangeReplicas, commonRfs } from './layout-candidates.ts'
+import { findFactors } from './remedy-change.ts'
 import { canReachWith } from './search-remedies.ts'
 
 /** Returns undefined if some RF reaches the goal on the present nodes, or if none was tried. */
@@ -35,6 +38,23 @@ export function explainWhyNoRfWorks(goal: Goal, hasRemedy: boolean): string | un
   if (canReachWith(goal, 'nodes'))
     return msg`For ${levels} to survive this, the keyspace needs more replicas than the present nodes can hold.`
   return `No RF of ${commonRfs.join(' or ')} is enough on the present nodes.`
+}
+
+/**
+ * Says what the loss of the only datacenter with replicas takes, where no remedy was verified, as in a cluster that is
+ * partly known. An application that moved first would find no data.
+ */
+export function adviseOnSecondSite({ keyspace, requests, kinds, lostDatacenters }: Goal): string | undefined {
+  const [only, second] = findFactors(keyspace)?.keys() ?? []
+  if (kinds.join() !== 'datacenter' || !only || second || lostDatacenters?.includes(only) === false) return undefined
+  if (keyspace.cluster!.datacenters.length < 2 || !canChangeReplicas({ keyspace })) return undefined
+
+  const global = unique(requests.map(({ level }) => level)).filter(level => !isLocalLevel(level))
+  return joinSentences(
+    msg`Keyspace ${keyspace} has replicas only in ${only}, so another datacenter needs the data first, and then the application.`,
+    global.length > 0 && msg`Before that, change ${global} to a local consistency level, such as LOCAL_QUORUM.`,
+    `${renderText(adviseOnFurtherDatacenter(keyspace))}.`,
+  )
 }
 
 function explainDatacenterLimit(

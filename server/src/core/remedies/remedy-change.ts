@@ -2,8 +2,10 @@
 
 import type { ConsistencyLevel } from '../analysis/requests/consistency-level.ts'
 import { memoize } from '../cache/memoize.ts'
+import { groupBy } from '../collections/group-by.ts'
 import { sumBy } from '../collections/lists.ts'
 import { type Client, type ClientSetting, isStated } from '../model/client/client.ts'
+import { listProfileKeyspaces, toWorkloadConfig } from '../model/client/client-workloads.ts'
 import type { StatementUse } from '../model/client/statement-uses.ts'
 import { getRingReplication, getWorkloads, type Workload, type WorkloadOperation } from '../model/client/workload.ts'
 import type { AddedNode } from '../model/cluster/added-nodes.ts'
@@ -151,20 +153,40 @@ export interface StatedLevel {
 }
 
 /** Lists the levels of a keyspace that a remedy can replace. A client has one span for reads and writes. */
-export const listStatedLevels = memoize((keyspace: Keyspace): readonly StatedLevel[] => [
-  ...getWorkloads(keyspace).flatMap(({ config, uses }) =>
+export const listStatedLevels = memoize((keyspace: Keyspace): readonly StatedLevel[] => {
+  const ofWorkloads = getWorkloads(keyspace).flatMap(({ config, uses }) =>
     uses.flatMap(({ level, kinds }) =>
       kinds.flatMap(kind => (config?.spans.has(kind) ? { kind, level, span: config.spans.get(kind) } : [])),
     ),
-  ),
-  ...listTransactions(keyspace).map(
+  )
+
+  // Two applications with equal settings are one workload, but each has the level in its own file.
+  const configs = listClientConfigs(keyspace)
+  const ofTwins = [...groupBy(ofWorkloads, ({ kind, level }) => `${kind} ${level}`).values()].flatMap(alike => {
+    const { kind, level } = alike[0]!
+    return configs
+      .flatMap(config => (config[kind] === level && config.spans.get(kind)) || [])
+      .filter(span => !alike.some(other => isSameSpan(other.span, span)))
+      .map(span => ({ kind, level, span }))
+  })
+
+  const ofTransactions = listTransactions(keyspace).map(
     ({ level, profile: { serialConsistency } }): StatedLevel => ({
       kind: 'serial',
       level,
       span: isStated(serialConsistency) ? serialConsistency.span : undefined,
     }),
-  ),
-])
+  )
+  return [...ofWorkloads, ...ofTwins, ...ofTransactions]
+})
+
+function listClientConfigs(keyspace: Keyspace): readonly WorkloadConfig[] {
+  const cluster = getClientSource(keyspace.cluster!)
+  return cluster.clients
+    .flatMap(client => client.profiles.map(profile => ({ client, profile })))
+    .filter(source => listProfileKeyspaces(cluster, source).includes(keyspace.name))
+    .flatMap(source => toWorkloadConfig(cluster, source, keyspace.name) ?? [])
+}
 
 /** Lists the transactions in code that do not take their level from foretell.yaml. */
 const listTransactions = (keyspace: Keyspace): readonly StatementUse[] =>
@@ -191,6 +213,9 @@ export const isSameSpan = (a: Span | undefined, b: Span | undefined): boolean =>
 export function findDeclaration({ keyspace, config }: Workload): WorkloadConfig | undefined {
   return keyspace.cluster!.config.workloads.find(({ span }) => isSameSpan(span, config?.span))
 }
+
+export const isRoutedByDriver = (workload: Workload): boolean =>
+  workload.config !== undefined && (!findDeclaration(workload) || workload.config.failoverFrom !== undefined)
 
 /** Clients that are in one datacenter do not list it as a target. */
 export const chooseFailover = (clients: readonly string[], targets: readonly string[]): readonly string[] =>
@@ -221,7 +246,7 @@ function changeWorkloads(target: ChangeTarget, change: RemedyChange): Partial<Pi
       ...Object.fromEntries(levelKinds.map(kind => [kind, findLevel(entry.spans.get(kind))]).filter(([, to]) => to)),
     }),
   )
-  if (failover && workloads.every(workload => !workload.config)) {
+  if (failover && switching.every(entry => !entry)) {
     const { name, statement: span } = keyspace
     entries.push(withFailover({ keyspace: name, strong: false, clients: [], failover, span, spans: new Map() }))
   }

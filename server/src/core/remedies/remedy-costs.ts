@@ -19,6 +19,7 @@ import type { Goal } from './goals.ts'
 import {
   type ChangeTarget,
   findFactors,
+  isRoutedByDriver,
   type LevelChange,
   listLevelChanges,
   type RemedyChange,
@@ -39,7 +40,7 @@ export function listCautions(
   { findings, losesRemoteWrites, stranded }: SideEffects,
   forecasts: readonly DiskForecast[],
 ): readonly Caution[] {
-  const { keyspace, kinds } = goal
+  const { keyspace, kinds, workloads } = goal
   const { addNodes = [], failover } = change
   const levels = listLevelChanges(keyspace, change).filter(({ kind }) => kind !== 'serial')
   const warning = findings.find(({ severity }) => severity === 'warning')
@@ -60,7 +61,13 @@ export function listCautions(
     ],
     ['levels', change.serial && 'Transactions from two datacenters can then both succeed, even if they conflict'],
     // A lost datacenter takes its instances of the application along.
-    ['failover', failover && kinds.includes('datacenter') && msg`The application must also run in ${failover}`],
+    [
+      'failover',
+      failover &&
+        kinds.includes('datacenter') &&
+        !workloads.some(isRoutedByDriver) &&
+        msg`The application must also run in ${failover}`,
+    ],
     [
       'failover',
       failover && usesLocalLevel(goal, change) && 'After a failover, reads may miss the latest local writes',

@@ -10,7 +10,14 @@ import type { Keyspace } from '../model/cluster/cluster.ts'
 import { describeNewNodes } from '../rules/shared/new-nodes.ts'
 import { type FactorChange, formatDatacenters, isLowering, listFactorChanges } from './change-facts.ts'
 import type { Goal } from './goals.ts'
-import { type ChangeTarget, type Factors, findFactors, listLevelChanges, type RemedyChange } from './remedy-change.ts'
+import {
+  type ChangeTarget,
+  type Factors,
+  findFactors,
+  isRoutedByDriver,
+  listLevelChanges,
+  type RemedyChange,
+} from './remedy-change.ts'
 import { authReadSetting, findRoleKeyspace } from './role-candidates.ts'
 
 /** What a remedy was found for. */
@@ -158,6 +165,14 @@ function describeFailover(
   style: Style,
 ): string {
   if (style === 'brief') return `let the clients of ${keyspace.name} fail over to ${formatAlternatives(targets)}`
+
+  const applications = workloads.filter(isRoutedByDriver)
+  if (applications.length > 0) {
+    const standby = targets.filter(name => !applications.some(({ clients }) => clients.includes(name)))
+    return standby.length > 0
+      ? msg`run the application in ${standby} too, and send your users there with DNS or a load balancer`
+      : 'send the users of a lost datacenter to another with DNS or a load balancer'
+  }
 
   const clients = unique([...workloads.flatMap(({ clients }) => clients), ...requests.map(({ client }) => client)])
   const routes = clients

@@ -17,6 +17,7 @@ import { applyChange, type RemedyChange } from './remedy-change.ts'
 import { describeAction } from './remedy-steps.ts'
 import { listRoleCandidates } from './role-candidates.ts'
 import { checkConsistency, checkSideEffects } from './side-effects.ts'
+import { isUnusual, justifiesUnusual } from './usual-design.ts'
 
 export interface SearchResult {
   /** At most three, the recommended one first. */
@@ -52,6 +53,7 @@ interface FoundRemedy {
   readonly kind: RemedyKind
   readonly remedy: Remedy
   readonly givesMajority: boolean
+  readonly isUsual: boolean
 }
 
 export const countMachines = ({ change }: Pick<Remedy, 'change'>): number => change.addNodes?.length ?? 0
@@ -66,9 +68,15 @@ function search(goal: Goal): SearchResult {
   // Only the first rejection is reported, so it does not matter whether a later one would have reached the goal.
   const isFutile: CandidateTest = (change, changed) =>
     rejection !== undefined && !checkConsistency(goal, change, changed).ok
-  for (const kind of listKinds(goal)) {
+
+  // All usual designs are tried first, so that an unusual one never makes one of them needless.
+  const rounds = (justifiesUnusual(goal) ? [true, false] : [true]).flatMap(isUsual =>
+    listKinds(goal).map(kind => ({ kind, isUsual })),
+  )
+  for (const { kind, isUsual } of rounds) {
     if (found.some(other => makesNeedless(other, kind))) continue
-    for (const [change, changed] of listReachingChanges(goal, kind, isFutile)) {
+    const isTried = (change: RemedyChange): boolean => isUnusual(goal, change) !== isUsual
+    for (const [change, changed] of listReachingChanges(goal, kind, isTried, isFutile)) {
       const effects = checkSideEffects(goal, change, changed)
       if (!effects.ok) {
         rejection ??= `It would help to ${describeAction(goal, change)}, but ${effects.error}.`
@@ -77,7 +85,7 @@ function search(goal: Goal): SearchResult {
       const { givesMajority } = effects.value
       const { disks, forecasts } = forecastDiskSpace(goal.keyspace, change, changed)
       const remedy = describeRemedy(goal, { ...change, ...(disks && { disks }) }, effects.value, forecasts)
-      found.push({ kind, remedy, givesMajority })
+      found.push({ kind, remedy, givesMajority, isUsual })
       break
     }
   }
@@ -86,6 +94,7 @@ function search(goal: Goal): SearchResult {
     found.some(other => isCopyBesideFailover(goal, remedy.change, other.remedy.change))
   const ranked = found.toSorted(
     (a, b) =>
+      Number(b.isUsual) - Number(a.isUsual) ||
       Number(isBought(a.remedy)) - Number(isBought(b.remedy)) ||
       Number(a.givesMajority) - Number(b.givesMajority) ||
       countMachines(a.remedy) - countMachines(b.remedy) ||
@@ -126,7 +135,7 @@ export const canReachWith = (goal: Goal, layout: LayoutMove): boolean =>
 
 /** Checks whether a change that is not excluded reaches the goal, whatever else it does. */
 export const canReachWithout = (goal: Goal, isExcluded: (change: RemedyChange) => boolean): boolean =>
-  listKinds(goal).some(kind => !listReachingChanges(goal, kind, isExcluded).next().done)
+  listKinds(goal).some(kind => !listReachingChanges(goal, kind, change => !isExcluded(change)).next().done)
 
 /** Replicas and nodes in a datacenter that is down do nothing for that outage. */
 export function changesLostDatacenter({ keyspace, lostDatacenters = [] }: Goal, change: RemedyChange): boolean {
@@ -136,14 +145,17 @@ export function changesLostDatacenter({ keyspace, lostDatacenters = [] }: Goal, 
 
 type CandidateTest = (change: RemedyChange, changed: Keyspace) => boolean
 
+/** A change that is not tried costs nothing of the budget. */
 function* listReachingChanges(
   goal: Goal,
   kind: RemedyKind,
+  isTried: (change: RemedyChange) => boolean = () => true,
   isFutile?: CandidateTest,
 ): Generator<readonly [RemedyChange, Keyspace]> {
   let budget = getBudget(goal, kind)
   for (const change of budget > 0 ? listCandidates(goal, kind) : []) {
-    if ((!goal.mayWeaken && isWeakening(goal, change)) || changesLostDatacenter(goal, change)) continue
+    if (!isTried(change) || changesLostDatacenter(goal, change)) continue
+    if (!goal.mayWeaken && isWeakening(goal, change)) continue
     if (budget-- === 0) return
     const changed = applyChange(goal, change)
     if (isFutile?.(change, changed)) continue
@@ -180,9 +192,9 @@ function getBudget({ keyspace }: Goal, kind: RemedyKind): number {
 }
 
 function* listCandidates(goal: Goal, { layout, clients }: RemedyKind): Generator<RemedyChange> {
-  // A datacenter in which only the roles fail needs no more replicas of the keyspace.
+  // A datacenter needs no more replicas of the keyspace if it is the one that is lost, or if only the roles fail in it.
   const local =
-    clients.length > 0 || goal.lacksRoles?.() !== false
+    clients.length > 0 || goal.kinds.includes('datacenter') || goal.lacksRoles?.() !== false
       ? []
       : goal.requests.filter(({ level, failover }) => isLocalLevel(level) && failover.length === 0)
   const layouts = layout ? layoutListers[layout]({ ...goal, mustChange: local.map(({ client }) => client) }) : [{}]

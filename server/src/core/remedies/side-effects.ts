@@ -51,7 +51,9 @@ export function checkConsistency(
   const changesLevels = listLevelChanges(goal.keyspace, change).length > 0
   const pairs = pairAffectedKeyspaces(goal.keyspace, changed, changesLevels)
   const stale = pairs.flatMap(([old, now]) => listLostWrites(old, now))
-  if (stale.some(scope => scope === 'local' || !changesLevels)) return err('reads could then miss the latest write')
+  // A local level, or a strategy that knows datacenters, is chosen so that requests do not wait for the others.
+  const mayMissRemote = changesLevels || !findFactors(goal.keyspace)
+  if (stale.some(scope => scope === 'local' || !mayMissRemote)) return err('reads could then miss the latest write')
   if (changesLevels && goal.mayWeaken && pairs.some(([, now]) => mayBreakStrong(now)))
     return err('reads with `strong` could then miss the latest write')
   if (change.serial && pairs.some(([, now]) => listClients(now, 'lwt').length > 1))
@@ -204,7 +206,7 @@ function failsWithOne(keyspace: Keyspace, kind: (typeof failureKinds)[number]): 
 function isUnacceptable(finding: RawFinding, { config }: Cluster, changesLevels: boolean): boolean {
   const { rule, severity } = finding
   if (severity === 'error' || resolveSeverity(config, finding) === 'error') return true
-  const isUncovered = rule.startsWith('failure/') || rule.endsWith('-after-failover')
+  const isUncovered = rule.startsWith('failure/') || rule.startsWith('topology/') || rule.endsWith('-after-failover')
   return changesLevels && severity === 'warning' && !isUncovered
 }
 

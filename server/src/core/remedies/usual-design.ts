@@ -1,0 +1,33 @@
+/** Tells the usual design from others. It has RF 3 in each datacenter, three racks, and a local consistency level. */
+
+import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
+import { hasDatacenter } from '../model/cluster/added-nodes.ts'
+import { recommendedRf } from '../rules/shared/factor-plan.ts'
+import type { Goal } from './goals.ts'
+import { findFactors, type RemedyChange } from './remedy-change.ts'
+
+/** The usual design survives any one node, rack, link or datacenter. An assertion or a zone can ask for more. */
+export const justifiesUnusual = ({ isAssertion, kinds }: Goal): boolean => isAssertion || kinds.includes('zone')
+
+/** A goal that is not about failures, such as fresh reads everywhere, has no usual design. */
+export function isUnusual({ keyspace, kinds, requests }: Goal, change: RemedyChange): boolean {
+  if (kinds.length === 0) return false
+  const { replication, read, write, addNodes = [] } = change
+  const cluster = keyspace.cluster!
+  const factors = findFactors(keyspace)
+
+  const usualRf = Math.max(recommendedRf, ...(factors?.values() ?? []))
+  if (Object.values(replication ?? {}).some(rf => rf > usualRf)) return true
+
+  // Across two datacenters, a level such as QUORUM fails when one of them, or the link between them, is lost.
+  const sites = replication ? Object.keys(replication).length : (factors?.size ?? cluster.datacenters.length)
+  if (sites === 2 && [read, write].some(level => level && !isLocalLevel(level))) return true
+
+  // Nobody buys machines for a third datacenter, unless it has replicas or clients already.
+  const isUsed = (name: string): boolean =>
+    !factors || factors.has(name) || requests.some(({ client }) => client === name)
+  return addNodes.some(
+    ({ datacenter }) =>
+      !isUsed(datacenter) && (sites > 2 || (cluster.datacenters.length > 1 && !hasDatacenter(cluster, datacenter))),
+  )
+}
