@@ -57,7 +57,7 @@ describe('a file with a syntax error', () => {
     ['compose', 'compose.yaml', '  db2:', `${conflict}  db2:`, 9, 'merge conflict'],
     ['compose', 'compose.yaml', '  db2:', '  db1:', 9, 'occurs twice'],
     ['compose', 'compose.yaml', 'services:', 'services', 1, 'needs a colon'],
-    ['compose', 'compose.yaml', '      CASSANDRA_DC: west', '       CASSANDRA_DC: west', 15, 'not aligned'],
+    ['compose', 'compose.yaml', '      CASSANDRA_DC: west', '       CASSANDRA_DC: west', 15, 'not indented like'],
     ['compose', 'compose.override.yaml', '"4G"', '"4G', 4, 'never closed'],
     ['manifests', 'k8s/west.yaml', '  replicas', '\treplicas', 7, 'a tab'],
     ['manifests', 'k8s/west.yaml', 'kind:', 'kind', 2, 'needs a colon'],

@@ -294,8 +294,10 @@ import securityOpenLogin from './security/open-login.ts'
 import securityPlainFromAnyDatacenterName from './security/plain-from-any-datacenter-name.ts'
 import securityPlainPassword from './security/plain-password.ts'
 import securityRolePassword from './security/role-password.ts'
+import securityRoleWithoutLogin from './security/role-without-login.ts'
 import securityScriptedFunctions from './security/scripted-functions.ts'
 import securityTunnelWithoutCertificates from './security/tunnel-without-certificates.ts'
+import securityUnusableTruststore from './security/unusable-truststore.ts'
 import seedsAutoBootstrapOff from './seeds/auto-bootstrap-off.ts'
 import seedsDatacenterWithoutSeed from './seeds/datacenter-without-seed.ts'
 import seedsEmptyEntry from './seeds/empty-entry.ts'
@@ -686,8 +688,10 @@ export const allRules: readonly AnyRule[] = [
   securityPlainFromAnyDatacenterName,
   securityPlainPassword,
   securityRolePassword,
+  securityRoleWithoutLogin,
   securityScriptedFunctions,
   securityTunnelWithoutCertificates,
+  securityUnusableTruststore,
   seedsAutoBootstrapOff,
   seedsDatacenterWithoutSeed,
   seedsEmptyEntry,

@@ -11,11 +11,11 @@ import {
   ownsOrRoutesAddress,
   showsAllPeers,
 } from '../mesh/mesh-queries.ts'
-import { isTunnelAddress } from '../mesh/wireguard-addresses.ts'
 import type { Node } from '../node/node.ts'
 import { isOnlyListed } from '../node/node-draft.ts'
 import { findListSource } from '../observed/cluster-membership.ts'
 import type { Cluster } from './cluster.ts'
+import { listensOnlyInTunnel } from './endpoint-seeds.ts'
 
 export interface UncoveredSeed {
   readonly node: Node
@@ -59,10 +59,9 @@ export const listUncoveredSeeds = memoize(({ mesh, nodes }: Cluster): readonly U
 
 /** Checks that the node listens on its tunnel address, and that nothing shows another way to a seed. */
 function dependsOnTunnel(node: Node, seed: string, nodes: readonly Node[]): boolean {
-  const { listen, effectiveBroadcast } = node.addresses
   const hooks = node.wireguard.flatMap(file => file.interface.hooks)
   return (
-    [listen, effectiveBroadcast].every(address => isTunnelAddress(node, knownValue(address) ?? '')) &&
+    listensOnlyInTunnel(node) &&
     !isLoopback(seed) &&
     !nodes.some(({ knownAddresses }) => knownAddresses.includes(seed)) &&
     !hooks.some(({ fullCommand }) => /\broute\b|\.sh\b|(?:add|set|sync)conf|allowed-ips/.test(fullCommand))

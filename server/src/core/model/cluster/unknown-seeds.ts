@@ -9,6 +9,7 @@ import { findClosestName } from '../../strings/closest-name.ts'
 import { listMapDatacenters } from '../keyspace/map-replicas.ts'
 import { getNodeDatacenter, type Node } from '../node/node.ts'
 import { areAllStated, type Cluster } from './cluster.ts'
+import { findEndpointSeeds } from './endpoint-seeds.ts'
 import { fitsNodes, hasFurtherPeers } from './further-nodes.ts'
 import { isClusterComplete } from './knowledge.ts'
 import { findIntendedSeedName, getResolvedSeedMap, getSeedNodes } from './seed-map.ts'
@@ -39,6 +40,7 @@ function findUnknownSeeds(cluster: Cluster): SeedsByAddress {
     if (!hasKnownNode && !countsAll) continue
     for (const { entry, target } of seeds) {
       if (target !== 'stranger' || configuredAddresses.has(entry.value.address!)) continue
+      if (listEndpointHosts(cluster).includes(entry.value.host)) continue
       const locations = unknownSeeds.get(entry.value.address!) ?? []
       if (!locations.some(location => location.span.file === entry.span.file))
         locations.push({ span: entry.span, port: entry.value.port, node })
@@ -47,6 +49,11 @@ function findUnknownSeeds(cluster: Cluster): SeedsByAddress {
   }
   return unknownSeeds
 }
+
+/** Such a seed stands for a known node, and has a finding of its own. */
+const listEndpointHosts = memoize((cluster: Cluster): readonly string[] =>
+  unique([...findEndpointSeeds(cluster).values()].flat().map(({ entry }) => entry.value.host)),
+)
 
 /** Checks that no node is a seed: every entry is the address of some other machine. */
 export const hasOnlyUnknownSeeds = memoize((cluster: Cluster): boolean => {
@@ -109,7 +116,7 @@ export const listMistakenSeeds = memoize((cluster: Cluster): ReadonlySet<string>
   const names = [...getResolvedSeedMap(cluster).editableLists].flatMap(([node, seeds]) =>
     seeds.flatMap(seed => (findIntendedSeedName(cluster, node, seed) === undefined ? [] : seed.entry.value.host)),
   )
-  return new Set([...classifyUnknownSeeds(cluster).mistaken.keys(), ...names])
+  return new Set([...classifyUnknownSeeds(cluster).mistaken.keys(), ...names, ...listEndpointHosts(cluster)])
 })
 
 /** A WireGuard peer with exactly the address of a seed shows that the host exists. */

@@ -1,9 +1,13 @@
-import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { type EndpointSeed, findEndpointSeeds } from '../../model/cluster/endpoint-seeds.ts'
+import { formatSeedEntry } from '../../model/cluster/seed-map.ts'
 import { listUncoveredSeeds } from '../../model/cluster/uncovered-seeds.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeInterfaces } from '../../model/mesh/mesh-queries.ts'
-import { defineRule } from '../rule.ts'
+import type { Node } from '../../model/node/node.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { replaceSpan } from '../shared/line-edits.ts'
 import { supersededByLoopback } from '../shared/supersessions.ts'
 
 export default defineRule({
@@ -11,6 +15,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  fixGround: 'repair',
   title: 'seed or ring member that is unreachable through the tunnel',
   description: joinParagraphs(
     joinSentences(
@@ -20,7 +25,8 @@ export default defineRule({
     ),
     'A seed outside the network of the tunnel is a warning, if the node listens on its tunnel address and no hook adds a route.',
     'A member of the ring in saved `nodetool status` output gets a warning too.',
-    'This rule is only for hosts that have no files here. For the others, see reach/missing-path.',
+    'Those cases are only for hosts that have no files here. For the others, see reach/missing-path.',
+    'Also reports a seed that is the Endpoint of a node which listens only on its tunnel address.',
   ),
   rationale: joinSentences(
     'A node may fail to start if it cannot reach any seed.',
@@ -29,6 +35,7 @@ export default defineRule({
   remedy: joinSentences(
     'Add the seed address to AllowedIPs in the [Peer] section that leads to the seed.',
     'Alternatively, remove the address from the seed list.',
+    'If the seed is an Endpoint, replace it with the tunnel address of that node, and leave AllowedIPs as it is.',
   ),
   errorMessages: ['Unable to gossip with any peers'],
   sources: ['Cassandra: SimpleSeedProvider, Gossiper', 'Measured with three nodes: an address outside all AllowedIPs'],
@@ -61,7 +68,13 @@ seed_provider:
 #- mesh: 2
 `,
   *check(cluster) {
-    for (const { node, address, span, noun, isCertain } of listUncoveredSeeds(cluster))
+    const endpointSeeds = findEndpointSeeds(cluster)
+    for (const [node, seeds] of endpointSeeds) yield describeEndpointSeeds(node, seeds)
+
+    const uncovered = listUncoveredSeeds(cluster).filter(
+      ({ node, span }) => !endpointSeeds.get(node)?.some(({ entry }) => entry.span === span),
+    )
+    for (const { node, address, span, noun, isCertain } of uncovered)
       yield {
         span,
         effect: isCertain && noun === 'seed' ? 'never-works' : 'breaks-later',
@@ -85,3 +98,24 @@ seed_provider:
       }
   },
 })
+
+function describeEndpointSeeds(node: Node, seeds: readonly EndpointSeed[]): Violation {
+  const hosts = seeds.map(({ entry }) => entry.value.host)
+  const targets = seeds.map(({ target }) => target.name)
+  const addresses = seeds.map(({ tunnelAddress }) => tunnelAddress)
+  const action = msg`Replace ${hosts} with the tunnel [address|addresses] ${addresses}`
+  const edits = seeds.map(({ entry, tunnelAddress }) =>
+    replaceSpan(entry.span, formatSeedEntry(tunnelAddress, entry.value.port)),
+  )
+
+  return {
+    span: seeds[0]!.entry.span,
+    effect: 'never-works',
+    headline: msg`[Seed|Seeds] ${hosts} [is a WireGuard endpoint|are WireGuard endpoints], where Cassandra does not listen`,
+    detail: msg`[Node|Nodes] ${targets} [listens|listen] only inside the tunnel.`,
+    help: action,
+    entities: [nodeSettingEntity(node, 'seeds')],
+    relatedEntities: [node],
+    fixes: () => [{ title: action, safe: false, edits }],
+  }
+}

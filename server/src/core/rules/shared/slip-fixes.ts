@@ -18,11 +18,14 @@ const symbolNames: Readonly<Record<string, string>> = {
   '"': 'quote',
 }
 
+const correctsIndentation = ([{ span, newText }]: Slip): boolean =>
+  (getSpanText(span) + newText).trim() === '' && getLineSpan(span).start === span.start
+
 function describeSlip(slip: Slip): string {
   const [{ span, newText }] = slip
   const name = (text: string) => symbolNames[text.trim()] ?? text.trim()
   const old = getSpanText(span)
-  if ((old + newText).trim() === '' && getLineSpan(span).start === span.start) return 'Correct the indentation'
+  if (correctsIndentation(slip)) return 'Correct the indentation'
   if (newText === ' ' && old !== '') return 'Replace with an ordinary space'
   if (old === '') return `Insert the missing ${name(newText)}`
   if (newText === '') return `Remove the ${name(old)}${slip.length > 1 ? 's' : ''}`
@@ -51,7 +54,7 @@ export function addSlip(violation: Violation, slip: Slip | undefined, subject: s
     ...fixed,
     span: createSpan(span.file, start, Math.max(span.end, start + 1)),
     formerSpan: violation.span,
-    headline: `${subject} because of a syntax error`,
+    headline: `${subject} because ${correctsIndentation(slip) ? 'this line has the wrong indentation' : 'of a syntax error'}`,
     detail: `The parser notices it on line ${getLineNumber(violation.span)}.`,
     help: describeSlip(slip),
   }

@@ -29,7 +29,7 @@ const simpleMessages: Readonly<Record<SimpleYamlProblemKind, SyntaxProblemText>>
   ],
   'quote-not-closed': ['this quote is never closed', 'Add the closing quote'],
   'quote-open-at-document-end': ['this quote is not closed before the end of the document', 'Add the closing quote'],
-  'bad-indentation': ['this line is not aligned with the other keys or list entries of its block', checkIndentation],
+  'bad-indentation': ['this line is not indented like the other keys or list entries of its block', checkIndentation],
   'unexpected-text': [
     'this text is not allowed here',
     'Check the indentation, and quote a value with special characters',

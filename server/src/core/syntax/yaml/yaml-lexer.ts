@@ -262,12 +262,19 @@ function scanColon(lexer: YamlLexer): void {
   if (confirmYamlKey(lexer)) lexer.keyAllowed = false
   else {
     if (lexer.flowLevel === 0) {
-      if (!lexer.keyAllowed) throwYamlLexerError(lexer, { kind: 'second-colon' }, lexer.offset)
+      if (!lexer.keyAllowed) throwYamlLexerError(lexer, { kind: classifyStrayColon(lexer) }, lexer.offset)
       if (pushYamlIndent(lexer, getYamlCursorColumn(lexer))) addYamlToken(lexer, 'block-mapping', lexer.offset)
     }
     lexer.keyAllowed = lexer.flowLevel === 0
   }
   addYamlIndicatorToken(lexer, ':')
+}
+
+/** A key that is indented too far is read as the rest of the value above it, so its colon seems to be a second one. */
+function classifyStrayColon({ tokens, lineStart, text }: YamlLexer): 'bad-indentation' | 'second-colon' {
+  const [before, value] = [tokens.at(-2), tokens.at(-1)]
+  const continuesValue = before?.kind === ':' && value?.style === 'plain' && value.start < lineStart
+  return continuesValue && !text.slice(before.end, value.start).includes('\n') ? 'bad-indentation' : 'second-colon'
 }
 
 function scanAnchorOrAlias(lexer: YamlLexer, kind: 'anchor' | 'alias'): void {

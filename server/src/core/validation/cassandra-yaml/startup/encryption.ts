@@ -2,6 +2,7 @@
 import { isSeriesBefore, isSeriesBetween, isSince } from '../../../catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../../catalog/versions/version-series.ts'
 import { absent, type Fact, knownValue } from '../../../source/fact.ts'
+import type { Span } from '../../../source/span.ts'
 import { isLoadedYamlBean, isLoadedYamlMap } from '../load/loaded-value.ts'
 import { isThirdPartyClass } from './addresses.ts'
 import {
@@ -56,10 +57,56 @@ function* validateSslContext(config: StartupConfig, block: string): Iterable<Sta
   yield* validateProtocols(config, block)
 }
 
-function lacksPassword(config: StartupConfig, block: string): boolean {
+function lacksPassword(config: StartupConfig, block: string, store: 'keystore' | 'truststore' = 'keystore'): boolean {
   const isMissing = (key: string) => ['absent', 'null'].includes(getPresence(config, `${block}.${key}`))
-  const passwords = ['keystore_password', ...(isSince(config.series, '6.0') ? ['keystore_password_file'] : [])]
+  const passwords = [`${store}_password`, ...(isSince(config.series, '6.0') ? [`${store}_password_file`] : [])]
   return isSince(config.series, '4.1') && isFileBased(config, block) && passwords.every(isMissing)
+}
+
+interface TlsStore {
+  /** Undefined if it is unknown. */
+  readonly path: string | undefined
+  /** The keystore has the default path, or the truststore is not set. */
+  readonly isDefault: boolean
+}
+
+/** The files that a node opens for one kind of connection. */
+export interface TlsStores {
+  readonly block: string
+  readonly keystore: TlsStore
+  /** Undefined unless the node verifies certificates. `span` is its path, or else the setting that needs it. */
+  readonly truststore: (TlsStore & { readonly span: Span; readonly mayNeedPassword: boolean }) | undefined
+}
+
+/** Lists the stores of each block that is known to use TLS with files. Source: DatabaseDescriptor.applySslContext. */
+export function listTlsStores(config: StartupConfig): readonly TlsStores[] {
+  return tlsBlocks.flatMap(block => {
+    const enabledBy = findTlsSwitch(config, block)
+    if (enabledBy === undefined || (isSince(config.series, '4.1') && !isFileBased(config, block))) return []
+    const getText = (key: string) => knownValue(getStartupSettingText(config, `${block}.${key}`))
+    const isUnset = (key: string) => getText(key) !== undefined && !isSettingSetInFile(config, `${block}.${key}`)
+
+    // A node always verifies the nodes that it connects to.
+    const clientAuth = String(knownValue(getStartupSettingValue(config, `${block}.require_client_auth`)))
+    const verifiesClients = ['true', 'required', 'optional'].includes(clientAuth.toLowerCase())
+    const neededBy =
+      block === 'server_encryption_options' ? enabledBy : verifiesClients && `${block}.require_client_auth`
+
+    // The default type JKS also opens a PKCS12 file, so it shows nothing.
+    const mayBePkcs12 = isUnset('store_type') || getText('store_type')?.toUpperCase() === 'PKCS12'
+    return {
+      block,
+      keystore: { path: getText('keystore'), isDefault: getText('keystore') === 'conf/.keystore' },
+      truststore: neededBy
+        ? {
+            path: getText('truststore'),
+            isDefault: isUnset('truststore'),
+            span: getStartupSettingSpan(config, `${block}.truststore`, neededBy),
+            mayNeedPassword: mayBePkcs12 && lacksPassword(config, block, 'truststore'),
+          }
+        : undefined,
+    }
+  })
 }
 
 /**
