@@ -86,7 +86,7 @@ function maskOtherLiterals(file: SourceFile, line: number, subject: LineRange | 
     const [start, end] = [token.start - lineStart, token.end - lineStart]
     if (end <= 0 || start >= text.length) continue
     const isSubject = subject !== undefined && start <= subject.start && subject.start < end
-    if (token.kind === 'string' && !isSubject) continue
+    if (token.kind === 'string' && !isSubject && !isContactPoint(file, token.start, token.end)) continue
 
     // If the finding is about a CQL statement, the statement is shown with its values masked.
     const statement =
@@ -103,6 +103,12 @@ function maskOtherLiterals(file: SourceFile, line: number, subject: LineRange | 
 
   return masked + maskSecret(text.slice(masked.length))
 }
+
+/** Checks for a string that a driver gets as its hosts. A URL or a connection string may also hold a login. */
+const isContactPoint = (file: SourceFile, start: number, end: number): boolean =>
+  (findDriverUse(file)?.values ?? []).some(
+    ({ setting, literal }) => setting === 'hosts' && literal && start <= literal.span.start && literal.span.end <= end,
+  ) && !['@', '=', '/'].some(character => file.text.slice(start, end).includes(character))
 
 /** Returns the source of a statement without its values, its comments and its expressions. */
 const maskCqlValues = memoize(({ span, string }: CodeStatement): string => {

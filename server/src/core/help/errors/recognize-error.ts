@@ -174,9 +174,7 @@ function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], isOwn
       meaning: formatMeaning(match.row, facts),
       // A quote helps only if the user has to find the message among others.
       quote: entries.length > 1 || messages.length > 1 ? common.quote : undefined,
-      causes: [...listHandshakeCauses(match.row, entries, facts), ...match.row.causes].filter(
-        ({ when }) => when?.(facts) ?? true,
-      ),
+      causes: listCauses(match.row, entries, facts).filter(({ when }) => when?.(facts) ?? true),
     }
 
   // Otherwise say what is known: the meaning of a wrapping exception, the rules that list a similar message, or only
@@ -191,22 +189,26 @@ function readEntry(chosen: MatchedEntry, entries: readonly MatchedEntry[], isOwn
     : { ...common, source: 'none', meaning: '' }
 }
 
-function listHandshakeCauses(
-  row: KnownError,
-  entries: readonly MatchedEntry[],
-  facts: ErrorFacts,
-): readonly KnownCause[] {
-  if (row.connection !== 'no-answer') return []
-  const failed = unique(
-    entries
-      .filter(({ phase }) => phase === 'current')
-      .flatMap(({ match }) => (match?.row.connection === 'handshake-failed' ? match.row : [])),
+/** If no peer answered, a failed handshake in the same run is the first cause. */
+function listCauses(row: KnownError, entries: readonly MatchedEntry[], facts: ErrorFacts): readonly KnownCause[] {
+  if (row.connection !== 'no-answer') return row.causes
+  const handshakes = entries.filter(
+    ({ phase, match }) => phase === 'current' && match?.row.connection === 'handshake-failed',
   )
-  return failed.map(other => ({
-    ...other.causes[0]!,
-    text: `${formatMeaning(other, facts)} ${other.causes[0]!.text}`,
-    tag: 'shown-in-log',
-  }))
+  const shown = unique(handshakes.map(({ match }) => match!.row)).map(
+    (other): KnownCause => ({
+      ...other.causes[0]!,
+      text: `${formatMeaning(other, facts)} ${other.causes[0]!.text}`,
+      tag: 'shown-in-log',
+    }),
+  )
+
+  // A peer that took part in a handshake is running. An entry names the peer last, after the node's own address.
+  const peer = facts.addresses.at(-1)
+  const hasAnswered = handshakes.some(
+    ({ messages, text }) => peer !== undefined && readErrorFacts(messages.join(' '), text).addresses.includes(peer),
+  )
+  return [...shown, ...row.causes.filter(({ startsNode }) => !(startsNode && hasAnswered))]
 }
 
 const shutdownHookMeaning =

@@ -8,8 +8,9 @@ import { replaceCommands } from '../../help/editor-equivalents.ts'
 import type { ErrorFacts } from '../../help/errors/error-facts.ts'
 import { describeCauseStep, type ErrorKind } from '../../help/errors/known-error.ts'
 import { type Log, readLog } from '../../help/errors/log-reader.ts'
-import type { HealthyRun, LogWarning } from '../../help/errors/recognize-error.ts'
+import type { ErrorReading, HealthyRun, LogWarning } from '../../help/errors/recognize-error.ts'
 import { readLogError } from '../../help/errors/recognize-error.ts'
+import type { Node } from '../../model/node/node.ts'
 import { adviseOnDownNodes, adviseOnNodes, type DownNodeAdvice } from '../../simulation/recovery/down-node-advice.ts'
 import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { redactMessage } from '../../source/redact-secrets.ts'
@@ -284,7 +285,7 @@ function buildPlacesBlock(
 }
 
 function buildCausesBlock(
-  { causes, findings, isProven, error }: Diagnosis,
+  { causes, findings, isProven, error, request }: Diagnosis,
   snapshot: Snapshot,
   options: DiagnosisOptions,
 ): readonly ReportBlock[] {
@@ -294,7 +295,8 @@ function buildCausesBlock(
   ]
     .flat()
     .flatMap(({ candidates }) => candidates)
-  const firstToStart = causes.find(({ startsNode }) => startsNode)
+  const failsWithAllUp = request?.isShown && request.shortages.every(({ state }) => state === 'all-up')
+  const firstToStart = failsWithAllUp ? undefined : causes.find(({ startsNode }) => startsNode)
 
   const items = causes.slice(0, maxItems).map(cause => {
     const { text, rules, losesNode } = cause
@@ -304,8 +306,8 @@ function buildCausesBlock(
     return joinSentences(
       text,
       !(isProven && shown) && describeCauseStep(cause, snapshot.meshes, versions),
-      !(isProven && shown) && cause === firstToStart && `${adviseOnLostNode(snapshot, error.facts).start}.`,
-      losesNode && `${adviseOnLostNode(snapshot, error.facts).fallback}.`,
+      !(isProven && shown) && cause === firstToStart && `${adviseOnLostNode(snapshot, error).start}.`,
+      losesNode && `${adviseOnLostNode(snapshot, error).fallback}.`,
       cause.tag === 'stored-mistake' && adviseOnStoredMistake({ snapshot, facts: error.facts }),
       citeRule(rule, options),
     )
@@ -313,10 +315,14 @@ function buildCausesBlock(
   return buildReportListBlock(headings[Number(items.length > 1)]!, items)
 }
 
+/** A coordinator sends these errors, so the nodes that they name have answered. */
+const answeredKinds: readonly ErrorKind[] = ['unavailable', 'timeout', 'replica-failure', 'auth-unavailable']
+
 /** The node is the one that the message names, or else those that are down, or else any. */
-function adviseOnLostNode(snapshot: Snapshot, facts: ErrorFacts): DownNodeAdvice {
+function adviseOnLostNode(snapshot: Snapshot, { facts, kind }: ErrorReading): DownNodeAdvice {
+  const isLost = (node: Node): boolean => !answeredKinds.includes(kind) && isNamedNode(node, facts)
   const clusters = selectErrorClusters({ snapshot, facts })
-  const advice = clusters.map(cluster => adviseOnNodes(cluster, node => isNamedNode(node, facts)))
+  const advice = clusters.map(cluster => adviseOnNodes(cluster, isLost))
   const atRisk = advice.find(({ copies }) => copies === 'only-here')
   return atRisk ?? (advice.length === 1 ? advice[0]! : adviseOnDownNodes(undefined))
 }

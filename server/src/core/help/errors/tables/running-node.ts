@@ -88,6 +88,7 @@ export const runningNodeErrors: readonly KnownError[] = [
       'Failed to handshake with peer',
       'Timeout handshaking with',
     ],
+    connection: 'no-answer',
     meaning: 'The node cannot open a connection to another node.',
     causes: [nodesDown, storagePortBlocked],
   },

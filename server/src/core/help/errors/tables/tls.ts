@@ -12,6 +12,7 @@ const keystoreCauses = [
   cause(
     'The path of the keystore or truststore is wrong, or the node may not read it.',
     'Use an absolute path, and try `keytool -list -keystore PATH` as the user of Cassandra.',
+    'security/unusable-truststore',
   ),
   cause(
     'The password or `store_type` does not fit the file.',
@@ -23,6 +24,7 @@ export const tlsErrors: readonly KnownError[] = [
   {
     kind: 'client',
     messages: ['not an SSL/TLS record', 'NotSslRecordException', 'Unrecognized SSL message, plaintext connection'],
+    connection: 'handshake-failed',
     meaning: 'One side expects TLS, and the other sent plain text.',
     causes: [
       {
@@ -35,6 +37,7 @@ export const tlsErrors: readonly KnownError[] = [
   {
     kind: 'client',
     messages: ['WRONG_VERSION_NUMBER', 'wrong version number', 'first record does not look like a TLS handshake'],
+    connection: 'handshake-failed',
     meaning: 'One side speaks TLS, and the other does not.',
     causes: [clientTlsMismatch],
   },
@@ -92,6 +95,21 @@ export const tlsErrors: readonly KnownError[] = [
     ],
   },
   {
+    kind: 'node',
+    precedence: 'outer',
+    messages: ['the trustAnchors parameter must be non-empty'],
+    connection: 'handshake-failed',
+    meaning: 'A TLS handshake failed, because the truststore was read as empty.',
+    causes: [
+      cause(
+        'It is a PKCS12 file, and its password is not set.',
+        'Set `truststore_password` on every node, and restart them one at a time. A Java client needs that password too.',
+        'security/unusable-truststore',
+      ),
+      cause('It has no trusted certificate.', 'Look for trustedCertEntry in `keytool -list`.'),
+    ],
+  },
+  {
     kind: 'client',
     messages: [
       'PKIX path building failed',
@@ -129,6 +147,7 @@ export const tlsErrors: readonly KnownError[] = [
       'certificate_required',
       'alert certificate required',
     ],
+    connection: 'handshake-failed',
     meaning: 'The handshake lacked a certificate that the other side accepts.',
     causes: [
       cause(
@@ -149,6 +168,7 @@ export const tlsErrors: readonly KnownError[] = [
       'No available authentication scheme',
       'No ciphers left after filtering',
     ],
+    connection: 'handshake-failed',
     meaning: 'The two sides have no version of TLS and cipher suite in common.',
     causes: [
       cause(
@@ -209,6 +229,21 @@ export const tlsErrors: readonly KnownError[] = [
         '`--ssl` needs the certificate of the authority.',
         'Set `SSL_CERTFILE`, or `certfile` in the `[ssl]` section of cqlshrc.',
       ),
+    ],
+  },
+  // This row is last, so that one which knows the reason wins a tie.
+  {
+    kind: 'node',
+    messages: ['SSLHandshakeException'],
+    connection: 'handshake-failed',
+    meaning: 'The other side answered, but the TLS handshake with it failed.',
+    causes: [
+      cause(
+        "One side does not accept the other's certificate, or cannot read its own truststore.",
+        'Look for the reason in the log of the other side, and check both truststores with `keytool -list`.',
+        'security/unusable-truststore',
+      ),
+      internodeMismatch,
     ],
   },
 ]
