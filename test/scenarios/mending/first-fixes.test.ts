@@ -10,7 +10,7 @@ const randomTokens: Flaw = ['cassandra.yaml', /allocate_tokens.*\n/, '']
 
 describe('a common mistake has a fix, and its help names the same value', () => {
   test.each<[string, readonly Flaw[], string, string | undefined]>([
-    ['mtu/above-underlay', [['wg0', '1420', '1500']], '1420', 'the path MTU is at least 1480'],
+    ['mtu/above-underlay', [['wg0', '1420', '1500']], '1380', 'the path MTU is at least 1440'],
     [
       'mtu/above-underlay',
       [

@@ -7,8 +7,8 @@ import { findExplicitMtu, type MtuBudget } from '../../model/mesh/mesh-mtu.ts'
 import { findMostFrequent } from '../shared/neighbor-values.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
 
-/** What wg-quick chooses on Ethernet. It also fits IPv6 endpoints, and IPv4 over PPPoE. */
-const usualMtu = 1420
+/** The low end of the usual range. Unlike 1420, it also fits a network card with an MTU of 1460, as in Google Cloud. */
+const usualMtu = 1380
 
 /** A smaller MTU turns IPv6 off, and a larger one fits no path over the internet. */
 const [minCopiedMtu, maxCopiedMtu] = [1280, 1440]
