@@ -28,7 +28,7 @@ test.each<[string, string, RegExp]>([
   ['jvm', '#- cassandra/jvm.options\n-Xms4G\n-Xmx2G', /^warning/],
   ['jvm', '#- search/jvm.options\n-Xms2G', /^$/],
   ['jvm', '#- jvm-server.options\n-Xms2G\n-Xmx2G', /^$/],
-  ['jvm', '#- jvm17-server.options\n-Xms64G\n-Xmx64G\n-XX:+UseG1GC', /^warning Set the heap size to 16G/],
+  ['jvm', '#- jvm17-server.options\n-Xms64G\n-Xmx64G\n-XX:+UseG1GC', /^warning Set the heap size to 31G/],
   ['jvm', '#- jvm17-server.options\n-Xms64G\n-Xmx64G\n-XX:+UseZGC', /^$/],
   ['jvm', container('mem_limit: 3g'), /^warning/],
   ['jvm', container('mem_limit: 2g, environment: [MAX_HEAP_SIZE=1536M]'), /^info/],

@@ -6,7 +6,7 @@
 
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
-import { getHeap } from '../../model/node/heap.ts'
+import { findAvailableMemory, getHeap } from '../../model/node/heap.ts'
 import { defineRule } from '../rule.ts'
 import { createHeapFixes } from './heap-fixes.ts'
 import { minUncompressedHeapBytes } from './heap-thresholds.ts'
@@ -28,7 +28,7 @@ export default defineRule({
     'Below about 32 GiB, Java compresses each object pointer to 4 bytes. In a larger heap, each pointer needs 8 bytes.',
   ),
   remedy: joinSentences(
-    'Use a heap of 8 to 16 GiB, or at most 31 GiB if measurements show that you need more.',
+    'Use a heap of at most 31 GiB with G1, or of 8 to 16 GiB with an older collector.',
     'Beyond that, add nodes. Only ZGC, which never compresses pointers, loses nothing at this limit.',
   ),
   sources: [
@@ -43,7 +43,7 @@ export default defineRule({
 #^^^^^^ 💡 warning[jvm/compressed-oops-lost]: 32 GiB
 -XX:+UseG1GC
 `,
-  valid: { replace: '-Xms32G\n-Xmx32G', with: '-Xms16G\n-Xmx16G' },
+  valid: { replace: '-Xms32G\n-Xmx32G', with: '-Xms31G\n-Xmx31G' },
   *check(node) {
     const { maxBytes, collectors } = getHeap(node)
     if (maxBytes.kind !== 'known' || collectors.length === 0) return
@@ -59,7 +59,7 @@ export default defineRule({
       helpNote: 'Use the same size on all nodes of the datacenter',
       entities: [node],
       restsOn: collectors[0],
-      fixes: context => createHeapFixes(node, context),
+      fixes: context => createHeapFixes(node, context, findAvailableMemory(node)?.bytes),
     }
   },
 })
