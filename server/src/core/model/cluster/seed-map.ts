@@ -11,6 +11,7 @@ import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { Located } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { isTypoOf } from '../../strings/closest-name.ts'
+import { getJvmFacts } from '../node/jvm-facts.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
 import { isOnlyListed } from '../node/node-draft.ts'
 import { hasNotJoined } from '../observed/cluster-membership.ts'
@@ -182,13 +183,14 @@ export function normalizeSeed({ value }: Located<SeedEntry>): string {
  */
 export function rewriteSeedLists(
   nodes: readonly Node[],
-  change: (addresses: readonly string[]) => readonly string[],
+  change: (addresses: readonly string[], node: Node) => readonly string[],
 ): readonly TextEdit[] {
   const edits = new Map<string, TextEdit>()
-  for (const { seeds } of nodes) {
+  for (const node of nodes) {
+    const { seeds } = node
     if (seeds.kind !== 'known' || !seeds.span) continue
     const current = seeds.value.map(seed => seed.value.text).filter(text => text !== '')
-    const updated = change(current)
+    const updated = change(current, node)
     if (updated.join(',') === current.join(',')) continue
     edits.set(`${seeds.span.file.path} ${seeds.span.start}`, { span: seeds.span, newText: `"${updated.join(',')}"` })
   }
@@ -217,8 +219,10 @@ export function formatSeedEntry(address: string, port: number | undefined): stri
  * Finds how other containers reach a node, in the form of its seeds. A pod's name resolves only within its Service's
  * domain, which is taken from a seed that names that Service or a pod of the same StatefulSet.
  */
-function findContainerHost({ name, deployed, deployment, seeds }: Node): string | undefined {
-  if (!deployed?.container || !deployed.hostNames?.includes(name)) return undefined
+function findContainerHost({ deployed, deployment, seeds }: Node): string | undefined {
+  if (!deployed?.container || !deployed.hostNames?.includes(deployed.name)) return undefined
+  // The name of the node has a path in front if another file has a service of the same name.
+  const { name } = deployed
   const listsAddresses = knownValue(seeds)?.every(({ value }) => value.address !== undefined)
   if (deployment?.kind === 'compose') return listsAddresses ? deployed.addresses?.[0] : name
   const statefulSet = deployed.container.statefulSet?.name.value
@@ -230,6 +234,15 @@ function findContainerHost({ name, deployed, deployment, seeds }: Node): string 
   return service && `${name}.${service}`
 }
 
+/** Checks for a node that has yet to get its data from the others. As a seed, it would join without that data. */
+export function isNewcomer(cluster: Cluster, node: Node): boolean {
+  if (hasNotJoined(cluster, node)) return true
+  if (replacementProperties.some(name => getJvmFacts(node).properties.get(name)?.value)) return true
+  return node.config.state !== undefined && cluster.nodes.some(({ config }) => config.state === undefined)
+}
+
+const replacementProperties = ['cassandra.replace_address', 'cassandra.replace_address_first_boot']
+
 /**
  * Lists the nodes that could become seeds of a datacenter, best first: the first node of each rack, in path order, with
  * racks that already have a seed last. The remaining nodes follow.
@@ -239,7 +252,7 @@ export function listSeedCandidates(datacenter: Datacenter, seeds: ReadonlySet<No
     [...seeds].filter(seed => datacenter.nodes.includes(seed)).map(seed => knownValue(seed.location.rack)),
   )
   const isCandidate = (node: Node) =>
-    !seeds.has(node) && formatSeedAddress(node) !== undefined && !hasNotJoined(datacenter.cluster, node)
+    !seeds.has(node) && formatSeedAddress(node) !== undefined && !isNewcomer(datacenter.cluster, node)
   const firstPerRack = datacenter.racks.flatMap(rack => rack.nodes.find(isCandidate) ?? [])
   const remaining = datacenter.nodes.filter(node => isCandidate(node) && !firstPerRack.includes(node))
   const inRacksWithoutSeed = firstPerRack.filter(node => !racksWithSeed.has(knownValue(node.location.rack)))

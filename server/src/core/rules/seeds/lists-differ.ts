@@ -1,9 +1,12 @@
+import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { chooseCommonSeeds, isSeedForItselfOnly } from '../../model/cluster/common-seeds.ts'
+import { chooseCommonSeeds, isSeedForItselfOnly, spellSeed } from '../../model/cluster/common-seeds.ts'
 import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import {
   getResolvedSeedMap,
@@ -28,6 +31,7 @@ export default defineRule({
   title: 'nodes of one cluster with different seed lists',
   description: joinSentences(
     'Reports a node whose seed list differs from the most common seed list in the cluster.',
+    'Two names for one node, such as its service and its container name, count as the same seed.',
     'Also reports a node that lists itself as a seed, although no other node lists it.',
   ),
   rationale: joinParagraphs(
@@ -80,7 +84,7 @@ seed_provider:
   ],
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const joinedNodes = cluster.nodes.filter(node => node.config.state !== 'joining' && node.config.state !== 'new')
+    const joinedNodes = listJoinedNodes(cluster)
     const selfSeeded = joinedNodes.filter(node => isSeedForItselfOnly(cluster, node))
     if (selfSeeded.length > 0 && joinedNodes.length > 1) yield reportSelfSeeded(cluster, selfSeeded)
     const [majority, ...minorities] = groupNodesByValue(joinedNodes, node => normalizeSeedList(cluster, node))
@@ -88,31 +92,76 @@ seed_provider:
   },
 })
 
-/**
- * Returns a node's seed list in a canonical form. Omits the node itself if no other node lists it, which is reported
- * separately.
- */
-function normalizeSeedList(cluster: Cluster, node: Node): Fact<string> {
-  const list = getResolvedSeedMap(cluster).editableLists.get(node)
-  if (node.seeds.kind !== 'known') return node.seeds
-  if (!list) return unknown('a program manages the seed list')
+const listJoinedNodes = ({ nodes }: Cluster): readonly Node[] =>
+  nodes.filter(({ config }) => config.state !== 'joining' && config.state !== 'new')
+
+/** The entries of a seed list, by the node that each refers to, or else by its spelling. */
+type SeedList = ReadonlyMap<string, ResolvedSeed>
+
+/** Omits the node itself if no other node lists it, which is reported separately. */
+function readSeedList(cluster: Cluster, node: Node): SeedList {
   const isSelfSeeded = isSeedForItselfOnly(cluster, node)
-  const kept = list.filter(({ entry, target }) => entry.value.text !== '' && !(isSelfSeeded && target === node))
-  return known(
-    unique(kept.map(({ entry }) => normalizeSeed(entry)))
-      .sort()
-      .join(','),
-    node.seeds.span,
+  const list = getResolvedSeedMap(cluster).editableLists.get(node) ?? []
+  const kept = list.filter(({ target }) => target !== 'empty' && !(isSelfSeeded && target === node))
+  return new Map(kept.map(seed => [getSeedKey(seed), seed]))
+}
+
+/** A loopback address is another node on each host, and a wrong port reaches none. */
+function getSeedKey({ entry, target }: ResolvedSeed): string {
+  const { host, address, port } = entry.value
+  const isLocal = host === 'localhost' || (address !== undefined && isLoopback(address))
+  const isNode = typeof target !== 'string' && !isLocal && [undefined, knownValue(target.storagePort)].includes(port)
+  return isNode ? `node ${target.name}` : normalizeSeed(entry)
+}
+
+function normalizeSeedList(cluster: Cluster, node: Node): Fact<string> {
+  if (node.seeds.kind !== 'known') return node.seeds
+  if (!getResolvedSeedMap(cluster).editableLists.has(node)) return unknown('a program manages the seed list')
+  return known([...readSeedList(cluster, node).keys()].sort().join(','), node.seeds.span)
+}
+
+const subtract = (list: SeedList, other: SeedList): readonly string[] =>
+  unique([...list].flatMap(([key, { entry }]) => (other.has(key) ? [] : normalizeSeed(entry)))).sort()
+
+/** Lists the seeds that more than half of the lists name. No fix takes one of them away. */
+const listMajoritySeeds = memoize((cluster: Cluster): SeedList => {
+  const lists = listJoinedNodes(cluster)
+    .map(node => readSeedList(cluster, node))
+    .filter(({ size }) => size > 0)
+  const groups = groupBy(
+    lists.flatMap(list => [...list]),
+    ([key]) => key,
   )
+  return new Map([...groups.values()].flatMap(group => (group.length > lists.length / 2 ? [group[0]!] : [])))
+})
+
+/** Chooses one list for all nodes. It is empty if the files may not show every node that deserves a place in it. */
+function chooseSeeds(cluster: Cluster): readonly string[] {
+  const chosen = isClusterComplete(cluster) ? chooseCommonSeeds(cluster) : []
+  if (chosen.length === 0) return []
+  const kept = [...listMajoritySeeds(cluster).values()].map(({ entry, target }) =>
+    typeof target === 'string' ? entry.value.text : (spellSeed(cluster, target) ?? entry.value.text),
+  )
+  return unique([...chosen, ...kept])
+}
+
+/** Gives the nodes a list. To take a seed away from one of them is a choice. */
+function offerSeeds(cluster: Cluster, title: string, nodes: readonly Node[], seeds: readonly string[]): readonly Fix[] {
+  const isKept = ({ entry, target }: ResolvedSeed): boolean =>
+    target === 'empty' ||
+    seeds.includes(entry.value.text) ||
+    (typeof target !== 'string' && seeds.includes(spellSeed(cluster, target) ?? ''))
+  const onlyAdds = nodes.every(node => getResolvedSeedMap(cluster).editableLists.get(node)?.every(isKept) ?? true)
+  const edits = rewriteSeedLists(nodes, () => seeds)
+  return edits.length > 0 ? [{ title, safe: false, edits, caution: onlyAdds ? undefined : 'guess' }] : []
 }
 
 function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
   const [first, ...rest] = nodes
-  const seeds = chooseCommonSeeds(cluster)
+  const seeds = chooseSeeds(cluster)
   const { editableLists } = getResolvedSeedMap(cluster)
   const isRemoval =
     seeds.length === 0 ||
-    !isClusterComplete(cluster) ||
     nodes.every(node =>
       isSoundList(
         cluster,
@@ -136,11 +185,10 @@ function reportSelfSeeded(cluster: Cluster, nodes: readonly Node[]): Violation {
     })),
     entities: [cluster],
     relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'seed_provider')]),
-    fixes: () => {
-      if (isRemoval) return [buildRemovalFix(cluster, nodes)]
-      const edits = rewriteSeedLists(cluster.nodes, () => seeds)
-      return edits.length > 0 ? [{ title: describeCommonSeeds(seeds), safe: false, edits }] : []
-    },
+    fixes: () =>
+      isRemoval
+        ? [buildRemovalFix(cluster, nodes)]
+        : offerSeeds(cluster, describeCommonSeeds(seeds), listJoinedNodes(cluster), seeds),
   }
 }
 
@@ -164,7 +212,8 @@ function buildRemovalFix(cluster: Cluster, nodes: readonly Node[]): Fix {
   return {
     title: msg`Take ${nodes} out of [its own seed list|their own seed lists]`,
     safe: false,
-    edits: nodes.flatMap(node => rewriteSeedLists([node], () => listOthers(node))),
+    caution: 'guess',
+    edits: rewriteSeedLists(nodes, (_, node) => listOthers(node)),
   }
 }
 
@@ -174,12 +223,25 @@ function reportDifferentList(
   majority: NodeValueGroup<string>,
 ): Violation {
   const [outlier, reference] = [minority.nodes[0]!, majority.nodes[0]!]
-  const [actual, expected] = [minority.value.split(','), majority.value.split(',')]
-  const added = actual.filter(seed => !expected.includes(seed))
-  const missing = expected.filter(seed => !actual.includes(seed))
+  const [actual, expected] = [readSeedList(cluster, outlier.node), readSeedList(cluster, reference.node)]
+  const [added, missing] = [subtract(actual, expected), subtract(expected, actual)]
   const nodes = minority.nodes.map(({ node }) => node)
-  const isSound = isSoundList(cluster, getResolvedSeedMap(cluster).editableLists.get(reference.node) ?? [])
-  const better = isSound || !isClusterComplete(cluster) ? [] : chooseCommonSeeds(cluster)
+
+  // The outliers get the most common list if that is sound. Otherwise, every node gets a better one.
+  const dropped = subtract(listMajoritySeeds(cluster), expected)
+  const isSound = dropped.length === 0 && isSoundList(cluster, [...expected.values()])
+  const better = isSound ? [] : chooseSeeds(cluster)
+  const fixes = () => {
+    if (better.length > 0) return offerSeeds(cluster, describeCommonSeeds(better), listJoinedNodes(cluster), better)
+    const seeds = unique([...expected.values()].map(({ entry }) => entry.value.text))
+    const isUsable = isSound || (dropped.length === 0 && added.length === 0)
+    return isUsable ? offerSeeds(cluster, msg`Use the seed list of node ${reference.node}`, nodes, seeds) : []
+  }
+  const advice =
+    dropped.length > 0
+      ? text`Use one seed list on all nodes, and keep ${dropped} in it`
+      : text`Use the seed list of node ${reference.node}`
+
   return {
     span: outlier.span ?? outlier.node.span,
     headline: text`The seed list of [node|nodes] ${nodes} differs from that of node ${reference.node}`,
@@ -187,33 +249,10 @@ function reportDifferentList(
       missing.length > 0 && text`[Seed|Seeds] ${missing} [is|are] missing.`,
       added.length > 0 && text`[Seed|Seeds] ${added} [is|are] extra.`,
     ),
-    help: better.length > 0 ? describeCommonSeeds(better) : text`Use the seed list of node ${reference.node}`,
+    help: better.length > 0 ? describeCommonSeeds(better) : advice,
     related: reference.span ? [{ span: reference.span, message: msg`seed list of node ${reference.node}` }] : [],
     entities: [nodeSettingEntity(outlier.node, 'seed_provider')],
     relatedEntities: [cluster, ...nodes],
-    fixes: () => buildAlignmentFix(cluster, nodes, reference.node, isSound),
+    fixes,
   }
-}
-
-/**
- * Builds a fix that gives the outliers the majority's seed list if that list is sound, or else gives every node a
- * better list.
- */
-function buildAlignmentFix(
-  cluster: Cluster,
-  outliers: readonly Node[],
-  reference: Node,
-  isSound: boolean,
-): readonly Fix[] {
-  const texts = knownValue(reference.seeds)?.map(({ value }) => value.text) ?? []
-  const newSeeds = isSound ? texts.filter(text => text !== '') : chooseCommonSeeds(cluster)
-  const edits = newSeeds.length === 0 ? [] : rewriteSeedLists(isSound ? outliers : cluster.nodes, () => newSeeds)
-  if (edits.length === 0) return []
-  return [
-    {
-      title: isSound ? msg`Use the seed list of node ${reference}` : describeCommonSeeds(newSeeds),
-      safe: false,
-      edits,
-    },
-  ]
 }

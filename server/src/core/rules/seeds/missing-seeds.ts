@@ -7,6 +7,8 @@ import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import {
   collectSeedNodes,
   formatSeedAddress,
+  getResolvedSeedMap,
+  getSeedNodes,
   listSeedCandidates,
   rewriteSeedLists,
 } from '../../model/cluster/seed-map.ts'
@@ -35,8 +37,11 @@ export function offerMissingSeeds(datacenter: Datacenter, own: readonly Node[]):
   }
 }
 
-function createFixes({ nodes }: Cluster, seeds: readonly Node[]) {
+function createFixes(cluster: Cluster, seeds: readonly Node[]) {
   const added = seeds.map(node => formatSeedAddress(node)!)
-  const edits = rewriteSeedLists(nodes, current => [...current, ...added.filter(seed => !current.includes(seed))])
+  const edits = rewriteSeedLists(cluster.nodes, (current, node) => {
+    const listed = getSeedNodes(getResolvedSeedMap(cluster).allLists.get(node) ?? [])
+    return [...current, ...added.filter((_, index) => !listed.has(seeds[index]!))]
+  })
   return [{ title: `Add ${formatList(added, added.length)} to every seed list`, safe: false, edits }]
 }

@@ -1,5 +1,6 @@
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { countSeedVotes } from '../../model/cluster/common-seeds.ts'
 import { hasAllRacks } from '../../model/cluster/knowledge.ts'
 import {
   collectSeedNodes,
@@ -70,7 +71,8 @@ rack=r1
       entities: [datacenter],
       relatedEntities: [first],
       fixes: () => {
-        const removed = formatSeedAddress(seeds.at(-1)!)
+        const votes = countSeedVotes(cluster)
+        const removed = formatSeedAddress(seeds.toSorted((a, b) => votes.get(b)! - votes.get(a)!).at(-1)!)
         const added = listSeedCandidates(datacenter, new Set(seeds)).find(
           node => knownValue(node.location.rack) !== rack,
         )
