@@ -30,7 +30,7 @@ test.each([
   ['members without files count', withNames([4], stock, stock, stock, 'prod') + saveRing([4, 5, 6]), 'db1 db2 db3'],
   ['a member beats the only seed', withNames([1], 'shop', 'prod') + saveRing([2, 3]), 'db1'],
   ['the only seed beats two to one', withNames([3], stock, stock, 'prod'), 'db1 db2'],
-  ['two to one beats an edited name', withNames([1, 2], 'prod', stock, stock), 'db1'],
+  ['two to one beats edited tokens', withValues('num_tokens', [1, 2], '4', '16', '16'), 'db1'],
   ['an edited name beats the shipped one', withNames([1, 2], stock, 'prod'), 'db1'],
   ['the seed decides the tokens', withValues('num_tokens', [3], '16', '16', '4'), 'db1 db2'],
   [
@@ -55,6 +55,8 @@ test.each([
 
 test.each([
   ['two names', withNames([1, 2], 'shop', 'prod')],
+  ['an edited name against two shipped ones', withNames([1, 2], 'prod', stock, stock)],
+  ['an edited name of the only seed against three shipped ones', withNames([1], 'prod', stock, stock, stock)],
   ['two pairs', withNames([1, 3], 'shop', 'shop', 'prod', 'prod')],
   ['two token counts', withValues('num_tokens', [1, 2], '4', '8')],
   ['two spellings of a rack', formatHosts(['rack1', 'Rack1', 'rack2'].map(rack => ({ seeds: [1, 2], rack })))],

@@ -3,7 +3,8 @@
  * others may be told to delete their data, so only evidence counts, and the order of paths does not.
  *
  * Among valid values, the evidence is, strongest first: the value in saved output, a majority of three to one,
- * membership of the saved ring, being the only seed of the others, a smaller majority, and an edited value.
+ * membership of the saved ring, being the only seed of the others, a smaller majority, and an edited value. A
+ * placeholder such as `Test Cluster` is no majority, unless saved output shows its nodes in the ring.
  *
  * A tie gets no advice to delete data. That advice comes from `simulation/recovery/fresh-start-advice.ts`.
  */
@@ -24,6 +25,8 @@ export interface Side {
   readonly isRunning?: boolean
   /** Cassandra comes with it. */
   readonly isShipped?: boolean
+  /** Cassandra comes with it for the user to replace. */
+  readonly isPlaceholder?: boolean
 }
 
 export interface Ranking<S extends Side> {
@@ -42,6 +45,7 @@ export function rankSides<S extends Side>(cluster: Cluster, sides: readonly S[])
     sides,
     ({ hasError }) => !hasError,
     ({ isRunning = false }) => isRunning,
+    ({ isPlaceholder, members }) => !isPlaceholder || members.some(node => ring.has(node)),
   )
   const largest = Math.max(...sound.map(count))
   const best = keepBest(
@@ -68,7 +72,13 @@ export function findWitness(cluster: Cluster, { sides, isTie }: Ranking<Side>, w
   const isInRing = ({ members }: Side) => members.some(node => ring.has(node))
   const mayBeLargerRing = count(wrong) > count(right) && wrong.members.some(node => isOwnSeed(cluster, node))
   if (isTie || wrong === right || mayBeLargerRing || (isInRing(wrong) && !isInRing(right))) return undefined
-  return chooseRunningNode(cluster, right.members)
+
+  // A chosen value shows what the user wants, and not what the cluster runs with.
+  const byEvidence = rankSides(
+    cluster,
+    sides.map(side => ({ ...side, isPlaceholder: false })),
+  )
+  return byEvidence.sides[0]!.members === right.members ? chooseRunningNode(cluster, right.members) : undefined
 }
 
 /** Chooses the node that most probably runs. */

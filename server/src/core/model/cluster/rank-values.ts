@@ -15,6 +15,9 @@ type ValueSide<T> = NodeValueGroup<T> & Side
 
 const isPlace = (name: string): boolean => name === 'rack' || name === 'datacenter'
 
+/** The shipped value of another setting, such as the partitioner, is also the one that most people would choose. */
+const settingsToReplace = ['cluster_name', 'endpoint_snitch']
+
 /** Groups nodes by their value, the right one first. `name` is a key of cassandra.yaml, `datacenter` or `rack`. */
 export function rankValues<T extends string | number>(
   cluster: Cluster,
@@ -31,13 +34,17 @@ export function rankValues<T extends string | number>(
   const running = new Set(nodes.filter(node => ring.has(node)).map(node => readRunningValue(cluster, node, name)))
   // Beside `rack2` and `rack3`, the name `rack1` was chosen, although Cassandra comes with it.
   const isInSeries = isPlace(name) && nodes.length < cluster.nodes.length
-  const sides = groups.map(group => ({
-    ...group,
-    hasError: name === 'datacenter' ? !isDatacenterInUse(cluster, String(group.value)) : group.nodes.every(isRejected),
-    isRunning: running.has(group.value),
-    isShipped:
-      !isInSeries && group.nodes.every(({ node, span }) => !span || isShipped(node, name, String(group.value))),
-  }))
+  const sides = groups.map(group => {
+    const isShipped = !isInSeries && isShippedValue(name, String(group.value), group.nodes)
+    return {
+      ...group,
+      hasError:
+        name === 'datacenter' ? !isDatacenterInUse(cluster, String(group.value)) : group.nodes.every(isRejected),
+      isRunning: running.has(group.value),
+      isShipped,
+      isPlaceholder: isShipped && settingsToReplace.includes(name),
+    }
+  })
   return rankSides(cluster, sides)
 }
 
@@ -60,7 +67,11 @@ const isRejected = ({ node, span }: NodeWithValue): boolean =>
     error => error.span.file === span?.file && error.span.start === span.start,
   )
 
-function isShipped({ version }: Node, name: string, value: string): boolean {
+/** Checks whether the nodes have a value only because they set none, or have kept the shipped line. */
+export const isShippedValue = (name: string, value: string, nodes: readonly NodeWithValue[]): boolean =>
+  nodes.every(({ node, span }) => !span || hasShippedLine(node, name, value))
+
+function hasShippedLine({ version }: Node, name: string, value: string): boolean {
   const texts = [defaultRackdcText, ...version.candidates.map(series => getDefaultYamlFiles(series).usual)]
   const key = name === 'datacenter' ? 'dc' : name
   const spellings = [`=${value}`, `: ${value}`, `: '${value}'`, `: org.apache.cassandra.dht.${value}`]

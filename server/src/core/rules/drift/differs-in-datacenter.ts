@@ -3,6 +3,7 @@ import { joinParagraphs, joinSentences, msg } from '../../format/message-templat
 import { joinTexts, text } from '../../format/text.ts'
 import { formatBytes, formatList } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
+import { isShippedValue } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import {
   createMajorityEdit,
@@ -129,11 +130,14 @@ phi_convict_threshold: 8
         yield {
           ...createViolation(datacenter, minority, majority!, difference),
           fixes: () => {
-            if (unsafeToCopyPattern.test(name)) return []
+            // Nodes that nobody has edited are no evidence against the one that was.
+            const isShipped = isShippedValue(name, difference.majorityValue, majority!.nodes)
+            if (isShipped || unsafeToCopyPattern.test(name)) return []
+
             const edits = minority.nodes.flatMap(member => createMajorityEdit(member, majority!) ?? [])
             return edits.length === 0
               ? []
-              : [{ title: `Copy ${name} from node ${example.node.name}`, safe: false, edits, isRestoring: true }]
+              : [{ title: `Copy ${name} from node ${example.node.name}`, safe: false, edits, caution: 'guess' }]
           },
         }
       }

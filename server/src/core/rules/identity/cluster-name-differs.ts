@@ -1,5 +1,6 @@
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { findWitness } from '../../model/cluster/rank-sides.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -13,7 +14,10 @@ export default defineRule({
   certainty: 'proven',
   fixGround: 'repair',
   title: 'different cluster names in one cluster',
-  description: 'Reports a node whose cluster_name differs from the name that the other nodes in its cluster use.',
+  description: joinSentences(
+    'Reports a node whose cluster_name differs from the name that the other nodes in its cluster use.',
+    'A name that you chose outranks the shipped `Test Cluster`, unless saved output shows the cluster running with that.',
+  ),
   rationale: joinSentences(
     'The node will never see the other nodes, because Cassandra ignores gossip with a different cluster name.',
     'Names must match exactly, including case.',
@@ -44,17 +48,27 @@ cluster_name: Prod
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [right, ...otherGroups] = rankValues(cluster, 'cluster_name', node => node.clusterName).sides
+    const ranking = rankValues(cluster, 'cluster_name', node => node.clusterName)
+    const [right, ...otherGroups] = ranking.sides
     if (!right) return
     const reference = right.nodes[0]!
-    for (const group of otherGroups)
+    for (const group of otherGroups) {
+      const isOutnumbered = group.isPlaceholder && group.nodes.length > right.nodes.length
+      const mayBeRunning = isOutnumbered && !findWitness(cluster, ranking, group)
       for (const { node, span } of group.nodes) {
         const reportSpan = span ?? node.span
         yield {
           span: reportSpan,
-          headline: text`Node ${node} has cluster_name "${group.value}", but the other nodes have "${right.value}"`,
-          detail: text`They will ignore its gossip, so ${node} will never join the cluster.`,
+          headline: isOutnumbered
+            ? text`Node ${node} still has cluster_name "${group.value}", but [node|nodes] ${right.members} [has|have] "${right.value}"`
+            : text`Node ${node} has cluster_name "${group.value}", but the other nodes have "${right.value}"`,
+          detail: isOutnumbered
+            ? 'Nodes with different names ignore the gossip of each other, so they will never form one cluster.'
+            : text`They will ignore its gossip, so ${node} will never join the cluster.`,
           help: `Set cluster_name to ${right.value}`,
+          helpNote: mayBeRunning
+            ? msg`If the cluster already runs as ${group.value}, give that name to ${right.members} instead`
+            : undefined,
           changesStored: [{ nodes: [node], property: 'cluster_name', value: right.value }],
           related: reference.span ? [{ span: reference.span, message: `cluster_name "${right.value}"` }] : [],
           entities: [nodeSettingEntity(node, 'cluster_name')],
@@ -71,5 +85,6 @@ cluster_name: Prod
               : [],
         }
       }
+    }
   },
 })
