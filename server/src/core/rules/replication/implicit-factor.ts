@@ -16,7 +16,7 @@ import {
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
-import { findReplicationMap, formatNetworkTopologyMap } from '../shared/replication-maps.ts'
+import { findReplicationMap, setDatacenterFactors } from '../shared/replication-maps.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
 
 export default defineRule({
@@ -76,15 +76,14 @@ CREATE KEYSPACE shop WITH replication =
     const factors = getReplicationFactors(keyspace)
     const fixes = () => {
       if (names.length === 0 || !factors || factors.size === 0) return []
-      const newText = formatNetworkTopologyMap(
+      const edits = setDatacenterFactors(
+        map,
         [...factors].map(([datacenter, { total, transient }]) => [
           datacenter,
           transient > 0 ? `${total}/${transient}` : total,
         ]),
       )
-      return [
-        { title: 'List each datacenter in the replication map', safe: false, edits: [{ span: map.span, newText }] },
-      ]
+      return edits.length > 0 ? [{ title: 'List each datacenter in the replication map', safe: false, edits }] : []
     }
 
     const entry = map.entries.findLast(({ key }) => key.text === 'replication_factor')

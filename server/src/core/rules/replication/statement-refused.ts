@@ -131,7 +131,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
           fixes: () =>
             error.kind === 'system-auth-without-datacenter'
               ? addMissingDatacenters(keyspace, executed)
-              : buildKeyspaceErrorFixes(error, keyspace, keyspace.version.series),
+              : buildKeyspaceErrorFixes(error, keyspace, executed.statement),
         }
       }
 

@@ -18,6 +18,7 @@ import {
   type LoginWorkload,
   superuserReadLevel,
 } from '../../model/keyspace/logins.ts'
+import { mayBeRecorded } from '../../model/keyspace/schema-scripts.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
@@ -25,7 +26,8 @@ import { findFactSpan } from '../../model/node/value-groups.ts'
 import type { ClientRequest } from '../../simulation/requests/workload-requests.ts'
 import { findShortageWithAllNodesUp, listFailurePoints } from '../../simulation/tolerance/workload-tolerance.ts'
 import { describeRoleOnset } from '../../simulation/wording/dependency-messages.ts'
-import { isDeploymentDefault } from '../../source/rendered-file.ts'
+import { getEmbedding, isDeploymentDefault } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, toAnchorSpan } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
@@ -39,7 +41,12 @@ import {
   type ReplicaAdviceQuery,
 } from '../shared/replica-advice.ts'
 import { adviseOnSpreading } from '../shared/replication-advice.ts'
-import { formatNetworkTopologyMap } from '../shared/replication-maps.ts'
+import {
+  type Factor,
+  findReplicationMap,
+  formatNetworkTopologyMap,
+  setDatacenterFactors,
+} from '../shared/replication-maps.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
 
 export default defineRule({
@@ -152,8 +159,11 @@ function checkExplicit(cluster: Cluster, keyspace: Keyspace, logins: LoginWorklo
     checkDatacenters(keyspace, request) ??
     checkReads(request, logins, isSetByOperator) ??
     (isSetByOperator ? undefined : checkSuperuserReads(request))
+  const map = findReplicationMap(keyspace)
   const fixes = () =>
-    wouldLoseReplicas(cluster, replication) ? [] : fixReplication(cluster, logins, newText => ({ span, newText }))
+    !map || wouldLoseReplicas(cluster, replication)
+      ? []
+      : fixReplication(cluster, logins, factors => setDatacenterFactors(map, factors))
   return problem && { ...problem, span, fixes }
 }
 
@@ -274,9 +284,18 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload): Violation | unde
       'Keyspaces `system_distributed` and `system_traces` need replicas in every datacenter too.',
     ),
     help: adviseOnSimpleRoles(cluster, rf, 'If it still has that default, '),
-    fixes: () => (userKeyspace ? fixReplication(cluster, logins, map => appendAlterStatements(userKeyspace, map)) : []),
+    fixes: () => {
+      const keyspace = cluster.keyspaces.find(other => !other.isSystem && !mayBeRunByApplication(other.statement.file))
+      return keyspace ? fixReplication(cluster, logins, factors => [appendAlterStatements(keyspace, factors)]) : []
+    },
   }
 }
+
+/** An application usually lacks the permission to alter a system keyspace, and would not run the repair. */
+const mayBeRunByApplication = (file: SourceFile): boolean =>
+  getEmbedding(file) !== undefined ||
+  mayBeRecorded(file) ||
+  file.path.split('/').some(folder => folder === 'src' || folder === 'resources')
 
 /**
  * Checks for the JVM properties from which DSE and the management API of the Kubernetes operators create system
@@ -349,7 +368,7 @@ function formatFactors(replication: RingReplication, shortages: readonly Replica
 function fixReplication(
   cluster: Cluster,
   logins: LoginWorkload,
-  createEdit: (map: string) => TextEdit,
+  createEdits: (factors: readonly Factor[]) => readonly TextEdit[],
 ): readonly Fix[] {
   if (getKnowledge(cluster).extent === 'open' || cluster.datacenters.length === 0) return []
   // The map would name the datacenter of a snitch that is about to be replaced.
@@ -358,16 +377,12 @@ function fixReplication(
   const rfByDatacenter = new Map(rfEntries.map(([name, total]) => [name as string, { total, transient: 0 }]))
   const replication: RingReplication = { kind: 'networkTopology', rfByDatacenter }
   if (!isAvailable({ cluster, keyspace: authKeyspaceName, replication, level: logins.level })) return []
-  return [
-    {
-      title: 'Replicate system_auth to every datacenter',
-      safe: false,
-      edits: [createEdit(formatNetworkTopologyMap(rfEntries))],
-    },
-  ]
+  const edits = createEdits(rfEntries)
+  return edits.length > 0 ? [{ title: 'Replicate system_auth to every datacenter', safe: false, edits }] : []
 }
 
-function appendAlterStatements({ statement, cluster }: Keyspace, map: string): TextEdit {
+function appendAlterStatements({ statement, cluster }: Keyspace, factors: readonly Factor[]): TextEdit {
+  const map = formatNetworkTopologyMap(factors)
   const unaltered = replicatedSystemKeyspaces.filter(
     name => !cluster?.keyspaces.some(keyspace => keyspace.name === name && isReplicationStatementAccepted(keyspace)),
   )

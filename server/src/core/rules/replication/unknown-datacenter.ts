@@ -8,7 +8,7 @@ import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter } from '../../model/keyspace/keyspace-validation.ts'
 import type { Span } from '../../source/span.ts'
-import { findIntendedName } from '../../strings/closest-name.ts'
+import { findIntendedName, findNearMiss, splitName } from '../../strings/closest-name.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
 
@@ -88,18 +88,32 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     for (const { datacenter } of unknown) {
       const name = datacenter.value
       const suggestion = onlyChoice ?? findIntendedName(name, unlistedNames)
+      const caution = suggestion && isSlip(name, suggestion) ? undefined : 'guess'
       yield {
         span: datacenter.span,
         effect: isRejected ? 'refuses' : 'never-works',
         headline: `No node is in datacenter "${name}", ${consequence}`,
         detail: joinSentences(`Known datacenters: ${formatList([...nodeCounts.keys()], 6)}.`, furtherEffect),
-        help: adviseOnName(suggestion, isRejected),
+        help: adviseOnName(suggestion, caution !== undefined, isRejected),
         entities: [keyspace, ...keyspaceDatacenterEntities(keyspace, name)],
-        fixes: () => (suggestion ? [createNameFix(datacenter.span, suggestion)] : []),
+        fixes: () => (suggestion ? [{ ...createNameFix(datacenter.span, suggestion), caution }] : []),
       }
     }
   },
 })
+
+/** The names that tutorials and shipped files use. */
+const placeholderNames = ['datacenter', 'datacenter1', 'dc', 'dc1']
+
+/**
+ * Checks for a placeholder, a misspelling or a shorter form. Any other name, such as `us-east-2` beside `us-east-1`,
+ * may be that of a site whose files are yet to come.
+ */
+function isSlip(name: string, intended: string): boolean {
+  const [written, meant] = [name, intended].map(text => splitName(text).join('')) as [string, string]
+  if (placeholderNames.includes(written) || findNearMiss(name, [intended])) return true
+  return written.length >= 3 && meant.includes(written)
+}
 
 const createNameFix = (span: Span, name: string): Fix => ({
   title: `Change the datacenter name to '${name}'`,
@@ -135,9 +149,10 @@ function describeEffect(
 }
 
 /** A keyspace that Cassandra has accepted may have data, which the replicas of the corrected datacenter lack. */
-function adviseOnName(suggestion: string | undefined, isRejected: boolean): string {
-  const advice = suggestion
-    ? `If you meant "${suggestion}", correct the name`
-    : 'Correct or remove the name, or add the datacenter first'
+function adviseOnName(suggestion: string | undefined, mayBeSite: boolean, isRejected: boolean): string {
+  const correction = mayBeSite
+    ? `Add the datacenter first, or correct the name if you meant "${suggestion}"`
+    : `If you meant "${suggestion}", correct the name`
+  const advice = suggestion ? correction : 'Correct or remove the name, or add the datacenter first'
   return isRejected ? advice : `${advice}. If the keyspace has data, then run ${formatRepair()}`
 }

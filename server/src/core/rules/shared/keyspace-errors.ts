@@ -2,7 +2,6 @@
  * Messages and fixes for the errors with which Cassandra rejects a keyspace statement.
  */
 import { listKeyspaceProperties, maxKeyspaceNameLength, usableStrategies } from '../../catalog/cql-replication.ts'
-import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { code, msg } from '../../format/message-template.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { listKnownDatacenterNames } from '../../model/keyspace/keyspace-validation.ts'
@@ -10,8 +9,9 @@ import { createSpan, getSpanText } from '../../source/span.ts'
 import { findClosestName } from '../../strings/closest-name.ts'
 import type { CqlKeyspaceStatement } from '../../syntax/cql/syntax-tree.ts'
 import type { KeyspaceError, KeyspaceErrorKind } from '../../validation/cql/keyspace-result.ts'
+import { findCqlMapValue, findCqlProperty } from '../../validation/cql/replication-map.ts'
 import type { Fix, ViolationText } from '../rule.ts'
-import { formatCassandraWithVersion, formatNetworkTopologyMap } from './replication-maps.ts'
+import { formatCassandraWithVersion, formatNetworkTopologyMap, setDatacenterFactors } from './replication-maps.ts'
 
 /** Error kinds that another rule reports, or that only a running server can detect. */
 export const keyspaceErrorsReportedElsewhere: ReadonlySet<KeyspaceErrorKind> = new Set(['unknown-datacenter'])
@@ -182,8 +182,9 @@ function explainRejectedStrategy(className: string, status: string | undefined):
 export function buildKeyspaceErrorFixes(
   { kind, text, span }: KeyspaceError,
   keyspace: Keyspace,
-  series: VersionSeries,
+  statement: CqlKeyspaceStatement,
 ): readonly Fix[] {
+  const { series } = keyspace.version
   switch (kind) {
     case 'strategy': {
       const simpleName = text.slice(text.lastIndexOf('.') + 1)
@@ -215,24 +216,29 @@ export function buildKeyspaceErrorFixes(
         },
       ]
     }
-    case 'factor-option-in-network-topology': {
-      const names = listKnownDatacenterNames(keyspace)
-      if (names.length === 0) return []
-
-      const fileText = span.file.text
-      const entry = /^'[^']*'\s*:\s*'?[^,'}\s]*'?/.exec(fileText.slice(span.start, span.start + 200))
-      if (!entry) return []
-
-      const newText = names.map(name => `'${name}': ${text}`).join(', ')
-      return [
-        {
-          title: `Replace 'replication_factor' with an entry for each datacenter: ${names.join(', ')}`,
-          safe: true,
-          edits: [{ span: createSpan(span.file, span.start, span.start + entry[0].length), newText }],
-        },
-      ]
-    }
+    case 'factor-option-in-network-topology':
+      return expandFactorOption(keyspace, statement, text)
     default:
       return []
   }
+}
+
+/** Writes what Cassandra 4.0 would make of the map: a datacenter that it already lists keeps its own factor. */
+function expandFactorOption(keyspace: Keyspace, { properties }: CqlKeyspaceStatement, rf: string): readonly Fix[] {
+  const map = findCqlProperty(properties, 'replication')?.value
+  const names = listKnownDatacenterNames(keyspace)
+  if (map?.kind !== 'map' || names.length === 0) return []
+
+  const unlisted = names.filter(name => !findCqlMapValue(map, name))
+  const edits = setDatacenterFactors(
+    map,
+    unlisted.map(name => [name, rf]),
+  )
+  const title =
+    unlisted.length > 0
+      ? `Replace 'replication_factor' with an entry for each datacenter: ${unlisted.join(', ')}`
+      : "Remove 'replication_factor'"
+  // Beside the factor of a datacenter, it is unclear which of the two numbers was meant.
+  const isOnlyFactor = map.entries.every(({ key }) => key.text === 'class' || key.text === 'replication_factor')
+  return edits.length > 0 ? [{ title, safe: isOnlyFactor, edits }] : []
 }

@@ -11,7 +11,7 @@ import { getSpanText } from '../../source/span.ts'
 import type { Fix, Violation } from '../rule.ts'
 import { recommendedRf } from './factor-plan.ts'
 import { listStrategyDatacenters } from './replication-advice.ts'
-import { formatNetworkTopologyMap } from './replication-maps.ts'
+import { findReplicationMap, setDatacenterFactors } from './replication-maps.ts'
 
 type WeakFactors = Required<Pick<Violation, 'span' | 'fixes'>>
 
@@ -40,8 +40,9 @@ export function locateWeakFactors(keyspace: Keyspace, datacenters: readonly stri
 
 /** Offers NetworkTopologyStrategy with one RF in every datacenter, as far as each has nodes for it. */
 export function fixStrategy(keyspace: Keyspace, rf: number | undefined): readonly Fix[] {
-  const { cluster, replication } = keyspace
-  if (!cluster || rf === undefined) return []
+  const { cluster } = keyspace
+  const map = findReplicationMap(keyspace)
+  if (!cluster || !map || rf === undefined) return []
 
   // The new map would list every datacenter. That is wrong if an assertion keeps the keyspace out of one, and
   // incomplete if the files may not show them all.
@@ -53,7 +54,7 @@ export function fixStrategy(keyspace: Keyspace, rf: number | undefined): readonl
   const factors = cluster.datacenters.map(({ name, nodes }) => [name, Math.min(rf, nodes.length)] as const)
   if (factors.some(([, count]) => count < Math.min(rf, recommendedRf))) return []
 
-  const edits = [{ span: replication.span, newText: formatNetworkTopologyMap(factors) }]
+  const edits = setDatacenterFactors(map, factors)
   return [{ title: 'Use NetworkTopologyStrategy with the datacenters of this cluster', safe: false, edits }]
 }
 
