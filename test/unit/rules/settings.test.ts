@@ -241,11 +241,11 @@ describe('removing a key removes nothing else', () => {
     ['client_encryption_options: { enabled: false, zzz: 1 }', 'client_encryption_options: { enabled: false }'],
     ['client_encryption_options: {\n  zzz: 1, enabled: false }', 'client_encryption_options: {\n  enabled: false }'],
     ['client_encryption_options: {\n  zzz: 1,\n  enabled: false }', 'client_encryption_options: {\n  enabled: false }'],
-    ['zzz: |\n  text\nnum_tokens: 16', 'num_tokens: 16'],
-    ['zzz:\n  a: 1\n  b:\n# Few.\nnum_tokens: 16', '# Few.\nnum_tokens: 16'],
-    ['zzz:\n  - a\n\n# Few.\nnum_tokens: 16', '\n# Few.\nnum_tokens: 16'],
-    ['zzz:\n  -\nnum_tokens: 16', 'num_tokens: 16'],
-    ['zzz: 1 # why\nnum_tokens: 16', 'num_tokens: 16'],
+    ['audit_zzz: |\n  text\nnum_tokens: 16', 'num_tokens: 16'],
+    ['audit_zzz:\n  a: 1\n  b:\n# Few.\nnum_tokens: 16', '# Few.\nnum_tokens: 16'],
+    ['audit_zzz:\n  - a\n\n# Few.\nnum_tokens: 16', '\n# Few.\nnum_tokens: 16'],
+    ['audit_zzz:\n  -\nnum_tokens: 16', 'num_tokens: 16'],
+    ['audit_zzz: 1 # why\nnum_tokens: 16', 'num_tokens: 16'],
   ])('%j', (before, after) => {
     checkFix('settings/unknown-key', withVersion('5.0', `${before}\n`), withVersion('5.0', `${after}\n`))
   })
@@ -282,5 +282,5 @@ test('looks for misspellings among the first 500 unknown keys, and still reports
       .flatMap(finding => finding.fixes().map(({ title }) => title))
   }
   expect(getFixTitles(499)).toEqual(['Rename to concurrent_reads'])
-  expect(getFixTitles(500)).toEqual(['Remove concurent_reads'])
+  expect(getFixTitles(500)).toEqual(['Comment out concurent_reads'])
 })

@@ -14,6 +14,12 @@ const wordsByProtection: readonly (readonly [Protection | undefined, readonly st
   ['login', ['authenticator', 'authentication', 'auth']],
 ]
 
+const protectiveStems = ['auth', 'crypt', 'secur', 'audit', 'mask', 'cipher', 'cert', 'password', 'firewall', 'cidr']
+
+/** Also true for a protection on which Foretell has no advice, such as audit logging or encryption at rest. */
+export const mentionsProtection = (name: string): boolean =>
+  findNamedProtection(name) !== undefined || protectiveStems.some(stem => name.toLowerCase().includes(stem))
+
 export function findNamedProtection(name: string): Protection | undefined {
   const words = name.toLowerCase().replaceAll('.', '_').replaceAll('-', '_').split('_')
   const protection = wordsByProtection.find(([, known]) => known.some(word => words.includes(word)))?.[0]

@@ -173,6 +173,21 @@ export function listNearMisses({ yaml, version }: Node): readonly UnknownKey[] {
   })
 }
 
+/** Checks for a key that is right at another indentation, or nearly so in another version or product. */
+export function resemblesSetting(node: Node, error: SettingLoadError): boolean {
+  const key = getRejectedSettingKey(error)
+  const { series } = node.version
+  const isNestedKey = (block: string) =>
+    listValidKeys(series, findBlockClass(series, `${block}.${key}`) ?? '', `${block}.${key}`).includes(key)
+  return (
+    listSeriesWithSetting(key).length > 0 ||
+    getTopLevelKeysBySeries().get(series)!.some(isNestedKey) ||
+    getNearMissPaths(node).has(error.path)
+  )
+}
+
+const getNearMissPaths = memoize((node: Node) => new Set(listNearMisses(node).map(({ error }) => error.path)))
+
 /**
  * Returns the settings that a node's file has under a misspelled key, so that they are not also reported as missing.
  */

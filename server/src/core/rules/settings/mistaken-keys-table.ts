@@ -9,8 +9,8 @@ export interface UnknownSettingAdvice {
   readonly detail?: string
   /** The intended setting, if there is one. The fix keeps the value. */
   readonly setting?: string
-  /** No setting replaces the key, so the fix deletes the line. */
-  readonly remove?: true
+  /** No setting replaces the key, so the fix takes the line out. A `misplaced` value must first be set elsewhere. */
+  readonly remove?: true | 'misplaced'
 }
 
 const gossipInterval: UnknownSettingAdvice = {
@@ -20,14 +20,14 @@ const gossipInterval: UnknownSettingAdvice = {
 const replacement: UnknownSettingAdvice = {
   detail: 'A replacement node starts once with the JVM option `-Dcassandra.replace_address_first_boot=ADDRESS`.',
   help: text`Remove the line, and replace a dead node with ${namePlan('replace-node')}`,
-  remove: true,
+  remove: 'misplaced',
 }
 const seedList: UnknownSettingAdvice = {
   help: 'Put the seeds in seed_provider, under parameters, as one comma-separated string',
 }
 const datacenter: UnknownSettingAdvice = {
   help: 'Remove the line, and on a new node set `dc=…` in cassandra-rackdc.properties',
-  remove: true,
+  remove: 'misplaced',
 }
 const readRepairChance: UnknownSettingAdvice = {
   detail: 'It was a CQL table option, and was removed in Cassandra 4.0.',
@@ -36,7 +36,7 @@ const readRepairChance: UnknownSettingAdvice = {
 }
 const heapSize: UnknownSettingAdvice = {
   help: 'Remove the line, and set the heap size with the JVM options `-Xms` and `-Xmx`',
-  remove: true,
+  remove: 'misplaced',
 }
 const renameFromDse = (setting: string): UnknownSettingAdvice => ({
   detail: 'It is a DataStax Enterprise setting.',
@@ -75,8 +75,8 @@ const mistakenKeys: { readonly [key: string]: UnknownSettingAdvice } = {
   dc: datacenter,
   datacenter,
   data_center: datacenter,
-  rack: { help: 'Remove the line, and on a new node set `rack=…` in cassandra-rackdc.properties', remove: true },
-  prefer_local: { help: 'Move the setting to cassandra-rackdc.properties', remove: true },
+  rack: { help: 'Remove the line, and on a new node set `rack=…` in cassandra-rackdc.properties', remove: 'misplaced' },
+  prefer_local: { help: 'Move the setting to cassandra-rackdc.properties', remove: 'misplaced' },
   snitch: { help: 'Rename the key to endpoint_snitch', setting: 'endpoint_snitch' },
   internode_encryption: {
     help: text`Set it in server_encryption_options; on a running cluster, use ${namePlan('internode-encryption')}`,
@@ -104,7 +104,7 @@ const mistakenKeys: { readonly [key: string]: UnknownSettingAdvice } = {
   max_heap_size: heapSize,
   heap_newsize: {
     help: 'Remove the line, and set the heap sizes in the JVM options or in cassandra-env.sh',
-    remove: true,
+    remove: 'misplaced',
   },
   native_transport_address: renameFromDse('rpc_address'),
   native_transport_interface: renameFromDse('rpc_interface'),
@@ -116,7 +116,7 @@ const mistakenKeys: { readonly [key: string]: UnknownSettingAdvice } = {
   },
   guardrails: {
     help: 'From Cassandra 4.1, set each guardrail as a top-level setting, such as tables_warn_threshold',
-    remove: true,
+    remove: 'misplaced',
   },
 }
 

@@ -1,5 +1,5 @@
 import { isSince } from '../../catalog/cassandra-version.ts'
-import { findNamedProtection } from '../../catalog/protection-names.ts'
+import { findNamedProtection, mentionsProtection } from '../../catalog/protection-names.ts'
 import { findQuantityType, parseQuantity } from '../../catalog/quantity.ts'
 import { acceptsSetting, findConfigClassProperty, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import { isNewerThanCatalog } from '../../catalog/settings-since-patch.ts'
@@ -13,13 +13,14 @@ import type { YamlEntry } from '../../syntax/yaml/yaml-tree.ts'
 import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { detectOtherProduct, findOtherProductBySetting } from '../../validation/cassandra-yaml/other-products.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { deleteYamlEntry, offerReplacement, replaceSpan } from '../shared/line-edits.ts'
+import { commentOutYamlEntry, deleteYamlEntry, offerReplacement, replaceSpan } from '../shared/line-edits.ts'
 import { describeDanger, describeEnabling, getProtectionState } from '../shared/protection-messages.ts'
 import { findYamlEntryByPath } from './entry-lookup.ts'
 import {
   getRejectedSettingKey,
   listNearMisses,
   listUnknownKeys,
+  resemblesSetting,
   type SettingNameSuggestions,
 } from './key-suggestions.ts'
 import { findUnknownSettingAdvice, type UnknownSettingAdvice } from './mistaken-keys-table.ts'
@@ -174,9 +175,19 @@ function buildFixes(
     return edits ? [{ title: `Rename to ${name}`, safe: suggestions.isCertain && edits.length === 1, edits }] : []
   })
   const shouldKeep = unusedNames.length > 0 || (mistakenKey !== undefined && !mistakenKey.remove)
-  if (!shouldKeep)
-    fixes.push({ title: `Remove ${error.path}`, safe: false, caution: 'guess', edits: [deleteYamlEntry(match.entry)] })
-  return fixes
+  if (shouldKeep) return fixes
+
+  // Such a line shows what its author wants, or that the file is for another product.
+  const hasMeaning =
+    names.length > 0 ||
+    mistakenKey?.remove === 'misplaced' ||
+    (!mistakenKey && resemblesSetting(node, error)) ||
+    mentionsProtection(error.path) ||
+    findOtherProductBySetting(error.path) !== undefined
+  const edits = hasMeaning ? undefined : commentOutYamlEntry(match.entry)
+  return edits
+    ? [{ title: `Comment out ${error.path}`, safe: false, replacesLeftover: true, edits }]
+    : [{ title: `Remove ${error.path}`, safe: false, caution: 'guess', edits: [deleteYamlEntry(match.entry)] }]
 }
 
 /**

@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { findCommentedSetting } from '../../source/commented-setting.ts'
 import { getTextLength, listTextPieces } from '../../source/file-interner.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -67,6 +68,28 @@ function skipSpacesBackward({ file: { text }, start }: Span): number {
   let offset = start - 1
   while (text[offset] === ' ' || text[offset] === '\t') offset--
   return offset
+}
+
+/** Checks whether a plain YAML value that ends with the span stands in `[ ]` or `{ }`, where a comma ends it. */
+export const isInFlowCollection = ({ file: { text }, end }: Span): boolean =>
+  [',', ']', '}'].includes(text[skipTrivia(text, end)] ?? '')
+
+/** Comments out each line of a YAML entry. Returns undefined if the entry shares a line with something else. */
+export function commentOutYamlEntry(entry: YamlEntry): readonly TextEdit[] | undefined {
+  if (!isFirstOnLine(resolveOrigin(entry.key.span)) || isInFlowCollection(entry.span)) return undefined
+
+  // An edit of a word can be followed to its place in a template, and one between two words cannot.
+  const { file, start } = entry.span
+  let offset = start
+  return getSpanText(entry.span)
+    .split('\n')
+    .flatMap(line => {
+      const [word = ''] = line.trim().split(' ', 1)
+      const wordStart = offset + line.indexOf(word)
+      offset += line.length + 1
+      if (word === '' || word.startsWith('#')) return []
+      return replaceSpan(createSpan(file, wordStart, wordStart + word.length), `# ${word}`)
+    })
 }
 
 /** Returns the offset of the next character that is not whitespace or part of a comment. */
