@@ -13,7 +13,7 @@ import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import { type ClientSubject, type ClientViolation, checkClients } from '../shared/client-checks.ts'
-import { insertLinesBelow } from '../shared/line-edits.ts'
+import { insertLinesBelow, isInFlowCollection, replaceSpan } from '../shared/line-edits.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
 
 export default defineRule({
@@ -164,11 +164,20 @@ function appendItems(span: Span, items: readonly string[], format: Client['forma
   if (/^ *- ["']?$/.test(before)) return insertLinesBelow(span, ...items.map(item => before + item + quote))
   // In an indexed key such as `contact-points[0]`, the value is a single item.
   if (before.includes(']')) return undefined
-  if (format === 'hocon' || (quote !== '' && before.includes('[')))
+
+  const startsItem = (text: string) => ['[', ','].includes(text.trimEnd().at(-1) ?? '')
+  if (format === 'hocon' || (quote !== '' && startsItem(before.slice(0, -1))))
     return quote !== '' && file.text[end] === quote
       ? insert(end + 1, items.map(item => `, ${quote}${item}${quote}`).join(''))
       : undefined
-  return /_\d+_?[=:]/.test(before) || before.trim() === quote
-    ? undefined
-    : insert(end, items.map(item => `,${item}`).join(''))
+  if (/_\d+_?[=:]/.test(before) || before.trim() === quote) return undefined
+
+  // In `{ KEY: a }` and `[KEY=a]`, a comma would end the value. In `[a]` and `${KEY:-a}`, it does what is wanted.
+  const addition = items.map(item => `,${item}`).join('')
+  const head = before.slice(Math.max(...[' ', '[', '{', ','].map(separator => before.lastIndexOf(separator))) + 1)
+  const beforeValue = before.slice(0, before.length - head.length)
+  if (!isInFlowCollection(span) || (head === '' && startsItem(before)) || beforeValue.endsWith('${'))
+    return insert(end, addition)
+  const value = createSpan(file, start - head.length, end)
+  return replaceSpan(value, `"${getSpanText(value)}${addition}"`)
 }

@@ -1,5 +1,5 @@
 import { joinSentences } from '../../format/message-template.ts'
-import { renderText, text } from '../../format/text.ts'
+import { renderText, type Text, text } from '../../format/text.ts'
 import type { IpPrefix } from '../../ip/ip-network.ts'
 import { formatIpPrefix, prefixContains, prefixesOverlap } from '../../ip/ip-network.ts'
 import { hostEntity, interfaceTunnelEntity, ipPrefixEntity } from '../../model/entity.ts'
@@ -7,9 +7,11 @@ import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { hasUnknownAllowedIps, mayAddPeersInHooks } from '../../model/mesh/mesh-queries.ts'
 import type { StatedRoute } from '../../model/mesh/mesh-routes.ts'
 import { findPeerForAddress, listTunnelRoutes, routesAllowedIps } from '../../model/mesh/mesh-routes.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { Violation } from '../rule.ts'
 import { defineRule, type Fix } from '../rule.ts'
 import { nameInterface, namePeer } from '../shared/interface-messages.ts'
+import { getLineNumber } from '../shared/line-edits.ts'
 import { moveAllowedIps } from '../shared/route-edits.ts'
 import { supersededByBrokenRoute } from '../shared/supersessions.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
@@ -78,7 +80,7 @@ function createViolation(mesh: Mesh, iface: MeshInterface, { value, span, router
   const onlyPeer = iface.peers.length === 1 ? iface.peers[0] : undefined
   const peer = (router && findPeerForAddress(iface, router)) ?? onlyPeer
   const allowedIps = getWireGuardTerms(iface.file).key('AllowedIPs')
-  const advice = text`Add ${destination} to the ${allowedIps} of ${peer ? namePeer(peer) : 'the right peer'}`
+  const advice = text`Add ${destination} to the ${allowedIps} of ${peer ? describePeer(peer) : 'the right peer'}`
   // wg-quick then adds the route itself.
   const conflicts = addWord !== undefined && routesAllowedIps(iface)
   return {
@@ -92,9 +94,15 @@ function createViolation(mesh: Mesh, iface: MeshInterface, { value, span, router
   }
 }
 
+/** A peer whose file is not in the workspace may have no name. */
+const describePeer = (peer: MeshPeer): Text =>
+  peer.remote || peer.section.name
+    ? text`peer ${namePeer(peer)}`
+    : text`the peer on line ${String(getLineNumber(resolveOrigin(peer.section.header)))}`
+
 function createFixes(mesh: Mesh, peer: MeshPeer, prefix: IpPrefix): readonly Fix[] {
   const edits = moveAllowedIps(mesh, new Map([[peer, [prefix]]]), [])
   return edits
-    ? [{ title: renderText(text`Route ${formatIpPrefix(prefix)} to peer ${namePeer(peer)}`), safe: false, edits }]
+    ? [{ title: renderText(text`Route ${formatIpPrefix(prefix)} to ${describePeer(peer)}`), safe: false, edits }]
     : []
 }

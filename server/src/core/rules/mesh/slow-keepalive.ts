@@ -169,7 +169,7 @@ function checkInterval(peer: MeshPeer): Violation | undefined {
     fixes: () => [
       {
         title: `Set ${terms.key('PersistentKeepalive')} to 25`,
-        safe: isTooSlow,
+        safe: false,
         edits: [replaceSpan(setting.valueSpan, '25')],
       },
     ],
