@@ -20,7 +20,7 @@ interface Rows {
 type Level = 'LOCAL_ONE' | 'LOCAL_QUORUM'
 
 /** Reads every row through every node. */
-async function countMisses(cluster: PlanCluster, { keyspace, ids }: Rows, level: Level) {
+export async function countMisses(cluster: PlanCluster, { keyspace, ids }: Rows, level: Level) {
   const counts = { reads: 0, misses: 0 }
   for (const node of listLiveNodes(cluster))
     await withConnection(node, undefined, async connection => {
