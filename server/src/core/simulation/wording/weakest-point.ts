@@ -50,8 +50,8 @@ function describeCause(scenario: Scenario, unit: FailureUnit, results: readonly 
     return { text: `${name}, which has no backup`, reason: `Some replicas can only be reached through ${name}.` }
   }
 
-  const text = describeOtherCause(scenario, unit, results)
-  return text === undefined ? describeReplicaCause(scenario, unit, results) : { text }
+  const cause = describeOtherCause(scenario, unit, results)
+  return typeof cause === 'string' ? { text: cause } : (cause ?? describeReplicaCause(scenario, unit, results))
 }
 
 /** Returns undefined if the requests only lack replicas. */
@@ -59,7 +59,7 @@ function describeOtherCause(
   scenario: Scenario,
   unit: FailureUnit,
   results: readonly RequestResult[],
-): string | undefined {
+): WeakestPoint | string | undefined {
   const request = results[0]!
   const { source, unmet, hasNoCoordinator, client, outcome } = request
 
@@ -90,7 +90,7 @@ function assessAlone(scenario: Scenario, unit: FailureUnit, request: RequestResu
 }
 
 /** If the clients would fail in every other datacenter too, a failover is not enough, so both causes are named. */
-function describeStrandedClients(scenario: Scenario, unit: FailureUnit, request: RequestResult): string {
+function describeStrandedClients(scenario: Scenario, unit: FailureUnit, request: RequestResult): WeakestPoint {
   const { unmet: _, ...sent } = request
   const stranded = `clients in ${request.client} without a ${request.failover.length > 0 ? 'working ' : ''}failover`
 
@@ -101,8 +101,11 @@ function describeStrandedClients(scenario: Scenario, unit: FailureUnit, request:
   })
   const [first] = elsewhere
   if (!first || elsewhere.some(({ result, hasNoCoordinator }) => result !== 'fails' || hasNoCoordinator))
-    return stranded
-  return `${describeCause(scenario, unit, [first]).text}, and ${stranded}`
+    return { text: stranded }
+
+  const cause = describeCause(scenario, unit, [first]).text
+  const reason = `No node is up in ${request.client}. Do not send the clients to ${cause} until \`nodetool rebuild\` has finished on each node there.`
+  return { text: `${cause}, and ${stranded}`, ...(first.outcome.freshness === 'empty' && { reason }) }
 }
 
 /** The numbers of the first request, in the datacenter that lacks replicas. */
