@@ -38,6 +38,19 @@ export function mayHaveExternalNodes(nodes: readonly Node[], ignoredSeeds?: Read
   return unmatched.length > (nodes.length > 1 ? unaddressed.length : 0)
 }
 
+/**
+ * Checks whether only seeds such as `db1` or `db1.example.com` leave a cluster open, and each has the name of a host's
+ * folder. A folder's name proves nothing, so the cluster stays open.
+ */
+export function areSeedsNamedAfterFolders(cluster: Cluster): boolean {
+  const { nodes, templates } = cluster
+  if (!cluster.mayHaveExternalNodes || templates.length > 0 || mayLackHosts(cluster)) return false
+
+  const names = new Set(nodes.map(({ name }) => name.toLowerCase()))
+  const named = listUnmatchedSeeds(nodes).filter(seed => names.has(seed.toLowerCase().split('.', 1)[0]!))
+  return named.length > 0 && !mayHaveExternalNodes(nodes, new Set(named))
+}
+
 export const areIsolated = (nodes: readonly Node[]): boolean =>
   nodes.every(node => isIsolated(node, nodes) && !node.deployment!.isScaled)
 

@@ -139,10 +139,13 @@ function listAddressesMentionedInHooks(file: ParsedWireGuard): string[] {
   return addresses
 }
 
-/** Checks whether the hosts of a mesh can share a network: it is neither a single address nor link-local. */
+/**
+ * Checks whether the hosts of a mesh can share a network: it is neither a single address nor link-local. Two hosts can
+ * share a /31 or a /127 (RFC 3021, RFC 6164).
+ */
 export function isShareableSubnet(network: IpPrefix): boolean {
   return (
-    network.length < getAddressWidth(network.family) - 1 &&
+    network.length < getAddressWidth(network.family) &&
     network.length > 0 &&
     !(network.family === 6 && network.bits >> 118n === 0x3fan)
   )

@@ -18,6 +18,7 @@ import { areKeysKeptElsewhere, lacksPrivateKey } from './interface-doubts.ts'
 import { evaluateFirewall } from './iptables-in-hooks.ts'
 import type { Mesh, MeshInterface } from './mesh.ts'
 import { getNodeInterfaces, isInTunnelNetwork, isSameAddress } from './mesh-queries.ts'
+import { listUnseenMembers } from './unseen-members.ts'
 
 /**
  * Checks whether every possible version of wireguard-tools rejects the file, or its network manager does, in which
@@ -81,13 +82,17 @@ export interface BlockedPort {
 }
 
 /** Finds the hook that drops internode traffic arriving through the interface. */
-export function findBlockedStoragePort(mesh: Mesh, { file, node }: MeshInterface): BlockedPort | undefined {
+export function findBlockedStoragePort(mesh: Mesh, iface: MeshInterface): BlockedPort | undefined {
+  const { file, node } = iface
   if (!node || !file.interface.hooks.some(({ command }) => command.includes('tables'))) return undefined
+
   const port = findInternodePort(node)
-  const otherAddresses = mesh.interfaces
+  const inFiles = mesh.interfaces
     .filter(other => other.node && other.node !== node)
     .flatMap(other => other.addresses.map(({ address }) => address))
+  const otherAddresses = inFiles.length > 0 ? inFiles : listUnseenMembers(mesh, iface)
   if (port === undefined || otherAddresses.length === 0) return undefined
+
   const sources = otherAddresses.filter(({ family }) => family === otherAddresses[0]!.family)
   const verdict = evaluateFirewall(file, port, sources)
   return verdict.kind === 'blocked' ? { port, hook: verdict.hook } : undefined

@@ -3,6 +3,7 @@ import { joinTexts, text } from '../../format/text.ts'
 import { formatIpAddress, parseIpAddress, prefixContains } from '../../ip/ip-network.ts'
 import { hostEntity } from '../../model/entity.ts'
 import { findLongestRouteLength, findPeerForAddress, mayHaveCustomRouting } from '../../model/mesh/mesh-routes.ts'
+import { listUnseenMembers } from '../../model/mesh/unseen-members.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
@@ -104,7 +105,12 @@ PersistentKeepalive = 25
         continue
 
       const setting = iface.file.interface.settings.findLast(({ key }) => key === 'Table')!
-      const leaking = destinations.filter(
+      const unseen = listUnseenMembers(mesh, iface).map(address => ({
+        address,
+        name: formatIpAddress(address),
+        node: undefined,
+      }))
+      const leaking = [...destinations, ...unseen].filter(
         ({ address, node }) =>
           node !== iface.node &&
           findPeerForAddress(iface, address) !== undefined &&
