@@ -5,6 +5,7 @@ import { unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
 import { formatCleanup, formatRebuild, formatRepair } from '../format/nodetool-phrases.ts'
 import { formatList } from '../format/text-format.ts'
+import { containsPlaceholder } from '../source/placeholder.ts'
 import type { NodeNeed, ReplicationSafety } from './safe-replication.ts'
 
 /**
@@ -21,8 +22,9 @@ export function listSafetyConditions(
   const gaining = safeties.filter(({ raises, movesReplicas }) => movesReplicas || raises.length > 0)
   const dropped = unique(safeties.flatMap(safety => safety.dropped))
 
-  // A command takes one keyspace, or all of them.
-  const scope = { keyspace: safeties.length === 1 ? safeties[0]!.keyspace : undefined }
+  // A command takes one keyspace, or all of them. With a placeholder for the name, it would not run as printed.
+  const [only, other] = safeties.map(({ keyspace }) => keyspace)
+  const scope = { keyspace: other === undefined && !containsPlaceholder(only ?? '') ? only : undefined }
   const repair = `run ${formatRepair(scope)}`
   const repairsFirst = has(safety => safety.repairsFirst)
 

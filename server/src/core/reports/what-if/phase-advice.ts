@@ -10,7 +10,6 @@ import type { Node } from '../../model/node/node.ts'
 import { type DownNodeAdvice, describeData } from '../../simulation/recovery/down-node-advice.ts'
 import {
   chooseLateAction,
-  describeCrash,
   describeMissingHints,
   describeOperatorReplacement,
   describeRebuild,
@@ -28,6 +27,7 @@ import {
   repairNewNode,
   selectSeeds,
 } from '../../simulation/recovery/recovery-advice.ts'
+import { describeCrash } from '../../simulation/recovery/repair-need.ts'
 
 export interface PhaseAdvice {
   /** `replace` is the time after gc_grace_seconds. Only its label and advice say whether to replace anything. */

@@ -12,12 +12,12 @@ import { describeConflicts, restartAdvice } from '../../simulation/recovery/part
 import {
   buildOutage,
   clusterDownText,
-  describeCrash,
   isClusterDown,
   needsNoRepair,
   type Outage,
   omitJoiningNodes,
 } from '../../simulation/recovery/recovery-advice.ts'
+import { describeCrash } from '../../simulation/recovery/repair-need.ts'
 import { getClusterAnalysisInput } from '../../simulation/scenario/cluster-projection.ts'
 import type { FailureTextReportData } from '../failure-report.ts'
 import {

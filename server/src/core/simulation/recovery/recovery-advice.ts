@@ -16,7 +16,6 @@ import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { toFactors } from '../../model/keyspace/plain-factors.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNumberSetting, getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { forecastHints } from '../estimates/hint-forecast.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
@@ -39,7 +38,7 @@ import {
   restartAdvice,
 } from './partition-state.ts'
 import { findRebuildSource } from './rebuild-source.ts'
-import { describeRepairNeed } from './repair-need.ts'
+import { describeCrash, describeRepairNeed } from './repair-need.ts'
 
 type RecoverySubject = Pick<AssessedCluster, 'scenario' | 'selection' | 'expected'>
 
@@ -220,21 +219,6 @@ export function listHintLimits({ down }: Outage): readonly string[] {
 
 export const describeRepairDeadline = (outage: Outage): string =>
   `Finish the repair ${describeDeadline(outage)}, or deleted data can come back.`
-
-/**
- * Advises a repair after a crash. With periodic sync a node acknowledges a write before it is on disk, so no
- * coordinator stores a hint for it.
- */
-export function describeCrash(nodes: readonly Node[]): string | false {
-  const periodic = nodes.filter(
-    node => (knownValue(getStringSetting(node, 'commitlog_sync')) ?? 'periodic') === 'periodic',
-  )
-  if (periodic.length === 0) return false
-  const periods = periodic.map(node => knownValue(getNumberSetting(node, 'commitlog_sync_period')) ?? 0)
-  const period = periods.reduce((a, b) => Math.max(a, b))
-  const writes = period > 0 ? `the last ${formatDuration(period)} of writes` : 'the last writes'
-  return `After a crash or power loss, ${writes} may not be on disk (commitlog_sync: periodic), so run ${formatRepair({ on: 'each node that crashed' })}.`
-}
 
 export function describeMissingHints({ settings, hintSeconds, isHintStorageFull }: Outage): string {
   if (settings.noHintsReason !== undefined)

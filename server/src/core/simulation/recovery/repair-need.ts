@@ -1,4 +1,4 @@
-/** The two sentences below a verdict on when an outage makes nodes miss writes, and when to repair them. */
+/** The sentences on when an outage or a crash makes nodes miss writes, and how to repair them. */
 
 import type { FailureSummary } from '../../analysis/failure/failure-summary.ts'
 import { formatDuration } from '../../format/duration.ts'
@@ -6,6 +6,8 @@ import { getShownName, msg } from '../../format/message-template.ts'
 import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Node } from '../../model/node/node.ts'
+import { getNumberSetting, getStringSetting } from '../../model/node/setting.ts'
+import { knownValue } from '../../source/fact.ts'
 
 interface HintedOutage {
   readonly down: FailureSummary
@@ -42,4 +44,19 @@ function describeReturn(
   return nodes.length > 1
     ? { subject, pronoun: 'its nodes', action }
     : { subject, pronoun: 'it', action: `When it is back, run ${formatRepair(onThatNode)}.` }
+}
+
+/**
+ * Advises a repair after a crash. With periodic sync a node acknowledges a write before it is on disk, so no
+ * coordinator stores a hint for it.
+ */
+export function describeCrash(nodes: readonly Node[]): string | false {
+  const periodic = nodes.filter(
+    node => (knownValue(getStringSetting(node, 'commitlog_sync')) ?? 'periodic') === 'periodic',
+  )
+  if (periodic.length === 0) return false
+  const periods = periodic.map(node => knownValue(getNumberSetting(node, 'commitlog_sync_period')) ?? 0)
+  const period = periods.reduce((a, b) => Math.max(a, b))
+  const writes = period > 0 ? `the last ${formatDuration(period)} of writes` : 'the last writes'
+  return `After a crash or power loss, ${writes} may not be on disk (commitlog_sync: periodic), so run ${formatRepair({ on: 'each node that crashed' })}.`
 }
