@@ -7,7 +7,7 @@
 import { unique } from '../core/collections/lists.ts'
 import type { RawFinding } from '../core/findings/finding.ts'
 import { indexNodeErrors } from '../core/findings/node-errors.ts'
-import { joinSentences, msg } from '../core/format/message-template.ts'
+import { joinSentences } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import type { Client } from '../core/model/client/client.ts'
 import type { Cluster, Datacenter, Keyspace } from '../core/model/cluster/cluster.ts'
@@ -26,6 +26,7 @@ import { describeMeshHost } from '../core/reports/mesh/mesh-map.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildClusterScorecard, type ClusterScorecard } from '../core/reports/scorecard-report.ts'
 import { getSavedState } from '../core/simulation/scenario/saved-state.ts'
+import { summarizeFaults } from '../core/simulation/wording/fault-messages.ts'
 import { knownValue } from '../core/source/fact.ts'
 import type { NotAnalyzed } from '../core/source/not-analyzed.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
@@ -58,7 +59,19 @@ export function buildClusterTree(
 }
 
 function buildScorecardItem(
-  { result, now, warning, caveat, lines, weakestPoint, assumed, conditions, notes, restartWarning }: ClusterScorecard,
+  {
+    result,
+    now,
+    warning,
+    caveat,
+    lines,
+    weakestPoint,
+    assumed,
+    conditions,
+    notes,
+    faults,
+    faultWarnings,
+  }: ClusterScorecard,
   cluster: string,
 ): ClusterTreeNode {
   const buildRow = ({ result, condition, effect, reason, target }: (typeof lines)[number]): ClusterTreeNode => ({
@@ -73,21 +86,19 @@ function buildScorecardItem(
   const children = [...(now ? [{ ...buildRow(now), isCurrent: true }] : []), ...lines.map(buildRow)]
 
   const names = {
-    ok: restartWarning
-      ? msg`${restartWarning.nodes} will not start again`
-      : `Tolerates any single failure${conditions}`,
+    ok: faults.length > 0 ? summarizeFaults(faults) : `Tolerates any single failure${conditions}`,
     unknown: 'Failure tolerance unknown',
     // Without a weakest point, either something fails already or only the traffic of a lost datacenter must move.
     fails: now?.result === 'fails' ? 'Requests fail now' : 'Traffic must move if a datacenter fails',
   }
-  const detail = joinSentences(restartWarning?.says, warning, caveat, assumed, ...notes)
+  const detail = joinSentences(...faultWarnings, warning, caveat, assumed, ...notes)
   return {
     kind: 'scorecard',
     name: weakestPoint?.slice(0, -1).replaceAll('`', '') ?? names[result],
     detail: detail.replaceAll('`', ''),
     result,
     ...(now?.result === 'fails' && { isCurrent: true }),
-    ...(restartWarning && { hasWarning: true }),
+    ...(faultWarnings.length > 0 && { hasWarning: true }),
     cluster,
     children,
   }
@@ -189,7 +200,7 @@ function buildClusterItem(
 
 function buildKeyspaceItem(
   { name, nameSpan }: Keyspace,
-  { result, failsNow, summary, details }: KeyspaceVerdict,
+  { result, failsNow, hasWarning, summary, details }: KeyspaceVerdict,
   { cluster, toUri }: ClusterContext,
 ): ClusterTreeNode {
   return {
@@ -199,6 +210,7 @@ function buildKeyspaceItem(
     ...(details.length > 0 && { tooltip: details.join('\n').replaceAll('`', '') }),
     ...(result && { result }),
     ...(failsNow && { isCurrent: true }),
+    ...(hasWarning && { hasWarning }),
     cluster,
     ...toLocationField(nameSpan, toUri),
     children: [],

@@ -22,7 +22,7 @@ const defaults: Options = { allUp: true, strict: 'gate' }
 
 function simulate(fixture: string, down: readonly number[], options = defaults): GatedFailure {
   const [subject, failure] = [prepare(fixture, options), lose(...down)]
-  return { subject, failure, assessment: assessFailure(subject, failure, true), restartErrors: [] }
+  return { subject, failure, assessment: assessFailure(subject, failure, true), restarted: [], refusals: [] }
 }
 
 const authenticator = (name: string): string => `#- */*/cassandra.yaml (patch)\nauthenticator: ${name}\n`

@@ -129,7 +129,7 @@ test.each([
   ['a datacenter without tunnels to one node', directMesh(['a', 'b', 'b'], 3), ''],
 ])('which replicas are apart with %s', (_, fixture, doubts) => {
   const { scenario, expected } = prepare(fixture)
-  expect(listSplitDoubts(scenario.cluster, expected.requests).map(formatDoubt).join(', ')).toBe(doubts)
+  expect(listSplitDoubts(scenario.cluster, expected.requests, {}).map(formatDoubt).join(', ')).toBe(doubts)
 })
 
 test.each<[string, string, FailureKind[], boolean]>([
@@ -145,12 +145,12 @@ test.each<[string, string, FailureKind[], boolean]>([
 
 test('saved output that lacks an island does not settle it', () => {
   const [cluster] = load(withThird({ seeds: [3] }) + saveRing([1, 2])).clusters
-  expect(listSplitDoubts(prepareCluster(cluster!, 'as-given'), []).map(formatDoubt)).toEqual(['outside-ring db3'])
+  expect(listSplitDoubts(prepareCluster(cluster!, 'as-given'), [], {}).map(formatDoubt)).toEqual(['outside-ring db3'])
 })
 
 test('assumed nodes do not show that a test cluster on loopback addresses spans hosts', () => {
   const hosts = formatHosts([{ seeds: [1, 8, 9] }, { seeds: [1, 8, 9] }]).replaceAll('10.20.1.1', '127.0.0.')
   const { cluster } = prepare(hosts.replaceAll('127.0.0.8,127.0.0.9', 'seed-a,seed-b') + shop(3)).scenario
   expect(cluster.nodes.filter(node => node.isAssumed)).toHaveLength(1)
-  expect(listSplitDoubts(cluster, [])).toEqual([])
+  expect(listSplitDoubts(cluster, [], {})).toEqual([])
 })

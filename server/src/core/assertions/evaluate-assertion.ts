@@ -11,8 +11,10 @@ import { getRingReplication } from '../model/client/workload.ts'
 import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
 import { completeCluster } from '../model/cluster/complete-cluster.ts'
 import { getPreparation, type PreparedCluster } from '../model/cluster/prepared-cluster.ts'
+import type { Fault } from '../model/fault.ts'
 import { adviseOnRivals, describeRivals, listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
 import { superuserReadLevel } from '../model/keyspace/logins.ts'
+import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { SurvivalAssertion, ValidAssertion } from '../project-config/assertion.ts'
 import { listSingleFailures } from '../simulation/assessment/single-failures.ts'
 import { getOutageSettings } from '../simulation/recovery/failure-timeline.ts'
@@ -24,10 +26,12 @@ import { prepareCluster } from '../simulation/scenario/prepare-cluster.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { addKindDoubts, assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
+import { listClusterFaults } from '../simulation/verdict/cluster-faults.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import { findUnconfirmed } from '../simulation/verdict/doubts.ts'
 import { ordinaryRoleAssumption } from '../simulation/wording/dependency-messages.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
+import { locateFault, offerSuppression } from '../simulation/wording/fault-messages.ts'
 import { toFailureUnit } from '../simulation/wording/unit-names.ts'
 import { listGapsAffecting } from '../source/not-analyzed.ts'
 import { listAssertedRequests, toRequestSelection } from './asserted-requests.ts'
@@ -67,7 +71,7 @@ export function evaluateAssertion(
   return result
 }
 
-/** Like `evaluateAssertion`, but what makes the scorecard of the same requests unknown also leaves it undecided. */
+/** Like `evaluateAssertion`, but a fault, or what makes the scorecard of the same requests unknown, leaves it undecided. */
 export function settleAssertion(
   cluster: Cluster,
   assertion: ValidAssertion,
@@ -77,7 +81,25 @@ export function settleAssertion(
   const result = settle(hasKnownNodes(cluster) ? cluster : completed, assertion, workspace)
   // Beside known nodes, assumed ones can only refute.
   const assumed = evaluateAssertion(completed, assertion)
-  return result.kind !== 'failed' && assumed.kind === 'failed' ? assumed : result
+  if (result.kind !== 'failed' && assumed.kind === 'failed') return assumed
+
+  // The fault has its own error or warning, so the assertion does not fail as well.
+  const fault = result.kind === 'holds' && findCoveredFault(cluster, assertion, workspace)
+  if (!fault) return result
+  return createUndecidedResult(
+    `${locateFault(fault)} has a problem that can make requests fail${fault.isBaselined ? ', which your baseline hides' : ''}`,
+    `Fix the problem in ${locateFault(fault)} first. ${offerSuppression(fault)}`,
+  )
+}
+
+/** An assertion is about the files, so no fault is excused because its node keeps running. */
+function findCoveredFault(cluster: Cluster, assertion: ValidAssertion, workspace: WorkspaceContext): Fault | undefined {
+  // Where requests go and where data is kept do not depend on whether the nodes work.
+  if (assertion.kind !== 'survives' && assertion.kind !== 'reaches') return undefined
+  const isAsked = (name: string): boolean =>
+    assertion.kind === 'survives' && name === (assertion.keyspace?.value ?? name)
+  const faults = listClusterFaults(getRunningCluster(cluster), workspace.faults?.standing ?? [], isAsked)
+  return faults.find(({ hosts }) => assertion.kind === 'survives' || hosts.length > 0)
 }
 
 function settle(cluster: Cluster, assertion: ValidAssertion, workspace: WorkspaceContext): AssertionResult {

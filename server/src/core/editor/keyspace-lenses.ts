@@ -55,6 +55,7 @@ function createLenses(
   const listWeakFirst = lazy(() => copies.toSorted((a, b) => getRank(b) - getRank(a)))
 
   function* prepare(): Task<void> {
+    yield* snapshot.check()
     for (const keyspace of copies) {
       yield* getAnswerTask(snapshot)(keyspace)
       const before = base && findBeforeEdit(base, keyspace)

@@ -21,7 +21,7 @@ import { sanitizeMessage } from './sanitize-message.ts'
 import { weighViolation } from './weigh-findings.ts'
 
 /** The properties of a rule that are copied to its findings. */
-type RuleMetadata = Pick<AnyRule, 'id' | 'effects' | 'certainty' | 'appliesTo'>
+type RuleMetadata = Pick<AnyRule, 'id' | 'effects' | 'certainty' | 'appliesTo' | 'warnsOfOutage'>
 
 /**
  * Combines a violation with the metadata of its rule. The finding is about `subject` unless the violation names its own
@@ -51,6 +51,9 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
       isNeverApplied,
       helpVersusFix: violation.helpVersusFix,
       preventsStart: violation.preventsStart,
+      warnsOfOutage: violation.warnsOfOutage ?? rule.warnsOfOutage,
+      endsWithJoin: violation.endsWithJoin,
+      clients: violation.clients,
     }),
     ...renderViolation(violation),
     span: violation.span,

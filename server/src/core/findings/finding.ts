@@ -51,6 +51,9 @@ export interface RawFinding {
   readonly locatesCause?: true
   readonly isNeverApplied?: true
   readonly preventsStart?: boolean
+  readonly warnsOfOutage?: boolean
+  readonly endsWithJoin?: boolean
+  readonly clients?: NonNullable<Violation['clients']>
   readonly quiet?: Violation['quiet']
   readonly missingFact?: string
   /** Set if only failed assertions supersede it. */

@@ -30,8 +30,17 @@ export function removeSupersededFindings<F extends RawFinding>(
   findings: readonly F[],
   resolver: EntityResolver,
 ): readonly F[] {
+  const superseded = findSuperseders(findings, resolver)
+  return superseded.size === 0 ? findings : findings.filter(finding => !superseded.has(finding))
+}
+
+/** Maps each superseded finding to a visible one that supersedes it. */
+export function findSuperseders<F extends RawFinding>(
+  findings: readonly F[],
+  resolver: EntityResolver,
+): ReadonlyMap<F, F> {
   const byRule = groupByRule(findings)
-  const superseded = new Set<F>()
+  const superseded = new Map<F, F>()
   const rules = [...byRule.keys()].sort().flatMap(id => ruleById.get(id) ?? [])
   for (const { rule, weight, supersededBy } of sortRulesBySupersession(rules)) {
     const candidates = byRule.get(rule.id)?.filter(finding => getWeight(finding.severity) === weight)
@@ -42,10 +51,11 @@ export function removeSupersededFindings<F extends RawFinding>(
           finding => !superseded.has(finding) && isAtLeast(finding.severity, supersession.minSeverity ?? 'hint'),
         ),
       )
-      for (const finding of findSuperseded(superseding, candidates, supersession, resolver)) superseded.add(finding)
+      for (const [finding, superseder] of pairSuperseded(superseding, candidates, supersession, resolver))
+        if (!superseded.has(finding)) superseded.set(finding, superseder)
     }
   }
-  return superseded.size === 0 ? findings : findings.filter(finding => !superseded.has(finding))
+  return superseded
 }
 
 /**
@@ -64,28 +74,35 @@ export function includeSupersedingRules(rules: Iterable<string>, available: Iter
   return closure
 }
 
-/** Returns the `candidates` that share the required entities with one of the `superseding` findings. */
-function findSuperseded<F extends RawFinding>(
+/** Pairs each of the `candidates` with one of the `superseding` findings that shares the required entities. */
+function pairSuperseded<F extends RawFinding>(
   superseding: readonly F[],
   candidates: readonly F[],
   { sharing, maxOwnSeverity }: Supersession,
   resolver: EntityResolver,
-): readonly F[] {
+): readonly (readonly [superseded: F, superseder: F])[] {
   if (superseding.length === 0) return []
   const [first, second] = typeof sharing === 'string' ? [sharing, undefined] : sharing
-  const secondsByFirst = new Map<Entity, Set<Entity>>()
+  const listSeconds = (finding: F): readonly (Entity | undefined)[] =>
+    second ? listEntitiesOfKind(finding, second, resolver) : [undefined]
+
+  const byEntities = new Map<Entity, Map<Entity | undefined, F>>()
   for (const finding of superseding)
     for (const entity of listEntitiesOfKind(finding, first, resolver)) {
-      const seconds = secondsByFirst.get(entity) ?? new Set()
-      secondsByFirst.set(entity, seconds)
-      if (second) for (const secondEntity of listEntitiesOfKind(finding, second, resolver)) seconds.add(secondEntity)
+      const bySecond = byEntities.get(entity) ?? new Map<Entity | undefined, F>()
+      byEntities.set(entity, bySecond)
+      for (const secondEntity of listSeconds(finding)) bySecond.set(secondEntity, finding)
     }
-  return candidates.filter(finding => {
-    if (maxOwnSeverity !== undefined && !isAtLeast(maxOwnSeverity, finding.severity)) return false
-    const shared = listEntitiesOfKind(finding, first, resolver).flatMap(entity => secondsByFirst.get(entity) ?? [])
-    if (!second) return shared.length > 0
-    const seconds = listEntitiesOfKind(finding, second, resolver)
-    return shared.some(entities => seconds.some(entity => entities.has(entity)))
+
+  return candidates.flatMap(finding => {
+    if (maxOwnSeverity !== undefined && !isAtLeast(maxOwnSeverity, finding.severity)) return []
+    const seconds = listSeconds(finding)
+    for (const entity of listEntitiesOfKind(finding, first, resolver)) {
+      const bySecond = byEntities.get(entity)
+      const shared = bySecond ? seconds.findIndex(other => bySecond.has(other)) : -1
+      if (shared >= 0) return [[finding, bySecond!.get(seconds[shared])!] as const]
+    }
+    return []
   })
 }
 

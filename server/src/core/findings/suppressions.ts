@@ -296,13 +296,17 @@ const suggestRuleId = (id: string) => findClosestName(id, ruleById.keys())
 
 /** Returns the severity that foretell.yaml sets for the finding's rule or group, or else the finding's own severity. */
 export function resolveSeverity(config: ProjectConfig, finding: RawFinding): Severity | 'off' {
-  if (config.rules.size === 0) return finding.severity
+  return findConfiguredSeverity(config, finding) ?? finding.severity
+}
+
+export function findConfiguredSeverity(config: ProjectConfig, finding: RawFinding): Severity | 'off' | undefined {
+  if (config.rules.size === 0) return undefined
   const [own, ...formers] = listForms(finding).map(({ rule }) =>
     listSelectors(rule)
       .map(id => config.rules.get(id)?.value as Severity | 'off' | undefined)
       .find(Boolean),
   )
-  return own ?? (formers.includes('off') ? 'off' : finding.severity)
+  return own ?? (formers.includes('off') ? 'off' : undefined)
 }
 
 /** Returns the finding with its configured severity, or an empty list if foretell.yaml turns its rule off. */

@@ -22,7 +22,8 @@ import { describeResidencyBreach } from './replication-edits.ts'
 import { listRestartPreconditions } from './rolling-restart.ts'
 import { generateSavedOutputPlan } from './saved-output/saved-output-plan.ts'
 import { checkDiskSpace } from './step-disk-space.ts'
-import { checkNodesCanStart, listJoinBlockers } from './step-startup.ts'
+import { admitFaults } from './step-faults.ts'
+import { listJoinBlockers } from './step-startup.ts'
 import { describeClientTolerance, evaluateStepGuarantee, getClientResilienceRows } from './step-tolerance.ts'
 import { endTemporaryStates, pauseRepairsForRestarts } from './temporary-states.ts'
 
@@ -43,7 +44,8 @@ export function generatePlan(
     )
   // The files that stand in for saved output do not have its loads.
   const loads = collectNodeLoads(initial.cluster)
-  const generate = (...input: [PlanRequest, PlanClusterState]) => generateFromFiles(procedure, ...input, loads)
+  const generate = (...input: [PlanRequest, PlanClusterState]) =>
+    generateFromFiles(procedure, ...input, { loads, real: initial })
   return initial.cluster.observed
     ? generateSavedOutputPlan(procedure.name, request, initial, generate)
     : generate(request, initial)
@@ -53,7 +55,7 @@ function generateFromFiles(
   procedure: Procedure,
   request: PlanRequest,
   initial: PlanClusterState,
-  loads: NodeLoads,
+  { loads, real }: { readonly loads: NodeLoads; readonly real: PlanClusterState },
 ): Result<Plan, PlanError> {
   const editable = enableOverrides(initial)
   const start = procedure.acceptsAssumedNodes ? assumePlanNodes(editable, request) : editable
@@ -82,7 +84,7 @@ function generateFromFiles(
     isRationaleBackground: outline.isRationaleBackground === true,
     notes: [],
     start,
-    steps: pauseRepairsForRestarts(steps).map((step, index) => ({
+    steps: pauseRepairsForRestarts(admitFaults(steps, real, start)).map((step, index) => ({
       ...step,
       result: { ...step.result, dataRisks: dataRisks[index]! },
     })),
@@ -136,7 +138,6 @@ function applyStep(
       ...(step.preconditions?.(before) ?? []),
       ...checkDiskSpace(actions, { start: start.cluster, before: before.cluster, after: cluster }, loads),
       ...(step.restartsNodes ? listRestartPreconditions(before) : []),
-      ...checkNodesCanStart(actions, start, after),
       ...blockers.map(({ message }) => ({ description: message, isMet: false })),
     ],
     files,

@@ -1,16 +1,12 @@
 /** The tunnels that the files break, as the map marks them: a few words for each, and the line to open. */
 
-import { listGateways } from '../analysis/network/reachability.ts'
 import { memoize, memoizeWithKey } from '../cache/memoize.ts'
 import { formatIpAddress } from '../ip/ip-network.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { findInternodeAddress } from '../model/mesh/forwarding-tables.ts'
-import { findAllowedRoute } from '../model/mesh/host-graph.ts'
 import type { Mesh } from '../model/mesh/mesh.ts'
-import { locateSiteGateways } from '../model/mesh/site-gateways.ts'
 import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
+import { listRouters } from '../simulation/mesh/routers.ts'
 import { findClusterTunnelFaults, findMeshTunnelFaults, type TunnelFault } from '../simulation/mesh/tunnel-faults.ts'
-import { getClusterAnalysisInput, listRouteFaults } from '../simulation/scenario/cluster-projection.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
@@ -54,38 +50,6 @@ export const listBrokenClusterTunnels = memoize((cluster: Cluster): readonly Bro
     ({ host, other }) => routers.has(host.name) && routers.has(other.name),
   )
 })
-
-/** Names the nodes of a cluster that has a mesh, and the hosts that route for them. */
-export const listRouters = memoize((cluster: Cluster): ReadonlySet<string> => {
-  const { network } = getClusterAnalysisInput(cluster)
-  const routers = new Set([
-    ...cluster.nodes.map(({ name }) => name),
-    ...locateGateways(cluster).keys(),
-    ...(network ? listGateways(network).map(host => network.hosts[host]!) : []),
-    ...listRouteFaults(cluster).flatMap(({ host, next }) => [host.name, next.name]),
-  ])
-
-  // A hub whose tunnels are all broken is on no route, but nodes or gateways still send it the traffic for others.
-  const addresses = cluster.datacenters.flatMap(({ nodes }) =>
-    nodes.slice(0, 2).flatMap(node => findInternodeAddress(node) ?? []),
-  )
-  for (const host of cluster.mesh!.hosts.filter(({ name }) => routers.has(name)))
-    for (const address of addresses) {
-      const next = findAllowedRoute(host, address)?.peer.remote?.host
-      if (next && !next.node) routers.add(next.name)
-    }
-  return routers
-})
-
-/** Maps the name of each site's gateway to its datacenter, even if no route through it works. */
-export function locateGateways({ mesh, nodes, datacenters, formerGateways }: Cluster): ReadonlyMap<string, string> {
-  const sites = mesh && locateSiteGateways(mesh, nodes, formerGateways)
-  return new Map(
-    datacenters.flatMap(({ name, nodes: members }) =>
-      members.flatMap(node => sites?.get(node)?.gateways ?? []).map(gateway => [gateway.name, name] as const),
-    ),
-  )
-}
 
 export const listBrokenMeshTunnels = memoizeWithKey(
   (mesh: StandaloneMesh, meshes: readonly Mesh[]) => describeFaults(findMeshTunnelFaults(mesh, meshes), () => true),

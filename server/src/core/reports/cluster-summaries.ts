@@ -15,6 +15,7 @@ import {
 import { losesOnlyOwnDatacenter, rankByDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import { lacksOnlyLogins } from '../simulation/verdict/unknown-logins.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
+import { locateFault } from '../simulation/wording/fault-messages.ts'
 import { describeTrafficMove, getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import { isOtherwiseCertain, selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { ReportBlock, ReportStatusLine } from './document.ts'
@@ -44,14 +45,16 @@ export function summarizeCluster({
   const clients = (first && losesOnlyOwnDatacenter(first) ? [] : alike)
     .flatMap(({ workload, statements = [] }) => [workload?.config?.levelsFrom ?? [], ...statements].flat())
     .map(({ client }) => client.codeFile?.path ?? client.name)
+  const text =
+    first && !lacksOnlyLogins(assessment)
+      ? describeFailures(alike, assessment, datacenters.length > 1)
+      : describeRest(assessment)
+  const [fault] = assessment.result === 'ok' ? subject.listFaults() : []
   return {
     cluster: name,
     lose: targets,
-    status: getVerdictStatus(assessment),
-    text:
-      first && !lacksOnlyLogins(assessment)
-        ? describeFailures(alike, assessment, datacenters.length > 1)
-        : describeRest(assessment),
+    status: fault ? 'WARN' : getVerdictStatus(assessment),
+    text: fault ? `${locateFault(fault)} has a problem that can make requests fail` : text,
     clients: unique(clients),
   }
 }

@@ -14,7 +14,7 @@ import { adviseOnSavedState, hasOnlySingleReplicas } from '../simulation/recover
 import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
 import { canLeaveLiveDatacenter } from '../simulation/requests/workload-requests.ts'
 import { listSavedStateNotices } from '../simulation/scenario/saved-state.ts'
-import { countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
+import { canWork, countsForVerdict, type RequestResult } from '../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnDatacenter, rankByDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import { isSplitDoubt } from '../simulation/verdict/network-doubts.ts'
 import { awaitsLogin } from '../simulation/verdict/unknown-logins.ts'
@@ -148,7 +148,14 @@ function buildClusterBlocks(
   { gate, replacement }: { readonly gate: OutageGate | undefined; readonly replacement: string | false },
 ): readonly ReportBlock[] {
   const { subject, assessment, targets } = page
-  const lines = [buildVerdictLine(failure, page, gate, verbose), ...listFurtherLines(page, verbose, gate !== undefined)]
+  // Whoever reads only the first line must not take an OK for an all-clear.
+  const above = canWork(assessment) ? page.lines.filter(({ fault }) => fault) : []
+  const below = { ...page, lines: page.lines.filter(line => !above.includes(line)) }
+  const lines = [
+    ...above.flatMap(({ status, says, isInGate }) => (gate && isInGate ? [] : { status, text: says })),
+    buildVerdictLine(failure, page, gate, verbose),
+    ...listFurtherLines(below, verbose, gate !== undefined),
+  ]
   // A gate is asked whether to go on now, and a remedy takes days.
   const steps = gate || isTrial ? [] : listFailureSteps(subject, assessment, targets, verbose)
 

@@ -61,7 +61,7 @@ import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-fail
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
 import { searchFailure } from './next-steps.ts'
 import { createRealTargetTest, describeNonMemberTarget, refuseSimulation, refuseTarget } from './refused-targets.ts'
-import { checkLostNodes } from './restart-errors.ts'
+import { listRestartRefusals, type ReportedFault, reportClusterFaults } from './restart-errors.ts'
 import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
 import { type ScenarioRequest, selectScenarios, toScenarioOptions, toTableFilter } from './select-scenarios.ts'
 import { omitSimulatedClients } from './simulated-coverage.ts'
@@ -88,6 +88,8 @@ export interface ClusterFailureReport extends AnswerAssumptions, MovedTraffic, V
   readonly assumedNodes?: true
   /** What foretell.yaml could state to change or decide the answer. */
   readonly missingFacts: readonly UnstatedFact[]
+  /** Set if `check` reports faults that concern these requests. `result` does not count them. */
+  readonly faults?: readonly ReportedFault[]
   /** Set if the results rest on saved output. */
   readonly snapshot?: ReportedSavedState
   /** The keyspaces that the request left out, if there are any. */
@@ -225,8 +227,12 @@ export function* buildFailureReportTask(
   const pages: FailureTextReportData[] = []
   const clusters: ClusterFailureReport[] = []
   for (const candidate of candidates.filter(entry => lose.length === 0 || entry.targets.length > 0)) {
-    const restartErrors = yield* checkLostNodes(snapshot, candidate)
-    const { failure, page } = yield* simulateCluster({ ...candidate, restartErrors }, request.onlyRepresentatives)
+    yield* snapshot.check()
+    const { scenario, listFaults } = candidate.subject
+    const { nodes, gateways } = parseFailure(candidate.targets, getClusterAnalysisInput(scenario.cluster)).named
+    const restarted = [...nodes, ...gateways]
+    const refusals = listRestartRefusals(snapshot, scenario.cluster, listFaults(), restarted)
+    const { failure, page } = yield* simulateCluster({ ...candidate, restarted, refusals }, request.onlyRepresentatives)
     // As in the text, a gate gets no remedy.
     const search = () => (request.failOnOutage ? [] : searchFailure(page.subject, page.assessment, page.targets))
     clusters.push(addFailureAdvice(failure, search))
@@ -274,7 +280,7 @@ interface ClusterRequest extends Pick<FailureTextReportData, 'subject' | 'target
 type SimulatedReport = Omit<ClusterFailureReport, keyof FailureAdvice>
 
 function* simulateCluster(
-  request: ClusterRequest & Pick<GatedFailure, 'restartErrors'>,
+  request: ClusterRequest & Pick<GatedFailure, 'restarted' | 'refusals'>,
   onlyRepresentatives = false,
 ): Task<{ readonly failure: SimulatedReport; readonly page: FailureTextReportData }> {
   const { subject, namedFailure, forSeconds } = request
@@ -317,6 +323,7 @@ function* simulateCluster(
     ...combineMovedTraffic([assessment]),
     ...describeVerdict(describeSituation(request.targets, scenario, forSeconds).text, { subject, assessment, failure }),
     missingFacts: request.missing.facts,
+    ...reportClusterFaults(subject),
     ...reportNodeSource(scenario),
     ...reportAnswerAssumptions(scenario),
     ...(selection.ignoredKeyspaces && { ignoredKeyspaces: selection.ignoredKeyspaces }),
@@ -324,7 +331,7 @@ function* simulateCluster(
     get outcomes() {
       return getAllOutcomes()
     },
-    says: selectShownLines(lines).map(({ results: _, doubt: __, isInGate: ___, ...line }) => line),
+    says: selectShownLines(lines).map(({ results: _, doubt: __, isInGate: ___, fault: ____, ...line }) => line),
     timeline,
     unknown: [...simulation.unknown, ...projection.unknown, ...cost.unknown],
     assuming: unique([

@@ -15,8 +15,10 @@ import {
   listFailingDefaults,
   type RequestResult,
 } from '../simulation/verdict/assess-failure.ts'
+import { selectBlockingFaults } from '../simulation/verdict/cluster-faults.ts'
 import { describeFailingDefaults, describeReplacedRequests } from '../simulation/wording/default-level-messages.ts'
 import { describeDoubts, formatDoubt } from '../simulation/wording/doubt-messages.ts'
+import { describeFaults } from '../simulation/wording/fault-messages.ts'
 import { describeBlockedMigrations } from '../simulation/wording/migration-messages.ts'
 import { describeOversizedTunnels } from '../simulation/wording/network-messages.ts'
 import {
@@ -27,11 +29,10 @@ import {
   summaryLineStatuses,
 } from '../simulation/wording/summary-lines.ts'
 import type { GatedFailure } from './gate-report.ts'
-import { describeRestartErrors } from './restart-errors.ts'
 
 /** Lists the lines, sorted by status. */
 export function listSummaryLines(
-  { subject, assessment, failure, restartErrors }: GatedFailure,
+  { subject, assessment, failure, restarted }: GatedFailure,
   isPartitioned: boolean,
   idleTunnels: readonly string[],
 ): readonly SimulationSummaryLine[] {
@@ -73,6 +74,12 @@ export function listSummaryLines(
     assessment.result === 'ok' && describeFailingDefaults(scenario.cluster, listFailingDefaults(subject, failure))
   const replaced = canWork(assessment) && describeReplacedRequests(subject)
 
+  // A result other than OK often has the fault as its cause. Then it is only news that a lost node will not return.
+  const blocking = selectBlockingFaults(subject.listFaults(), restarted)
+  const faults = canWork(assessment)
+    ? subject.listFaults()
+    : blocking.filter(({ unstartable }) => unstartable.length > 0)
+
   const createLine = (status: ReportStatus, says: string): SimulationSummaryLine => ({
     kind: status === 'OK' ? 'goes on' : 'unknown',
     status,
@@ -89,13 +96,12 @@ export function listSummaryLines(
       ...createLine('UNKNOWN', formatDoubt(text)),
       doubt: text.doubt,
     })),
-    ...describeRestartErrors(restartErrors.filter(({ isBaselined, isExcerpt }) => !isBaselined && !isExcerpt)).map(
-      text => ({
-        ...createLine('WARN', text),
-        isInGate: true,
-        isRestartError: true as const,
-      }),
-    ),
+    ...describeFaults(faults).map(({ first, says }) => ({
+      ...createLine('WARN', says),
+      fault: first,
+      isInGate: blocking.some(({ span }) => span === first.span),
+      ...(first.unstartable.length > 0 && { isRestartError: true as const }),
+    })),
     ...(oversized ? [createLine('WARN', oversized)] : []),
     ...(idleTunnels.length > 0 && isNetworkKnown
       ? [createLine('OK', msg`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`)]

@@ -1,7 +1,6 @@
 /** The result of `simulate --fail-on-outage` for all clusters that a failure concerns. */
 
 import { unique } from '../collections/lists.ts'
-import type { StartupFinding } from '../findings/startup-findings.ts'
 import { msg } from '../format/message-template.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { ScenarioOptions } from '../simulation/scenario/scenario.ts'
@@ -14,7 +13,6 @@ import {
 } from '../simulation/wording/gate-messages.ts'
 import { declareMovedTraffic, type TrafficDeclaration } from '../simulation/wording/traffic-workloads.ts'
 import { buildReportListBlock, type ReportBlock, type ReportStatusLine } from './document.ts'
-import { describeRestartErrors } from './restart-errors.ts'
 
 export interface OutageGate {
   readonly passed: boolean
@@ -29,8 +27,10 @@ export interface OutageGate {
 }
 
 export interface GatedFailure extends GateInput {
-  /** The startup errors of the nodes that the question takes down. */
-  readonly restartErrors: readonly StartupFinding[]
+  /** The nodes and gateways that the question takes down. */
+  readonly restarted: readonly string[]
+  /** Why the files let no promise pass for this failure, in full sentences. */
+  readonly refusals: readonly string[]
 }
 
 /** With `isIncomplete`, the command fails whatever the verdict is, so the gate must not pass either. */
@@ -43,7 +43,7 @@ export function buildOutageGate(
   const isSafe =
     checked.length > 0 &&
     checked.every(
-      ({ input, obstacles }) => input.assessment.result === 'ok' && obstacles.length + input.restartErrors.length === 0,
+      ({ input, obstacles }) => input.assessment.result === 'ok' && obstacles.length + input.refusals.length === 0,
     )
   const passed = isSafe && !isIncomplete
 
@@ -58,9 +58,7 @@ export function buildOutageGate(
         .filter(({ kind }) => kind !== 'assumed-nodes' || completed.length < 2)
         // The declaration covers the assumed clients too.
         .filter(({ kind }) => kind !== 'assumed-switch' || !input.assessment.trafficMovesTo)
-      return [...describeRestartErrors(input.restartErrors), ...describeGateProblems(input, own)].map(
-        reason => prefix + reason,
-      )
+      return [...input.refusals, ...describeGateProblems(input, own)].map(reason => prefix + reason)
     }),
     ...(completed.length > 1
       ? [msg`Clusters ${names}: ${describeObstacle({ kind: 'assumed-nodes' }, completed[0]!)}`]

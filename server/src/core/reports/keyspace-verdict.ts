@@ -9,10 +9,12 @@ import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import { combineMovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import { computeScorecard, findWeakestRow } from '../simulation/verdict/scorecard.ts'
+import { summarizeFaults } from '../simulation/wording/fault-messages.ts'
 import {
   describeScorecard,
   explainScorecardLine,
   listScorecardLines,
+  type ScorecardText,
 } from '../simulation/wording/scorecard-messages.ts'
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import { formatSurvivalConditions } from '../simulation/wording/survival-conditions.ts'
@@ -24,6 +26,8 @@ export interface KeyspaceVerdict {
   readonly result?: Verdict
   /** Its requests fail without any further failure. */
   readonly failsNow?: boolean
+  /** A fault stands beside its result. */
+  readonly hasWarning?: boolean
   /** A few words, such as `would fail with 1 rack down`. */
   readonly summary: string
   readonly details: readonly string[]
@@ -56,16 +60,20 @@ export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keys
     }
 
     const text = describeScorecard(subject, scorecard)
-    const details = [
-      ...(text.warning ? [`WARN: ${text.warning}`] : []),
-      ...listScorecardLines(text).map(line => `${getVerdictStatus(line)}: ${explainScorecardLine(line)}`),
-      ...(text.caveat ? [`WARN: ${text.caveat}`] : []),
-      ...[formatAssumptions(text.assumptions) || []].flat(),
-      ...text.notes,
-    ]
 
     const isMoved = combineMovedTraffic([current, ...rows]).trafficMovesTo && rows.some(row => row.trafficMovesTo)
-    const summary = summaries[isMoved ? 'ok' : result]
-    return { result, failsNow: current.result === 'fails', summary, details }
+    const hasWarning = text.faultWarnings.length > 0
+    const outlook = isMoved ? 'ok' : result
+    const summary = outlook === 'ok' && hasWarning ? summarizeFaults(subject.listFaults()) : summaries[outlook]
+    return { result, failsNow: current.result === 'fails', hasWarning, summary, details: listDetails(text) }
   }
 }
+
+const listDetails = (text: ScorecardText): readonly string[] => [
+  ...text.faultWarnings.map(says => `WARN: ${says}`),
+  ...(text.warning ? [`WARN: ${text.warning}`] : []),
+  ...listScorecardLines(text).map(line => `${getVerdictStatus(line)}: ${explainScorecardLine(line)}`),
+  ...(text.caveat ? [`WARN: ${text.caveat}`] : []),
+  ...[formatAssumptions(text.assumptions) || []].flat(),
+  ...text.notes,
+]

@@ -28,7 +28,7 @@ import { listScorecardSteps, toStepBlock } from './next-steps.ts'
 import { productionOffer, unknownReplicationText } from './production-layouts.ts'
 import type { ResilienceReportResult, ResilienceTextReportData } from './resilience-report.ts'
 import { listRestartConditions } from './restart-conditions.ts'
-import { buildRestartBlocks, buildUnstartableBlocks } from './restart-document.ts'
+import { buildFaultBlocks, buildRestartBlocks, offersRestarts } from './restart-document.ts'
 import {
   buildAssumptionBlocks,
   buildFooterBlocks,
@@ -110,13 +110,14 @@ function buildClusterBlocks(
   verbose: boolean,
   replacement: string | false,
 ): readonly ReportBlock[] {
-  const { scenario, restartPlan, restartWarning } = page
+  const { scenario, restartPlan } = page
+  const faults = page.listFaults()
   const { cluster } = scenario
   const { size, assumptions, now, warning, lines, caveat, notes } = text
   return [
     { kind: 'title', text: `${describeCluster(cluster)} has ${size}.` },
+    ...text.faultWarnings.flatMap(buildWarningBlocks),
     ...(now ? [buildScorecardBlock([now])] : []),
-    ...buildWarningBlocks(restartWarning?.says),
     ...buildWarningBlocks(warning),
     buildScorecardBlock(lines),
     ...buildWarningBlocks(caveat),
@@ -124,8 +125,8 @@ function buildClusterBlocks(
     ...buildVerdictAssumptionBlocks(assumptions, replacement),
     ...listScorecardSteps(page, page.scorecard, verbose).map(toStepBlock),
     ...buildResilienceTables(page, verbose),
-    ...(restartWarning && restartPlan.batches.length > 1
-      ? buildUnstartableBlocks(restartWarning)
+    ...(faults.length > 0 && offersRestarts(cluster, restartPlan)
+      ? buildFaultBlocks(faults)
       : buildRestartBlocks(cluster, restartPlan, listRestartConditions(page), verbose)),
     ...(verbose ? buildAssumptionBlocks(page.assuming, getClusterAnalysisInput(cluster).unknown, scenario) : []),
   ]

@@ -16,7 +16,7 @@ import { ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
 import type { Estimate } from '../format/estimate.ts'
 import { getRingReplication } from '../model/client/workload.ts'
-import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { addFailureAdvice, type FailureAdvice } from '../remedies/reported-remedies.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
@@ -29,6 +29,7 @@ import { expandToAllKeyspaces, type KeyspaceRepresentatives } from '../simulatio
 import type { ToleranceTable } from '../simulation/tolerance/tolerance-rows.ts'
 import { computeToleranceTable } from '../simulation/tolerance/tolerance-rows.ts'
 import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
+import { selectBarredHosts } from '../simulation/verdict/cluster-faults.ts'
 import { canOverturn } from '../simulation/verdict/doubts.ts'
 import type { UnstatedFact } from '../simulation/verdict/missing-facts.ts'
 import type { MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
@@ -43,7 +44,7 @@ import { requestAllFacts, requestFacts } from './fact-request.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
 import { searchRow } from './next-steps.ts'
-import { findRestartWarning, type RestartWarning, type UnstartableNodes } from './restart-errors.ts'
+import { type ReportedFault, reportClusterFaults, reportFaults } from './restart-errors.ts'
 import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
 import {
   type ScenarioRequest,
@@ -86,12 +87,17 @@ export interface ClusterResilience extends AnswerAssumptions {
   readonly sameReplicationAs?: Readonly<Record<string, string>>
   /** With authentication enabled, the read of `system_auth` behind a login, for each datacenter that has clients. */
   readonly workloads: readonly ResilienceRow[]
-  /** Never for an assumed replication. A requested one counts only where the input states none. */
+  /**
+   * Never for an assumed replication. A requested one counts only where the input states none. A node is in no batch
+   * if a fault closes its gate.
+   */
   readonly restartBatches: readonly (readonly string[])[]
-  /** With `snapshot`: the nodes that must not be restarted until the down nodes are back. They are in no batch. */
+  /** With `snapshot`: the nodes that must wait for the down nodes, or for the fix of a fault. They are in no batch. */
   readonly unsafeToRestart?: readonly string[]
-  /** Set if some nodes will not start again once they are stopped. `restartBatches` does not leave them out. */
-  readonly restartErrors?: readonly UnstartableNodes[]
+  /** Set if `check` reports faults that concern these requests. `scorecard` and `rows` do not count them. */
+  readonly faults?: readonly ReportedFault[]
+  /** Those of the faults that keep nodes from starting again once they are stopped. */
+  readonly restartErrors?: readonly ReportedFault[]
   readonly assuming: readonly string[]
 }
 
@@ -103,7 +109,6 @@ export interface ResilienceTextReportData extends Pick<ClusterResilience, 'workl
   readonly rows: readonly ResilienceRowWithLatency[]
   readonly representatives: KeyspaceRepresentatives
   readonly restartPlan: ClusterRestartPlan
-  readonly restartWarning: RestartWarning | undefined
 }
 
 export interface ResilienceReport {
@@ -135,12 +140,11 @@ export function* buildResilienceReportTask(
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const pages: ResilienceTextReportData[] = []
-  if (selection.value.some(({ original }) => hasKnownNodes(original))) yield* snapshot.check()
+  if (selection.value.length > 0) yield* snapshot.check()
   for (const selected of selection.value)
     pages.push({
       ...(yield* analyzeCluster(selected, request)),
       missing: requestFacts(snapshot, selected.original, selected),
-      restartWarning: findRestartWarning(snapshot, selected.scenario.cluster),
     })
   const clusters = pages.map(reportCluster)
   const meshes = selectMeshes(snapshot, request).map(mesh => buildMeshResilience(mesh, snapshot.coverage))
@@ -162,6 +166,10 @@ function reportCluster(page: ResilienceTextReportData): ClusterResilience {
   const { scenario, selection, scorecard, rows, representatives, workloads, restartPlan, assuming, missing } = page
   const { ignoredKeyspaces } = selection
 
+  const faults = page.listFaults()
+  const stopping = faults.filter(({ unstartable }) => unstartable.length > 0)
+  const barred = selectBarredHosts(faults, restartPlan.batches.flat())
+
   // The rows of every keyspace are expanded lazily, because only programs read them.
   const getAllRows = lazy(() => expandToAllKeyspaces(rows.map(reportSizes), representatives))
 
@@ -180,9 +188,12 @@ function reportCluster(page: ResilienceTextReportData): ClusterResilience {
       return getAllRows()
     },
     workloads: workloads.map(reportSizes),
-    restartBatches: restartPlan.batches,
-    ...(scenario.savedState && { unsafeToRestart: restartPlan.blockedNodes }),
-    ...(page.restartWarning && { restartErrors: page.restartWarning.errors }),
+    restartBatches: restartPlan.batches
+      .map(batch => batch.filter(name => !barred.has(name)))
+      .filter(({ length }) => length > 0),
+    ...(scenario.savedState && { unsafeToRestart: unique([...restartPlan.blockedNodes, ...barred]) }),
+    ...reportClusterFaults(page),
+    ...(stopping.length > 0 && { restartErrors: reportFaults(stopping) }),
     assuming,
   }
 }
@@ -213,7 +224,7 @@ export function limitResilienceRows({ report, pages }: ResilienceReportResult, m
 function* analyzeCluster(
   selected: SelectedScenario,
   request: ResilienceRequest,
-): Task<Omit<ResilienceTextReportData, 'missing' | 'restartWarning'>> {
+): Task<Omit<ResilienceTextReportData, 'missing'>> {
   const { original, scenario, selection: filter } = selected
   const { cluster, logins, notices, hasUnplacedNodes } = scenario
   const projection = getClusterAnalysisInput(cluster)

@@ -6,11 +6,12 @@ import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList, formatTruncatedList } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { assumedKeyspaceName } from '../simulation/scenario/scenario.ts'
+import { type ClusterFault, listUnstartableHosts } from '../simulation/verdict/cluster-faults.ts'
 import type { ClusterRestartPlan, InterruptedWorkload } from '../simulation/verdict/restart-plan.ts'
 import { nameViews } from '../simulation/wording/dependency-messages.ts'
+import { describeFaults, locateFault, offerSuppression } from '../simulation/wording/fault-messages.ts'
 import { nameKeyspaces } from '../simulation/wording/request-names.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
-import type { RestartWarning } from './restart-errors.ts'
 
 const maxNodesPerBatch = 12
 
@@ -18,12 +19,26 @@ const replicationHint = 'If you know the replication, enter it with `--replicati
 
 export const noFailoverNote = 'A restart does not count on a failover to another datacenter.'
 
-/** Each batch counts on the nodes of the earlier ones being up again, so no order is safe while one will not start. */
-export const buildUnstartableBlocks = ({ nodes }: RestartWarning): readonly ReportBlock[] =>
-  buildReportListBlock('Rolling restart', [
-    msg`Do not begin a rolling restart, because [node|nodes] ${nodes} will not come back.`,
-    'Fix the errors that `foretell check` reports, and run this command again to get the order.',
+/** Each batch counts on the nodes of the earlier ones working again, so no order is safe beside a fault. */
+export function buildFaultBlocks(faults: readonly ClusterFault[]): readonly ReportBlock[] {
+  const nodes = listUnstartableHosts(faults)
+  const first = describeFaults(faults)[0]!.first
+  const reason =
+    nodes.length > 0
+      ? msg`[node|nodes] ${nodes} will not come back`
+      : `${locateFault(first)} has a problem that can make requests fail`
+  return buildReportListBlock('Rolling restart', [
+    `Do not begin a rolling restart, because ${reason}.`,
+    `Fix what \`foretell check\` reports, and run this command again to get the order. ${offerSuppression(first)}.`,
   ])
+}
+
+/** The batches count only the known nodes, and would contradict a scorecard that has assumed ones. */
+const knowsNodes = ({ nodes }: Cluster): boolean =>
+  nodes.length > 1 && !nodes.some(({ isAssumed, draft }) => isAssumed || draft.listed?.isCounted)
+
+export const offersRestarts = (cluster: Cluster, { batches }: ClusterRestartPlan): boolean =>
+  knowsNodes(cluster) && batches.length > 0
 
 /** `conditions` are further sentences about what can go wrong in the offered restarts. */
 export function buildRestartBlocks(
@@ -34,8 +49,7 @@ export function buildRestartBlocks(
 ): readonly ReportBlock[] {
   const { nodes } = cluster
   const { batches, sequentialReason, blockedNodes, interruptedWorkloads } = plan
-  // The batches count only the known nodes, and would contradict a scorecard that has assumed ones.
-  if (nodes.length < 2 || nodes.some(({ isAssumed, draft }) => isAssumed || draft.listed?.isCounted)) return []
+  if (!knowsNodes(cluster)) return []
 
   const heading = `Rolling restart${plan.isReplicationEntered ? ', with the replication that you entered' : ''}`
   const notes = [...describeInterruptions(interruptedWorkloads, cluster), ...conditions]

@@ -5,6 +5,7 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { findWorstVerdict, type Verdict } from '../simulation/assessment/assess-request.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
+import type { ClusterFault } from '../simulation/verdict/cluster-faults.ts'
 import { computeScorecard } from '../simulation/verdict/scorecard.ts'
 import {
   describeScorecard,
@@ -19,7 +20,6 @@ import type { Snapshot } from '../workspace/snapshot.ts'
 import { addSavedErrors } from './diagnosis/saved-errors.ts'
 import type { FailureOverviewLine } from './failure-overview.ts'
 import type { ResilienceTextReportData } from './resilience-report.ts'
-import { findRestartWarning, type RestartWarning } from './restart-errors.ts'
 
 export interface ClusterScorecard extends ScorecardText {
   /** The worst result of any line. */
@@ -28,7 +28,7 @@ export interface ClusterScorecard extends ScorecardText {
   readonly assumed: string | false
   /** What limits the lines that are OK, such as `, if clients switch`. */
   readonly conditions: string
-  readonly restartWarning: RestartWarning | undefined
+  readonly faults: readonly ClusterFault[]
 }
 
 export function buildClusterScorecard(cluster: Cluster, snapshot: Snapshot): ClusterScorecard {
@@ -36,17 +36,16 @@ export function buildClusterScorecard(cluster: Cluster, snapshot: Snapshot): Clu
   const scorecard = runToCompletion(computeScorecard(subject))
   const text = describeScorecard(subject, scorecard)
   const result = findWorstVerdict(listScorecardLines(text).map(line => line.result))
-  const restartWarning = findRestartWarning(snapshot, subject.scenario.cluster)
   return {
     ...text,
     result,
     assumed: formatAssumptions(text.assumptions),
     conditions: formatSurvivalConditions(scorecard.rows),
-    restartWarning,
+    faults: subject.listFaults(),
   }
 }
 
-interface ReportScorecard extends Omit<ClusterScorecard, 'lines' | 'now' | 'result' | 'conditions' | 'restartWarning'> {
+interface ReportScorecard extends Omit<ClusterScorecard, 'lines' | 'now' | 'result' | 'conditions' | 'faults'> {
   readonly lines: readonly Pick<FailureOverviewLine, 'status' | 'says'>[]
 }
 
@@ -60,6 +59,6 @@ export function describeReportScorecard(page: ResilienceTextReportData): ReportS
   return {
     ...text,
     assumed: formatAssumptions(text.assumptions),
-    lines: [...warn(page.restartWarning?.says), ...warn(text.warning), ...lines, ...warn(text.caveat)],
+    lines: [...text.faultWarnings.flatMap(warn), ...warn(text.warning), ...lines, ...warn(text.caveat)],
   }
 }

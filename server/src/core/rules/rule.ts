@@ -7,6 +7,7 @@ import type { VersionSeries } from '../catalog/versions/version-series.ts'
 import type { ChangedCluster, ClusterEdit, ModelComparison } from '../changes/comparison.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import type { Wording } from '../format/text.ts'
+import type { Client } from '../model/client/client.ts'
 import type { Workload, WorkloadUse } from '../model/client/workload.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import type { Entity } from '../model/entity.ts'
@@ -241,6 +242,12 @@ export interface Violation extends ViolationText {
   readonly isNeverApplied?: true
   /** The node will not start, although no program refuses its files, as when a port is taken. */
   readonly preventsStart?: boolean
+  /** Overrides the rule's `warnsOfOutage`. */
+  readonly warnsOfOutage?: boolean
+  /** It cannot harm a node that has joined, which remembers its peers. Saved output then settles it. */
+  readonly endsWithJoin?: boolean
+  /** The clients that have the problem. `checkClients` sets this, and no rule does. */
+  readonly clients?: readonly Client[]
   /** Required if the rule has several effects. Defaults to the rule's only effect. */
   readonly effect?: FindingEffect
   /** Overrides the rule's certainty. */
@@ -300,6 +307,16 @@ export interface Rule<S extends RuleScope> {
   readonly effects: readonly [FindingEffect, ...FindingEffect[]]
   readonly certainty: RuleCertainty
   readonly versions: 'all' | readonly VersionSeries[]
+  /**
+   * A finding that refuses, never works or loses data is a fault (`findings/faults.ts`), unless this is `nothing` or
+   * `simulated`. With `nothing`, requests fare the same whichever node is down, as with a rejected query. With
+   * `simulated`, the verdicts have its whole effect already.
+   *
+   * A rule that compares nodes has faults of the whole cluster. With `its-nodes`, they are only of the nodes it names.
+   */
+  readonly affects?: 'nothing' | 'simulated' | 'its-nodes'
+  /** Its `breaks-later` warnings are faults too, because they lack nothing but proof to be errors. */
+  readonly warnsOfOutage?: true
   /** Defaults to `all`. */
   readonly appliesTo?: RuleApplicability
   /** The rule is about data that gets lost or corrupted in normal use, so `appliesTo` does not lower it in a lab. */

@@ -3,15 +3,19 @@
  */
 
 import type { GenerationalCache } from '../cache/generational-cache.ts'
+import { lazy } from '../cache/memoize.ts'
 import type { Task } from '../control-flow/task.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import { createEntityResolver, type EntityResolver } from '../findings/entity-names.ts'
+import { isFault } from '../findings/faults.ts'
 import type { Finding, RawFinding } from '../findings/finding.ts'
 import type { Model, VersionOverride } from '../model/build-model.ts'
+import { noFaults, type WorkspaceFaults } from '../model/fault.ts'
 import type { FileSubject } from '../model/file-subject.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import { listStandIns } from '../model/node/stand-in-nodes.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
+import type { WorkspaceContext } from '../simulation/verdict/cluster-gaps.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { traceCauses } from './causes/trace-causes.ts'
 import { isAmongRaw } from './causes/try-fix.ts'
@@ -26,7 +30,7 @@ import {
 } from './check-subjects.ts'
 import { findConflictEffects } from './conflict-sides.ts'
 import { createFileSubjects } from './file-subjects.ts'
-import { type CheckResult, finalizeFindings } from './finalize-findings.ts'
+import { type CheckResult, type FinalizeFindingsContext, finalizeFindings } from './finalize-findings.ts'
 import { createHarmContext, type HarmContext } from './fix-harms/assess-fixes.ts'
 import { stateAllHarms } from './fix-harms/state-harms.ts'
 import { listDeploymentErrorFindings, listParserErrorFindings } from './internal-error-findings.ts'
@@ -63,7 +67,7 @@ export function* checkModel(
     readonly getVersion: VersionOverride
   },
 ): Task<CheckedModel> {
-  const { withTexts, joins } = snapshot
+  const { withTexts, joins, findFile } = snapshot
   const isolated = options.isolated === true
 
   const rawFindings: RawFinding[] = []
@@ -88,18 +92,13 @@ export function* checkModel(
   add(standIns.flatMap(runStandInRules))
   add(yield* checkClusters(model))
   // An isolated check treats each file as if it were alone in an empty folder.
-  if (!isolated) {
-    for (const mesh of model.meshes) add(runMeshRules(mesh))
-    // foretell.yaml may name the nodes and keyspaces that are missing because of a syntax error.
-    for (const project of model.projects.filter(({ config }) => !hasMissingNodes(model, config)))
-      add(runProjectConfigRules(project, snapshot))
-  }
+  if (!isolated) for (const mesh of model.meshes) add(runMeshRules(mesh))
 
   const names = createEntityResolver(model)
   const { configs, renderedFiles } = model
   const templates = [...model.templates, ...standIns.map(({ node }) => node)]
   // A harm is what a fix would break if it were applied.
-  const harms = createHarmContext({ ...model, templates, withTexts, joins }, names, rawFindings)
+  const harms = createHarmContext({ ...model, templates, withTexts, joins, findFile }, names, rawFindings)
   const context = {
     harms,
     files,
@@ -111,6 +110,11 @@ export function* checkModel(
     hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),
     joins,
   }
+
+  // foretell.yaml may name the nodes and keyspaces that are missing because of a syntax error.
+  const projects = isolated ? [] : model.projects.filter(({ config }) => !hasMissingNodes(model, config))
+  const workspace = createWorkspaceContext(snapshot, () => listEarlyFaults(rawFindings, context))
+  add(projects.flatMap(project => runProjectConfigRules(project, workspace)))
 
   const first = finalizeFindings(rawFindings, context)
   const conflictEffects = yield* findConflictEffects(first.findings, snapshot)
@@ -134,6 +138,27 @@ export function* checkModel(
     wasReported,
     crossNodeFindings: rawFindings.slice(localCount),
   }
+}
+
+/** Assertions need the faults among the other findings, which the snapshot has only once the assertions are checked. */
+function createWorkspaceContext(snapshot: Snapshot, listFaults: () => WorkspaceFaults): WorkspaceContext {
+  const { clusters, deployments, findFile, unassignedKeyspaces, clients, joins } = snapshot
+  const getFaults = lazy(listFaults)
+  return {
+    ...{ clusters, deployments, findFile, unassignedKeyspaces, clients, joins },
+    get coverage() {
+      return snapshot.coverage
+    },
+    get faults() {
+      return getFaults()
+    },
+  }
+}
+
+function listEarlyFaults(findings: readonly RawFinding[], context: FinalizeFindingsContext): WorkspaceFaults {
+  // The harms index the findings when they are first asked, and the findings are not complete yet.
+  const harms = createHarmContext(context.harms.snapshot, context.names, findings)
+  return findings.some(isFault) ? finalizeFindings(findings, { ...context, harms }).getFaults() : noFaults
 }
 
 function hasMissingNodes({ deployments, configs }: Model, config: ProjectConfig): boolean {

@@ -5,24 +5,25 @@
  * The running time depends on the number of findings, not on the number of nodes.
  */
 
-import { memoize } from '../cache/memoize.ts'
+import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { isAdviceForLab, isFindingApplicable, isWorthReporting } from '../findings/applicability.ts'
 import { dropHiddenAssertionCauses, keepAssertionCauses, markSharedReasons } from '../findings/assertion-causes.ts'
 import { mergeClientLines } from '../findings/client-lines.ts'
 import { createFindingsWithIds, listFindingEntityNames } from '../findings/create-finding.ts'
 import type { EntityResolver } from '../findings/entity-names.ts'
+import { type FaultContext, listFaults } from '../findings/faults.ts'
 import type { Finding, RawFinding } from '../findings/finding.ts'
 import type { FindingGroup } from '../findings/group-by-cause.ts'
 import { groupFindingsByCause } from '../findings/group-by-cause.ts'
 import { mapFindingToSource } from '../findings/map-to-source.ts'
 import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
 import { mergeFindingsOfSharedLines } from '../findings/shared-lines.ts'
-import { listStartupFindings, type StartupFinding } from '../findings/startup-findings.ts'
 import { removeSupersededFindings } from '../findings/supersession.ts'
 import { applyConfiguredBaseline, applySuppressions, type SuppressedFinding } from '../findings/suppressions.ts'
 import type { WeighingContext } from '../findings/weigh-findings.ts'
 import { attachAssumptions, findAssumedSeverity, stateAssumptions } from '../findings/weigh-findings.ts'
+import type { WorkspaceFaults } from '../model/fault.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
@@ -44,7 +45,8 @@ export interface CheckResult {
   readonly findings: readonly Finding[]
   readonly suppressed: readonly SuppressedFinding[]
   readonly failedRules: readonly string[]
-  readonly startupFindings: readonly StartupFinding[]
+  /** Computed on demand, which keeps them off the path of a keystroke. */
+  readonly getFaults: () => WorkspaceFaults
 }
 
 /** The inputs other than the findings. */
@@ -112,18 +114,22 @@ export function finalizeFindings(
 
   const getGroupScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
   const named = nameFindings(groupFindingsByCause(shown, names, getGroupScope), finalizeContext)
-  const findings = scopes.flatMap(scope =>
-    dropHiddenAssertionCauses(applyConfiguredBaseline(scope.filterFindings(named), scope)).filter(
+  const unbaselined = scopes.map(scope => ({ scope, own: applyConfiguredBaseline(scope.filterFindings(named), scope) }))
+  const findings = unbaselined.flatMap(({ scope, own }) =>
+    dropHiddenAssertionCauses(own).filter(
       ({ rule }) => rule !== 'suppressions/needless' || !finalizeContext.hasMissingNodes?.(scope.config),
     ),
   )
 
+  const getFaults = lazy(() => {
+    const reported = unbaselined.flatMap(({ own }) => own)
+    const stages = { unmapped: readable, mapped: distinct, unsuperseded, unsuppressed: shown, reported }
+    return listFaults(stages, createFaultContext(finalizeContext))
+  })
+
   return {
     failedRules,
-    startupFindings: listStartupFindings(
-      { unmapped: readable, unsuppressed: shown, reported: findings },
-      harms.snapshot.nodes,
-    ),
+    getFaults,
     findings: markSharedReasons(findings.map(addRelatedPlaces).sort((a, b) => compareByLocation(a, b))),
     suppressed: applied.flatMap(({ suppressed }) =>
       suppressed.map(entry => ({
@@ -132,6 +138,12 @@ export function finalizeFindings(
       })),
     ),
   }
+}
+
+function createFaultContext({ names, configs, harms }: FinalizeFindingsContext): FaultContext {
+  const { nodes, templates, clusters, findFile } = harms.snapshot
+  const isWireGuardFile = (path: string): boolean => findFile(path)?.kind === 'wireguard'
+  return { names, configs, clusters, nodes: [...nodes, ...templates], isWireGuardFile }
 }
 
 function nameFindings(groups: readonly FindingGroup[], { names, joins }: WeighingContext): readonly Finding[] {

@@ -7,11 +7,11 @@ import type { Task } from '../control-flow/task.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import { listDeploymentPaths } from '../deployments/deployment-paths.ts'
 import type { Finding, FindingAtOccurrence } from '../findings/finding.ts'
-import type { StartupFinding } from '../findings/startup-findings.ts'
 import type { SuppressedFinding } from '../findings/suppressions.ts'
 import type { Model } from '../model/build-model.ts'
 import type { QueryCount } from '../model/client/checked-statements.ts'
 import { type Cluster, type Keyspace, listClustersWithNodes } from '../model/cluster/cluster.ts'
+import type { WorkspaceFaults } from '../model/fault.ts'
 import type { InputState } from '../model/input-state.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
@@ -106,7 +106,8 @@ export interface Snapshot {
   readonly suppressed: readonly SuppressedFinding[]
   /** Counts the queries in the source files at some paths. */
   countQueries(isCounted: (path: string) => boolean): QueryCount
-  readonly startupFindings: readonly StartupFinding[]
+  /** The findings that can keep requests from succeeding, also those that a baseline hides. */
+  readonly faults: WorkspaceFaults
   /** Rules that threw. Their findings are missing. */
   readonly failedRules: readonly string[]
   /** Rules whose fixes have thrown so far. Fixes are computed on demand. */

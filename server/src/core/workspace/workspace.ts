@@ -299,8 +299,8 @@ function takeSnapshot(
     },
     countQueries: isCounted =>
       countQueries([...getChecked().subjects.values()].filter(({ parsed }) => isCounted(parsed.file.path))),
-    get startupFindings() {
-      return getChecked().startupFindings
+    get faults() {
+      return getChecked().getFaults()
     },
     get failedRules() {
       return getChecked().failedRules

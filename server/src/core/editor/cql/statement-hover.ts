@@ -134,7 +134,7 @@ function prepareStatement(
 /** Returns the paragraphs about the replicas, and about the failures with their assumptions. */
 function renderAssessment(subject: AssessedCluster): readonly string[] {
   const scorecard = runToCompletion(computeScorecard(subject))
-  const { now, lines, warning, assumptions, lineDoubts, notes } = describeScorecard(subject, scorecard)
+  const { faultWarnings, now, lines, warning, assumptions, lineDoubts, notes } = describeScorecard(subject, scorecard)
   const results = scorecard.current.results.filter(({ source }) => source !== 'login')
   const commits = unique(results.flatMap(request => (hasDefaultCommitLevel(request) ? [] : request.commitLevel!)))
   const needs = joinSentences(
@@ -151,7 +151,13 @@ function renderAssessment(subject: AssessedCluster): readonly string[] {
     ...notes,
     countAssumedNodes(subject.scenario.cluster),
   )
-  const failures = [...verdicts, renderMarkdownText(caveats)].filter(Boolean).join('  \n')
+  const failures = [
+    ...faultWarnings.map(says => `**WARN** ${renderMarkdownText(says)}`),
+    ...verdicts,
+    renderMarkdownText(caveats),
+  ]
+    .filter(Boolean)
+    .join('  \n')
   return [renderMarkdownText(needs || 'Its replicas are unknown.'), failures]
 }
 

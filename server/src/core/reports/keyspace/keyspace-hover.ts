@@ -16,6 +16,7 @@ import { computeSingleFailureTolerance } from '../../simulation/tolerance/keyspa
 import type { RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { describeNeededNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
+import { summarizeFaults } from '../../simulation/wording/fault-messages.ts'
 import { describeTrafficMove } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
@@ -71,8 +72,10 @@ export function renderKeyspaceHover(answer: KeyspaceTolerance, maxRows = 3): Quo
     !keyspace.isSystem &&
     describeOverlap(keyspace, [...all, ...subject.expected.requests], { levels: levels.map(used => used.level) })
   const used = outcomes.filter(({ isUsed }) => isUsed).map(outcome => `${outcome.level} ${drawOutcome(outcome)}`)
+  const faults = answer.scorecard.current.result === 'fails' ? [] : subject.listFaults()
+  const warning = faults.length > 0 && `**WARN** ${escapeMarkdownText(summarizeFaults(faults))}.`
   return {
-    markdown: [lead, notes].filter(Boolean).join('  \n'),
+    markdown: [warning, lead, notes].filter(Boolean).join('  \n'),
     background: [renderOutageTable(answer, unit, outcomes), overlap].filter(Boolean).join('\n\n'),
     summary: msg`${unit && !answer.unit && `With ${nameUnit(answer, unit)} down: `}${used.join(' · ')}`,
   }

@@ -9,6 +9,7 @@ import { losesOnlyOwnDatacenter } from '../../simulation/verdict/lost-datacenter
 import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { markAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
+import { summarizeFaults } from '../../simulation/wording/fault-messages.ts'
 import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatSurvivalConditions } from '../../simulation/wording/survival-conditions.ts'
 import { describeFailureUnit } from '../../simulation/wording/unit-names.ts'
@@ -22,7 +23,9 @@ export function summarizeKeyspace(answer: KeyspaceTolerance, before?: KeyspaceTo
   const { keyspace, subject } = answer
   const truncation =
     listTruncations(keyspace).length > 0 && !answer.row && !isWeak(answer) && 'TRUNCATE needs every node; '
-  return msg`${truncation}${summarizeTolerance(answer, before)}${markAssumedNodes(subject.scenario.cluster)}`
+  const faults = answer.scorecard.current.result === 'fails' ? [] : subject.listFaults()
+  const warning = faults.length > 0 && `WARN: ${summarizeFaults(faults)}. `
+  return msg`${warning}${truncation}${summarizeTolerance(answer, before)}${markAssumedNodes(subject.scenario.cluster)}`
 }
 
 function summarizeTolerance(answer: KeyspaceTolerance, before: KeyspaceTolerance | undefined): string {

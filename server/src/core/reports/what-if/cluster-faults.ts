@@ -16,15 +16,15 @@ import {
   countsForVerdict,
   type RequestResult,
 } from '../../simulation/verdict/assess-failure.ts'
+import { listUnstartableHosts } from '../../simulation/verdict/cluster-faults.ts'
 import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
 import { getSpanKey } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { findRestartWarning } from '../restart-errors.ts'
-import { type Fault, findClusterFaults } from './find-faults.ts'
+import { findClusterFaults, type MarkedFault } from './find-faults.ts'
 
-export interface ClusterFaults {
+export interface FaultStanding {
   /** The one that the verdict is about comes first, and then the errors. */
-  readonly faults: readonly Fault[]
+  readonly faults: readonly MarkedFault[]
   /** Set if a fault makes requests fail with all nodes up, or leaves in doubt whether they work. */
   readonly effect?: 'fails' | 'doubt'
   readonly unstartable?: UnstartableNodes
@@ -44,7 +44,7 @@ export function assessFaults(
   original: Cluster,
   subject: AssessedCluster,
   current: Assessment,
-): ClusterFaults {
+): FaultStanding {
   const cluster = getRunningCluster(original)
   const hasDownNodes = !!subject.scenario.savedState?.down.length
   const failing = listFailing(current).filter(({ chronic }) => !hasDownNodes || chronic)
@@ -55,9 +55,13 @@ export function assessFaults(
   // The search for remedies knows which finding must be fixed first.
   const blockers = failing.length > 0 ? findFailureBlockers(subject, current) : []
   const blockingRules = blockers.flatMap(({ finding }) => finding?.rule ?? [])
-  const all = findClusterFaults(snapshot, cluster, { failingKeyspaces, splitNodes, blockingRules })
+  const all = findClusterFaults(snapshot, cluster, subject.listFaults(), {
+    failingKeyspaces,
+    splitNodes,
+    blockingRules,
+  })
 
-  const isBlocker = ({ finding }: Fault): boolean =>
+  const isBlocker = ({ finding }: MarkedFault): boolean =>
     blockers.some(blocker => blocker.finding && includesFinding(finding, blocker.finding))
   const blocking = all.filter(isBlocker)
   const breaking = all.filter(({ keyspaces }) => keyspaces.some(name => failingKeyspaces.includes(name)))
@@ -67,7 +71,7 @@ export function assessFaults(
       (tunnels.length > 0 || isOfNetwork(finding) || hosts.some(host => splitNodes.includes(host))),
   )
 
-  const unstartable = findUnstartableNodes(snapshot, cluster, subject, current)
+  const unstartable = findUnstartableNodes(subject, current)
   const stopping = all.filter(({ hosts }) => hosts.some(host => unstartable?.nodes.includes(host)))
   const isDoubted = current.result === 'unknown' && splitting.length > 0
   const effect = blocking.length + breaking.length > 0 ? 'fails' : isDoubted && 'doubt'
@@ -91,14 +95,9 @@ function includesFinding(cause: Finding, { rule, span }: RawFinding): boolean {
   )
 }
 
-function findUnstartableNodes(
-  snapshot: Snapshot,
-  cluster: Cluster,
-  subject: AssessedCluster,
-  current: Assessment,
-): UnstartableNodes | undefined {
-  const nodes = snapshot.startupFindings.length > 0 ? findRestartWarning(snapshot, cluster)?.nodes : undefined
-  if (!nodes?.length) return undefined
+function findUnstartableNodes(subject: AssessedCluster, current: Assessment): UnstartableNodes | undefined {
+  const nodes = listUnstartableHosts(subject.listFaults())
+  if (nodes.length === 0) return undefined
   if (current.result === 'fails') return { nodes, keyspaces: [], datacenters: [] }
 
   const { scenario } = subject

@@ -13,7 +13,7 @@ import type { Fix } from '../../rules/rule.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { type FilePlace, toFilePlace } from '../broken-tunnels.ts'
 import type { Phrase } from './banner.ts'
-import type { Fault } from './find-faults.ts'
+import type { MarkedFault } from './find-faults.ts'
 
 export interface FaultAnswer {
   readonly id: string
@@ -40,7 +40,7 @@ export interface FaultAdvice {
 
 const maxPlaces = 2
 
-export function describeFaults(faults: readonly Fault[]): readonly FaultAnswer[] {
+export function describeFaults(faults: readonly MarkedFault[]): readonly FaultAnswer[] {
   return faults.map((fault, index) => {
     const { finding, hosts, tunnels, keyspaces } = fault
     const places = listPlaces(fault)
@@ -58,10 +58,10 @@ export function describeFaults(faults: readonly Fault[]): readonly FaultAnswer[]
 }
 
 /** Returns the edits of the fix that the first fault shows. */
-export const listFixEdits = ([first]: readonly Fault[]): readonly TextEdit[] | undefined =>
+export const listFixEdits = ([first]: readonly MarkedFault[]): readonly TextEdit[] | undefined =>
   first && chooseFix(first.finding)?.edits
 
-function listPlaces({ finding, tunnels, oddLine }: Fault): readonly FilePlace[] {
+function listPlaces({ finding, tunnels, oddLine }: MarkedFault): readonly FilePlace[] {
   if (oddLine) return [toFilePlace(oddLine)]
 
   // A missing peer has no line, so it is reported in the file of the other end, which is right.

@@ -8,18 +8,20 @@ import { chooseHeadline, listKeyspaceForms, listPlaceForms } from '../../simulat
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { FailureTextReportData } from '../failure-report.ts'
 import type { Banner } from './banner.ts'
-import type { ClusterFaults, UnstartableNodes } from './cluster-faults.ts'
-import type { Fault } from './find-faults.ts'
+import type { FaultStanding, UnstartableNodes } from './cluster-faults.ts'
+import type { MarkedFault } from './find-faults.ts'
 
 export function admitClusterFaults(
   banner: Banner,
   page: FailureTextReportData,
-  { faults, effect, unstartable }: ClusterFaults,
+  { faults, effect, unstartable }: FaultStanding,
   down: readonly string[],
 ): Banner {
   const { assessment, targets, subject } = page
-  if (faults.length === 0 && !unstartable) return banner
-  const news = unstartable ? describeUnstartable(unstartable) : describeMistakes(faults)
+  const hidden = subject.listFaults().some(({ isBaselined }) => isBaselined)
+  if (faults.length === 0 && !unstartable && !hidden) return banner
+  const mistakes = faults.length > 0 ? describeMistakes(faults) : 'Your baseline hides a mistake in the files'
+  const news = unstartable ? describeUnstartable(unstartable) : mistakes
 
   // The headline stays with the failure that the user has chosen.
   if (targets.length > 0) {
@@ -36,14 +38,15 @@ export function admitClusterFaults(
   }
   if (assessment.result !== 'ok' && !lacksOnlyLogins(assessment)) return addSentences(banner, [`${news}.`])
 
-  const now = assessment.result === 'ok' ? 'Requests work now' : 'Requests have enough replicas now'
+  const isCertain = assessment.result === 'ok' && !subject.listFaults().some(({ isInEffect }) => isInEffect)
+  const now = isCertain ? 'Requests work now' : 'Requests have enough replicas now'
   return addSentences({ ...banner, status: 'AT RISK', headline: news }, [
     `${now}${unstartable ? describeStop(unstartable, page) : ''}.`,
     (banner.status !== 'OK' || hasDownNodes) && `${banner.headline}.`,
   ])
 }
 
-export function admitMeshFaults(banner: Banner, faults: readonly Fault[], hasFailure: boolean): Banner {
+export function admitMeshFaults(banner: Banner, faults: readonly MarkedFault[], hasFailure: boolean): Banner {
   if (faults.length === 0 || banner.status !== 'OK') return banner
   const news = describeMistakes(faults)
   const [headline, sentence] = hasFailure ? [banner.headline, news] : [news, banner.headline]
@@ -70,7 +73,7 @@ function describeStop({ nodes, datacenters }: UnstartableNodes, { subject }: Fai
 }
 
 /** Returns a phrase such as `on ber2`, if the fault has one mark. */
-function locateFault({ hosts, tunnels, keyspaces }: Fault): string | undefined {
+function locateFault({ hosts, tunnels, keyspaces }: MarkedFault): string | undefined {
   const places = [
     ...hosts.map(host => `on ${host}`),
     ...tunnels.map(({ ends }) => `in tunnel ${ends.toSorted().join('/')}`),
@@ -79,13 +82,13 @@ function locateFault({ hosts, tunnels, keyspaces }: Fault): string | undefined {
   return places.length === 1 ? places[0] : undefined
 }
 
-function describeMistakes(faults: readonly Fault[]): string {
+function describeMistakes(faults: readonly MarkedFault[]): string {
   if (faults.length > 1) return `The files have ${faults.length} mistakes`
   const place = locateFault(faults[0]!)
   return chooseHeadline([...(place ? [`The files have a mistake ${place}`] : []), 'The files have a mistake'])
 }
 
-function blameMistakes(faults: readonly Fault[], { assessment, subject }: FailureTextReportData): string {
+function blameMistakes(faults: readonly MarkedFault[], { assessment, subject }: FailureTextReportData): string {
   const place = locateFault(faults[0]!)
   const [causes, verb] =
     faults.length > 1

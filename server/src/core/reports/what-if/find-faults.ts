@@ -1,6 +1,6 @@
 /**
- * Selects the findings that the panel marks as faults, and says where each belongs on the map. A fault is an error
- * about a node, a tunnel or a replication, or a warning that breaks tunnels or requests now. Only causes count.
+ * Selects the findings that the panel marks, and says where each belongs on the map: the faults, and other mistakes
+ * that break tunnels or requests now. Only causes count.
  */
 
 import { memoize } from '../../cache/memoize.ts'
@@ -8,18 +8,21 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { compareSeverity, foldConsequences } from '../../findings/consequences.ts'
 import { type Finding, type FindingOccurrence, isErrorOrWarning } from '../../findings/finding.ts'
-import { toSourceSpan } from '../../findings/map-to-source.ts'
+import { ruleById } from '../../findings/rule-by-id.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Entity } from '../../model/entity.ts'
+import type { Fault } from '../../model/fault.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
 import { canCutHostsOff } from '../../remedies/blockers.ts'
+import { listRouters } from '../../simulation/mesh/routers.ts'
+import { listMeshFaults } from '../../simulation/verdict/cluster-faults.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { type BrokenTunnel, listBrokenClusterTunnels, listBrokenMeshTunnels, listRouters } from '../broken-tunnels.ts'
+import { type BrokenTunnel, listBrokenClusterTunnels, listBrokenMeshTunnels } from '../broken-tunnels.ts'
 
-export interface Fault {
+export interface MarkedFault {
   /** The cause, with its consequences folded as in `check`. */
   readonly finding: Finding
   /** The nodes, gateways or hosts of a mesh whose files are wrong. */
@@ -30,7 +33,7 @@ export interface Fault {
   readonly oddLine?: Span
 }
 
-type Marks = Omit<Fault, 'finding'>
+type Marks = Omit<MarkedFault, 'finding'>
 
 /** What goes wrong with all nodes up. */
 export interface Symptoms {
@@ -48,10 +51,8 @@ interface Scope extends Symptoms {
   readonly listOwners: (path: string) => readonly string[]
   readonly nameNode: (node: Node) => string | undefined
   readonly cluster?: Cluster
+  readonly faults: readonly Fault[]
 }
-
-/** These are about applications, scripts, jobs or the state of the cluster, and not about what the map draws. */
-const otherRules = ['assertions/', 'client/', 'consistency/', 'cql/', 'repair/', 'syntax/cql-', 'live/nodes-down']
 
 /** Whatever their severity, these are faults exactly while their keyspace fails. */
 const requestRules = [
@@ -63,30 +64,34 @@ const requestRules = [
   'replication/zero-factor',
 ]
 
-const listCauses = memoize(({ findings }: Snapshot) => {
-  // Folding raises the severity of a cause, as for an RF that fails an assertion.
-  const errors = new Set(findings.flatMap(({ id, severity }) => (severity === 'error' ? id : [])))
-  const causes = foldConsequences(findings).filter(isErrorOrWarning).toSorted(compareSeverity)
-  return { causes, errors }
-})
+const listCauses = memoize(({ findings }: Snapshot) =>
+  foldConsequences(findings).filter(isErrorOrWarning).toSorted(compareSeverity),
+)
 
 /** `cluster` is the running one, whose nodes have the names of the map. The errors come first. */
-export function findClusterFaults(snapshot: Snapshot, cluster: Cluster, symptoms: Symptoms): readonly Fault[] {
+export function findClusterFaults(
+  snapshot: Snapshot,
+  cluster: Cluster,
+  faults: readonly Fault[],
+  symptoms: Symptoms,
+): readonly MarkedFault[] {
   const getHosts = () => indexClusterHosts(cluster)
   return findFaults(snapshot, {
     ...symptoms,
     cluster,
+    faults,
     brokenTunnels: listBrokenClusterTunnels(cluster),
     listOwners: path => getHosts().listOwners(path),
     nameNode: node => getHosts().names.get(node),
   })
 }
 
-export function findMeshFaults(snapshot: Snapshot, mesh: StandaloneMesh): readonly Fault[] {
+export function findMeshFaults(snapshot: Snapshot, mesh: StandaloneMesh): readonly MarkedFault[] {
   return findFaults(snapshot, {
     failingKeyspaces: [],
     splitNodes: [],
     blockingRules: [],
+    faults: listMeshFaults(mesh, snapshot.faults.standing),
     brokenTunnels: listBrokenMeshTunnels(mesh, snapshot.meshes),
     listOwners: indexOwners(mesh.hosts.map(({ name, interfaces }) => [name, interfaces.map(getPath)])),
     nameNode: () => undefined,
@@ -113,51 +118,46 @@ function indexOwners(hosts: readonly (readonly [name: string, paths: readonly st
   return path => (byPath.get(path) ?? []).map(({ name }) => name)
 }
 
-function findFaults(snapshot: Snapshot, scope: Scope): readonly Fault[] {
-  const { causes, errors } = listCauses(snapshot)
-  const isFault = (finding: Finding): boolean => breaksSomething(finding, errors.has(finding.id), scope)
+function findFaults(snapshot: Snapshot, scope: Scope): readonly MarkedFault[] {
+  const byPlace = groupBy(scope.faults, ({ rule, span }) => `${rule} ${getSpanKey(span)}`)
+  const listOwn = ({ rule, occurrences }: Finding) =>
+    occurrences.flatMap(({ span }) => byPlace.get(`${rule} ${getSpanKey(span)}`) ?? [])
+  const isMarked = (finding: Finding): boolean => listOwn(finding).length > 0 || breaksSomething(finding, scope)
 
-  return causes
-    .filter(cause => isFault(cause) || cause.consequences?.some(isFault))
+  return listCauses(snapshot)
+    .filter(cause => isMarked(cause) || cause.consequences?.some(isMarked))
     .map(finding => {
-      const marks = locateFinding(finding, scope)
-      return { finding, ...marks, hosts: unique([...marks.hosts, ...listSharingNodes(snapshot, finding, scope)]) }
+      // A client is not on the map, and the nodes that it cannot reach are not at fault.
+      const marks = finding.clients ? { hosts: [], tunnels: [], keyspaces: [] } : locateFinding(finding, scope)
+
+      // A line of a template or a manifest is reported for one node, but every node that gets it will not start.
+      const isOfSetting = finding.entities.every(({ kind }) => kind !== 'node')
+      const sharing = isOfSetting ? listOwn(finding).filter(({ isStartupError }) => isStartupError) : []
+      const stopped = sharing.flatMap(({ reach }) =>
+        reach.kind === 'nodes' ? reach.nodes.flatMap(node => scope.nameNode(node) ?? []) : [],
+      )
+      return { finding, ...marks, hosts: unique([...marks.hosts, ...stopped]) }
     })
 }
 
-/** A line of a template or a manifest is reported for one node, but every node that gets it will not start. */
-function listSharingNodes(
-  { startupFindings }: Snapshot,
-  { rule, occurrences }: Finding,
-  scope: Scope,
-): readonly string[] {
-  const isOfSetting = ({ entities }: FindingOccurrence): boolean => entities.every(({ kind }) => kind !== 'node')
-  const places = new Set(occurrences.filter(isOfSetting).map(({ span }) => getSpanKey(span)))
-  return startupFindings
-    .filter(({ finding }) => finding.rule === rule && places.has(getSpanKey(toSourceSpan(finding.span))))
-    .flatMap(({ nodes }) => nodes.flatMap(node => scope.nameNode(node) ?? []))
-}
-
-function breaksSomething(finding: Finding, isError: boolean, scope: Scope): boolean {
+/** Checks for a finding that is no fault, because the simulation has its effect, and explains what goes wrong. */
+function breaksSomething(finding: Finding, scope: Scope): boolean {
   const { rule, occurrences, changesStored } = finding
-  const { brokenTunnels, splitNodes, failingKeyspaces, cluster } = scope
+  const { brokenTunnels, splitNodes, failingKeyspaces } = scope
   if (requestRules.includes(rule))
     return occurrences.some(other => listKeyspaces(other, scope).some(name => failingKeyspaces.includes(name)))
-  if (otherRules.some(prefix => rule.startsWith(prefix))) return false
 
-  // A template stands for nodes that the map only assumes, so its error has no mark.
-  if (isError) {
-    const isInTemplate = cluster?.templates.some(template => getNodeFilePaths(template).has(finding.span.file.path))
-    const { hosts, tunnels, keyspaces } = locateFinding(finding, scope)
-    return isInTemplate === true || hosts.length + tunnels.length + keyspaces.length > 0
-  }
+  // An operator or an entrypoint gives the node another value than the one that is written.
+  const isOverridden = ruleById.get(rule)?.scope === 'node' && finding.effect === 'never-works'
+  if (isOverridden) return locateFinding(finding, scope).hosts.length > 0
 
   // A node in a misspelled datacenter is missing from the real one, and every remedy waits for it.
   if (changesStored?.some(({ property }) => property === 'datacenter'))
     return locateFinding(finding, scope).hosts.length > 0
 
   const isBlocking = scope.blockingRules.includes(rule)
-  if (!canCutHostsOff(rule) || (!isBlocking && brokenTunnels.length + splitNodes.length === 0)) return false
+  if (finding.clients || !canCutHostsOff(rule) || (!isBlocking && brokenTunnels.length + splitNodes.length === 0))
+    return false
 
   // A warning about one tunnel that works says nothing about the other tunnels of its host.
   const { hosts, tunnels } = locateFinding(finding, scope)

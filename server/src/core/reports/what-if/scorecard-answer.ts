@@ -23,7 +23,7 @@ import { formatAssumptions } from '../../simulation/wording/verdict-assumptions.
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { formatStep, type ReportStep } from '../document.ts'
-import { assessFaults, type ClusterFaults, type UnstartableNodes } from './cluster-faults.ts'
+import { assessFaults, type FaultStanding, type UnstartableNodes } from './cluster-faults.ts'
 import { describeOutlook, isForecastDue, type Outlook } from './outlook.ts'
 import type { WhatIfQuestion } from './what-if-question.ts'
 
@@ -61,7 +61,7 @@ export interface WhatIfScorecardRow {
 export interface Standing {
   readonly computed: Scorecard
   readonly scorecard: WhatIfScorecard
-  readonly faults: ClusterFaults
+  readonly faults: FaultStanding
 }
 
 const getRecent = memoize((_: Snapshot) => new LruCache<string, Standing>(4))

@@ -40,11 +40,11 @@ import { listOutageAdvice, type OutageAdvice } from '../outage-advice.ts'
 import { describeUnknownFacts } from '../scenario-lines.ts'
 import type { Banner, Remark } from './banner.ts'
 import { buildClusterBanner } from './cluster-banner.ts'
-import type { ClusterFaults } from './cluster-faults.ts'
+import type { FaultStanding } from './cluster-faults.ts'
 import { findOpenQuestion, listClusterRemarks } from './cluster-remarks.ts'
 import { describeFaults, type FaultAnswer } from './fault-answers.ts'
 import { admitClusterFaults, admitMeshFaults } from './fault-banner.ts'
-import type { Fault } from './find-faults.ts'
+import type { MarkedFault } from './find-faults.ts'
 import { buildKeyspaceAnswers, type KeyspaceAnswer } from './keyspace-answers.ts'
 import type { RingAnswer } from './ring-answer.ts'
 import type { WhatIfScorecard } from './scorecard-answer.ts'
@@ -150,7 +150,7 @@ export interface WhatIfStatement extends FailingStatement {
 
 interface AnswerContext {
   readonly scorecard?: WhatIfScorecard | undefined
-  readonly faults?: ClusterFaults | undefined
+  readonly faults?: FaultStanding | undefined
   /** The outcomes that differ in the base revision. */
   readonly changed?: readonly ComparedOutcome[] | undefined
   /** In a trial, the cluster in the files. */
@@ -187,11 +187,13 @@ function withEditorHelp(line: SimulationSummaryLine): SimulationSummaryLine {
 
 /** Checks whether the verdict, a fault's step or the question about logins already says what a line would. */
 function isExplained(
-  { results, doubt, isRestartError }: FailureTextReportData['lines'][number],
+  { results, doubt, isRestartError, fault }: FailureTextReportData['lines'][number],
   { targets, assessment }: FailureTextReportData,
-  { faults, effect, unstartable }: ClusterFaults,
+  { faults, effect, unstartable }: FaultStanding,
 ): boolean {
   if (isRestartError) return unstartable !== undefined
+  // A fault that the baseline hides has no row.
+  if (fault) return !fault.isBaselined && faults.length > 0
   if (doubt) return faults.length > 0 && isSplitDoubt(doubt)
   if (results.length === 0) return false
   if (effect) return targets.length === 0 || results.every(({ chronic }) => chronic)
@@ -311,7 +313,7 @@ export function buildMeshAnswer(
   mesh: StandaloneMesh,
   report: MeshFailureReport,
   lose: readonly string[],
-  faults: readonly Fault[],
+  faults: readonly MarkedFault[],
 ): WhatIfAnswer {
   const { lost, says, isolated, assuming } = report
   const simulated = { mesh, report, failure: resolveMeshFailure(mesh, lose) }

@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'informs'],
   certainty: 'proven',
+  affects: 'simulated',
   title: "no replicas in the client's local datacenter",
   description: "Reports a client whose keyspace has no replicas in the client's local datacenter.",
   rationale: joinParagraphs(

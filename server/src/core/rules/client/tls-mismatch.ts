@@ -98,6 +98,7 @@ spring:
       yield {
         span: locateSetting(client, usesTls),
         effect: selectEffect({ isDefault: usesTls.kind === 'absent', isTotal }),
+        warnsOfOutage: used.every(node => nodes.includes(node) || !node.yaml),
         basis: [usesTls],
         ...(isEnabled
           ? {

@@ -98,6 +98,14 @@ const otherPorts: ReadonlyMap<number, string> = new Map([
   [9160, 'Thrift'],
 ])
 
+/** The other contact points have the same port, and no file shows that their nodes differ from those that are known. */
+function mayAllBeWrong({ cluster, client }: Omit<ClientSubject, 'name'>, wrong: readonly ContactPoint[]): boolean {
+  const isAlike = (point: ContactPoint): boolean =>
+    knownValue(point.port) === knownValue(wrong[0]!.port) &&
+    findContactNodes(cluster.nodes, client, point).every(({ yaml }) => !yaml)
+  return client.contactPoints.every(point => wrong.includes(point) || isAlike(point))
+}
+
 function* checkPorts({ cluster, client, name }: ClientSubject): Generator<ClientViolation> {
   if (client.usesPublishedPorts) return
 
@@ -120,6 +128,10 @@ function* checkPorts({ cluster, client, name }: ClientSubject): Generator<Client
   yield {
     span: (port.kind === 'known' && port.span) || span,
     effect: selectEffect({ isDefault, isTotal }),
+    warnsOfOutage: mayAllBeWrong(
+      { cluster, client },
+      wrong.map(({ point }) => point),
+    ),
     basis: [first.point, port],
     headline:
       port.kind === 'known'
@@ -158,6 +170,10 @@ function* checkAddresses({ cluster, client, name }: ClientSubject): Generator<Cl
   yield {
     span: point.span,
     effect: selectEffect({ isDefault: false, isTotal }),
+    warnsOfOutage: mayAllBeWrong(
+      { cluster, client },
+      wrong.map(entry => entry.point),
+    ),
     basis: [point],
     headline: text`${name} contacts node ${node} at its listen_address, where it accepts no clients`,
     detail: joinTexts(

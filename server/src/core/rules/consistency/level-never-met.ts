@@ -32,6 +32,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['never-works', 'informs'],
   certainty: 'proven',
+  affects: 'simulated',
   title: 'consistency level that can never be met',
   description: joinParagraphs(
     'Reports a consistency level that needs more replicas than exist, such as THREE with RF 2.',

@@ -50,6 +50,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  affects: 'nothing',
   title: 'consistency level that Cassandra rejects',
   description: joinParagraphs(
     'Reports a consistency level that Cassandra rejects, such as ANY for reads.',

@@ -18,6 +18,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  affects: 'nothing',
   title: 'two migrations with the same version',
   description: joinParagraphs(
     'Reports two scripts in one folder that have the same version under the naming scheme of a migration tool.',

@@ -42,6 +42,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'never-works'],
   certainty: 'proven',
+  affects: 'nothing',
   title: 'schema that uses a disabled feature',
   description: joinParagraphs(
     'Reports a schema that uses one of these features, although it is disabled on every node:',

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  affects: 'nothing',
   fixGround: 'repair',
   title: 'primary key that Cassandra rejects',
   description: joinSentences(

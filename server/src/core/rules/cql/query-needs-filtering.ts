@@ -7,6 +7,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  affects: 'nothing',
   title: 'query that no key or index can serve',
   description: joinSentences(
     'Reports a SELECT whose restrictions neither the primary key nor an index can serve.',

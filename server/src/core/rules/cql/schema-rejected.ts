@@ -28,6 +28,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  affects: 'nothing',
   fixGround: 'repair',
   title: 'table, type, index or view that Cassandra rejects',
   description: joinParagraphs(

@@ -26,6 +26,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  affects: 'nothing',
   title: 'default TTL beyond the maximum expiration date',
   description: joinParagraphs(
     `Reports a \`default_time_to_live\` that is so long that writes will start to fail before ${firstDistantYear}.`,

@@ -7,6 +7,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  affects: 'nothing',
   fixGround: 'repair',
   title: 'query with an unknown column or field',
   description: joinSentences(

@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses'],
   certainty: 'proven',
+  affects: 'nothing',
   versions: listSeriesBetween('4.1', '6.0'),
   title: 'memtable configuration that no node defines',
   description: joinSentences(

@@ -13,6 +13,8 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
+  warnsOfOutage: true,
   title: 'container address unreachable from other hosts',
   description: joinParagraphs(
     joinSentences(

@@ -7,6 +7,7 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
+  affects: 'simulated',
   title: 'datacenter-level setting that the Kubernetes operator ignores',
   description: joinSentences(
     'Reports a datacenter in a K8ssandraCluster that tries to override a cluster-level setting with `false`,',

@@ -7,6 +7,7 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
+  affects: 'simulated',
   title: 'setting that the Kubernetes operator overwrites',
   description: joinSentences(
     'Reports a Cassandra setting, such as listen_address, that the Kubernetes operator overwrites.',

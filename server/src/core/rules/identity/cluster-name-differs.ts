@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  affects: 'its-nodes',
   fixGround: 'repair',
   title: 'different cluster names in one cluster',
   description: joinSentences(

@@ -19,6 +19,8 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  affects: 'its-nodes',
+  warnsOfOutage: true,
   supersededBy: [supersededByEntrypointBypassed],
   fixGround: 'repair',
   title: 'loopback address in a multi-node cluster',
@@ -161,6 +163,7 @@ function* checkClientBroadcasts(reachable: readonly Node[]): Generator<Violation
       headline: text`Drivers on other hosts cannot discover [node|nodes] ${shared.nodes}, because broadcast_rpc_address is a loopback address`,
       detail: 'A driver connects to each node at that address, so it is left with its contact points.',
       help: 'Use an address of the node that the clients can reach',
+      warnsOfOutage: false,
       entities: shared.nodes.map(node => nodeSettingEntity(node, 'broadcast_rpc_address')),
     }
 }

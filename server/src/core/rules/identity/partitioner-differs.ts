@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  affects: 'its-nodes',
   fixGround: 'repair',
   title: 'different partitioners in one cluster',
   description: 'Reports a node that uses a different partitioner than the other nodes in its cluster.',

@@ -32,6 +32,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'JVM options that prevent startup',
   description: joinParagraphs(

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'advice',
+  warnsOfOutage: true,
   title: 'young generation as large as the heap',
   description: joinSentences(
     'Reports HEAP_NEWSIZE or -Xmn that is at least the heap size.',

@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['refuses', 'loses-data', 'breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
   title: 'running node that will fail its next restart',
   description: joinParagraphs(
     joinSentences(

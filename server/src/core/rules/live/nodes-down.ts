@@ -25,6 +25,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'never-works', 'informs'],
   certainty: 'proven',
+  affects: 'simulated',
   title: 'nodes that are down in saved nodetool output',
   description: joinParagraphs(
     joinSentences(

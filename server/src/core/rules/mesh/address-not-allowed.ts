@@ -35,6 +35,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: "WireGuard address that is missing from the peer's AllowedIPs",
   description: joinParagraphs(

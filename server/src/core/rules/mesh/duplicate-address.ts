@@ -23,6 +23,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'same WireGuard address on two hosts',
   description: joinParagraphs(

@@ -19,6 +19,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   title: 'WireGuard tunnel with no Endpoint on either side',
   description: joinSentences(
     'Reports a tunnel where neither host has an Endpoint for the other.',

@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'advice',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'WireGuard endpoint in the private network of another datacenter',
   description: joinParagraphs(

@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   title: 'Cassandra traffic that bypasses the WireGuard tunnel',
   description: joinSentences(
     'Reports Cassandra traffic that bypasses the tunnel because of `Table = off`.',

@@ -24,6 +24,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'pair of Cassandra nodes without a tunnel',
   description: joinParagraphs(

@@ -49,6 +49,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'AllowedIPs entry without a route in systemd-networkd or netplan',
   description: joinParagraphs(

@@ -30,6 +30,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'WireGuard peer that is listed on only one side',
   description: joinSentences(

@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   title: 'mismatched WireGuard preshared keys',
   description: joinSentences(
     'Reports a tunnel that has different preshared keys on its two sides, or a preshared key on only one side.',

@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'route into a WireGuard tunnel that no peer allows',
   description: joinSentences(

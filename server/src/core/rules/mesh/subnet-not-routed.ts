@@ -23,6 +23,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'subnet that a WireGuard hub does not route to its host',
   description: joinParagraphs(

@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'WireGuard peer with the wrong public key',
   description: joinSentences(

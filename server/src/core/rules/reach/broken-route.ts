@@ -18,6 +18,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'broken route through a WireGuard gateway or hub',
   description: joinParagraphs(

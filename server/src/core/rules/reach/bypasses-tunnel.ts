@@ -24,6 +24,8 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'broadcast address that bypasses the WireGuard tunnel',
   description: joinSentences(

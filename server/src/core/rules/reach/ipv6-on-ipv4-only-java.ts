@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'advice',
+  warnsOfOutage: true,
   title: 'IPv6 address on a JVM with preferIPv4Stack',
   description: joinSentences(
     'Reports an IPv6 listen_address or broadcast_address on a node whose JVM runs with',

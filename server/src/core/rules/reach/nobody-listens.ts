@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  affects: 'its-nodes',
   fixGround: 'repair',
   title: 'node that does not listen on its broadcast_address in a WireGuard mesh',
   description: joinSentences(

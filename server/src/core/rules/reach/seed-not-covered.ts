@@ -16,6 +16,7 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   fixGround: 'repair',
+  warnsOfOutage: true,
   title: 'seed or ring member that is unreachable through the tunnel',
   description: joinParagraphs(
     joinSentences(

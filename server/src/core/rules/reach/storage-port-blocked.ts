@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  affects: 'its-nodes',
   title: 'firewall rule in a WireGuard hook that blocks the storage port',
   description: joinSentences(
     "Reports a firewall command in a WireGuard hook, such as PostUp, that blocks Cassandra's storage port on the",

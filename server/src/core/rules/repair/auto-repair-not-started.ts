@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'informs', 'refuses'],
   certainty: 'proven',
+  affects: 'nothing',
   versions: listSeriesBetween('5.0', '6.0'),
   title: 'auto_repair without its Java property',
   description: joinSentences(

@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  affects: 'nothing',
   title: 'scheduled repair command that always fails',
   description: joinParagraphs(
     joinSentences(

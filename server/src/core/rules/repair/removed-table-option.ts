@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  affects: 'nothing',
   fixGround: 'repair',
   title: 'table option that Cassandra rejects',
   description: joinParagraphs(

@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
   fixGround: 'repair',
   title: 'seed lists that split a cluster',
   description: joinParagraphs(
@@ -116,6 +117,7 @@ seed_provider:
           { span: findFactSpan(reference.seeds) ?? reference.span, message: msg`seed list of node ${reference}` },
         ],
         effect: 'never-works',
+        endsWithJoin: true,
         entities: [cluster],
         relatedEntities: [...group, ...group.flatMap(listContainerSeedSetting)],
         fixes: () => {

@@ -20,6 +20,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
   fixGround: 'repair',
   title: 'seed entry with the wrong port',
   description: joinSentences(
@@ -98,6 +99,7 @@ function checkUnsupportedPort(node: Node, { entry }: ResolvedSeed): Violation | 
     ),
     help: 'Remove the port',
     preventsStart: hasNoSeed,
+    endsWithJoin: !hasNoSeed,
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node, nodeSettingEntity(node, 'seed_provider.parameters.seeds')],
     cause: `unsupported port ${hasNoSeed}`,
@@ -163,6 +165,7 @@ function checkPortMismatch(cluster: Cluster, node: Node, { entry, target }: Reso
     related: portSpan ? [{ span: portSpan, message: msg`storage_port of node ${target}` }] : [],
     entities: [nodeSettingEntity(node, 'seed_provider')],
     relatedEntities: [node, target],
+    endsWithJoin: seedPort === findAgreedPort(cluster),
     fixes: () => [
       ...(slip
         ? [

@@ -49,7 +49,7 @@ export function* checkClients(
   cluster: Cluster,
   check: (subject: ClientSubject) => Iterable<ClientViolation>,
 ): Generator<Violation> {
-  const seen = new Set<string>()
+  const byLine = new Map<string, Violation>()
   for (const client of cluster.clients)
     for (const { basis = [], entities = [], ...violation } of check({
       cluster,
@@ -65,13 +65,17 @@ export function* checkClients(
 
       const { file, start } = resolveOrigin(violation.span)
       const key = `${effect} ${start} ${file.path}`
-      if (seen.has(key)) continue
-      seen.add(key)
+      const earlier = byLine.get(key)
+      if (earlier) {
+        byLine.set(key, { ...earlier, clients: [...earlier.clients!, client] })
+        continue
+      }
 
-      yield {
+      byLine.set(key, {
         ...violation,
         effect,
         restsOn: client,
+        clients: [client],
         ...(variable !== undefined && {
           headline: text`${violation.headline} (unless overridden)`,
           detail: joinTexts(
@@ -80,8 +84,9 @@ export function* checkClients(
           ),
         }),
         entities: [cluster, fileEntity(file), ...entities],
-      }
+      })
     }
+  yield* byLine.values()
 }
 
 /** Runs a check on each execution profile of each client. */

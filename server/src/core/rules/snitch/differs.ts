@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'advice',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'nodes of one cluster with different snitches',
   description: 'Reports nodes whose snitch differs from that of the other nodes in the cluster.',

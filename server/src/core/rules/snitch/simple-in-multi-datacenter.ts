@@ -25,6 +25,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  affects: 'its-nodes',
   fixGround: 'repair',
   title: 'SimpleSnitch in a multi-datacenter cluster',
   description: joinSentences(

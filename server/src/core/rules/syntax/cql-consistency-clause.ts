@@ -8,6 +8,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  affects: 'nothing',
   title: 'consistency clause in a CQL statement',
   description: 'Reports a CQL statement that sets a consistency level in a clause such as `USING CONSISTENCY`.',
   rationale: joinSentences(

@@ -27,6 +27,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses'],
   certainty: 'proven',
+  affects: 'nothing',
   fixGround: 'repair',
   title: 'CQL syntax error',
   description: joinSentences(

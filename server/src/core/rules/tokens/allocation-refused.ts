@@ -23,6 +23,7 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
   versions: listSeriesSince('4.0'),
   title: 'too few racks for allocate_tokens_for_local_replication_factor',
   description: joinSentences(

@@ -6,6 +6,7 @@
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { isAnythingDown, noFailure } from '../../analysis/network/reachability.ts'
+import { lazy } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import { listTriedClientGaps } from '../../model/client/client-gaps.ts'
 import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
@@ -32,6 +33,7 @@ import { type ExpectedRequest, findTriedClient, listOmittedDefaults } from '../r
 import { createNodeFailure, getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { LoginScenario } from '../scenario/login-scenario.ts'
 import type { Scenario } from '../scenario/scenario.ts'
+import { type ClusterFault, listClusterFaults } from './cluster-faults.ts'
 import {
   canOverturn,
   type Doubt,
@@ -57,6 +59,8 @@ export interface AssessedCluster {
   readonly errorFiles?: readonly string[]
   /** Lists what is assumed about the scenario and about the files that it comes from, as sentences. */
   readonly listAssumptions: () => readonly string[]
+  /** Lists the faults that concern its requests, which runs the rules. */
+  readonly listFaults: () => readonly ClusterFault[]
 }
 
 export function prepareAssessment(
@@ -71,6 +75,9 @@ export function prepareAssessment(
     selection,
     expected,
     listAssumptions,
+    listFaults: lazy(() =>
+      listClusterFaults(scenario.cluster, workspace.faults?.standing ?? [], expected.coversKeyspace),
+    ),
     doubts: listDoubts(scenario, { selection, expected }, workspace),
   }
 }

@@ -9,6 +9,7 @@ import { listOwnClientGaps, listUnconnectedGaps } from '../../model/client/clien
 import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { completeCluster, needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
+import type { WorkspaceFaults } from '../../model/fault.ts'
 import type { FileJoins } from '../../model/joins/file-joins.ts'
 import { couldChange, type UnreadContext } from '../../model/joins/unread-scope.ts'
 import { getCqlSchemaPath } from '../../model/keyspace/schema-precedence.ts'
@@ -30,6 +31,8 @@ export interface WorkspaceContext extends UnreadContext {
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
   readonly clients?: readonly Client[]
   readonly joins?: FileJoins
+  /** Reading them runs the rules. */
+  readonly faults?: WorkspaceFaults
 }
 
 /** An entry in a file of other clusters does not count. One in a file of none counts for all that it could change. */

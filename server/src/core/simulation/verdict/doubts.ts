@@ -95,7 +95,7 @@ export function listDoubts(
   const { entries, setups } = settleGaps(gaps, scenario, expected, selection)
   const silent = (savedState?.down ?? []).filter(({ observed }) => findUnansweredView(observed))
   const doubts: readonly (Doubt | false)[] = [
-    ...listSplitDoubts(cluster, expected.requests),
+    ...listSplitDoubts(cluster, expected.requests, workspace),
     // Saved output shows whether the nodes see each other now. A strict result asks `findUnconfirmed` in any case.
     ...(cluster.observed || scenario.isStrict ? [] : listTunnelDoubts(cluster)),
     ...listKeyspaceDoubts(scenario, expected, workspace),

@@ -19,6 +19,8 @@ import type { RouteEnd, RouteFault } from '../../model/mesh/route-faults.ts'
 import { broadcastsLoopback } from '../../model/node/loopback-seeds.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
 import { getClusterAnalysisInput, listRouteFaults } from '../scenario/cluster-projection.ts'
+import { isOverruled } from './cluster-faults.ts'
+import type { WorkspaceContext } from './cluster-gaps.ts'
 
 export type NetworkDoubt =
   | { readonly reason: 'broken-route'; readonly cluster: Cluster; readonly fault: RouteFault }
@@ -31,7 +33,7 @@ export type NetworkDoubt =
   | {
       readonly reason: 'outside-ring'
       readonly nodes: readonly string[]
-      readonly differences: readonly ('cluster_name' | 'partitioner' | 'seeds')[]
+      readonly differences: readonly (keyof typeof ringRules)[]
     }
   | { readonly reason: 'assumed-network'; readonly assumption: string }
 
@@ -41,31 +43,44 @@ export const isSplitDoubt = ({ reason }: { readonly reason: string }): boolean =
     reason,
   )
 
+/** The rule that reports each way to stay outside the ring. */
+const ringRules = {
+  cluster_name: 'identity/cluster-name-differs',
+  partitioner: 'identity/partitioner-differs',
+  seeds: 'seeds/islands',
+} as const
+
 export function listSplitDoubts(
   cluster: PreparedCluster,
   requests: readonly ExpectedRequest[],
+  workspace: Pick<WorkspaceContext, 'faults'>,
 ): readonly NetworkDoubt[] {
+  // A doubt goes with the finding that the user overrules. That takes the rules, so it is asked last.
+  const stands = (rule: string): boolean => !workspace.faults || !isOverruled(cluster, workspace.faults, rule)
+  const outsiders = listOutsiders(cluster).filter(({ setting }) => stands(ringRules[setting]))
+  const [nodes, differences] = [
+    unique(outsiders.map(({ name }) => name)),
+    unique(outsiders.map(({ setting }) => setting)),
+  ]
   return [
-    ...listLoopbackDoubts(cluster),
-    ...listSeedDoubts(cluster),
+    ...listLoopbackDoubts(cluster).filter(() => stands('identity/loopback-in-cluster')),
+    ...listSeedDoubts(cluster).filter(() => stands('reach/seed-not-covered')),
     ...listMeshSplitDoubts(cluster, requests),
-    ...listRingDoubts(cluster),
+    ...(nodes.length > 0 ? [{ reason: 'outside-ring', nodes, differences } as const] : []),
   ]
 }
 
 /** A node whose files keep it out of the others' ring may be up, and still hold no replica. */
-const listRingDoubts = memoize((cluster: Cluster): readonly NetworkDoubt[] => {
+const listOutsiders = memoize((cluster: Cluster) => {
   if (cluster.nodes.every(({ observed }) => observed?.isMember)) return []
   const rankings = [
     ['cluster_name', rankValues(cluster, 'cluster_name', ({ clusterName }) => clusterName)],
     ['partitioner', rankValues(cluster, 'partitioner', ({ partitioner }) => partitioner)],
     ['seeds', findIslands(cluster)],
   ] as const
-  const apart = rankings.flatMap(([setting, ranking]) =>
+  return rankings.flatMap(([setting, ranking]) =>
     (ranking?.sides.slice(1) ?? []).flatMap(({ members }) => members.map(({ name }) => ({ name, setting }))),
   )
-  const [nodes, differences] = [unique(apart.map(({ name }) => name)), unique(apart.map(({ setting }) => setting))]
-  return apart.length > 0 ? [{ reason: 'outside-ring', nodes, differences }] : []
 })
 
 /** Saved output shows whether a node has joined despite its file, as it may behind a proxy. */

@@ -27,6 +27,7 @@ import {
   formatDoubt,
   listStatedDoubts,
 } from './doubt-messages.ts'
+import { describeFaults } from './fault-messages.ts'
 import { describeOversizedTunnels } from './network-messages.ts'
 import { nameKeyspaces } from './request-names.ts'
 import { describeEnoughReplicas } from './success-messages.ts'
@@ -70,6 +71,8 @@ export interface ScorecardText {
   readonly assumptions: readonly VerdictAssumption[]
   /** The state without a further failure. It is left out if all nodes are up and all requests succeed. */
   readonly now: ScorecardLine | undefined
+  /** They stand above the lines, so that no OK is taken for an all-clear. */
+  readonly faultWarnings: readonly string[]
   /** A sentence about what may be wrong already, although it decides no row. */
   readonly warning: string | undefined
   /** What would happen. Rows that would say the same share a line. */
@@ -105,10 +108,15 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const keyspaces = unique(leftOut.map(({ keyspace }) => keyspace))
   const { kind, failingDefaults = [] } = rows.find(row => row.failingDefaults?.length) ?? {}
 
+  // A result other than OK often has the fault as its cause. Then it is only news that a node will not start again.
+  const hasGoodRow = rows.length === 0 ? canWork(current) : rows.some(canWork)
+  const faults = subject.listFaults().filter(({ unstartable }) => hasGoodRow || unstartable.length > 0)
+
   return {
     size: msg`${cluster.nodes.length} [node|nodes]${cluster.datacenters.length > 1 && ` in ${cluster.datacenters.length} datacenters`}`,
     assumptions: listVerdictAssumptions(subject, assessments),
     now,
+    faultWarnings: describeFaults(faults).map(({ says }) => says),
     warning: describeOversizedTunnels(getClusterAnalysisInput(cluster).network),
     lines,
     lineDoubts: listDoubts(true),

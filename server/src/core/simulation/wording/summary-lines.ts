@@ -18,6 +18,7 @@ import { canLeaveLiveDatacenter } from '../requests/workload-requests.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
 import { assumedKeyspaceName, type Scenario } from '../scenario/scenario.ts'
 import { countsForVerdict, isAssumedToSwitch, type RequestResult } from '../verdict/assess-failure.ts'
+import type { ClusterFault } from '../verdict/cluster-faults.ts'
 import type { Doubt } from '../verdict/doubts.ts'
 import { describeUnmetDependency } from './dependency-messages.ts'
 import { requestOperationNouns } from './operation-nouns.ts'
@@ -39,6 +40,8 @@ export interface SimulationSummaryLine {
   readonly isSnapshotSource?: true
   /** Set on the warning that nodes will not start again. */
   readonly isRestartError?: true
+  /** Set on a warning about faults: the one that it quotes. */
+  readonly fault?: ClusterFault
   /** The gate says the same among its reasons or notes. */
   readonly isInGate?: boolean
   /** Set on the line that states it. */

@@ -23,7 +23,7 @@ import { assessLateBootstrap, assessStoredValue, listNodeHarms, type NodeHarmCon
 import { listRunHarms, listScriptHarms } from './script-harms.ts'
 
 export interface HarmContext extends Pick<NodeHarmContext, 'findDeployed'> {
-  readonly snapshot: NodeSources & Pick<Snapshot, 'joins' | 'configs' | 'getFallbackVersion'>
+  readonly snapshot: NodeSources & Pick<Snapshot, 'joins' | 'configs' | 'getFallbackVersion' | 'clusters' | 'findFile'>
   readonly names: EntityResolver
   readonly errorLines: ErrorLines
   /** Checks whether the fix may change the identity of a node, and its rule has too many such fixes in the file. */
