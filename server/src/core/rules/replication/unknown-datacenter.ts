@@ -11,11 +11,12 @@ import type { Span } from '../../source/span.ts'
 import { findIntendedName, findNearMiss, splitName } from '../../strings/closest-name.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
+import { checkUnseenDatacenters } from './unseen-datacenters.ts'
 
 export default defineRule({
   id: 'replication/unknown-datacenter',
   scope: 'keyspace',
-  effects: ['refuses', 'never-works'],
+  effects: ['refuses', 'never-works', 'informs'],
   certainty: 'proven',
   fixGround: 'repair',
   title: 'replication to an unknown datacenter',
@@ -23,6 +24,7 @@ export default defineRule({
     'Reports a replication map that names a datacenter without nodes.',
     "An example is `'DC2': 3` when the datacenter is named `dc2`.",
     'Where the files lack nodes, it reports a near miss of a name in another replication map.',
+    "If the seeds are host names that match only the hosts' folders, a datacenter without hosts gets an info.",
   ),
   rationale: joinParagraphs(
     'Datacenter names must match exactly, including case. The effect of an unknown name depends on the version:',
@@ -63,10 +65,23 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 'dc2': 1};
 --^^^ error[replication/unknown-datacenter]: store no replicas
 `,
+    `
+#- cluster: 1x3
+#- dc1/*/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "db1,db2"
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3,
+'west': 3};
+--^^^^ info[replication/unknown-datacenter]: No host in your files
+`,
   ],
   valid: { replace: "3, 'DC2':", with: "3, 'dc2':" },
   *check(keyspace) {
     yield* checkSpelling(keyspace)
+    yield* checkUnseenDatacenters(keyspace)
     const nodeCounts = countNodesByDatacenter(keyspace.cluster)
     const { replication, version } = keyspace
     if (!nodeCounts || nodeCounts.size === 0 || replication.kind !== 'network-topology') return
