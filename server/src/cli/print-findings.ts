@@ -14,7 +14,6 @@ import { listCheckedPaths, listSavedOutputPaths } from '../core/workspace/snapsh
 import { meetsSeverityThreshold } from './check-request.ts'
 import type { CheckRun } from './check-run.ts'
 import { warnAboutCoverage } from './coverage.ts'
-import { selectClusters } from './load-workspace.ts'
 import { printConciseFindings, printGitlab, printJunit } from './print-ci-formats.ts'
 import { printFixSummary } from './print-fix-summary.ts'
 import { type CheckSummary, printJsonFindings } from './print-json.ts'
@@ -90,7 +89,8 @@ function selectCoverage({ snapshot, request: { format, verbose, requireComplete 
 
 function buildSummary(run: CheckRun): CheckSummary {
   const { snapshot, request, workspace } = run
-  const clusters = selectClusters(listClustersWithNodes(snapshot), request.cluster)
+  // The named cluster may have no nodes, or a fix may have renamed it.
+  const clusters = listClustersWithNodes(snapshot).filter(({ name }) => name === (request.cluster ?? name))
   const checkedPaths = listCheckedPaths(snapshot, workspace.isRequested)
   return {
     files: checkedPaths.length,
