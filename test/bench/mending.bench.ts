@@ -9,8 +9,8 @@ const { processorOfCommand, rounds } = await loadBenchTools()
 
 /** A part of the paths, a text and its replacement. */
 const mistakes: readonly (readonly [string, string | RegExp, string])[] = [
-  ['cassandra.yaml', /^hinted_handoff_enabled: .*/m, 'hinted_handoff_enabled: false'],
-  ['cassandra.yaml', /^auto_snapshot: .*/m, 'auto_snapshot: false'],
+  ['cassandra.yaml', /^hinted_handoff_enabled:/m, 'hinted_handof_enabled:'],
+  ['cassandra.yaml', /^disk_failure_policy: .*/m, ''],
   ['cassandra.yaml', /^allocate_tokens_for_local_replication_factor: .*/m, ''],
   ['cassandra.yaml', /- seeds: .*/, '- seeds: "10.1.1.1,10.1.2.1"'],
   ['db17/cassandra.yaml', 'cluster_name: big', 'cluster_name: bgi'],

@@ -1,7 +1,7 @@
 /** `foretell check --fix --not-deployed`, from a first draft to a healthy cluster. */
 
 import { describe, expect, test } from 'vitest'
-import { runCommand } from '../../unit/cli/run-command.ts'
+import { type RunOptions, runCommand } from '../../unit/cli/run-command.ts'
 import { type Files, type Flaw, healthy, listFindings, mend, replication, seeds, spoil } from './first-draft.ts'
 
 const flaws = {
@@ -35,11 +35,11 @@ describe('a draft with five mistakes', () => {
 
   test('becomes the healthy cluster, with repairs and tuning listed apart', async () => {
     const { files, output } = await mend(draft)
-    expect(files).toEqual(healthy)
+    expect(files).toEqual(spoil([['wg0.conf', '1420', '1380']]))
     expect(output).toMatch(
       /applied 4 fixes for mistakes:(?:\n {2}.*)+\nForetell applied 1 fix for the usual design.*\n.*MTU.*\nWireGuard gets 2 of these/,
     )
-    expect(await mend(files)).toMatchObject({ files: healthy, output: expect.stringContaining('found no fix') })
+    expect(await mend(files)).toMatchObject({ files, output: expect.stringContaining('found no fix') })
   })
 
   test('gets only a patch with --diff, and shows its progress', async () => {
@@ -50,7 +50,7 @@ describe('a draft with five mistakes', () => {
       { showProgress: (_phase, step) => steps.add(step) },
     )
     expect(Object.fromEntries(files)).toEqual(draft)
-    expect(output).toContain('+MTU = 1420')
+    expect(output).toContain('+MTU = 1380')
     expect(errorOutput).toContain('would apply 4 fixes')
     expect(steps).toContain('4 fixes so far')
   })
@@ -141,16 +141,58 @@ describe('beside another cluster', () => {
   })
 })
 
-test('saved output of the cluster stops it', async () => {
+describe('a sign that the cluster has run', () => {
   const rows = [1, 2, 3].map(
     n => `UN  10.44.1.${n}  1.2 GiB  16  100.0%  0000000${n}-0000-4000-8000-000000000000  rack${n}\n`,
   )
   const status = `Datacenter: porto\n=================\nStatus=Up/Down\n|/ State=Normal/Leaving/Joining/Moving\n--  Address  Load  Tokens  Owns (effective)  Host ID  Rack\n${rows.join('')}`
-  const draft = { ...spoil([flaws.largeMtu]), 'status.txt': status }
-  expect(await mend(draft)).toMatchObject({
-    status: 2,
-    files: draft,
-    errorOutput: expect.stringContaining('status.txt'),
+  const table = 'CREATE TABLE routes.stops (id int PRIMARY KEY)\nWITH ID = 0a1b2c3d-0000-4000-8000-000000000000;\n'
+  const replacement = '-Dcassandra.replace_address_first_boot=10.44.2.9\n'
+  const draft = spoil([flaws.largeMtu])
+
+  test.each<[string, Files]>([
+    ['status.txt:1', { ...draft, 'status.txt': status }],
+    ['graz3/jvm-server.options:4', spoil([['graz3/jvm', /$/, replacement]], draft)],
+    ['schema.cql:3', spoil([['schema', /$/, table]], draft)],
+  ])('in %s ends the offer, and stops the command', async (place, files) => {
+    expect((await runCommand(['check'], Object.entries(files))).output).not.toContain('--not-deployed')
+    expect(await mend(files)).toMatchObject({ status: 2, files, errorOutput: expect.stringContaining(place) })
+  })
+
+  test('is not a replacement that is commented out', async () => {
+    expect((await mend(spoil([['graz3/jvm', /$/, `#${replacement}`]], draft))).output).toContain('applied 1 fix')
+  })
+})
+
+test('--cluster accepts each cluster without nodes that the refusal lists', async () => {
+  const writeSetup = (rf: number) =>
+    `from cassandra.cluster import Cluster\nCluster().connect().execute("CREATE KEYSPACE fares WITH replication = {'class': 'SimpleStrategy', 'replication_factor': ${rf}}")\n`
+  const files = { 'north/init.py': writeSetup(1), 'south/init.py': writeSetup(2) }
+  const names = [...(await mend(files)).errorOutput.matchAll(/"(.+?)"/g)].map(match => match[1]!)
+  expect(names).toHaveLength(2)
+  for (const name of names) expect(await mend(files, '--cluster', name)).toMatchObject({ errorOutput: '' })
+})
+
+describe('a file that cannot be written', () => {
+  const simple: Flaw = ['schema', replication, "{'class': 'SimpleStrategy', 'replication_factor': 1}"]
+  const oneSite = Object.fromEntries(Object.entries(healthy).filter(([path]) => !/graz|wg0/.test(path)))
+  const typo: Flaw = ['porto2/jvm', '-Xms8G', '-Xms8GB']
+  const meant = spoil([['cassandra.yaml', seeds, '10.44.1.1,10.44.1.2'], flaws.simpleSnitch, simple], oneSite)
+  const draft = spoil([typo], meant)
+  const run = (options: RunOptions) => runCommand(['check', '--fix', '--not-deployed'], Object.entries(draft), options)
+
+  test('holds back the steps that rest on its own, and no others', async () => {
+    const { files, output, status } = await run({ readOnlyPath: 'porto3/cassandra.yaml' })
+    expect(Object.fromEntries(files)).toEqual(meant)
+    expect(output).toContain('It depends on a fix that cannot be written')
+    expect(status).toBe(2)
+  })
+
+  test('undoes the other files if only writing shows it', async () => {
+    const { files, output, status } = await run({ failingPath: 'porto3/cassandra.yaml' })
+    expect(Object.fromEntries(files)).toEqual(draft)
+    expect(output).toContain('Nothing was changed')
+    expect(status).toBe(2)
   })
 })
 

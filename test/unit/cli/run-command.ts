@@ -19,6 +19,9 @@ export interface RunOptions {
   readonly columns?: number
   readonly isAscii?: boolean
   readonly today?: string
+  /** The path of a file that is read-only, and of one that turns out not to be writable. */
+  readonly readOnlyPath?: string
+  readonly failingPath?: string
   readonly showProgress?: (phase: string, step?: string) => void
 }
 
@@ -77,12 +80,13 @@ export async function runCommand(
     validateConfiguredPath: () => undefined,
     findRepositoryRoot: () => undefined,
     getFileId: (_, path) => (files === workspaceFiles && files.has(path) ? path : undefined),
-    validateEditable: () => undefined,
+    validateEditable: (_, path) => (path === options.readOnlyPath ? 'it is read-only' : undefined),
     resolveWorkspaceRoot: path => {
       const folders = [...files.keys()].filter(filePath => /(?:^|\/)foretell\.yaml$/.test(filePath)).map(dirName)
       return folders.sort((a, b) => b.length - a.length).find(folder => isInFolder(path, folder)) ?? ''
     },
     writeFile: (_, path, text) => {
+      if (path === options.failingPath) return { path, reason: 'the disk is full' }
       files.set(path, text)
       return undefined
     },

@@ -54,6 +54,7 @@ import { hasSourceKeyword, mentionsRequests } from './source-code/request-mentio
 import { isGeneratedCode, isMinified, isVendored, startsUnlikelyProgram } from './source-code/source-role.ts'
 import { mayHaveStartCommand, passesExtraVariables, startsDeployment } from './start-commands.ts'
 import { isServicePath } from './systemd-timer.ts'
+import { mentionsTestNode } from './test-nodes.ts'
 import { detectUnreadForm, isUnreadFormCandidate } from './unread-forms.ts'
 import { looksLikeWireGuard } from './wireguard/detection.ts'
 import { parseWireGuard } from './wireguard/parser.ts'
@@ -178,6 +179,7 @@ export function isRelevantSource(path: string, text: string): boolean {
     mentionsCqlSchema(path, searched) ||
     mentionsDriver(searched, language) ||
     maySetUpSchema(searched) ||
+    mentionsTestNode(searched) ||
     configuresTool({ path, text: searched })
   )
 }

@@ -88,9 +88,10 @@ function describeDetails({ action, changes, premise }: StepPart): string {
   const removals = changes.filter(({ old, now }) => now === '' && !isSaid(old)).map(({ old }) => `removes ${old}`)
   const others = changes.flatMap(({ old, now }) => {
     if (now === '') return []
-    if (old === '') return isSaid(now) || now.length > maxAdditionLength ? [] : `adds ${now}`
+    // A new line ends with its value, and the rest may be the syntax of a manifest.
+    if (old === '') return isSaid(now.split(/[ =,]/).at(-1)!) || now.length > maxAdditionLength ? [] : `adds ${now}`
     if (!isSaid(now)) return `${old} becomes ${now}`
-    return action.includes(old) ? [] : `was ${old}`
+    return isSaid(old) ? [] : `was ${old}`
   })
 
   const more = others.length > maxChanges ? [`and ${others.length - maxChanges} more`] : []

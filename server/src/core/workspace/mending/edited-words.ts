@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { findLineAt } from '../../source/line-index.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
+import { isShippedComment } from './shipped-comments.ts'
 import { listComments } from './user-comments.ts'
 
 export interface EditedWords {
@@ -23,7 +24,15 @@ const maxContext = 200
 /** An address with its port or prefix is one word, and so is the name of a class. */
 const wordPattern = /[\p{L}\w]+(?:[.:/-]{1,2}[\p{L}\w]+)*/gu
 
-export const listWords = (text: string): readonly string[] => text.toLowerCase().match(wordPattern) ?? []
+export const listWords = (text: string): readonly string[] => text.match(wordPattern) ?? []
+
+/** Cassandra ships optional settings as comments. A fix that activates one overrules nothing. */
+function listOwnWords(text: string): readonly string[] {
+  const isShipped = (line: string) => line.startsWith('#') && isShippedComment(line.slice(1))
+  return listLines(text).flatMap(line => (isShipped(line) ? [] : listWords(line.toLowerCase())))
+}
+
+const listLines = (text: string): readonly string[] => text.split('\n').map(line => line.trim())
 
 export const compareWords = memoize((edit: TextEdit): EditedWords => {
   const { file, start, end } = edit.span
@@ -33,13 +42,11 @@ export const compareWords = memoize((edit: TextEdit): EditedWords => {
   const before = getSpanText(span)
   const after = before.slice(0, start - from) + edit.newText + before.slice(end - from)
 
-  const [old, now] = [listWords(before), listWords(after)]
+  const [old, now] = [listOwnWords(before), listOwnWords(after)]
   const gained = [...now]
   for (const word of old) if (gained.includes(word)) gained.splice(gained.indexOf(word), 1)
   return { span, before, after, lost: old.filter(word => !now.includes(word)), gained }
 })
-
-const listLines = (text: string): readonly string[] => text.split('\n').map(line => line.trim())
 
 /** Checks whether an edit changes a line, as opposed to only adding lines. */
 export function rewritesLine(edit: TextEdit): boolean {
@@ -64,6 +71,6 @@ export function dropsWords(edits: readonly TextEdit[]): boolean {
 export function losesComment(edits: readonly TextEdit[]): boolean {
   const compared = edits.map(compareWords)
   const isKept = (comment: string) =>
-    comment.includes('foretell:') || compared.some(({ after }) => after.includes(comment))
+    comment.includes('foretell:') || isShippedComment(comment) || compared.some(({ after }) => after.includes(comment))
   return compared.some(({ before, after }) => !listComments(before).every(text => after.includes(text) || isKept(text)))
 }

@@ -103,8 +103,8 @@ function objectToRepair(proposal: Proposal): Objection | undefined {
   return fix.isRestoring ? undefined : objectToBinding(proposal)
 }
 
-/** People guess amounts, such as `2` or `32G`, and copy SimpleStrategy with its RF. */
-const guessedPattern = /^(?:\d{1,20}[a-z]{0,3}|(?:[a-z.]{1,40}\.)?simplestrategy|replication_factor)$/
+/** People guess amounts, such as `2` or `-Xmx32G`, and copy SimpleStrategy with its RF. */
+const guessedPattern = /^(?:(?:xm[nsx])?[\d.]{1,20}[a-z]{0,3}|(?:[a-z.]{1,40}\.)?simplestrategy|replication_factor)$/
 
 function objectToTuning(proposal: Proposal): Objection | undefined {
   const { finding, fix, cluster } = proposal

@@ -6,7 +6,7 @@ import { sanitizeMessage } from '../../findings/sanitize-message.ts'
 import type { Fix, FixGround } from '../../rules/rule.ts'
 import { getLineStarts, offsetToPosition } from '../../source/line-index.ts'
 import { containsSecret } from '../../source/redact-secrets.ts'
-import { createSpan, type Span } from '../../source/span.ts'
+import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { redactQuotedLine } from '../quoted-lines.ts'
 import { getInterfacesByPath, type Snapshot } from '../snapshot.ts'
@@ -57,7 +57,7 @@ function toPart(fixes: readonly Fix[]): StepPart {
   const { file, start } = edits[0]!.span
 
   // The files of many hosts get the same edit, and only the first is examined for secrets.
-  const alike = groupBy(edits, edit => `${compareWords(edit).lost} ${compareWords(edit).gained}`)
+  const alike = groupBy(edits, ({ span, newText }) => `${getSpanText(span)}\n${newText}`)
   return {
     action: caveat?.action ?? title,
     premise,
@@ -67,21 +67,20 @@ function toPart(fixes: readonly Fix[]): StepPart {
   }
 }
 
-/** An entry of a map, a value in quotes, or one without. */
-const valuePattern = /'[\w.-]{1,99}' {0,9}: {0,9}(?:'[\w.]{1,99}'|\d{1,9})|(["'])[^\s"',]{1,99}\1|[^\s"',;=(){}[\]]+/g
+/** An entry of a map, a string of CQL, or any other value without its quotes. */
+const valuePattern =
+  /'[\w.-]{1,99}' {0,9}: {0,9}(?:'[\w.]{1,99}'|\d{1,9})|'[^'\n]{0,99}'|[^\s"',:;=(){}[\]]+(?::\d{1,5}\b)?/g
 
-/** Returns the text from the first value that differs to the last. An edit of only punctuation changes none. */
+/** Returns the text from the first value that differs to the last. A comma or a bracket is no value. */
 function findValueChange(edit: TextEdit): ValueChange | undefined {
-  const { span, before, after, lost, gained } = compareWords(edit)
-  if (lost.length + gained.length === 0) return undefined
-
+  const { span, before, after } = compareWords(edit)
   const [oldWords, newWords] = [before, after].map(text => [...text.matchAll(valuePattern)]) as [Word[], Word[]]
   for (const index of [0, -1])
     while (oldWords.length > 0 && oldWords.at(index)![0] === newWords.at(index)?.[0])
       for (const words of [oldWords, newWords]) words.splice(index, 1)
 
   const [oldRange, newRange] = [getRange(oldWords), getRange(newWords)]
-  const [old, now] = [before.slice(...oldRange), after.slice(...newRange)].map(text => text.replace(/\s+/g, ' '))
+  const [old, now] = [before.slice(...oldRange), after.slice(...newRange)].map(text => text.replace(/[\s"]+/g, ' '))
   const isSecret =
     [...before.split('\n'), ...after.split('\n')].some(containsSecret) ||
     [old!, now!].some(text => sanitizeMessage(text) !== text) ||

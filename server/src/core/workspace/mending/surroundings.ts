@@ -7,6 +7,7 @@ import { isLabCluster, isSingleNodeCluster } from '../../model/cluster/single-no
 import { isAboutClients } from '../../source/not-analyzed.ts'
 import { isBuildFile } from '../../syntax/client-mentions.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
+import { mentionsTestNode } from '../../syntax/test-nodes.ts'
 import type { Snapshot } from '../snapshot.ts'
 
 /** Only such a cluster has a usual design. Containers that share a host do not, whatever their file is called. */
@@ -17,14 +18,10 @@ export const spansMachines = memoize((cluster: Cluster): boolean => {
   return nodes.length > 0 && !sharesHost && !isLabCluster(cluster) && !isSingleNodeCluster(cluster)
 })
 
-/** Testcontainers in any language, and the libraries that start a node inside a test. */
-const testNodePattern =
-  /Cassandra(?:Container|CQLUnit)|EmbeddedCassandra|(?:cassandra-unit|embedded-cassandra)|testcontainers[\s\S]{0,80}cassandra/i
-
-/** Such a node is alone, in a datacenter of its own, and tests often load the real schema and settings into it. */
+/** A test's node is alone, in a datacenter of its own, and tests often load the real schema and settings into it. */
 export const hasTestContainer = memoize(({ parsed }: Snapshot): boolean =>
   [...parsed.values()].some(
-    ({ file }) => (detectProgrammingLanguage(file.path) || isBuildFile(file.path)) && testNodePattern.test(file.text),
+    ({ file }) => (detectProgrammingLanguage(file.path) || isBuildFile(file.path)) && mentionsTestNode(file.text),
   ),
 )
 
