@@ -33,7 +33,10 @@ export function analyzeFixture(fixture: Fixture): Pick<Snapshot, 'findings'> {
  * them, unless the fixture marks a traced cause.
  */
 export function buildSnapshot(fixture: Fixture): Snapshot {
-  return takeSnapshot(fixture, !fixture.marks.some(({ rule }) => rule === 'drift/odd-one-out'))
+  return takeSnapshot(
+    fixture,
+    !fixture.marks.some(({ rule }) => ['drift/odd-one-out', 'identity/unfinished-copy'].includes(rule)),
+  )
 }
 
 /** Like `buildSnapshot`, but with the causes and the tried fixes that users see. */

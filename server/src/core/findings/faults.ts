@@ -19,6 +19,7 @@ import { compareAscending } from '../strings/compare-strings.ts'
 import type { EntityResolver } from './entity-names.ts'
 import { type Finding, isErrorOrWarning, type RawFinding } from './finding.ts'
 import { toSourceSpan } from './map-to-source.ts'
+import { isAboutCopy } from './replaced-findings.ts'
 import { ruleById } from './rule-by-id.ts'
 import { findSuperseders } from './supersession.ts'
 import { findConfiguredSeverity } from './suppressions.ts'
@@ -77,7 +78,8 @@ export function listFaults(stages: FindingStages, context: FaultContext): Worksp
     .flatMap(finding => listAffectedNodes(finding, context.nodes).map(node => ({ node, path: finding.span.file.path })))
 
   const own = unsuperseded.filter(isFault).map(finding => ({ finding, cause: finding }))
-  const rank = ({ finding }: ShownFault): number => severities.indexOf(finding.severity)
+  // An unfinished copy causes most of the faults beside it.
+  const rank = ({ finding }: ShownFault): number => (isAboutCopy(finding) ? -1 : severities.indexOf(finding.severity))
   const shown = [...own, ...listHiddenFaults(stages, context)].toSorted(
     (a, b) => rank(a) - rank(b) || compareAscending(a.finding.span.file.path, b.finding.span.file.path),
   )

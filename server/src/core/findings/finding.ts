@@ -69,6 +69,8 @@ export interface RawFinding {
   readonly changesStored?: readonly StoredValueChange[]
   /** Lists what following the help can harm. Set once the fixes are assessed. */
   readonly listAdviceHarms?: () => readonly FixHarm[]
+  /** Set if a copied location may be the cause: the sentence that says so. Any advice must begin with it. */
+  readonly otherReading?: string
   /** The cause, as the rule's violation states it. */
   readonly cause?: string
   readonly goal?: MissedGoal | undefined

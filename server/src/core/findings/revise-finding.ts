@@ -22,6 +22,10 @@ export const mapFixes = (
   requireFixes: required => map(occurrence.requireFixes(required)),
 })
 
+/** Puts the other reading of the files, if there is one, before some advice. */
+export const withOtherReading = ({ otherReading }: Pick<RawFinding, 'otherReading'>, help: string): string =>
+  otherReading ? `${otherReading}. Otherwise, ${help.charAt(0).toLowerCase()}${help.slice(1)}` : help
+
 export const withHelp = (
   occurrence: RawFinding,
   help: string,

@@ -3,6 +3,7 @@
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { memoizeWithKey } from '../cache/memoize.ts'
 import type { RawFinding } from '../findings/finding.ts'
+import { withOtherReading } from '../findings/revise-finding.ts'
 import { sanitizeMessage } from '../findings/sanitize-message.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { renderText } from '../format/text.ts'
@@ -28,7 +29,10 @@ export interface FindingRemedies {
   readonly firstStep?: string
 }
 
-type Advised = Pick<RawFinding, 'rule' | 'severity' | 'goal' | 'plan' | 'headline' | 'detail' | 'help' | 'message'>
+type Advised = Pick<
+  RawFinding,
+  'rule' | 'severity' | 'goal' | 'plan' | 'headline' | 'detail' | 'help' | 'message' | 'otherReading'
+>
 
 const searchOnce = memoizeWithKey(search, ({ goal }) => [goal!])
 
@@ -40,7 +44,11 @@ export function addRemedies<F extends Advised>(finding: F): F & FindingRemedies 
   const { recommended, obstacle, firstStep } = result
   const help = recommended?.help ?? firstStep
   if (!help && !obstacle) return { ...finding, ...result }
-  const text = { headline, detail: joinSentences(finding.detail, obstacle), help: help ?? finding.help }
+  const text = {
+    headline,
+    detail: joinSentences(finding.detail, obstacle),
+    help: help ? withOtherReading(finding, help) : finding.help,
+  }
   const plan = help ? undefined : finding.plan
   return { ...finding, ...result, ...text, plan, message: renderText(composeMessage(text)) }
 }

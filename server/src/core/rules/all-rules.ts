@@ -177,6 +177,7 @@ import identityPartitionerDiffers from './identity/partitioner-differs.ts'
 import identityPortCollision from './identity/port-collision.ts'
 import identityStockClusterName from './identity/stock-cluster-name.ts'
 import identityStoragePortDiffers from './identity/storage-port-differs.ts'
+import identityUnfinishedCopy from './identity/unfinished-copy.ts'
 import jvmCompressedOopsLost from './jvm/compressed-oops-lost.ts'
 import jvmDangerousPropertyLeft from './jvm/dangerous-property-left.ts'
 import jvmHeapBeyondMemory from './jvm/heap-beyond-memory.ts'
@@ -572,6 +573,7 @@ export const allRules: readonly AnyRule[] = [
   identityPortCollision,
   identityStockClusterName,
   identityStoragePortDiffers,
+  identityUnfinishedCopy,
   jvmCompressedOopsLost,
   jvmDangerousPropertyLeft,
   jvmHeapBeyondMemory,

@@ -17,6 +17,7 @@ import type { Finding, RawFinding } from '../findings/finding.ts'
 import type { FindingGroup } from '../findings/group-by-cause.ts'
 import { groupFindingsByCause } from '../findings/group-by-cause.ts'
 import { mapFindingToSource } from '../findings/map-to-source.ts'
+import { isAboutCopy, replaceByCopies } from '../findings/replaced-findings.ts'
 import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
 import { mergeFindingsOfSharedLines } from '../findings/shared-lines.ts'
 import { removeSupersededFindings } from '../findings/supersession.ts'
@@ -113,7 +114,9 @@ export function finalizeFindings(
     .sort((a, b) => compareByLocation(a, b))
 
   const getGroupScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
-  const named = nameFindings(groupFindingsByCause(shown, names, getGroupScope), finalizeContext)
+  const { named, replaced } = replaceByCopies(
+    nameFindings(groupFindingsByCause(shown, names, getGroupScope), finalizeContext),
+  )
   const unbaselined = scopes.map(scope => ({ scope, own: applyConfiguredBaseline(scope.filterFindings(named), scope) }))
   const findings = unbaselined.flatMap(({ scope, own }) =>
     dropHiddenAssertionCauses(own).filter(
@@ -122,7 +125,7 @@ export function finalizeFindings(
   )
 
   const getFaults = lazy(() => {
-    const reported = unbaselined.flatMap(({ own }) => own)
+    const reported = [...unbaselined.flatMap(({ own }) => own), ...(findings.some(isAboutCopy) ? replaced : [])]
     const stages = { unmapped: readable, mapped: distinct, unsuperseded, unsuppressed: shown, reported }
     return listFaults(stages, createFaultContext(finalizeContext))
   })

@@ -10,6 +10,7 @@ import { addToGroup } from '../collections/group-by.ts'
 import { addConsequences } from '../findings/consequences.ts'
 import { expandOccurrences, type FindingAtOccurrence, isMarkedOnce, type RawFinding } from '../findings/finding.ts'
 import { dropQuietFindings } from '../findings/quiet-findings.ts'
+import { isAboutCopy } from '../findings/replaced-findings.ts'
 import { marksRelated } from '../findings/rule-by-id.ts'
 import { foldSharedRoots } from '../findings/shared-roots.ts'
 import { includeSupersedingRules } from '../findings/supersession.ts'
@@ -71,6 +72,7 @@ export function checkIncrementally(
   const deploymentInputs = getDeploymentInputs(lastPass.model)
   if (
     lastPass.checked.conflictEffects.size > 0 ||
+    dependsOnCopies(lastPass.checked) ||
     !edited.every(({ before, after }) => canCheckIncrementally(before, after) && !deploymentInputs.has(after.file.path))
   )
     return undefined
@@ -140,6 +142,11 @@ export function checkIncrementally(
     [...paths].map(path => [path, reconcileFindings(filterByPath(path), lastPass.getFileFindings(path), mapSpan)]),
   )
 }
+
+/** Only a full pass can tell which findings wait for an unfinished copy, or have another reading. */
+const dependsOnCopies = memoize(({ findings }: CheckedModel) =>
+  findings.some(finding => isAboutCopy(finding) || finding.otherReading),
+)
 
 const indexFindings = memoize(({ findings }: CheckedModel) => new Map(findings.map(finding => [finding.id, finding])))
 

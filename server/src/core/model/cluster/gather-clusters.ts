@@ -12,6 +12,7 @@ import type { Node } from '../node/node.ts'
 import { countCommonFolders, createPositionLookup, getNodeCassandraYamlPath } from '../node/node-layout.ts'
 import { mergeNodesByClusterName } from './merge-by-name.ts'
 import { mergeBySeeds, type NodeClusteringState } from './merge-by-seeds.ts'
+import { mergeCopies } from './merge-copies.ts'
 import { createNodeUnionFind } from './node-groups.ts'
 
 export { countCommonFolders, getNodeCassandraYamlPath }
@@ -30,6 +31,7 @@ export function groupNodesIntoClusters(nodes: readonly Node[]): readonly (readon
   mergeByDeployment(grouping, unresolvedSeeds)
   if (groups.list().length > 1) {
     mergeNodesByClusterName(grouping, unresolvedSeeds)
+    mergeCopies(grouping)
     mergeEncrypted(grouping)
   }
   return groups.list()

@@ -27,7 +27,7 @@ export default defineRule({
       'Template files are not reported, because their values are filled in later.',
       'A file without a real private key is an example or a cleaned copy, so it gets only an info unless a node uses it.',
       'If all hosts lack their private keys, the missing keys of the nodes are a warning.',
-      'The placeholders that a quick fix or completion has left also get an info.',
+      'The placeholders that a quick fix or completion has left get a warning.',
     ),
     'A word in place of a key, such as `REDACTED`, counts as a secret that was left out on purpose, unless:',
     bulletList(
@@ -118,7 +118,8 @@ PersistentKeepalive = 25
     const outcome = `${terms.program} will reject ${parsed.managed?.tool === 'systemd-networkd' ? 'the stand-in' : 'this file'}`
     yield {
       span: first.span,
-      effect: rejected.length === 0 ? 'informs' : chooseEffect(parsed, belongsToNode, hasAssumedKeys),
+      effect: rejected.length === 0 ? 'breaks-later' : chooseEffect(parsed, belongsToNode, hasAssumedKeys),
+      warnsOfOutage: rejected.length === 0,
       headline:
         values.length === keys.length
           ? msg`${keys} [is|are] not filled in, so ${outcome}`

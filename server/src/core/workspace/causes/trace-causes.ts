@@ -10,7 +10,6 @@ import { groupBy } from '../../collections/group-by.ts'
 import { keepBest, sumBy, unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { createFinding } from '../../findings/create-finding.ts'
-import type { EntityResolver } from '../../findings/entity-names.ts'
 import type { Finding, RawFinding } from '../../findings/finding.ts'
 import { isErrorOrWarning } from '../../findings/finding.ts'
 import { mapFindingToSource } from '../../findings/map-to-source.ts'
@@ -22,25 +21,16 @@ import { offsetToPosition } from '../../source/line-index.ts'
 import { getOriginPath, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
 import type { CheckResult } from '../finalize-findings.ts'
-import { assessFixes, type HarmContext } from '../fix-harms/assess-fixes.ts'
+import { assessFixes } from '../fix-harms/assess-fixes.ts'
+import { judgeFix } from '../mending/judge-fix.ts'
 import type { Snapshot } from '../snapshot.ts'
 import { mapFixesToSources } from '../source-fixes/source-fixes.ts'
-import type { WorkspaceOptions } from '../workspace-options.ts'
 import { countBlamed, isRespelling, mayReveal, undoesMistake } from './blame-fix.ts'
+import type { CauseContext } from './cause-context.ts'
 import { type ComparedFiles, listOddMeshLines, listOddNodeLines } from './odd-lines.ts'
 import { markConsequence, putFixFirst, vetFixes, withdrawFixes } from './revise-fixes.ts'
+import { traceCopies } from './trace-copies.ts'
 import { createFixTrials, getResultKey, type Trial, type TryFix } from './try-fix.ts'
-
-export interface CauseContext {
-  readonly snapshot: Snapshot
-  readonly options: WorkspaceOptions
-  readonly names: EntityResolver
-  readonly rawFindings: readonly RawFinding[]
-  readonly harms: HarmContext
-  readonly wasReported: Snapshot['wasReported']
-  /** Finalizes the findings, together with those of odd lines. */
-  finalize(oddFindings?: readonly RawFinding[]): CheckResult
-}
 
 /** A fix to try, and the finding that it would make a cause. */
 interface Suspect {
@@ -80,15 +70,25 @@ const maxInteractiveSize = 600
 export function* traceCauses(context: CauseContext): Task<CheckResult> {
   const result = context.finalize()
   if (context.options.skipsCauses || result.findings.length === 0) return result
-  const { mendsPath } = context.options
-  const size = estimateSize(context)
-  if (size > maxSize && !mendsPath) return result
 
+  const size = estimateSize(context)
+  const isAffordable = size <= maxSize || context.options.mendsPath !== undefined
+  const rest = yield* traceCopies(context, isAffordable)
+  return rest.merge(isAffordable ? yield* traceSlips(rest.context, size) : rest.context.finalize())
+}
+
+function* traceSlips(context: CauseContext, size: number): Task<CheckResult> {
+  const result = context.finalize()
+  if (result.findings.length === 0) return result
+
+  const { mendsPath } = context.options
   const affordable = Math.floor(1000 / size)
   const tries = Math.max(2, Math.min(maxTries, affordable))
   const tryFix = createFixTrials(result.findings, context.snapshot, context.wasReported)
   const suspects = listSuspects(result.findings, context, tries < maxTries)
-  const search = mendsPath ? planMendingSearch(suspects, mendsPath, size) : { suspects, tries }
+  const search = mendsPath
+    ? planMendingSearch(suspects, { snapshot: context.snapshot, mendsPath }, size)
+    : { suspects, tries }
   const causes = chooseCauses(yield* findCauses(search, result.findings, tryFix))
 
   const oddFindings = causes.flatMap(({ owner, finding }) => (owner ? [] : finding))
@@ -125,20 +125,28 @@ interface Search {
  * Mending checks again after each fix, so in a large workspace it needs only the next cause. The fix of a rule needs no
  * try there unless it will be skipped, because applying it removes its consequences.
  */
-function planMendingSearch(all: readonly Suspect[], mendsPath: (path: string) => boolean, size: number): Search {
+function planMendingSearch(
+  all: readonly Suspect[],
+  { snapshot, mendsPath }: { readonly snapshot: Snapshot; readonly mendsPath: (path: string) => boolean },
+  size: number,
+): Search {
   const isOwn = ({ finding }: Suspect) => mendsPath(finding.span.file.path)
   const suspects = [...all.filter(isOwn), ...all.filter(suspect => !isOwn(suspect))]
   if (size <= maxInteractiveSize) return { suspects, tries: maxTries }
 
-  const isApplied = ({ caution, edits }: Fix) => !caution && edits.every(({ span }) => mendsPath(span.file.path))
+  const isApplied = (finding: RawFinding, fix: Fix, removed?: readonly Finding[]) =>
+    !judgeFix(finding, fix, snapshot, removed).objection && fix.edits.every(({ span }) => mendsPath(span.file.path))
   const needsTry = ({ odd, finding, getFix }: Suspect) => {
     const fix = odd ? undefined : getFix()
-    return odd || finding.trialEdits || (fix && !isApplied(fix))
+    return odd || finding.trialEdits || (fix && !isApplied(finding, fix))
   }
   return {
     suspects: suspects.filter(needsTry),
     tries: maxTries,
-    isEnough: cause => rankEvidence(cause) === 0 && cause.fix.isRestoring === true && isApplied(cause.fix),
+    isEnough: cause =>
+      rankEvidence(cause) === 0 &&
+      cause.fix.isRestoring === true &&
+      isApplied(cause.owner ?? cause.finding, cause.fix, [...cause.removed]),
   }
 }
 

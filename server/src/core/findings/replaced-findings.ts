@@ -1,0 +1,46 @@
+/**
+ * Removes the findings that the finding about an unfinished copy repeats, such as a duplicate address. It takes over
+ * their ids, so that a baseline that lists one of them still covers it.
+ */
+
+import { groupBy } from '../collections/group-by.ts'
+import unfinishedCopy from '../rules/identity/unfinished-copy.ts'
+import { findLineAt } from '../source/line-index.ts'
+import { resolveOrigin } from '../source/rendered-file.ts'
+import type { Span } from '../source/span.ts'
+import type { Finding } from './finding.ts'
+
+export const isAboutCopy = ({ rule }: Pick<Finding, 'rule'>): boolean => rule === unfinishedCopy.id
+
+function identifyLine(rule: string, span: Span): string {
+  const { file, start } = resolveOrigin(span)
+  return `${rule} ${findLineAt(file, start).line} ${file.path}`
+}
+
+export function replaceByCopies(findings: readonly Finding[]): {
+  readonly named: readonly Finding[]
+  readonly replaced: readonly Finding[]
+} {
+  const claims = findings
+    .filter(isAboutCopy)
+    .flatMap(copy => (copy.formerFindings ?? []).map(({ rule, span }) => ({ copy, line: identifyLine(rule, span!) })))
+  if (claims.length === 0) return { named: findings, replaced: [] }
+
+  const byLine = groupBy(claims, ({ line }) => line)
+  const replacements = findings.flatMap(finding => {
+    const claiming = finding.occurrences.map(({ rule, span }) => byLine.get(identifyLine(rule, span)))
+    return claiming.every(Boolean) ? claiming.flat().map(claim => ({ copy: claim!.copy, finding })) : []
+  })
+
+  const replaced = new Set(replacements.map(({ finding }) => finding))
+  const byCopy = groupBy(replacements, ({ copy }) => copy)
+  const inheritIds = (copy: Finding): Finding => ({
+    ...copy,
+    formerIds: () => [
+      ...copy.formerIds(),
+      ...byCopy.get(copy)!.flatMap(({ finding }) => [finding.id, ...finding.occurrenceIds(), ...finding.formerIds()]),
+    ],
+  })
+  const kept = findings.filter(finding => !replaced.has(finding))
+  return { named: kept.map(finding => (byCopy.has(finding) ? inheritIds(finding) : finding)), replaced: [...replaced] }
+}

@@ -1,0 +1,191 @@
+/** Words the findings about copied hosts and copied locations. */
+
+import { groupBy } from '../../../collections/group-by.ts'
+import { unique } from '../../../collections/lists.ts'
+import { joinSentences } from '../../../format/message-template.ts'
+import { capitalize, formatList } from '../../../format/text-format.ts'
+import { fileEntity } from '../../../model/entity.ts'
+import type { Node } from '../../../model/node/node.ts'
+import { getNodeCassandraYamlPath } from '../../../model/node/node-layout.ts'
+import { knownValue } from '../../../source/fact.ts'
+import { isRendered, resolveOrigin } from '../../../source/rendered-file.ts'
+import { getSpanKey, getSpanText, type Span } from '../../../source/span.ts'
+import type { TextEdit } from '../../../source/text-edit.ts'
+import type { Fix, FormerFinding, Violation } from '../../rule.ts'
+import { lacksAddress, listDistinctLines, replaceInSource, type StaleLine, type UnfinishedCopy } from './find-copies.ts'
+import type { StaleLocation } from './places.ts'
+
+const listAll = (items: readonly string[]): string => formatList(items, items.length)
+
+const createFix = (title: string, edits: readonly TextEdit[]): Fix => ({
+  title,
+  safe: false,
+  edits,
+  isRestoring: true,
+  replacesLeftover: true,
+})
+
+/** `locations` are the stale `dc` and `rack` lines of the host that have evidence. */
+export function reportCopy(copy: UnfinishedCopy, locations: readonly StaleLocation[]): Violation {
+  const { node, original, peer } = copy
+  const lines = listDistinctLines(copy.lines)
+  const places: readonly { readonly key: string; readonly span: Span }[] = [
+    ...lines,
+    ...(peer ? [{ key: '[Peer]', span: peer.section.header }] : []),
+    ...locations,
+  ]
+  const [help, ...notes] = listSteps(copy, locations)
+
+  // The edit of a rendered location is verified by rendering again, which an edit of a variable beside it would upset.
+  const edits = [
+    ...lines.flatMap(line => (line.expected ? replaceInSource(line, line.expected) : [])),
+    ...(peer?.edits ?? []),
+  ]
+  const moves = locations.flatMap(line => (isRendered(line.span.file) ? [] : line.edits))
+  const hasFix = edits.length > 0 || (moves.length > 0 && !lacksAddress(copy))
+
+  return {
+    span: places[0]!.span,
+    effect: 'never-works',
+    headline: describeCopy(copy, places.length),
+    detail: joinSentences(
+      `It cannot run beside ${original.node.name}, because each host needs addresses and keys of its own.`,
+      lacksAddress(copy) &&
+        'Foretell will check the seeds, racks, replicas and tunnels once every host has its own address.',
+    ),
+    help: help!,
+    helpNote: notes.join('. ') || undefined,
+    helpVersusFix: hasFix ? undefined : 'harmless',
+    entities: [node],
+    cause: node.name,
+    related: places
+      .slice(1)
+      .map(({ key, span }) => ({ span, message: `${key} is also that of ${original.node.name}` })),
+    formerFindings: listFormerFindings(copy),
+    fixes: () => (hasFix ? [createFix(`Finish the files of ${node.name}`, [...edits, ...moves])] : []),
+  }
+}
+
+function describeCopy({ node, original, lines: [line] }: UnfinishedCopy, count: number): string {
+  if (count > 1) return `Host ${node.name} is still a copy of ${original.node.name} in ${count} places`
+  if (!line) return `Host ${node.name} lists itself as a peer in place of ${original.node.name}`
+  const noun = isRendered(line.span.file) && line.key !== 'PrivateKey' ? 'address' : line.key
+  return `Host ${node.name} still has the ${noun} of ${original.node.name}`
+}
+
+/** Lists what the user must do, as sentences without a period. */
+function listSteps(copy: UnfinishedCopy, locations: readonly StaleLocation[]): readonly string[] {
+  const { node, original, peer } = copy
+  const lines = listDistinctLines(copy.lines)
+  const addresses = [
+    ...groupBy(
+      lines.filter(({ key }) => key !== 'PrivateKey'),
+      ({ value }) => value,
+    ).values(),
+  ]
+  const [known, unknown] = [true, false].map(isKnown => addresses.filter(([line]) => !!line!.expected === isKnown))
+
+  const changes = [
+    ...known!.map(twins => describeChange(twins, twins[0]!.expected!)),
+    ...locations.map(({ key, expected }) => `set ${key} to ${expected}`),
+    ...(peer ? [`list ${original.node.name} as a peer in place of ${node.name} itself`] : []),
+  ]
+  const toType = unknown!.map(([first]) => describeChange([first!], `the address of ${node.name}`))
+  const followers = unknown!.flatMap(twins => twins.slice(1).map(({ key }) => key))
+
+  return [
+    toType.length > 0 && capitalize(toType.join(', and ')),
+    followers.length > 0 && `A quick fix can then change ${listAll(followers)} to match`,
+    changes.length > 0 && capitalize(`${toType.length > 0 ? 'also ' : ''}${joinClauses(changes)}`),
+    peer?.unknownKeys.length &&
+      `No file has the ${listAll(peer.unknownKeys)} of ${original.node.name}, so you must fill that in`,
+    lines.some(({ key }) => key === 'PrivateKey') &&
+      `Give ${node.name} a PrivateKey of its own. \`wg genkey\` prints a new one, and \`wg pubkey\` turns that into the PublicKey for its peers`,
+    lacksAddress(copy) &&
+      locations.length === 0 &&
+      hasSameRack(node, original.node) &&
+      'Check its datacenter and rack too',
+    original.isGuess && `If ${node.name} is the original, edit ${original.node.name} instead`,
+  ].filter(step => typeof step === 'string')
+}
+
+const joinClauses = (clauses: readonly string[]): string =>
+  clauses.length > 1 ? `${clauses.slice(0, -1).join(', ')}, and ${clauses.at(-1)}` : clauses[0]!
+
+/** In a deployment, the user edits a variable, whose name is not that of the setting. */
+const describeChange = (lines: readonly StaleLine[], value: string): string =>
+  isRendered(lines[0]!.span.file)
+    ? `replace ${lines[0]!.value} with ${value}`
+    : `set ${listAll(unique(lines.map(({ key }) => key)))} to ${value}`
+
+const hasSameRack = (a: Node, b: Node): boolean =>
+  a.location.source === 'rackdc' && knownValue(a.location.rack) === knownValue(b.location.rack)
+
+/** The rules that report one stale line, by its key. */
+const rulesByKey: Readonly<Record<string, readonly string[]>> = {
+  listen_address: ['identity/duplicate-address', 'reach/address-not-on-node'],
+  broadcast_address: ['identity/duplicate-address'],
+  rpc_address: ['reach/address-not-on-node'],
+  Address: ['mesh/duplicate-address'],
+  PrivateKey: ['mesh/shared-private-key'],
+}
+
+function listFormerFindings({ node, original, lines, peer }: UnfinishedCopy): readonly FormerFinding[] {
+  // Those rules blame the later of two paths, even if that is the original.
+  const blamesOriginal = getNodeCassandraYamlPath(node) < getNodeCassandraYamlPath(original.node)
+  const ofLines = lines.flatMap(({ key, span, model }) =>
+    (rulesByKey[key] ?? []).flatMap(rule => [
+      { rule, entity: node, span },
+      ...(blamesOriginal ? [{ rule, entity: node, span: model.span }] : []),
+    ]),
+  )
+  const spans = peer ? [peer.section.header, ...peer.section.allowedIps.map(({ span }) => span)] : []
+  return [...ofLines, ...spans.map(span => ({ rule: 'wireguard/peer-is-self', entity: node, span }))]
+}
+
+/** Reports the stale locations of one host or client. Each has evidence. */
+export function reportLocations(lines: readonly StaleLocation[]): Violation {
+  const { node, key, span, expected, evidence } = lines[0]!
+  const common = {
+    span,
+    effect: 'breaks-later',
+    certainty: 'advice',
+    entities: [node ?? fileEntity(span.file)],
+    cause: getSpanKey(resolveOrigin(span)),
+  } as const
+  if (key === 'default') return { ...common, ...describeDefault(lines[0]!) }
+
+  const action = `Set ${listAll(lines.map(line => `${line.key} to ${line.expected}`))}`
+  const verb = evidence!.startsWith('its') && !evidence!.includes(' and ') ? 'points' : 'point'
+  return {
+    ...common,
+    headline: `${node ? `Node ${node.name}` : 'This client'} has ${key}=${getSpanText(span)}, but ${evidence} ${verb} to ${expected}`,
+    detail: 'The line was probably left unchanged after the file was copied.',
+    help: action,
+    related: lines.slice(1).map(line => ({ span: line.span, message: `${line.key} was probably copied too` })),
+    changesStored: node
+      ? lines.map(line => ({
+          nodes: [node],
+          property: line.key === 'dc' ? 'datacenter' : 'rack',
+          value: line.expected,
+        }))
+      : [],
+    fixes: () => [
+      createFix(
+        action,
+        lines.flatMap(({ edits }) => edits),
+      ),
+    ],
+  }
+}
+
+/** Either the entry or the address of the node may be the mistake, so there is no fix. */
+function describeDefault({ node, expected, evidence }: StaleLocation) {
+  const address = knownValue(node!.addresses.effectiveBroadcast)
+  return {
+    headline: `Node ${node!.name} gets the default location, because ${address} is not listed`,
+    help: `List the node in every copy of this file, as in \`${address}=${expected}\`, or correct its address`,
+    helpNote: evidence,
+    changesStored: [{ nodes: [node!], property: 'datacenter', value: expected.split(':')[0] }],
+  } satisfies Partial<Violation>
+}
