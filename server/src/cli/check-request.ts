@@ -16,7 +16,7 @@ export interface CheckRequest {
   readonly format: CliCommandOptions<'check'>['format']
   readonly failOn: CliCommandOptions<'check'>['fail-on']
   readonly fix: boolean
-  /** The cluster has never run, so `fix` also applies fixes that are not safe. */
+  /** The cluster has never run, so its first start is judged, and `fix` also applies fixes that are not safe. */
   readonly notDeployed: boolean
   /** Prints the fixes as a patch instead of writing them. */
   readonly diff: boolean
@@ -48,11 +48,12 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
   if (values['include-suppressed'] && values.format !== 'sarif')
     throw new UsageError('Option --include-suppressed requires --format sarif.')
   if (diff && !fix) throw new UsageError('Option --diff requires --fix.')
-  if (notDeployed && !fix) throw new UsageError('Option --not-deployed requires --fix.')
-  if (notDeployed && isolated)
+  if (notDeployed && values['update-baseline'])
     throw new UsageError(
-      'Option --not-deployed cannot be used with --isolated, because its fixes depend on the whole cluster.',
+      'Option --not-deployed cannot be used with --update-baseline, because a baseline outlives the first start.',
     )
+  if (notDeployed && isolated)
+    throw new UsageError('Option --not-deployed cannot be used with --isolated, because it is about a whole cluster.')
   if (isolated && values.cluster !== undefined)
     throw new UsageError('Option --cluster cannot be used with --isolated, because an isolated file has no cluster.')
 

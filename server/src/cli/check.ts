@@ -7,10 +7,10 @@
 import { unique } from '../core/collections/lists.ts'
 import { dropHiddenAssertionCauses } from '../core/findings/assertion-causes.ts'
 import { applyBaseline } from '../core/findings/baseline.ts'
-import { dropIdleCauses } from '../core/findings/consequences.ts'
+import { dropIdleCauses, foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { reportUnusedBaselineEntries } from '../core/findings/suppressions.ts'
-import { escapeCiCommands } from '../core/format/escape.ts'
+import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
 import { joinSentences } from '../core/format/message-template.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { emptyWorkspaceHelp } from '../core/reports/document.ts'
@@ -28,6 +28,7 @@ import { applyFixes, type FixResult } from './fix-files.ts'
 import type { CliHost } from './host.ts'
 import { stdinPath } from './host.ts'
 import { type LoadedWorkspace, loadWorkspace, selectClusters } from './load-workspace.ts'
+import { printConciseFindings } from './print-ci-formats.ts'
 import { printFixesAsUnifiedDiff } from './print-diff.ts'
 import { printFindings } from './print-findings.ts'
 import { printFixSummary } from './print-fix-summary.ts'
@@ -72,6 +73,8 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
   // The pretty report counts the fixes itself. Other formats and a patch do not, so standard error does.
   if (request.fix && (request.diff ? text === '' || mending : request.format !== 'pretty') && !request.quiet)
     host.writeStderr(`${printFixSummary(findings, run).join('\n')}\n`)
+  if (request.diff && mending && !request.quiet)
+    host.writeStderr(printRemainingErrors(fixResult.snapshot, isSelected, run))
   const failedWrites = fixResult.failedWrites + (writeReport(text, request.outputFile, host) ? 1 : 0)
 
   if (emptyError !== undefined) host.writeStderr(`foretell: ${emptyError}\n`)
@@ -81,6 +84,12 @@ export async function runCheckCommand(argv: readonly string[], host: CliHost): P
   if (workspace.incomplete || failedWrites > 0 || emptyError !== undefined || hasInternalErrors) return 2
   if (findings.some(({ severity }) => meetsSeverityThreshold(severity, request.failOn))) return 1
   return getCoverageStatus(addUnexplainedErrors(snapshot, snapshot.coverage), request.requireComplete)
+}
+
+/** A patch does not show what would still stop the first start. */
+function printRemainingErrors(fixed: Snapshot, isSelected: (finding: Finding) => boolean, run: CheckRun): string {
+  const errors = foldConsequences(fixed.findings.filter(isSelected)).filter(({ severity }) => severity === 'error')
+  return escapeCiCommands(printConciseFindings(errors, path => escapeControlCharacters(run.formatPath(path))))
 }
 
 async function loadCheckWorkspace(request: CheckRequest, host: CliHost): Promise<LoadedWorkspace> {
@@ -98,6 +107,7 @@ async function loadCheckWorkspace(request: CheckRequest, host: CliHost): Promise
       isolated,
       skipBaseline,
       includeWorkspace: !isolated,
+      ...(request.notDeployed && { undeployed: { cluster: request.cluster } }),
       ...(overlay ? { overlay } : {}),
     },
     host,

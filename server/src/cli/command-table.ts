@@ -129,7 +129,7 @@ export const commandTable = {
       'fail-on': choice('SEVERITY', 'Exit with status 1 if a finding has this severity or higher', severityThresholds),
       ...coverageOptions,
       fix: flag('Apply safe fixes, then report the remaining findings'),
-      'not-deployed': flag('With --fix, also apply the fixes that are right only for a cluster that has never run'),
+      'not-deployed': flag('The cluster has never run: check that it will come up, and let --fix apply more fixes'),
       diff: flag('With --fix, print a patch instead of changing files'),
       baseline: value('FILE', 'Hide the known findings that --update-baseline saved in this file'),
       'include-suppressed': flag('With --format sarif, also list suppressed findings'),

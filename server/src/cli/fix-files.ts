@@ -8,15 +8,13 @@ import { escapeControlCharacters } from '../core/format/escape.ts'
 import type { Fix } from '../core/rules/rule.ts'
 import { getLinkTarget, type SourceFile, withText } from '../core/source/source-file.ts'
 import { applyEdits } from '../core/source/text-edit.ts'
-import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
 import { type FixedFileChange, type Mending, mendCluster } from '../core/workspace/mending/mend-cluster.ts'
-import { listMendableClusters, selectMendingScope } from '../core/workspace/mending/mending-scope.ts'
+import type { MendingScope } from '../core/workspace/mending/mending-scope.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { CheckRequest } from './check-request.ts'
 import type { CliHost } from './host.ts'
-import { type LoadedWorkspace, selectClusters } from './load-workspace.ts'
+import type { LoadedWorkspace } from './load-workspace.ts'
 import { runWithProgress } from './progress.ts'
-import { UsageError } from './usage.ts'
 
 export interface FixResult {
   /** The state of the files on disk afterwards, or the state that a dry run would produce. */
@@ -56,8 +54,9 @@ export function applyFixes(
   const write = !request.diff
   const failures = new Map<string, string>()
   const canEdit = ({ path }: SourceFile) => workspace.isRequested(path) && !failures.has(path)
-  const fix: Fixer = request.notDeployed
-    ? createMender(request, workspace, isSelected, host)
+  const { undeployed } = workspace.options
+  const fix: Fixer = undeployed
+    ? createMender(undeployed, workspace, isSelected, host)
     : isEditable => fixInMemory(workspace, isSelected, isEditable)
 
   let attempt = fix(canEdit)
@@ -96,29 +95,17 @@ export function applyFixes(
   }
 }
 
-/** Throws a UsageError if it is unclear which cluster has never run, or if a file shows that it has. */
 function createMender(
-  { cluster }: CheckRequest,
+  scope: MendingScope,
   workspace: LoadedWorkspace,
   isSelected: (finding: Finding) => boolean,
   host: CliHost,
 ): Fixer {
-  const { snapshot, root, files } = workspace
-  selectClusters(listMendableClusters(snapshot), cluster)
-  const scope = selectMendingScope(snapshot, cluster)
-  if (!scope.ok) {
-    const reason = describeRefusal(scope.error, path => host.formatPath(root, path))
-    const advice =
-      scope.error.kind === 'needs-cluster'
-        ? 'Add --cluster with the name of the one that has never run.'
-        : 'Run `foretell check` to see the condition of each fix.'
-    throw new UsageError(`${reason} Nothing was changed. ${advice}`)
-  }
-
+  const { snapshot, files } = workspace
   const paths = new Set(files.map(({ path }) => path))
   return isEditable => {
     const canEdit = (file: SourceFile) => paths.has(file.path) && isEditable(file)
-    const mending = runWithProgress(mendCluster(snapshot, { scope: scope.value, isSelected, canEdit }), 'Fixing', host)
+    const mending = runWithProgress(mendCluster(snapshot, { scope, isSelected, canEdit }), 'Fixing', host)
     workspace.updateFiles(mending.changes.map(({ after }) => after))
     return {
       fixes: mending.applied.map(({ parts }) => parts.flatMap(part => part.paths)),

@@ -19,12 +19,15 @@ import {
 } from '../core/source/source-file.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
 import { listUnreadBundleParts } from '../core/workspace/diagnostics-bundles.ts'
+import { selectUndeployedScope } from '../core/workspace/first-start/undeployed-scope.ts'
 import { listDeploymentErrorFindings, listLimitFindings } from '../core/workspace/internal-error-findings.ts'
+import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
+import { listMendableClusters } from '../core/workspace/mending/mending-scope.ts'
 import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { listUnreadCaptures } from '../core/workspace/unread-captures.ts'
 import { createWorkspace, type Workspace, type WorkspaceChange } from '../core/workspace/workspace.ts'
-import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
+import type { UndeployedScope, WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { parseCassandraVersionOption } from './arguments.ts'
 import type { CliHost, FileAccessError, ReadPathsResult } from './host.ts'
 import { stdinPath } from './host.ts'
@@ -43,6 +46,8 @@ export interface WorkspaceLoadOptions {
   readonly overlay?: SourceFile
   /** Skips the baseline that foretell.yaml names, as when `--baseline` is given. */
   readonly skipBaseline?: boolean
+  /** The user says that this cluster, or else the only one, has never run. */
+  readonly undeployed?: { readonly cluster: string | undefined }
   /** An earlier revision. Results are reused for the files that have not changed since then. */
   readonly previous?: LoadedWorkspace
 }
@@ -130,6 +135,15 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
     workspace.apply({ options })
   }
 
+  if (request.undeployed) {
+    const formatPath = (path: string) => host.formatPath(root, path)
+    options = {
+      ...options,
+      undeployed: requireUndeployed(workspace.snapshot(), request.undeployed.cluster, formatPath),
+    }
+    workspace.apply({ options })
+  }
+
   const snapshot = workspace.snapshot()
   const errors = listAnalysisErrors(snapshot, path => host.formatPath(root, path))
   for (const message of errors) host.writeStderr(`foretell: ${message}\n`)
@@ -147,6 +161,23 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
       return workspace.snapshot()
     },
   }
+}
+
+/** Throws a UsageError if it is unclear which cluster has never run, or if a file shows that it has. */
+function requireUndeployed(
+  snapshot: Snapshot,
+  name: string | undefined,
+  formatPath: (path: string) => string,
+): UndeployedScope {
+  selectClusters(listMendableClusters(snapshot), name)
+  const scope = selectUndeployedScope(snapshot, name)
+  if (scope.ok) return scope.value
+
+  const advice =
+    scope.error.kind === 'needs-cluster'
+      ? 'Add --cluster with the name of the one that has never run.'
+      : 'Otherwise, run `foretell check` without --not-deployed.'
+  throw new UsageError(`${describeRefusal(scope.error, formatPath)} ${advice} Nothing was changed.`)
 }
 
 function findUnreadCaptures(

@@ -8,6 +8,7 @@ import { listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
+import { describeFirstStart } from '../core/reports/first-start.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { omitClientNotices } from '../core/workspace/coverage.ts'
 import { listCheckedPaths, listSavedOutputPaths } from '../core/workspace/snapshot.ts'
@@ -92,6 +93,7 @@ function buildSummary(run: CheckRun): CheckSummary {
   // The named cluster may have no nodes, or a fix may have renamed it.
   const clusters = listClustersWithNodes(snapshot).filter(({ name }) => name === (request.cluster ?? name))
   const checkedPaths = listCheckedPaths(snapshot, workspace.isRequested)
+  const { undeployed } = workspace.options
   return {
     files: checkedPaths.length,
     requestedFiles: checkedPaths.filter(path => workspace.isRequested(path)).length,
@@ -100,5 +102,6 @@ function buildSummary(run: CheckRun): CheckSummary {
     coverage: selectCoverage(run),
     savedOutputs: listSavedOutputPaths(clusters),
     queries: snapshot.countQueries(workspace.isRequested),
+    firstStart: undeployed && describeFirstStart(snapshot, undeployed, run.formatPath),
   }
 }

@@ -16,11 +16,26 @@ export function printFixSummary(findings: readonly Finding[], run: CheckRun): re
   if (mending) return describeMending(mending, !request.diff, formatPath).map(escapeControlCharacters)
 
   const causes = foldConsequences(findings)
+  if (request.notDeployed) return describeUndeployedCheck(causes, run)
+
   const safeCount = causes.filter(hasSafeFix).length
   const offer = offerMending(causes, run)
   if (request.fix) return [...summarizeFixes(fixCount, safeCount, causes), ...offer]
   const fixable = pluralize(safeCount, 'finding')
   return [...(safeCount > 0 ? [`Run \`foretell check --fix\` to fix ${fixable} automatically.`] : []), ...offer]
+}
+
+const readsStdin = ({ stdinFilename, paths }: CheckRun['request']): boolean =>
+  stdinFilename !== undefined || paths.includes('-')
+
+function describeUndeployedCheck(findings: readonly Finding[], { request, snapshot }: CheckRun): readonly string[] {
+  if (findings.length === 0) return []
+  const { count } = countMendable(snapshot, findings, request.cluster)
+  const edits = findings.length === 1 ? 'this edit' : `${count} of these edits`
+  return [
+    'You said that this cluster has never run, so the helps leave out the steps that protect data.',
+    ...(count > 0 && !readsStdin(request) ? [`Add \`--fix\` to make ${edits}.`] : []),
+  ]
 }
 
 /** Says what `--fix` applied, and how many of the remaining findings have a fix that it did not apply. */
@@ -39,7 +54,7 @@ function summarizeFixes(fixCount: number, unwritten: number, remaining: readonly
 
 function offerMending(findings: readonly Finding[], run: CheckRun): readonly string[] {
   const { request, snapshot, workspace, host, formatPath } = run
-  if (request.isolated || request.stdinFilename !== undefined || request.paths.includes('-')) return []
+  if (request.isolated || readsStdin(request)) return []
   const { count, cluster } = countMendable(snapshot, findings, request.cluster)
   if (count === 0) return []
 

@@ -8,6 +8,7 @@ import { getRuleDocsLocation } from '../core/help/documentation-url.ts'
 import type { QueryCount } from '../core/model/client/checked-statements.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { reportRemedy } from '../core/remedies/reported-remedies.ts'
+import type { FirstStart } from '../core/reports/first-start.ts'
 import type { Fix } from '../core/rules/rule.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
@@ -26,6 +27,8 @@ export interface CheckSummary {
   readonly savedOutputs: readonly string[]
   /** The queries in the source files of the requested paths. */
   readonly queries?: QueryCount
+  /** Set for a cluster that has never run, if it has no error. */
+  readonly firstStart?: FirstStart | undefined
 }
 
 type PathFormatter = (path: string) => string
@@ -44,7 +47,7 @@ export type CheckReport = ReturnType<typeof buildCheckReport>
 /** Builds the object that `foretell check --format json` prints. */
 export function buildCheckReport(
   findings: readonly Finding[],
-  { files, nodes, clusters, coverage, savedOutputs, queries }: Omit<CheckSummary, 'requestedFiles'>,
+  { files, nodes, clusters, coverage, savedOutputs, queries, firstStart }: Omit<CheckSummary, 'requestedFiles'>,
   version: string,
   formatPath: PathFormatter,
 ) {
@@ -65,6 +68,7 @@ export function buildCheckReport(
     coverage: mapCoveragePaths(coverage, formatPath),
     ...(queries?.found ? { queries: { found: queries.found, checked: queries.checked } } : {}),
     ...(savedOutputs.length > 0 && { snapshot: { files: savedOutputs.map(formatPath) } }),
+    ...(firstStart && { firstStart }),
   }
 }
 

@@ -15,6 +15,7 @@ import { parseProse } from '../core/help/page-blocks.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
 import { addRemedies, type FindingRemedy } from '../core/remedies/finding-remedies.ts'
 import { formatAllClear, formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
+import { checklistHeading } from '../core/reports/first-start.ts'
 import { describeQueryCount, groupUncheckedQueries } from '../core/reports/query-count.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
@@ -71,7 +72,21 @@ export function printPrettyReport(complete: PrettyReport): string {
   const lines = listParagraphs(report, layout).flatMap(paragraph => [...paragraph, ''])
   if (report.quiet) return lines.length === 0 ? '' : `${lines.join('\n')}\n`
   lines.push(...printSummary(report, layout))
-  return `${lines.join('\n')}\n${printCoverage(mapCoveragePaths(report.coverage, report.formatPath), layout)}`
+  const coverage = printCoverage(mapCoveragePaths(report.coverage, report.formatPath), layout)
+  return `${lines.join('\n')}\n${coverage}${printFirstStart(report, layout)}`
+}
+
+function printFirstStart({ firstStart }: PrettyReport, { width }: TerminalLayout): string {
+  if (!firstStart) return ''
+  const wrap = (text: string, columns: number) => wrapText(replaceControlCharacters(text), columns, columns)
+  const lines = [
+    ...wrap(checklistHeading, width),
+    ...firstStart.checklist.flatMap(item =>
+      wrap(item, width - 4).map((line, index) => `${index ? '    ' : '  - '}${line}`),
+    ),
+    ...firstStart.steps.flatMap(step => wrap(step, width)),
+  ]
+  return `\n${lines.join('\n')}\n`
 }
 
 /** Lists the findings by severity and rule. The one-line entries of hints form the last paragraph. */

@@ -16,6 +16,7 @@ import {
   notAnalyzedHeading,
   renderCoverageMarkdown,
 } from '../core/reports/coverage-text.ts'
+import { checklistHeading } from '../core/reports/first-start.ts'
 import { describeQueryCount } from '../core/reports/query-count.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -69,7 +70,8 @@ export function printMarkdownFindings(
   const scope = describeCheckScope(summary)
   const notes = formatSavedOutputNotes(summary.savedOutputs, formatPath).map(note => `\n${renderMarkdownText(note)}\n`)
   if (summary.queries?.unchecked.length) notes.unshift(`\n${describeQueryCount(summary.queries)}\n`)
-  const coverageSection = notes.join('') + renderCoverageMarkdown(mapCoveragePaths(coverage, formatPath))
+  const coverageSection =
+    notes.join('') + renderCoverageMarkdown(mapCoveragePaths(coverage, formatPath)) + renderFirstStart(summary)
 
   if (findings.length === 0) {
     const result =
@@ -95,4 +97,10 @@ export function printMarkdownFindings(
   const omittedNote = rows.length > maxRows ? `\n… and ${pluralize(rows.length - maxRows, 'more finding')}.\n` : ''
   const header = `### Foretell\n\n${total} in ${scope}.\n\n| Severity | Location | Problem | Rule |\n|---|---|---|---|`
   return `${header}\n${table.join('\n')}\n${omittedNote}${coverageSection}`
+}
+
+function renderFirstStart({ firstStart }: CheckSummary): string {
+  if (!firstStart) return ''
+  const list = firstStart.checklist.map(item => `- ${renderMarkdownText(item)}`).join('\n')
+  return `\n${[checklistHeading, list, ...firstStart.steps.map(step => renderMarkdownText(step))].join('\n\n')}\n`
 }

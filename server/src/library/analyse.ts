@@ -19,6 +19,7 @@ import {
   type FailureRequest as CoreFailureRequest,
   type FailureReport,
 } from '../core/reports/failure-report.ts'
+import { describeFirstStart } from '../core/reports/first-start.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
 import {
@@ -28,8 +29,11 @@ import {
 } from '../core/reports/resilience-report.ts'
 import { selectScenarios } from '../core/reports/select-scenarios.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
+import { selectUndeployedScope } from '../core/workspace/first-start/undeployed-scope.ts'
+import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
 import { type Snapshot, summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
+import type { UndeployedScope } from '../core/workspace/workspace-options.ts'
 import { today } from '../entry/today.ts'
 
 /** One file of a workspace. */
@@ -50,6 +54,13 @@ export interface Options {
   readonly cassandra?: string
   /** The date, as `YYYY-MM-DD`, that determines which suppressions have expired. Defaults to the current date. */
   readonly today?: string
+  /**
+   * The cluster has never run, so `check` asks whether it will come up, and its helps give only the edit. The other
+   * reports do not change, and `promise` cannot be used.
+   */
+  readonly notDeployed?: boolean
+  /** The cluster that `notDeployed` is about, if the files have several. */
+  readonly cluster?: string
 }
 
 export type { CheckReport, FailureReport, NodesReport, ResilienceReport }
@@ -86,8 +97,8 @@ export interface Analysis {
 }
 
 /**
- * Analyzes files as one workspace. Throws a RangeError for an unknown Cassandra version, but never because of a file's
- * contents.
+ * Analyzes files as one workspace. Throws a RangeError for an unknown Cassandra version, and for `notDeployed` if the
+ * cluster is unclear or a file shows that it has run. Otherwise it never throws because of a file's contents.
  */
 export function analyse(files: Iterable<File>, options: Options = {}): Analysis {
   const version = options.cassandra === undefined ? undefined : parseCassandraVersion(options.cassandra)
@@ -97,17 +108,21 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
         `Expected one of ${allVersionSeries.join(', ')}, with an optional patch number.`,
     )
 
-  const createSnapshot = (set: readonly File[]) => {
+  const createSnapshot = (set: readonly File[], undeployed?: UndeployedScope) => {
     const workspace = createWorkspace({
       today: options.today ?? today(),
       ...(version ? { versionOverride: version } : {}),
+      ...(undeployed && { undeployed }),
     })
     workspace.apply({ set })
     return workspace.snapshot()
   }
-  const snapshot = createSnapshot([...files].map(removeByteOrderMark))
+  const sources = [...files].map(removeByteOrderMark)
+  const snapshot = createSnapshot(sources)
+  const undeployed = options.notDeployed ? requireUndeployed(snapshot, options.cluster) : undefined
 
   const selectInput = <R extends ResilienceRequest & SketchOption>(given: R): readonly [Snapshot, R] => {
+    if (undeployed && given.promise) throw new RangeError('Option promise cannot be used with notDeployed.')
     const request = { ...given, strict: given.promise }
     const { sketch } = request
     if (sketch === undefined) return [snapshot, request]
@@ -115,8 +130,17 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
     return [createSnapshot(sketched), { ...request, ...sketchScenario }]
   }
 
-  const { clusters, findings } = snapshot
-  const getCheck = lazy(() => buildCheckReport(findings, summarizeCheckScope(snapshot), toolVersion, path => path))
+  const { clusters } = snapshot
+  const checked = undeployed ? createSnapshot(sources, undeployed) : snapshot
+  const getCheck = lazy(() => {
+    const firstStart = undeployed && describeFirstStart(checked, undeployed, path => path)
+    return buildCheckReport(
+      checked.findings,
+      { ...summarizeCheckScope(checked), firstStart },
+      toolVersion,
+      path => path,
+    )
+  })
   return {
     // The report has the remedies, which a caller that only simulates should not wait for.
     get check() {
@@ -135,6 +159,13 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
       return document && renderMarkdown(document)
     },
   }
+}
+
+function requireUndeployed(snapshot: Snapshot, cluster: string | undefined): UndeployedScope {
+  const scope = selectUndeployedScope(snapshot, cluster)
+  if (scope.ok) return scope.value
+  const advice = scope.error.kind === 'needs-cluster' ? ' Set option cluster to the one that has never run.' : ''
+  throw new RangeError(describeRefusal(scope.error, path => path) + advice)
 }
 
 function unwrap<T>(result: Result<T>): T {

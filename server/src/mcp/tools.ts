@@ -65,6 +65,12 @@ const optionInputKeys: readonly (readonly [option: string, key: string])[] = [
   ['--settings', 'settings'],
 ]
 
+const flagInputKeys: readonly (readonly [flag: string, key: string])[] = [
+  ['--verbose', 'verbose'],
+  ['--all-up', 'allUp'],
+  ['--not-deployed', 'notDeployed'],
+]
+
 /** Options that take several values as one comma-separated argument. */
 const commaSeparatedOptions = new Set(['--select', '--ignore', '--settings'])
 
@@ -75,7 +81,7 @@ function buildArgv(command: string, args: Readonly<Record<string, unknown>>): re
     return optionValues.map(value => `${option}=${value}`)
   })
   const format = args.format === 'json' ? 'json' : 'pretty'
-  const flags = [...(args.verbose === true ? ['--verbose'] : []), ...(args.allUp === true ? ['--all-up'] : [])]
+  const flags = flagInputKeys.flatMap(([flag, key]) => (args[key] === true ? flag : []))
   return [
     command,
     `--format=${format}`,
@@ -107,6 +113,15 @@ export const mcpTools: readonly ToolDefinition[] = [
       ),
       select: optionalStrings('Only these rules or rule groups, such as "seeds" or "mtu/left-to-chance".'),
       ignore: optionalStrings('Skip these rules or rule groups.'),
+      notDeployed: z.optional(
+        z
+          .boolean()
+          .check(
+            z.describe(
+              'Checks that the cluster will come up, and leaves out the steps that protect data. Set it only if the user says that the cluster has never run.',
+            ),
+          ),
+      ),
       ...workspaceInputs,
       format,
     },

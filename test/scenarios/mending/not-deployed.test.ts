@@ -195,7 +195,3 @@ describe('a file that cannot be written', () => {
     expect(status).toBe(2)
   })
 })
-
-test('--not-deployed needs --fix', async () => {
-  expect(await runCommand(['check', '--not-deployed'], Object.entries(healthy))).toMatchObject({ status: 2 })
-})

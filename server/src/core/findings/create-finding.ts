@@ -4,7 +4,7 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
-import { findPlanLink, listPlanParts, renderText, text, type Wording } from '../format/text.ts'
+import { findPlanLink, findUndeployedText, listPlanParts, renderText, text, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
 import { isSeedlessExcerpt } from '../model/cluster/merge-by-name.ts'
 import type { Entity } from '../model/entity.ts'
@@ -74,7 +74,10 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
   }
 }
 
-type FindingText = Pick<RawFinding, 'headline' | 'detail' | 'help' | 'helpParts' | 'message' | 'renderWithout'>
+type FindingText = Pick<
+  RawFinding,
+  'headline' | 'detail' | 'help' | 'editHelp' | 'helpParts' | 'message' | 'renderWithout'
+>
 
 function renderViolation(violation: Violation): FindingText {
   const render = (wording: Wording, names?: readonly string[]): string =>
@@ -82,10 +85,12 @@ function renderViolation(violation: Violation): FindingText {
   const { helpNote } = violation
   const help = helpNote ? text`${violation.help}. ${helpNote}` : violation.help
   const message = composeMessage({ ...violation, help })
+  const editHelp = findUndeployedText(help)
   return {
     headline: render(violation.headline),
     detail: render(violation.detail ?? ''),
     help: render(help),
+    ...(editHelp && { editHelp: render(editHelp) }),
     ...(helpNote && { helpParts: [render(violation.help), helpNote] }),
     message: render(message),
     renderWithout: names => render(message, names),

@@ -35,6 +35,10 @@ export interface RawFinding {
   readonly detail: string
   /** The next action, without a final period. */
   readonly help: string
+  /** The help for a cluster that has never run, if the rule words one (`ifDeployed`). */
+  readonly editHelp?: string
+  /** The user says that its cluster has never run, so its advice protects no data. */
+  readonly isUndeployed?: true
   /** Set if the help ends with notes, which no condition limits. */
   readonly helpParts?: readonly [action: string, ...notes: string[]] | undefined
   readonly helpVersusFix?: Violation['helpVersusFix']

@@ -25,6 +25,7 @@ type TextPart =
   | { readonly kind: 'path'; readonly path: string }
   | { readonly kind: 'plan'; readonly link: PlanLink }
   | { readonly kind: 'offer'; readonly offer: PlanOffer }
+  | { readonly kind: 'if-deployed'; readonly text: Wording; readonly otherwise: Wording }
   | { readonly kind: 'capitalized'; readonly text: Wording }
 
 type Named = { readonly name: string }
@@ -54,6 +55,18 @@ export function capitalizeText(wording: Wording): Text {
   return { [parts]: [{ kind: 'capitalized', text: wording }] }
 }
 
+/** The words of a help that only a cluster with data needs. One that has never run gets `otherwise`. */
+export const ifDeployed = (wording: Wording, otherwise: Wording = ''): Text => ({
+  [parts]: [{ kind: 'if-deployed', text: wording, otherwise }],
+})
+
+/** Returns the text for a cluster that has never run, if it differs. */
+export function findUndeployedText(wording: Wording): Text | undefined {
+  const isConditional = (part: TextPart) => typeof part !== 'string' && part.kind === 'if-deployed'
+  if (typeof wording === 'string' || !wording[parts].some(isConditional)) return undefined
+  return { [parts]: wording[parts].flatMap(part => (isConditional(part) ? toParts(part.otherwise) : part)) }
+}
+
 /** The command that prints a plan. The editor offers to open the plan that a help names in this way. */
 export function namePlan(procedure: string, options: PlanLink['options'] = {}): Text {
   return namePlanLink({ procedure, options })
@@ -71,6 +84,7 @@ export function listPlanParts(wording: Wording): readonly PlanPart[] {
   if (typeof wording === 'string') return []
   return wording[parts].flatMap<PlanPart>(part => {
     if (typeof part === 'string') return []
+    if (part.kind === 'if-deployed') return listPlanParts(part.text)
     return part.kind === 'plan' || (part.kind === 'offer' && part.offer.delays.length === 0) ? part : []
   })
 }
@@ -97,6 +111,7 @@ export function renderText(wording: Wording, hiddenNames?: readonly string[], is
     if (part.kind === 'plan')
       return isSketch ? `the ${part.link.procedure} plan` : `\`${formatPlanCommand(part.link)}\``
     if (part.kind === 'offer') return formatPlanOffer(part.offer, isSketch)
+    if (part.kind === 'if-deployed') return renderText(part.text, hiddenNames, isSketch)
     if (part.kind === 'capitalized') return capitalize(renderText(part.text, hiddenNames, isSketch))
     return hiddenNames && part.path.includes('/') ? placeholder : hide(part.path)
   }

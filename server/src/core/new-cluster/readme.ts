@@ -7,8 +7,8 @@ import { formatRepair } from '../format/nodetool-phrases.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatIpPrefix } from '../ip/ip-network.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { listStartOrder } from '../model/cluster/start-order.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
-import type { NewNode } from '../plans/new-node-files.ts'
 import { defaultListenPort } from '../plans/new-tunnels.ts'
 import { nodetoolCommands } from '../plans/operator-commands.ts'
 import type { Procedure } from '../plans/procedure.ts'
@@ -18,16 +18,12 @@ import { clientEncryptionProcedure } from '../plans/procedures/client-encryption
 import { internodeEncryptionProcedure } from '../plans/procedures/internode-encryption.ts'
 import { formatEnableCommand } from '../plans/sync-tunnels.ts'
 import { renderMarkdownTable } from '../reports/document.ts'
+import { describeStartOrder } from '../reports/first-start.ts'
 import { listCmsReplicationFactors } from '../rules/shared/upgrade-requirements.ts'
+import { knownValue } from '../source/fact.ts'
 import { dataFolder, systemSchemaPath } from './cassandra-files.ts'
 import { type ClusterDesign, getGatewayName } from './design.ts'
 import { reloadCommand } from './systemd-files.ts'
-
-/** Seeds come first, and then one node of each rack before a rack gets its second, as token allocation requires. */
-function listStartOrder({ datacenters }: ClusterDesign): readonly NewNode[] {
-  const seeds = datacenters.flatMap(datacenter => datacenter.seeds)
-  return [...seeds, ...datacenters.flatMap(({ nodes }) => nodes.filter(node => !seeds.includes(node)))]
-}
 
 /** `weaknesses` are the failures that the cluster does not survive. */
 export function formatReadme(design: ClusterDesign, cluster: Cluster, weaknesses: readonly string[]): string {
@@ -106,10 +102,11 @@ function listReplacements({ network, tunnelHosts }: ClusterDesign): readonly (st
 
 function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (string | false)[] {
   const { network, datacenters, series } = design
-  const order = listStartOrder(design)
+  const order = listStartOrder(cluster)
   const keyspace = formatCqlIdentifier(design.keyspace)
   const cmsFactors = listCmsReplicationFactors(cluster)
-  const formatCqlsh = (user: string, path: string) => code(`cqlsh ${order[0]!.address} -u ${user} -f ${path}`)
+  const formatCqlsh = (user: string, path: string) =>
+    code(`cqlsh ${knownValue(order[0]!.addresses.listen)} -u ${user} -f ${path}`)
   const describeRoutes = ({ name }: (typeof datacenters)[number]) => {
     const others = datacenters
       .filter(datacenter => datacenter.name !== name)
@@ -141,7 +138,7 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
         'A drop-in starts Cassandra after its tunnel. If your service is not named `cassandra`, rename the folder `cassandra.service.d` to match.',
     ),
     joinSentences(
-      `Start the nodes one at a time, in this order: ${order.map(({ name }) => name).join(', ')}.`,
+      describeStartOrder(order.map(({ name }) => name)),
       `Before you start the next, wait until ${code(nodetoolCommands.status)} shows the node as \`UN\`.`,
       'Enable the service, so that it also starts after a reboot.',
     ),

@@ -31,10 +31,10 @@ export interface FindingRemedies {
 
 type Advised = Pick<
   RawFinding,
-  'rule' | 'severity' | 'goal' | 'plan' | 'headline' | 'detail' | 'help' | 'message' | 'otherReading'
+  'rule' | 'severity' | 'goal' | 'plan' | 'headline' | 'detail' | 'help' | 'message' | 'otherReading' | 'isUndeployed'
 >
 
-const searchOnce = memoizeWithKey(search, ({ goal }) => [goal!])
+const searchOnce = memoizeWithKey(search, ({ goal, isUndeployed }) => [goal!, isUndeployed])
 
 /** Returns the finding with its remedies. The first one replaces the help, which the rule could not verify. */
 export function addRemedies<F extends Advised>(finding: F): F & FindingRemedies {
@@ -66,6 +66,13 @@ function search(finding: Advised): FindingRemedies {
     conditions: remedy.conditions.map(condition => sanitizeMessage(condition)),
     expenses: [...remedy.expenses, ...others].map(expense => sanitizeMessage(expense)),
     isPartial: others.length > 0,
+    // Without data, the edit is all there is to do.
+    ...(finding.isUndeployed && {
+      help: sanitizeMessage(remedy.title),
+      conditions: [],
+      expenses: others,
+      plan: undefined,
+    }),
   }))
   // The help of a rule about levels states its condition, and one about the mesh offers what no remedy can.
   if (goal.kinds.length === 0 && !goal.moves.includes('raise')) return { remedies }

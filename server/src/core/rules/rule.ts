@@ -377,6 +377,11 @@ export interface Rule<S extends RuleScope> {
   /** For rules that check meshes or nodes. Reports what depends on a cluster, such as which hosts are its gateways. */
   checkCluster?(cluster: Cluster): Iterable<Violation>
   /**
+   * Reports what stops a cluster that has never run from coming up, with the effect `never-works`. A violation replaces
+   * the rule's warning or info about the same entity.
+   */
+  checkFirstStart?(cluster: Cluster): Iterable<Violation>
+  /**
    * Runs the same rule on a single file, regardless of the rule's scope. This finds problems in files for which no node
    * is recognized.
    */

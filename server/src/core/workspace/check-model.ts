@@ -31,6 +31,7 @@ import {
 import { findConflictEffects } from './conflict-sides.ts'
 import { createFileSubjects } from './file-subjects.ts'
 import { type CheckResult, type FinalizeFindingsContext, finalizeFindings } from './finalize-findings.ts'
+import { addFirstStartErrors } from './first-start/undeployed-findings.ts'
 import { createHarmContext, type HarmContext } from './fix-harms/assess-fixes.ts'
 import { stateAllHarms } from './fix-harms/state-harms.ts'
 import { listDeploymentErrorFindings, listParserErrorFindings } from './internal-error-findings.ts'
@@ -90,7 +91,7 @@ export function* checkModel(
   // After an edit, an incremental check reruns only the rules above. It carries over the findings from here on.
   const localCount = rawFindings.length
   add(standIns.flatMap(runStandInRules))
-  add(yield* checkClusters(model))
+  add(addFirstStartErrors(yield* checkClusters(model), model.clusters, options.undeployed))
   // An isolated check treats each file as if it were alone in an empty folder.
   if (!isolated) for (const mesh of model.meshes) add(runMeshRules(mesh))
 
@@ -105,6 +106,7 @@ export function* checkModel(
     configs,
     names,
     today: options.today,
+    undeployed: options.undeployed,
     isolated,
     sources: { nodes: model.nodes, parsed: snapshot.parsed, renderedFiles, withTexts },
     hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),

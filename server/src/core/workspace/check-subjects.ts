@@ -111,6 +111,11 @@ export function runRevisionRules(comparison: ModelComparison): readonly RawFindi
   return first ? runHook(createSpan(first.file, 0, 0), [], rule => rule.checkRevisions?.(comparison)) : noFindings
 }
 
+export const runFirstStartRules = memoize((cluster: Cluster): readonly RawFinding[] => {
+  const [node] = cluster.nodes
+  return node ? runHook(node.span, [cluster], rule => rule.checkFirstStart?.(cluster)) : noFindings
+})
+
 /** Calls an optional check of every rule that has it. */
 function runHook(
   errorSpan: Span,

@@ -36,11 +36,13 @@ import { getSpanKey } from '../source/span.ts'
 import { findMergeConflict } from '../syntax/merge-conflict.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { compareByLocation } from './finding-order.ts'
+import { reduceHelpToEdit } from './first-start/undeployed-findings.ts'
 import { assessFixes, blamesRightLine, type HarmContext } from './fix-harms/assess-fixes.ts'
 import { stateHarms } from './fix-harms/state-harms.ts'
 import { deduplicateInternalErrors } from './internal-error-findings.ts'
 import { addRelatedPlaces } from './related-places.ts'
 import { type FixSources, mapFixesToSources } from './source-fixes/source-fixes.ts'
+import type { UndeployedScope } from './workspace-options.ts'
 
 export interface CheckResult {
   readonly findings: readonly Finding[]
@@ -60,6 +62,7 @@ export interface FinalizeFindingsContext {
   readonly today: string | undefined
   /** Each file is checked as if it were the only one. */
   readonly isolated: boolean
+  readonly undeployed?: UndeployedScope | undefined
   /** Required if some findings may be in rendered files. */
   readonly sources?: FixSources
   readonly joins: FileJoins
@@ -78,13 +81,14 @@ export function finalizeFindings(
   oddFindings: readonly RawFinding[] = [],
 ): CheckResult {
   const { files, configs, names, today, isolated, sources, joins, harms } = finalizeContext
+  const reduceHelp = (finding: RawFinding) => reduceHelpToEdit(finding, names, finalizeContext.undeployed)
   const { findings: allFindings, failedRules } = deduplicateInternalErrors(rawFindings)
   const relevant = filterUnexecutedSchemas(allFindings, files).filter(
     finding => isWorthReporting(finding, joins.getPurpose) && isFindingApplicable(finding, names),
   )
   const readable = dropFindingsInUnreadableFiles(attachAssumptions(relevant, finalizeContext))
     .filter(finding => !blamesRightLine(finding, harms))
-    .map(finding => assessFixes(finding, harms))
+    .map(finding => assessFixes(reduceHelp(finding), harms))
 
   const mapped = sources?.renderedFiles.length
     ? mapFixesToSources(readable, sources).flatMap(finding =>
@@ -94,7 +98,7 @@ export function finalizeFindings(
   const distinct = deduplicateFindings(dropFixesOfRecords(mapped, files, configs))
   const unsuperseded = [
     ...keepAssertionCauses(distinct, some => lowerAndSupersede(some, finalizeContext)).map(stateAssumptions),
-    ...oddFindings,
+    ...oddFindings.map(reduceHelp),
   ]
 
   const scopes = listConfigScopes(files, configs)

@@ -1,8 +1,8 @@
 import { describeStorage, hasKnownStorage, listStorageLocations } from '../../changes/deployment/storage-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
-import { text } from '../../format/text.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { joinPath } from '../../source/source-file.ts'
@@ -85,7 +85,7 @@ services:
           `They share ${describeStorage(location)}.`,
           areReplicas && 'Containers of one Compose service share its volumes.',
         ),
-        help: msg`Give each node its own ${areReplicas && 'Compose service and '}volume; if they have already run, first follow \`foretell explain deploy/data-directory-shared\``,
+        help: text`Give each node its own ${areReplicas && 'Compose service and '}volume${ifDeployed('; if they have already run, first follow `foretell explain deploy/data-directory-shared`')}`,
         entities: [nodes[1]!],
         relatedEntities: nodes,
       }

@@ -9,7 +9,8 @@ import {
 } from '../../changes/deployment/storage-changes.ts'
 import type { ContainerFacts, MountedVolume } from '../../deployments/runtime-facts.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { joinTexts, text } from '../../format/text.ts'
+import { ifDeployed, joinTexts, text } from '../../format/text.ts'
+import { capitalize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
@@ -109,7 +110,8 @@ function runsOnOneMachine({ nodes }: Cluster): boolean {
 }
 
 const replacementWarning = 'Changing a mount replaces the container.'
-const copyFirst = 'Copy the data out of any running node first, then'
+const adviseOnCopy = (action: string) =>
+  ifDeployed(`Copy the data out of any running node first, then ${action}`, capitalize(action))
 
 function checkData(
   node: Node,
@@ -137,7 +139,7 @@ function checkData(
         text`The volume is mounted at ${code(misplaced.target)}, but node ${node} writes to ${code(data.directory)}.`,
         replacementWarning,
       ),
-      help: `${copyFirst} mount the volume at ${mountPoint}`,
+      help: adviseOnCopy(`mount the volume at ${mountPoint}`),
       cause: `${misplaced.target} ${data.directory}`,
     }
 
@@ -158,8 +160,8 @@ function checkData(
       replacementWarning,
     ),
     help: isChartValue
-      ? `${copyFirst} set \`persistence.enabled\` to \`true\``
-      : `${copyFirst} mount a persistent volume at ${mountPoint}`,
+      ? adviseOnCopy(`set \`persistence.enabled\` to \`true\``)
+      : adviseOnCopy(`mount a persistent volume at ${mountPoint}`),
     cause: `${describeStorage(data)} ${data.directory}`,
   }
 }

@@ -1,4 +1,5 @@
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -63,7 +64,7 @@ services:
         'The first start will fail ("Could not access CQL server"),',
         'and user `cassandra` will keep its default password.',
       ),
-      help: 'Set CASSANDRA_PASSWORD_SEEDER to `yes` on one node before its first start; if the cluster has data, use `ALTER ROLE`',
+      help: text`Set CASSANDRA_PASSWORD_SEEDER to \`yes\` on one node before its first start${ifDeployed('; if the cluster has data, use `ALTER ROLE`')}`,
       relatedEntities: [node],
     }
   },

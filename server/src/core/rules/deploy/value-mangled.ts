@@ -1,5 +1,5 @@
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
 import { listAddressCopies } from '../shared/address-copies.ts'
@@ -85,7 +85,10 @@ services:
             effect: 'never-works',
             headline: text`Cassandra will read ${variable} as "${actualValue}"`,
             detail: "The container's startup script cannot handle a character in the value.",
-            help: msg`${describeFix(variable)}${label && `; a node with data must keep its current ${label}`}`,
+            help: ifDeployed(
+              msg`${describeFix(variable)}${label && `; a node with data must keep its current ${label}`}`,
+              describeFix(variable),
+            ),
           }
     }
   },

@@ -1,5 +1,6 @@
 import type { SinglePointOfFailure } from '../../analysis/failure/single-points-of-failure.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { evaluateWorkloadUses } from '../../simulation/tolerance/workload-tolerance.ts'
@@ -128,7 +129,7 @@ function adviseOnRacks(keyspace: Keyspace): ReplicaAdvice {
   if (keyspace.replication.kind !== 'simple')
     return {
       detail: 'If nodes have data, the way to other racks is a new datacenter.',
-      help: 'Use as many racks as the RF, but never change the rack of a node that has data',
+      help: text`Use as many racks as the RF${ifDeployed(', but never change the rack of a node that has data')}`,
     }
   return {
     detail: joinSentences(

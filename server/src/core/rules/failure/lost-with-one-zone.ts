@@ -2,6 +2,7 @@ import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -99,7 +100,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         describeOtherRequests(failing),
         'If nodes have data, the way to other zones is a new datacenter.',
       ),
-      help: 'Use as many zones as the RF, one for each rack, but never change the zone or rack of a node that has data',
+      help: text`Use as many zones as the RF, one for each rack${ifDeployed(', but never change the zone or rack of a node that has data')}`,
     }
   },
 })

@@ -1,11 +1,10 @@
 import type { ReplicaShortage } from '../../analysis/failure/single-points-of-failure.ts'
-import { type ConsistencyLevel, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
-import type { Wording } from '../../format/text.ts'
+import { ifDeployed, type Wording } from '../../format/text.ts'
 import { isStated } from '../../model/client/client.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
@@ -23,8 +22,6 @@ import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
-import type { ClientRequest } from '../../simulation/requests/workload-requests.ts'
-import { findShortageWithAllNodesUp, listFailurePoints } from '../../simulation/tolerance/workload-tolerance.ts'
 import { describeRoleOnset } from '../../simulation/wording/dependency-messages.ts'
 import { getEmbedding, isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -48,6 +45,7 @@ import {
   setDatacenterFactors,
 } from '../shared/replication-maps.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
+import { failsWithAllUp, findShortages, isAvailable } from './login-shortages.ts'
 
 export default defineRule({
   id: 'replication/system-keyspace-not-per-datacenter',
@@ -61,6 +59,7 @@ export default defineRule({
     joinSentences(
       'If your files do not set the replication of `system_auth`,',
       'Foretell assumes that the keyspace has its default replication.',
+      'With `--not-deployed`, it is an error if logins fail with all nodes up, as they do by default in several datacenters.',
     ),
   ),
   rationale: joinParagraphs(
@@ -128,15 +127,41 @@ authenticator: PasswordAuthenticator
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
-  *check(cluster) {
-    const logins = findLoginWorkload(cluster)
-    const keyspace = cluster.keyspaces.find(
-      keyspace => keyspace.name === authKeyspaceName && isReplicationStatementAccepted(keyspace),
-    )
-    const violation = logins && (keyspace ? checkExplicit(cluster, keyspace, logins) : checkDefault(cluster, logins))
-    if (violation) yield { ...violation, entities: [keyspaceEntity(cluster, authKeyspaceName)] }
+  check: checkRoles,
+  *checkFirstStart(cluster) {
+    const [violation] = checkRoles(cluster)
+    if (!violation || isDeploymentDefault(violation.span)) return
+    const logins = findLoginWorkload(cluster)!
+    const keyspace = findRoleKeyspace(cluster)
+    const replication = keyspace ? getRingReplication(keyspace)! : getDefaultReplication(logins)
+    if (!failsWithAllUp(cluster, replication, logins)) return
+
+    // Nobody can have changed the default by hand yet.
+    const ofDefault = {
+      headline: 'Logins will fail with all nodes up, because no file sets the replication of system_auth',
+      detail: `Its default is SimpleStrategy with RF ${logins.defaultRf}, and a login needs ${logins.level}.`,
+    }
+    yield { ...violation, ...(!keyspace && ofDefault), effect: 'never-works', certainty: 'proven', appliesTo: 'all' }
   },
 })
+
+function* checkRoles(cluster: Cluster): Generator<Violation> {
+  const logins = findLoginWorkload(cluster)
+  const keyspace = findRoleKeyspace(cluster)
+  const violation = logins && (keyspace ? checkExplicit(cluster, keyspace, logins) : checkDefault(cluster, logins))
+  if (violation) yield { ...violation, entities: [keyspaceEntity(cluster, authKeyspaceName)] }
+}
+
+const findRoleKeyspace = ({ keyspaces }: Cluster): Keyspace | undefined =>
+  keyspaces.find(keyspace => keyspace.name === authKeyspaceName && isReplicationStatementAccepted(keyspace))
+
+const getDefaultReplication = ({ defaultRf }: LoginWorkload): RingReplication => ({
+  kind: 'simple',
+  rf: { total: defaultRf, transient: 0 },
+})
+
+const listUsualFactors = ({ datacenters }: Cluster) =>
+  datacenters.map(({ name, nodes }) => [name, Math.min(recommendedRf, nodes.length)] as const)
 
 type Problem = ViolationText & Pick<Violation, 'effect' | 'appliesTo'>
 
@@ -262,28 +287,38 @@ function checkSuperuserReads({ cluster, replication }: ReplicaAdviceQuery): Prob
 function checkDefault(cluster: Cluster, logins: LoginWorkload): Violation | undefined {
   if (cluster.nodes.length < 2 || cluster.nodes.some(hasReplicationProperty)) return undefined
   const rf = logins.defaultRf
-  const replication: RingReplication = { kind: 'simple', rf: { total: rf, transient: 0 } }
+  const replication = getDefaultReplication(logins)
   const hasSeveralDatacenters = cluster.datacenters.length > 1
   const toleratesNodeDown =
     rf > 1 && isAvailable({ cluster, keyspace: authKeyspaceName, replication, level: logins.level })
   if (toleratesNodeDown && !hasSeveralDatacenters) return undefined
   const userKeyspace = cluster.keyspaces.find(({ isSystem }) => !isSystem)
   const [node] = cluster.nodes as [Node]
-  const consequence = toleratesNodeDown
+  const isAlwaysShort = failsWithAllUp(cluster, replication, logins)
+  const withNodeDown = toleratesNodeDown
     ? 'logins depend on other datacenters'
     : 'some logins will fail whenever a node is down'
+  const consequence = isAlwaysShort
+    ? 'some logins will fail, because their role has too few replicas in their datacenter'
+    : withNodeDown
+
+  const isWhole = getKnowledge(cluster).extent !== 'open' && cluster.nodesWithoutDatacenter.length === 0
+  const statement = `ALTER KEYSPACE system_auth WITH replication = ${formatNetworkTopologyMap(listUsualFactors(cluster))};`
+  const edit = isWhole
+    ? `Add \`${statement}\` to your schema`
+    : 'Add an ALTER KEYSPACE to your schema that gives system_auth NetworkTopologyStrategy with RF 3 in every datacenter'
   return {
     span: userKeyspace
       ? toAnchorSpan(userKeyspace.nameSpan)
       : (findFactSpan(getClassSetting(node, 'authenticator')) ?? node.span),
     // Administrators often run this one statement manually, so the default is only an assumption.
     effect: 'informs',
-    headline: `No file sets the replication of system_auth, and its default (SimpleStrategy, RF ${rf}) can make logins fail`,
+    headline: `No file sets the replication of system_auth, and its default (SimpleStrategy, RF ${rf}) can make logins fail${isAlwaysShort ? ' with all nodes up' : ''}`,
     detail: joinSentences(
       `Unless you changed it manually, ${consequence}.`,
       'Keyspaces `system_distributed` and `system_traces` need replicas in every datacenter too.',
     ),
-    help: adviseOnSimpleRoles(cluster, rf, 'If it still has that default, '),
+    help: ifDeployed(adviseOnSimpleRoles(cluster, rf, 'If it still has that default, '), edit),
     fixes: () => {
       const keyspace = cluster.keyspaces.find(other => !other.isSystem && !mayBeRunByApplication(other.statement.file))
       return keyspace ? fixReplication(cluster, logins, factors => [appendAlterStatements(keyspace, factors)]) : []
@@ -303,53 +338,6 @@ const mayBeRunByApplication = (file: SourceFile): boolean =>
  */
 function hasReplicationProperty(node: Node): boolean {
   return [...getJvmFacts(node).properties.keys()].some(name => name.includes('.system_distributed_replication'))
-}
-
-interface Shortages {
-  /** The replica shortage of a login when every node is up. */
-  readonly withAllUp: ReplicaShortage | undefined
-  readonly withNodeDown: readonly ReplicaShortage[]
-}
-
-function findShortages({ cluster, replication, level }: ReplicaAdviceQuery): Shortages {
-  const use = { level, kinds: ['read' as const], span: undefined }
-  const coordinators = isLocalLevel(level) && cluster.datacenters.length > 0 ? cluster.datacenters : [undefined]
-  const results = coordinators.map(datacenter => {
-    const client = datacenter?.name
-    if (client === undefined && isLocalLevel(level))
-      return findShortages({ cluster, keyspace: authKeyspaceName, replication, level: toNonLocalLevel(level) })
-    const datacenters = client === undefined ? cluster.datacenters.map(({ name }) => name) : []
-    const login: ClientRequest = {
-      replication,
-      operation: 'read',
-      level,
-      client: client ?? datacenters[0] ?? '',
-      failover: datacenters.slice(1),
-    }
-    // When the only node of a datacenter is down, no coordinator is left there to log in to.
-    const failures = (datacenter ?? cluster).nodes.length > 1 ? listFailurePoints(cluster, [login], 'node', client) : []
-    return {
-      withAllUp: findShortageWithAllNodesUp(cluster, replication, use, client),
-      withNodeDown: failures.map(({ short }) => short),
-    }
-  })
-  return {
-    withAllUp: results.find(({ withAllUp }) => withAllUp)?.withAllUp,
-    withNodeDown: results.flatMap(({ withNodeDown }) => withNodeDown),
-  }
-}
-
-/**
- * Maps a local consistency level to its cluster-wide equivalent. If no datacenter is known, all replicas count as
- * local.
- */
-function toNonLocalLevel(level: ConsistencyLevel): ConsistencyLevel {
-  return level === 'LOCAL_ONE' ? 'ONE' : 'QUORUM'
-}
-
-function isAvailable(request: ReplicaAdviceQuery): boolean {
-  const { withAllUp, withNodeDown } = findShortages(request)
-  return !withAllUp && withNodeDown.length === 0
 }
 
 /** Formats the replication factors of the datacenters that lack replicas, such as `RF 2 in dc1`. */
@@ -373,7 +361,7 @@ function fixReplication(
   if (getKnowledge(cluster).extent === 'open' || cluster.datacenters.length === 0) return []
   // The map would name the datacenter of a snitch that is about to be replaced.
   if (cluster.namesIgnoredDatacenter) return []
-  const rfEntries = cluster.datacenters.map(({ name, nodes }) => [name, Math.min(recommendedRf, nodes.length)] as const)
+  const rfEntries = listUsualFactors(cluster)
   const rfByDatacenter = new Map(rfEntries.map(([name, total]) => [name as string, { total, transient: 0 }]))
   const replication: RingReplication = { kind: 'networkTopology', rfByDatacenter }
   if (!isAvailable({ cluster, keyspace: authKeyspaceName, replication, level: logins.level })) return []

@@ -1,6 +1,7 @@
 import { hasReplicationBehavior } from '../../catalog/cql-replication.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
+import { ifDeployed, type Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
@@ -164,10 +165,10 @@ function describeEffect(
 }
 
 /** A keyspace that Cassandra has accepted may have data, which the replicas of the corrected datacenter lack. */
-function adviseOnName(suggestion: string | undefined, mayBeSite: boolean, isRejected: boolean): string {
+function adviseOnName(suggestion: string | undefined, mayBeSite: boolean, isRejected: boolean): Wording {
   const correction = mayBeSite
     ? `Add the datacenter first, or correct the name if you meant "${suggestion}"`
     : `If you meant "${suggestion}", correct the name`
   const advice = suggestion ? correction : 'Correct or remove the name, or add the datacenter first'
-  return isRejected ? advice : `${advice}. If the keyspace has data, then run ${formatRepair()}`
+  return isRejected ? advice : ifDeployed(`${advice}. If the keyspace has data, then run ${formatRepair()}`, advice)
 }

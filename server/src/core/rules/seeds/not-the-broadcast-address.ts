@@ -2,9 +2,16 @@ import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { classifyIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { formatSeedEntry, getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
+import {
+  formatSeedAddress,
+  formatSeedEntry,
+  getResolvedSeedMap,
+  type ResolvedSeed,
+} from '../../model/cluster/seed-map.ts'
+import { canStartBefore } from '../../model/cluster/start-order.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node, SeedEntry } from '../../model/node/node.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Located } from '../../source/span.ts'
 import type { Violation } from '../rule.ts'
@@ -22,6 +29,7 @@ export default defineRule({
   description: joinSentences(
     'Reports a seed list that names a node by its listen_address, although the node has a different broadcast_address.',
     'Also reports a private seed address with Ec2MultiRegionSnitch, which broadcasts the public address.',
+    'With `--not-deployed`, it is an error if no node lists its own broadcast address, because none can then start first.',
   ),
   rationale: joinSentences(
     'The node does not recognize itself as a seed, because it looks only for its broadcast address in the seed list.',
@@ -54,16 +62,9 @@ seed_provider:
     for (const seeds of getResolvedSeedMap(cluster).editableLists.values())
       for (const { entry, target } of seeds) {
         if (typeof target === 'string' || broadcastsPublicAddress(target)) continue
-        const { listen, broadcast } = target.addresses
-        const address = entry.value.address
-        if (
-          broadcast.kind !== 'known' ||
-          address === undefined ||
-          address === broadcast.value ||
-          address !== knownValue(listen)
-        )
-          continue
+        if (!namesListenAddress(entry, target)) continue
 
+        const address = entry.value.address!
         const existing = seedsByAddress.get(address)
         if (!existing) seedsByAddress.set(address, { target, entries: [entry] })
         else if (!existing.entries.some(({ span }) => span.file === entry.span.file)) existing.entries.push(entry)
@@ -95,7 +96,42 @@ seed_provider:
       }
     }
   },
+  *checkFirstStart(cluster) {
+    const all = new Set(cluster.nodes)
+    const lists = getResolvedSeedMap(cluster).editableLists
+    const canStartFirst = (node: Node): boolean =>
+      canStartBefore(cluster, node, all) && !(lists.get(node) && listsOnlyListenAddress(node, lists.get(node)!))
+    const [first] = [...lists.values()].flat().flatMap(({ target }) => (typeof target === 'string' ? [] : target))
+    if (!first || cluster.nodes.some(canStartFirst)) return
+
+    const address = formatSeedAddress(first)
+    yield {
+      span: findFactSpan(first.seeds) ?? first.span,
+      effect: 'never-works',
+      headline: 'No node can start first, because none lists its own broadcast address as a seed',
+      detail: 'A node that is no seed stops if no seed answers it.',
+      help: text`Put the broadcast address of ${first}${address && `, ${address},`} in every seed list, including its own`,
+      entities: [cluster],
+      relatedEntities: [first],
+    }
+  },
 })
+
+/** Such a node does not recognize itself as a seed. */
+function listsOnlyListenAddress(node: Node, seeds: readonly ResolvedSeed[]): boolean {
+  const own = seeds.filter(({ target }) => target === node || typeof target === 'string')
+  return own.length > 0 && own.every(({ entry, target }) => target === node && namesListenAddress(entry, node))
+}
+
+function namesListenAddress({ value: { address } }: Located<SeedEntry>, { addresses }: Node): boolean {
+  const broadcast = knownValue(addresses.broadcast)
+  return (
+    address !== undefined &&
+    broadcast !== undefined &&
+    address !== broadcast &&
+    address === knownValue(addresses.listen)
+  )
+}
 
 const broadcastsPublicAddress = (node: Node): boolean => knownValue(node.snitch) === 'Ec2MultiRegionSnitch'
 

@@ -1,6 +1,7 @@
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { listSettingAliases } from '../../catalog/settings-catalog.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
+import { ifDeployed } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { fileEntity, nodeSettingEntity } from '../../model/entity.ts'
 import { listOmittedSettings, requiredSettings, toWholeFile } from '../../model/node/excerpts.ts'
@@ -173,7 +174,10 @@ function reportMissingSettings(node: Node, missing: readonly WithVersionNote<Sta
     effect: 'refuses',
     headline: `Cassandra will not start without the ${names.length === 1 ? 'setting' : 'settings'} ${formatList(names, 5)}`,
     detail: versionNote,
-    help: `Add ${names.length === 1 ? 'it, with the value' : 'them, with the values'} that the cluster already uses, if any`,
+    help: ifDeployed(
+      `Add ${names.length === 1 ? 'it, with the value' : 'them, with the values'} that the cluster already uses, if any`,
+      `Add ${formatList(names, 5)} to the file`,
+    ),
     helpVersusFix: 'harmless',
     entities: names.map(name => nodeSettingEntity(node, name)),
     fixes: context => [buildInsertFix(node, names, context)],

@@ -12,7 +12,7 @@ import { assessReplicationChange, type NodeNeed } from '../../changes/safe-repli
 import { listSafetyConditions } from '../../changes/safety-conditions.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { offerPlans, text, type Wording } from '../../format/text.ts'
+import { ifDeployed, offerPlans, text, type Wording } from '../../format/text.ts'
 import { type Cluster, type Keyspace, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { countAllNodes, lacksDatacenter } from '../../model/cluster/exact-counts.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
@@ -187,7 +187,8 @@ export function adviseOnFurtherDatacenter(keyspace: Keyspace): Wording {
   const conditions = listSafetyConditions([assessReplicationChange({ ...subject, to })], [newDatacenter])
   const links = [{ procedure: 'add-datacenter', options: { keyspace: keyspace.name } }]
   const delays = !keyspace.cluster || needsSavedOutput(keyspace.cluster) ? (['saved-output'] as const) : []
-  return text`Add a datacenter, and give ${keyspace} replicas there. ${conditions.join('. ')}. ${offerPlans({ links, delays })}`
+  const steps = text`. ${conditions.join('. ')}. ${offerPlans({ links, delays })}`
+  return text`Add a datacenter, and give ${keyspace} replicas there${ifDeployed(steps)}`
 }
 
 /** No real datacenter has this name. */

@@ -5,7 +5,7 @@ import { listSafetyConditions } from '../../changes/safety-conditions.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { msg } from '../../format/message-template.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
-import { offerPlans, text, type Wording } from '../../format/text.ts'
+import { ifDeployed, offerPlans, text, type Wording } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { AddedNode } from '../../model/cluster/added-nodes.ts'
@@ -158,13 +158,10 @@ function compose(
 ): Wording {
   const addsNodes = added.length > 0
   const actions = [addsNodes && describeNewNodes(cluster!, added), step?.action].filter(Boolean)
-  const sentences = [
-    capitalize(intro + actions.join(', then ')),
-    ...(addsNodes ? listNewNodeConditions(cluster!, added) : []),
-    ...(step?.conditions ?? []),
-  ]
+  const edit = capitalize(intro + actions.join(', then '))
+  const sentences = [edit, ...(addsNodes ? listNewNodeConditions(cluster!, added) : []), ...(step?.conditions ?? [])]
 
   const links = [...(addsNodes ? linkNodePlans(cluster!, added, keyspace) : []), ...(step ? [step.link] : [])]
   const delays = addsNodes && needsSavedOutput(cluster!) ? (['saved-output'] as const) : []
-  return text`${sentences.join('. ')}. ${offerPlans({ links, delays })}`
+  return ifDeployed(text`${sentences.join('. ')}. ${offerPlans({ links, delays })}`, edit)
 }

@@ -1,5 +1,5 @@
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -44,7 +44,7 @@ endpoint_snitch: RackInferringSnitch
         span: outlier!.span ?? outlier!.node.span,
         headline: text`[Node|Nodes] ${nodes} [uses|use] ${group.value}, but ${otherGroups.length === 1 ? 'the other' : 'other'} nodes use ${right!.value}`,
         detail: 'The nodes may disagree about which replicas hold the data.',
-        help: 'Use the same snitch on all nodes, keeping the datacenter and rack names of nodes with data',
+        help: text`Use the same snitch on all nodes${ifDeployed(', keeping the datacenter and rack names of nodes with data')}`,
         related: [
           ...(reference?.span ? [{ span: reference.span, message: msg`${right!.value} is set here` }] : []),
           ...rest

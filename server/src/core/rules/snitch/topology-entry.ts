@@ -6,7 +6,7 @@
 
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import { fileEntity, settingEntity } from '../../model/entity.ts'
 import { findTopologyEntry, locationSourceBySnitch, parseTopologyLocation } from '../../model/node/location.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -109,7 +109,7 @@ Default=dc1:r1
         effect: 'breaks-later',
         headline: `The value "${entry.value.trim()}" is not in the form DC:RACK`,
         detail: `Cassandra will use \`default:default\` as the datacenter and rack of ${entry.key}.`,
-        help: 'Set both the datacenter and the rack, as `nodetool status` shows them for a node that runs',
+        help: text`Set both the datacenter and the rack${ifDeployed(', as `nodetool status` shows them for a node that runs')}`,
         entities: [settingEntity(topology, entry.key)],
       }
     }

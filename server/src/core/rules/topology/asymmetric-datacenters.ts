@@ -1,4 +1,5 @@
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { hasAllRacks, isClusterComplete } from '../../model/cluster/knowledge.ts'
@@ -72,7 +73,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         span: other.span,
         headline: msg`Datacenter ${first} has ${describeTopology(first)}, but ${other} has ${describeTopology(other)}`,
         detail: 'The one with fewer racks or nodes may not tolerate a rack failure or a failover.',
-        help: 'Give both the same number of racks and about as many nodes, but keep nodes with data in their racks',
+        help: text`Give both the same number of racks and about as many nodes${ifDeployed(', but keep nodes with data in their racks')}`,
         related: [{ span: first.span, message: msg`datacenter ${first} has ${describeTopology(first)}` }],
         entities: [first, other],
       }

@@ -1,4 +1,5 @@
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { countAllRacks } from '../../model/cluster/exact-counts.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -68,7 +69,7 @@ CREATE KEYSPACE shop WITH replication =
         span: span ?? keyspace.statement,
         headline: msg`Keyspace ${keyspace} has RF ${rf} in datacenter ${datacenter}, which has only ${rackCount} racks`,
         detail: `At least ${Math.ceil(rf / rackCount)} replicas of each row share a rack and will fail together.`,
-        help: `Use ${rf} racks of equal size, but do not change the rack of a node that has data`,
+        help: text`Use ${rf} racks of equal size${ifDeployed(', but do not change the rack of a node that has data')}`,
         related: datacenter.racks.slice(0, 5).flatMap(rack => {
           const rackFact = rack.nodes[0]!.location.rack
           return rackFact.kind === 'known' && rackFact.span

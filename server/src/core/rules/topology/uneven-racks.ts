@@ -1,6 +1,7 @@
 /** Reports racks with different numbers of nodes. Each rack gets a replica, however few nodes it has. */
 
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import { formatDecimal, pluralize } from '../../format/text-format.ts'
 import { countAllRacks } from '../../model/cluster/exact-counts.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -81,7 +82,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
         msg`so a node in rack ${smallest} holds up to ${formatDecimal(ratio)} times as much data`,
         msg`as a node in rack ${largest}.`,
       ),
-      help: 'Add nodes to the smaller racks, and do not change the rack of a node that has data',
+      help: text`Add nodes to the smaller racks${ifDeployed(', and do not change the rack of a node that has data')}`,
       entities: [datacenter],
     }
   },

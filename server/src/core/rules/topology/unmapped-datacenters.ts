@@ -4,7 +4,7 @@
  */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { text } from '../../format/text.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
@@ -36,7 +36,10 @@ export function* checkUnmappedDatacenters(cluster: Cluster): Generator<Violation
         ? text`[Node|Nodes] ${nodes} [has|have] the shipped datacenter name ${own}, which no replication map uses`
         : text`The replication map has datacenter "${name}", but [node|nodes] ${nodes} [is|are] in "${own}"`,
       detail: text`Cassandra compares names exactly, and the maps put replicas in ${entries.map(entry => entry.name)} but none in ${own}.`,
-      help: 'Use the name that `nodetool status` shows for that datacenter in both files',
+      help: ifDeployed(
+        'Use the name that `nodetool status` shows for that datacenter in both files',
+        'Use one name for that datacenter in both files',
+      ),
       related: [{ span: blamesNode ? inMaps[0] : inNode, message: 'the other name' }],
       entities: [datacenter],
       relatedEntities: nodes,

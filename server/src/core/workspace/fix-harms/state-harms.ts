@@ -14,13 +14,20 @@ import { describeHarms, type HarmWording } from './describe-harm.ts'
 export const stateAllHarms = (findings: readonly Finding[], { isFork }: WorkspaceOptions): readonly Finding[] =>
   isFork ? findings : findings.map(finding => stateHarms(finding))
 
+/** All other harms need a node that has run, or a script that was applied. */
+const harmsOfNewClusters: readonly FixHarm['kind'][] = ['breaks-residency', 'deletes-data', 'copies-error']
+
 /** A caller that knows more than the files can state the harms again, without those that it rules out. */
-export function stateHarms(finding: Finding, isPossible: (harm: FixHarm) => boolean = () => true): Finding {
+export function stateHarms(finding: Finding, mayOccur: (harm: FixHarm) => boolean = () => true): Finding {
+  const isUndeployed = finding.occurrences.every(occurrence => occurrence.isUndeployed)
+  const applies = ({ kind }: FixHarm): boolean => !isUndeployed || harmsOfNewClusters.includes(kind)
+  const isPossible = (harm: FixHarm): boolean => applies(harm) && mayOccur(harm)
+
   return reviseFinding(finding, occurrence => {
     const unstated = occurrence.unstated ?? occurrence
     const { help, message, plan } = unstated
     const reviseFix = (fix: Fix) =>
-      isCertainHarm(fix.harms) ? [] : stateConditions(fix, fix.harms?.filter(isPossible) ?? [])
+      isCertainHarm(fix.harms?.filter(applies)) ? [] : stateConditions(fix, fix.harms?.filter(isPossible) ?? [])
     return {
       unstated,
       ...mapFixes(unstated, fixes => fixes.flatMap(reviseFix)),

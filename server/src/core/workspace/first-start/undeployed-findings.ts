@@ -1,0 +1,65 @@
+/** The findings of a cluster that has never run: the errors of its first start, and helps that give only the edit. */
+
+import type { EntityResolver } from '../../findings/entity-names.ts'
+import type { RawFinding } from '../../findings/finding.ts'
+import { withHelp } from '../../findings/revise-finding.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
+import type { PlanLink } from '../../format/plan-link.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { keyspaceEntity } from '../../model/entity.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
+import { runFirstStartRules } from '../check-subjects.ts'
+import type { UndeployedScope } from '../workspace-options.ts'
+
+/** Adds the errors of the first start. Each replaces its rule's warning or info about the same entity. */
+export function addFirstStartErrors(
+  findings: readonly RawFinding[],
+  clusters: readonly Cluster[],
+  scope: UndeployedScope | undefined,
+): readonly RawFinding[] {
+  const errors = scope ? clusters.filter(scope.hasCluster).flatMap(runFirstStartRules) : []
+  if (errors.length === 0) return findings
+
+  const isSame = (a: RawFinding, b: RawFinding): boolean => a.rule === b.rule && a.entities[0] === b.entities[0]
+  const kept = findings.filter(finding => finding.severity === 'error' || !errors.some(error => isSame(error, finding)))
+  return [...kept, ...errors.filter(error => !kept.some(finding => isSame(error, finding)))]
+}
+
+/** Leaves out the steps that protect data. A file that another cluster shares may be deployed, so it keeps them. */
+export function reduceHelpToEdit(
+  finding: RawFinding,
+  names: EntityResolver,
+  scope: UndeployedScope | undefined,
+): RawFinding {
+  const obstacle = scope?.findObstacle(getOriginPath(finding.span))
+  if (!scope || obstacle === 'shared' || obstacle === 'foreign') return finding
+  const cluster = finding.entities[0] && names.findCluster(finding.entities[0])
+  if (cluster && !scope.hasCluster(cluster)) return finding
+
+  const { editHelp, plan, helpVersusFix } = finding
+  const edit = editHelp ?? (plan && (finding.fixes(names)[0]?.title ?? describePlannedEdit(plan)))
+  if (!edit)
+    return { ...finding, isUndeployed: true, helpVersusFix: helpVersusFix === 'vaguer' ? 'replaced' : helpVersusFix }
+
+  const altersRoles = cluster && finding.entities.includes(keyspaceEntity(cluster, authKeyspaceName))
+  const help = altersRoles ? `${edit}. ${adviseOnRoleSetup('the ALTER KEYSPACE')}` : edit
+  return { ...finding, ...withHelp(finding, help), planParts: [], isUndeployed: true }
+}
+
+/** The first node stores the role `cassandra` before the ALTER, so even a new cluster has data to repair. */
+export const adviseOnRoleSetup = (statement: string): string =>
+  `Once all nodes are up, run ${statement} before any other statement, and then run ${formatRepair({ keyspace: authKeyspaceName })}`
+
+/** The edit at which a plan ends. Its steps only keep a running cluster available. */
+function describePlannedEdit({ procedure, options }: PlanLink): string | undefined {
+  const edits: Readonly<Record<string, string>> = {
+    login: 'Set `authenticator: PasswordAuthenticator` and `authorizer: CassandraAuthorizer` on every node',
+    'internode-encryption':
+      'Set `internode_encryption: all` in server_encryption_options on every node, with a keystore, a truststore and their passwords',
+    'client-encryption':
+      'Set `enabled: true` in client_encryption_options on every node, with a keystore and its password',
+    'change-snitch': `Set \`endpoint_snitch: ${options.to ?? 'GossipingPropertyFileSnitch'}\` on every node`,
+  }
+  return edits[procedure]
+}
