@@ -1,10 +1,16 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
-import { findDuplicateNodeAddresses, findListenName } from '../../model/cluster/duplicate-endpoints.ts'
+import {
+  findAnnouncedAddress,
+  findDuplicateNodeAddresses,
+  findListenName,
+} from '../../model/cluster/duplicate-endpoints.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { defineRule, type Violation } from '../rule.ts'
+import { listCopies } from './copies/find-copies.ts'
 
 export default defineRule({
   id: 'identity/duplicate-address',
@@ -35,16 +41,18 @@ listen_address: 10.20.1.12
   valid: '#- cluster: 1x3',
   *check(cluster) {
     for (const { address, span, node, first } of findDuplicateNodeAddresses(cluster)) {
-      const firstAddress = first.addresses.effectiveBroadcast
+      // The order of names says little about which line of an inventory or a Compose file was copied.
+      const isReversed =
+        first.deployed && listCopies(cluster).some(copy => copy.node === first && copy.original.node === node)
+      const [copy, owner] = isReversed ? [first, node] : [node, first]
+      const ownerSpan = findFactSpan(owner.addresses.effectiveBroadcast)
       yield {
-        span: span ?? node.span,
-        headline: text`Node ${node} has the same address as node ${first} (${address})`,
+        span: findAnnouncedAddress(copy)?.span ?? copy.span,
+        formerSpan: isReversed ? span : undefined,
+        headline: text`Node ${copy} has the same address as node ${owner} (${address})`,
         detail: 'The node that starts second will not be able to join the cluster.',
-        help: text`Give ${node} its own address`,
-        related:
-          firstAddress.kind !== 'absent' && firstAddress.span
-            ? [{ span: firstAddress.span, message: `address of node ${first.name}` }]
-            : [],
+        help: text`Give ${copy} its own address`,
+        related: ownerSpan ? [{ span: ownerSpan, message: `address of node ${owner.name}` }] : [],
         entities: [node, first],
         relatedEntities: [nodeSettingEntity(node, 'listen_address')],
       }

@@ -7,7 +7,7 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { defineRule } from '../rule.ts'
-import { listUnfinishedCopies } from './copies/find-copies.ts'
+import { listCopies } from './copies/find-copies.ts'
 import { reportCopy } from './copies/report-copies.ts'
 import { listStaleLocations } from './copies/stale-locations.ts'
 
@@ -67,7 +67,7 @@ rack=r1
   ],
   valid: { replace: '13\nrpc_address: 10.20.1.12', with: '13\nrpc_address: 10.20.1.13' },
   *check(cluster) {
-    const copies = listUnfinishedCopies(cluster)
+    const copies = listCopies(cluster).filter(({ isTypo }) => !isTypo)
     if (copies.length === 0) return
 
     const shown = listStaleLocations(cluster).filter(({ key, evidence }) => evidence && key !== 'default')

@@ -19,9 +19,10 @@ import type { Entity } from '../../model/entity.ts'
 import { getNodeFilePaths } from '../../model/node/node.ts'
 import {
   lacksAddress,
+  listCopies,
   listTrialEdits,
-  listUnfinishedCopies,
   replaceInSource,
+  type UnfinishedCopy,
 } from '../../rules/identity/copies/find-copies.ts'
 import type { StaleLocation } from '../../rules/identity/copies/places.ts'
 import { reportLocations } from '../../rules/identity/copies/report-copies.ts'
@@ -78,12 +79,10 @@ export function* traceCopies(context: CauseContext, triesLocations: boolean): Ta
   const causes = new Map(parts.flatMap(part => [...part.causes]))
   const otherReadings = new Map(parts.flatMap(part => [...part.otherReadings]))
   const all = context.finalize(inferred.length > 0 ? inferred : undefined)
-  const copies = all.findings
-    .filter(isAboutCopy)
-    .map(copy => (copy.effect === 'never-works' ? copy : { ...copy, isInferred: true as const }))
+  const copies = all.findings.filter(isAboutCopy)
 
   // A suppressed location is as the user means it, so what follows from it stays.
-  const byPlace = new Map(copies.map(copy => [getSpanKey(copy.span), copy]))
+  const byPlace = new Map(copies.flatMap(copy => copy.occurrences.map(({ span }) => [getSpanKey(span), copy] as const)))
   const listShownCauses = ({ id }: Finding) =>
     (causes.get(id) ?? []).flatMap(({ span }) => byPlace.get(getSpanKey(span)) ?? [])
   const consequences = all.findings.flatMap(finding => {
@@ -98,11 +97,19 @@ export function* traceCopies(context: CauseContext, triesLocations: boolean): Ta
     return { ...result, findings: result.findings.filter(finding => !isExplained(finding)) }
   }
 
+  // A baseline that hides the consequences of a location hides it too.
+  const causeIds = new Set(consequences.filter(isErrorOrWarning).map(({ causedBy }) => causedBy))
+  const markInferred = (copy: Finding): Finding =>
+    copy.effect === 'breaks-later' && causeIds.has(copy.id) ? { ...copy, isInferred: true } : copy
+
   const merge = (traced: CheckResult): CheckResult => {
     const others = traced.findings.map(finding => addOtherReading(finding, otherReadings.get(finding.id)))
-    return { ...traced, findings: [...copies, ...consequences, ...others].sort((a, b) => compareByLocation(a, b)) }
+    return {
+      ...traced,
+      findings: [...copies.map(markInferred), ...consequences, ...others].sort((a, b) => compareByLocation(a, b)),
+    }
   }
-  const isEmpty = inferred.length + copies.length + otherReadings.size === 0
+  const isEmpty = inferred.length + copies.length + causes.size + otherReadings.size === 0
   return isEmpty ? { context, merge: traced => traced } : { context: { ...context, finalize }, merge }
 }
 
@@ -131,15 +138,18 @@ function* explainCluster(
   context: CauseContext,
   triesLocations: boolean,
 ): Task<Explanation> {
-  // A copy whose error the user has lowered must not hide other errors.
-  const shown = own.filter(finding => isAboutCopy(finding) && finding.severity === 'error')
-  const copies = listUnfinishedCopies(cluster).filter(({ node }) => shown.some(({ entities }) => entities[0] === node))
+  const reported = listCopies(cluster).flatMap(copy => {
+    const finding = own.find(each => reportsCopy(each, copy))
+    return finding ? { copy, finding } : []
+  })
+  const [copies, shown] = [reported.map(({ copy }) => copy), reported.map(({ finding }) => finding)]
   const suspects = triesLocations || copies.length > 0 ? listStaleLocations(cluster) : []
   const causes = new Map<string, readonly RawFinding[]>()
+  const isOpen = (finding: Finding) => !isAboutCopy(finding) && !shown.includes(finding) && !causes.has(finding.id)
   const explain = (removed: Iterable<Finding>, by: readonly RawFinding[]) => {
-    for (const finding of removed) if (!isAboutCopy(finding) && !causes.has(finding.id)) causes.set(finding.id, by)
+    for (const finding of removed) if (isOpen(finding)) causes.set(finding.id, by)
   }
-  const listNew = ({ removed }: Trial) => [...removed].filter(each => !isAboutCopy(each) && !causes.has(each.id))
+  const listNew = ({ removed }: Trial) => [...removed].filter(isOpen)
 
   // The finding of a copy has its locations too.
   const copied = new Set(copies.map(({ node }) => node))
@@ -157,7 +167,10 @@ function* explainCluster(
     )
     return { inferred: [], causes, otherReadings: new Map() }
   }
-  explain(finished?.removed ?? [], shown)
+
+  // The findings about a shared key blame the right lines of the peers, and change with each edit, so they wait too.
+  const sharesKey = copies.some(({ lines }) => lines.some(({ key }) => key === 'PrivateKey'))
+  explain(finished?.removed ?? [], sharesKey ? [] : shown)
 
   // Evidence alone is not enough, because hosts may be named and addressed in any way.
   const others = triesLocations ? suspects.filter(line => !ofCopies.includes(line)) : []
@@ -173,6 +186,17 @@ function* explainCluster(
     doubted.length > 0 && open.some(({ node }) => node) ? own.filter(({ rule }) => choosingRules.includes(rule)) : []
   const otherReadings = new Map([...doubted, ...choosing].map(each => [each.id, describeOtherReading(open, each)]))
   return { inferred, causes, otherReadings }
+}
+
+/**
+ * One variable of a deployment reaches many files, so even its one wrong address is traced here. An error that the user
+ * has lowered must not hide others.
+ */
+function reportsCopy(finding: Finding, copy: UnfinishedCopy): boolean {
+  const { rule, severity, entities } = finding
+  if (severity !== 'error' || !entities.includes(copy.node)) return false
+  if (!copy.isTypo) return isAboutCopy(finding)
+  return copy.node.deployed !== undefined && lacksAddress(copy) && rule.endsWith('/duplicate-address')
 }
 
 /** Returns a check for the findings about a cluster, its mesh or the files of its hosts. */

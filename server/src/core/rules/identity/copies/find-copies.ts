@@ -30,13 +30,15 @@ export interface UnfinishedCopy {
   readonly original: Original
   readonly lines: readonly StaleLine[]
   readonly peer: StalePeer | undefined
+  /** Only one address is wrong, and another rule reports it. */
+  readonly isTypo: boolean
 }
 
-export const listUnfinishedCopies = memoize((cluster: Cluster): readonly UnfinishedCopy[] => {
+export const listCopies = memoize((cluster: Cluster): readonly UnfinishedCopy[] => {
   const originals = findOriginals(cluster)
   const suspects = cluster.nodes.filter(node => originals.has(node) || node.wireguard.some(listsItself))
 
-  const copies = suspects.flatMap((node): UnfinishedCopy | [] => {
+  const copies = suspects.flatMap((node): Omit<UnfinishedCopy, 'isTypo'> | [] => {
     const known = originals.get(node)
     const lines = known ? listStaleLines(cluster, node, known.node) : []
     const peer = findStalePeer(cluster, node, {
@@ -50,7 +52,10 @@ export const listUnfinishedCopies = memoize((cluster: Cluster): readonly Unfinis
 
   // One wrong address may as well be a typo, unless its owner has been copied more than once.
   const byOriginal = groupBy(copies, ({ original }) => original.node)
-  return copies.filter(copy => byOriginal.get(copy.original.node)!.length > 1 || !isReportedAlone(cluster, copy))
+  return copies.map(copy => ({
+    ...copy,
+    isTypo: byOriginal.get(copy.original.node)!.length === 1 && isReportedAlone(cluster, copy),
+  }))
 })
 
 /** Checks whether the host has a stale address, and no file shows its own. */
@@ -144,10 +149,11 @@ function findOwnAddress(cluster: Cluster, node: Node, original: Node, stale: str
 }
 
 /** Checks for a host whose only stale line is an address that another rule reports. */
-function isReportedAlone({ mesh }: Cluster, { node, lines: [line, second], peer }: UnfinishedCopy): boolean {
+function isReportedAlone({ mesh }: Cluster, { node, lines, peer }: Omit<UnfinishedCopy, 'isTypo'>): boolean {
+  const [line, second] = listDistinctLines(lines)
   if (!line || second || peer) return false
   const isUnbindable = mesh && findUnbindableAddresses(mesh, node).some(({ setting }) => setting === line.key)
-  return isUnbindable || line.key === 'Address' || line.span === findAnnouncedLine(node)?.span
+  return isUnbindable || line.key === 'Address' || lines.some(({ span }) => span === findAnnouncedLine(node)?.span)
 }
 
 /** Edits the text that the user wrote. A variable of a deployment then also reaches the peers of the host. */

@@ -10,7 +10,7 @@ import { isDeploymentDefault } from '../../../source/rendered-file.ts'
 import { type Span, trimSpanEnd } from '../../../source/span.ts'
 import type { TextEdit } from '../../../source/text-edit.ts'
 import { compareAscending, compareNaturally } from '../../../strings/compare-strings.ts'
-import { listUnfinishedCopies } from './find-copies.ts'
+import { listCopies } from './find-copies.ts'
 import { identifyOrigin } from './host-lines.ts'
 import { isNumbered } from './place-names.ts'
 
@@ -42,7 +42,7 @@ export function listPlaces(cluster: Cluster): readonly Place[] {
     source === 'rackdc' && datacenter.kind === 'known' && rack.kind === 'known'
   if (nodes.length < 3 || !nodes.every(isPlaced)) return []
 
-  const copies = new Map(listUnfinishedCopies(cluster).map(({ node, lines }) => [node, lines]))
+  const copies = new Map(listCopies(cluster).map(({ node, lines }) => [node, lines]))
   const findAddress = (node: Node): string | undefined => {
     const address = knownValue(node.addresses.effectiveBroadcast)
     const stale = copies.get(node)?.find(({ value }) => value === address)

@@ -151,7 +151,8 @@ export function reportLocations(lines: readonly StaleLocation[]): Violation {
     effect: 'breaks-later',
     certainty: 'advice',
     entities: [node ?? fileEntity(span.file)],
-    cause: getSpanKey(resolveOrigin(span)),
+    // A whole site that kept its name is one mistake.
+    cause: key === 'dc' && lines.length === 1 ? `${getSpanText(span)} ${expected}` : getSpanKey(resolveOrigin(span)),
   } as const
   if (key === 'default') return { ...common, ...describeDefault(lines[0]!) }
 

@@ -11,7 +11,7 @@ import { listContactDatacenters } from '../../../model/client/client-routing.ts'
 import type { Cluster } from '../../../model/cluster/cluster.ts'
 import { dirName } from '../../../source/source-file.ts'
 import { createSpan, getSpanText } from '../../../source/span.ts'
-import { listUnfinishedCopies } from './find-copies.ts'
+import { listCopies } from './find-copies.ts'
 import { findNameIn, findPathDatacenter, getOwnPath, getWantedDatacenters } from './place-names.ts'
 import { findBlock, listPlaces, type Place, type StaleLocation, suspect } from './places.ts'
 import { listStaleRacks } from './stale-racks.ts'
@@ -22,7 +22,7 @@ export const listStaleLocations = memoize((cluster: Cluster): readonly StaleLoca
   const shown = listShownDatacenters(cluster, places)
   const moves = [...shown.lines, ...listCountedDatacenters(cluster, move(places, shown.lines), shown.settled)]
 
-  const isUnfinished = moves.length > 0 || listUnfinishedCopies(cluster).length > 0
+  const isUnfinished = moves.length > 0 || listCopies(cluster).some(({ isTypo }) => !isTypo)
   const racks = listStaleRacks(cluster, move(places, moves), { moves, isUnfinished })
 
   // The contact points of a client say nothing while their nodes may be misplaced.
