@@ -6,10 +6,11 @@
 import { isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { sum, sumBy, unique } from '../collections/lists.ts'
 import { getWorkloads } from '../model/client/workload.ts'
-import { type Cluster, unnamedDatacenter } from '../model/cluster/cluster.ts'
+import { type Cluster, type Keyspace, unnamedDatacenter } from '../model/cluster/cluster.ts'
 import { countAllNodes, lacksDatacenter } from '../model/cluster/exact-counts.ts'
 import { type RfByDatacenter, toRingReplication } from '../model/keyspace/plain-factors.ts'
 import { findRebuildSource } from '../simulation/recovery/rebuild-source.ts'
+import { findAbandonedData } from './abandoned-data.ts'
 import { holdsRoles } from './data-risks.ts'
 import { findReadSafeguard, type ReadSafeguard } from './read-safeguard.ts'
 import { type ClientAccess, getKeyspaceLayout, type ReplicaLayout, withTriedClients } from './replica-layout.ts'
@@ -29,6 +30,8 @@ export interface ReplicationChange {
   readonly rebuild?: RebuildMethod
   /** The cluster is that after the edit, so it may have clients that only the new replicas can serve. */
   readonly isEdited?: boolean
+  /** The keyspace before the edit. By default, it is that of the cluster. */
+  readonly original?: Keyspace
 }
 
 /** What fills the first replicas of a datacenter: nodetool, a CassandraTask, or K8ssandra without being asked. */
@@ -68,6 +71,8 @@ export interface ReplicationSafety {
   /** A datacenter that has the data, for the rebuild of first replicas. */
   readonly rebuildSource: string | undefined
   readonly rebuild: RebuildMethod
+  /** The datacenters in which an earlier ALTER has left the data. A repair must bring it back before any rebuild. */
+  readonly abandonedIn: readonly string[]
   /** The datacenters that lose all their replicas, unless the files show that they do not exist. */
   readonly dropped: readonly string[]
   /** The new strategy may choose other nodes, which a repair must fill. */
@@ -89,7 +94,10 @@ export function assessReplicationChange(change: ReplicationChange): ReplicationS
 
   const changesStrategy = typeof from !== typeof to
   const movesReplicas = changesStrategy && !keepsPlacement(change, layout)
-  const raises = changesStrategy ? [] : listRaises(from, to)
+  const abandonedIn = listAbandonedDatacenters(change)
+  const raises = (changesStrategy ? [] : listRaises(from, to)).map(raise =>
+    abandonedIn.includes(raise.datacenter!) ? { ...raise, isFirst: false } : raise,
+  )
   const lowers = !changesStrategy && listFactors(from).some(([name, rf]) => getRf(to, name) < rf)
   const reads = protect(movesReplicas ? [to] : raises.map(({ after }) => after))
 
@@ -112,7 +120,8 @@ export function assessReplicationChange(change: ReplicationChange): ReplicationS
     rebuildSource:
       typeof from === 'number'
         ? undefined
-        : findRebuildSource(cluster, [from], listDatacentersWithReplicas(cluster, from)),
+        : (abandonedIn[0] ?? findRebuildSource(cluster, [from], listDatacentersWithReplicas(cluster, from))),
+    abandonedIn,
     rebuild: change.rebuild ?? 'one-keyspace',
     dropped: changesStrategy ? [] : listDroppedDatacenters(change),
     movesReplicas,
@@ -121,6 +130,13 @@ export function assessReplicationChange(change: ReplicationChange): ReplicationS
     unknownReaders: findUnknownReaders(cluster, keyspace),
     holdsRoles: holdsRoles(keyspace, cluster),
   }
+}
+
+function listAbandonedDatacenters({ keyspace, cluster, from, original }: ReplicationChange): readonly string[] {
+  const history = original ?? cluster?.keyspaces.find(({ name }) => name === keyspace)
+  const names = [...((history && findAbandonedData(history))?.factors.keys() ?? [])]
+  // A change that starts with replicas there comes before that ALTER.
+  return typeof from === 'number' || names.some(name => getRf(from, name) > 0) ? [] : names
 }
 
 const maxAssessedRf = 20

@@ -29,6 +29,7 @@ export function listSafetyConditions(
   const repairsFirst = has(safety => safety.repairsFirst)
 
   return [
+    ...gaining.flatMap(describeAbandonedData),
     needs.length > 0 && describeNodeNeeds(needs),
     has(safety => safety.mayOmitDatacenters) && 'Name every datacenter, because one that you leave out loses its data',
     dropped.length > 0 && describeDrop(dropped, gaining.length > 0),
@@ -40,6 +41,19 @@ export function listSafetyConditions(
     ...describeReads(gaining, 'during'),
     has(safety => safety.needsCleanup) && `As the last step, run ${formatCleanup(scope)}`,
   ].filter(sentence => sentence !== false)
+}
+
+const restoresReplicas = ({ raises, abandonedIn }: ReplicationSafety): boolean =>
+  raises.some(({ datacenter }) => abandonedIn.includes(datacenter!))
+
+function describeAbandonedData(safety: ReplicationSafety): readonly string[] {
+  const { keyspace, abandonedIn: names } = safety
+  if (names.length === 0) return []
+
+  const state = msg`An earlier ALTER KEYSPACE left the data of ${keyspace} behind in ${names}, so run no cleanup there`
+  return restoresReplicas(safety)
+    ? [state]
+    : [state, msg`First give ${names} [its|their] replicas back, and run ${formatRepair({ keyspace })}`]
 }
 
 function describeNodeNeeds(needs: readonly NodeNeed[]): string {
@@ -64,9 +78,10 @@ function describeRepair(safeties: readonly ReplicationSafety[], repair: string):
     safeties.some(({ needsOneDatacenterAtATime }) => needsOneDatacenterAtATime) && 'in one datacenter at a time',
   ].filter(limit => limit !== false)
 
+  const reason = safeties.some(restoresReplicas) ? 'Reads can miss rows until a repair' : 'New replicas are empty'
   return limits.length > 0
-    ? `New replicas are empty, so raise the RF ${limits.join(' and ')}. After each step, ${repair}`
-    : `New replicas are empty, so after the change, ${repair}`
+    ? `${reason}, so raise the RF ${limits.join(' and ')}. After each step, ${repair}`
+    : `${reason}, so after the change, ${repair}`
 }
 
 function describeRebuild(safeties: readonly ReplicationSafety[], newDatacenters: readonly string[]): string | false {

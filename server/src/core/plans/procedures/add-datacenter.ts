@@ -7,7 +7,7 @@ import { isSince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { findReadSafeguard, type ReadSafeguard } from '../../changes/read-safeguard.ts'
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
-import { ok } from '../../control-flow/result.ts'
+import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
@@ -17,6 +17,7 @@ import { hasSingleReplica } from '../../simulation/recovery/down-node-advice.ts'
 import { findRebuildSource } from '../../simulation/recovery/rebuild-source.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { knownValue } from '../../source/fact.ts'
+import { refuseAbandonedKeyspaces } from '../abandoned-keyspaces.ts'
 import { clockPrecondition, schemaAgreementPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
 import {
   buildDecommissionAction,
@@ -80,6 +81,9 @@ export const addDatacenterProcedure: Procedure = {
 
     const params = result.value
     const { datacenter, converted, replicated } = params
+    const refusal = refuseAbandonedKeyspaces(state.cluster.keyspaces.filter(({ name }) => replicated.has(name)))
+    if (refusal) return err(refusal)
+
     const resident = params.omitted.filter(name => !mayStoreIn({ name, cluster: state.cluster }, datacenter))
     const omitted = params.omitted.filter(name => !resident.includes(name))
 

@@ -22,9 +22,10 @@ import type { RfByDatacenter } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { splitList } from '../../strings/split-list.ts'
+import { refuseAbandonedKeyspaces } from '../abandoned-keyspaces.ts'
 import { checkPresentFactors } from '../assumed-nodes.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
-import { buildCleanupAction, buildRebuildAction, listDatacenterNodes } from '../data-commands.ts'
+import { buildCleanupAction, buildRebuildAction, buildRepairAction, listDatacenterNodes } from '../data-commands.ts'
 import { createValueError, type PlanError } from '../plan-error.ts'
 import type { OptionChoice, PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
 import { createRaiseStep, missedWritesWarning, planSimpleRaise, raisingRationale } from '../raise-steps.ts'
@@ -83,16 +84,27 @@ export const changeRfProcedure: Procedure = {
     const findSource = ({ keyspace }: FactorChange) =>
       safeties.find(other => other.keyspace === keyspace)!.rebuildSource
 
-    const filled = raised.filter(({ from }) => from === 0)
+    const filled = raised.filter(({ keyspace, datacenter }) =>
+      safeties.some(
+        safety =>
+          safety.keyspace === keyspace && safety.raises.some(raise => raise.isFirst && raise.datacenter === datacenter),
+      ),
+    )
+    const refusal = refuseAbandonedKeyspaces(filled.map(({ keyspace }) => findKeyspace(cluster, keyspace)!))
+    if (refusal) return err(refusal)
+
     const sourceless = filled.find(change => findSource(change) === undefined)
     if (sourceless)
       return err(`No datacenter has data of keyspace ${code(sourceless.keyspace)} to copy to ${sourceless.datacenter}.`)
 
+    const abandonedIn = unique(safeties.flatMap(safety => safety.abandonedIn))
     const lowered = changes.filter(({ from, rf }) => rf < from)
     return ok({
       title: describeChanges(changes),
       rationale: joinSentences(
-        raised.length > filled.length && raisingRationale,
+        abandonedIn.length > 0 &&
+          msg`An earlier ALTER KEYSPACE left the data behind in ${abandonedIn}, so run no cleanup there.`,
+        raised.some(({ from }) => from > 0) && raisingRationale,
         filled[0] &&
           joinSentences(
             `The new replicas are empty until \`nodetool rebuild\` has copied the data from datacenter ${findSource(filled[0])}.`,
@@ -271,12 +283,16 @@ function listRaisingSteps(safety: ReplicationSafety, isOneOfSeveral: boolean): r
   ]
 }
 
-function createStageStep({ keyspace, rebuildSource, holdsRoles }: ReplicationSafety, raise: Raise): PlanStep {
+function createStageStep(
+  { keyspace, rebuildSource, holdsRoles, abandonedIn }: ReplicationSafety,
+  raise: Raise,
+): PlanStep {
   const change = { keyspace, datacenter: raise.datacenter!, rf: raise.rf, before: raise.before as RfByDatacenter }
   const step: PlanStep = {
     ...createRaiseStep(keyspace, raise),
     edit: state => editReplication(change, state),
     ...(raise.isFirst && describeRebuild(change, rebuildSource!)),
+    ...(abandonedIn.includes(change.datacenter) && describeRestoration(change)),
   }
 
   if (!holdsRoles) return step
@@ -293,6 +309,19 @@ function describeRebuild(change: Statement, source: string): Pick<PlanStep, 'tit
       buildRebuildAction(cluster, datacenter, source, keyspace),
     ],
     outOfOrder: `Until the rebuild is done, reads that use the replicas in datacenter ${datacenter} miss existing data.`,
+  }
+}
+
+function describeRestoration(change: Statement): Pick<PlanStep, 'title' | 'actions' | 'outOfOrder'> {
+  const { keyspace, datacenter, before } = change
+  const undo = `Keep ${datacenter} in the replication until the repair has finished. Only then do the other replicas have its data.`
+  return {
+    title: `Give datacenter ${datacenter} its replicas of keyspace ${keyspace} back, and repair them`,
+    actions: ({ cluster }) => [
+      { ...buildAlterAction(cluster, keyspace, getNewFactors(change), before), undo },
+      buildRepairAction(cluster, keyspace),
+    ],
+    outOfOrder: `Until the repair is done, reads can miss rows. A cleanup in ${datacenter} before this step deletes them.`,
   }
 }
 

@@ -3,6 +3,7 @@
  * move, the replicas are repaired and dropped, and the nodes are decommissioned last.
  */
 
+import { findAbandonedData } from '../../changes/abandoned-data.ts'
 import { findReadSafeguard } from '../../changes/read-safeguard.ts'
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
@@ -12,6 +13,7 @@ import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
+import { refuseAbandonedKeyspaces } from '../abandoned-keyspaces.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
 import { buildDecommissionAction, buildRebuildAction, listDatacenterNodes, listNames } from '../data-commands.ts'
 import { listOversizedSimpleKeyspaces } from '../data-preconditions.ts'
@@ -76,6 +78,12 @@ function resolveRemoval(
   if (datacenter === undefined) return err('remove-datacenter needs --dc NAME.')
   const names = listNames(cluster.datacenters)
   if (!names.includes(datacenter)) return err(formatUnknownName('datacenter', datacenter, names))
+
+  const affected = cluster.keyspaces.filter(
+    keyspace => getRfIn(keyspace, datacenter) > 0 || findAbandonedData(keyspace)?.factors.has(datacenter),
+  )
+  const refusal = !isDead && refuseAbandonedKeyspaces(affected)
+  if (refusal) return err(refusal)
 
   const joining = findJoiningNodes(cluster).datacenters
   const countShared = (name: string) =>

@@ -33,6 +33,7 @@ export function assessEdit(pair: BeforeAfter<Keyspace>, configs?: ProjectConfigI
     isRfAssumed,
     to,
     isEdited: true,
+    original: pair.before,
     rebuild: chooseRebuild(pair, added),
   })
 }

@@ -1,13 +1,17 @@
-import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { type AbandonedData, findAbandonedData } from '../../changes/abandoned-data.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatRebuild, formatRepair } from '../../format/nodetool-phrases.ts'
+import { offerPlans, text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { countAllNodes } from '../../model/cluster/exact-counts.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { createSpan } from '../../source/span.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
+import { linkFactorPlan } from '../shared/factor-plan.ts'
 import {
   adviseOnFirstReplicas,
   adviseOnUnknownDatacenters,
@@ -21,7 +25,7 @@ import { formatDatacenters } from '../shared/workload-findings.ts'
 export default defineRule({
   id: 'replication/datacenter-left-out',
   scope: 'keyspace',
-  effects: ['informs'],
+  effects: ['informs', 'breaks-later'],
   certainty: 'advice',
   title: 'keyspace without replicas in a datacenter',
   description: joinParagraphs(
@@ -30,6 +34,10 @@ export default defineRule({
       'Only datacenters that serve clients are checked.',
       'A datacenter is skipped if it has `role: analytics`, `role: search`,',
       '`state: new` or `state: joining` in foretell.yaml, or if an assertion keeps the keyspace out of it.',
+    ),
+    joinSentences(
+      'An ALTER KEYSPACE that replaces every datacenter of a keyspace gets a warning, if one of them still has nodes.',
+      'It copies no data, so the new replicas are empty. Saved output that shows the new map ends the warning.',
     ),
   ),
   rationale: joinSentences(
@@ -58,7 +66,7 @@ export default defineRule({
   ),
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Apache Cassandra documentation: Adding a datacenter to a cluster', 'Cassandra: ConsistencyLevel.blockFor'],
-  supersededBy: supersededByLocationName,
+  supersededBy: [...supersededByLocationName, { rule: 'change/keyspace-moved', sharing: 'keyspace' }],
   invalid: `
 #- cluster: 2x3
 #- schema.cql
@@ -66,8 +74,22 @@ CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 info[replication/datacenter-left-out]: dc2
 `,
+  moreInvalid: [
+    `
+#- cluster: 2x3
+#- 001_create.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- 002_add_dc2.cql
+ALTER KEYSPACE shop WITH replication =
+    {'class': 'NetworkTopologyStrategy', 'dc2': 3};
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[replication/datacenter-left-out]: behind in dc1
+`,
+  ],
   valid: { replace: "'dc1': 3", with: "'dc1': 3, 'dc2': 3" },
   *check(keyspace) {
+    const abandoned = findAbandonedData(keyspace)
+    if (abandoned) return yield reportAbandonedData(keyspace, abandoned)
+
     const factors = getReplicationFactors(keyspace)
     const { cluster, replication, name } = keyspace
     if (
@@ -126,3 +148,28 @@ CREATE KEYSPACE shop WITH replication =
     }
   },
 })
+
+/** This is no fault, because a migration that has been applied cannot be edited. */
+function reportAbandonedData(keyspace: Keyspace, { span, factors }: AbandonedData): Violation {
+  const { name } = keyspace
+  const names = [...factors.keys()]
+  const rebuild = formatRebuild('each node of the new datacenters', [{ keyspace: name, source: names[0] }])
+  const repair = formatRepair({ keyspace: name })
+
+  const advice = joinSentences(
+    msg`If it has not been applied, keep ${names} in the map. Before you apply it, run ${repair}.`,
+    msg`Afterward, run ${rebuild}, and read only in ${names}, at LOCAL_QUORUM, until that has finished.`,
+    msg`If it has been applied, run no cleanup in ${names}, give [it|them] [its|their] replicas back, and then run that repair.`,
+  )
+  return {
+    span,
+    effect: 'breaks-later',
+    headline: msg`This ALTER leaves the data of keyspace ${name} behind in ${names}`,
+    detail: joinSentences(
+      'The new map replaces the old one, and Cassandra copies no data, so reads find none of the existing rows.',
+      'If you have moved the data in another way, add the output of `nodetool describecluster`.',
+    ),
+    help: text`${advice} ${offerPlans({ links: [linkFactorPlan(name, [...factors])], delays: [] })}`,
+    entities: [keyspace],
+  }
+}
