@@ -67,8 +67,10 @@ export function lacksPrivateKey(parsed: ParsedWireGuard): boolean {
 }
 
 /** Checks for an MTU that turns IPv6 off. For netplan, systemd-networkd raises the MTU instead. */
-export function losesIpv6({ interface: { mtu, addresses }, managed }: ParsedWireGuard): boolean {
-  const value = knownValue(mtu) ?? minIpv6Mtu
+export function losesIpv6(
+  { interface: { mtu, addresses }, managed }: ParsedWireGuard,
+  value = knownValue(mtu) ?? minIpv6Mtu,
+): boolean {
   return (
     value >= 68 && value < minIpv6Mtu && managed?.tool !== 'netplan' && addresses.some(({ family }) => family === 6)
   )

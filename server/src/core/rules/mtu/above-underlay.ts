@@ -9,6 +9,7 @@ import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
 import { adviseOnUnmeasuredMtu, type MtuAdvice } from './advised-mtu.ts'
+import { warnAboutIpv6 } from './ipv6-loss.ts'
 import { describeOversizedEffect } from './oversized-effect.ts'
 
 export default defineRule({
@@ -92,6 +93,7 @@ network:
       const advice: MtuAdvice = isConfigured
         ? { mtu: maxMtu, help: `Set ${code(terms.assign('MTU', maxMtu))}` }
         : adviseOnUnmeasuredMtu(mesh, iface, budget)
+      const helpNote = warnAboutIpv6([iface], advice.mtu)
 
       yield {
         span: setting.valueSpan,
@@ -104,20 +106,24 @@ network:
           describeOversizedEffect(mesh),
         ),
         help: advice.help,
+        ...(helpNote && { helpNote }),
         related:
           isConfigured && mesh.config.underlayMtu
             ? [{ span: mesh.config.underlayMtu.span, message: 'the network MTU in foretell.yaml' }]
             : [],
         entities: [settingEntity(iface.file, 'MTU')],
         relatedEntities: [hostEntity(iface)],
-        fixes: () => [
-          {
-            title: `Set ${terms.key('MTU')} to ${advice.mtu}`,
-            safe: false,
-            premise: advice.premise,
-            edits: [replaceSpan(setting.valueSpan, String(advice.mtu))],
-          },
-        ],
+        fixes: () =>
+          helpNote
+            ? []
+            : [
+                {
+                  title: `Set ${terms.key('MTU')} to ${advice.mtu}`,
+                  safe: false,
+                  premise: advice.premise,
+                  edits: [replaceSpan(setting.valueSpan, String(advice.mtu))],
+                },
+              ],
       }
     }
   },

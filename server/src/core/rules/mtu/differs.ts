@@ -10,6 +10,7 @@ import { defineRule, type Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
+import { warnAboutIpv6 } from './ipv6-loss.ts'
 
 export default defineRule({
   id: 'mtu/differs',
@@ -107,6 +108,8 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
   const terms = getWireGuardTerms(iface.file)
   const largerHost = nameInterface(localMtu > remoteMtu ? iface : remotes[0]!)
   const pathMtu = computePathMtuForUnequalEnds(smaller, larger, getTunnelOuterIpVersion(first!))
+  const oversized = [iface, ...remotes].filter(candidate => findExplicitMtu(candidate)! > smaller)
+  const helpNote = warnAboutIpv6(oversized, smaller)
 
   return {
     span: getMtuSpan(iface),
@@ -119,13 +122,14 @@ function createViolation(iface: MeshInterface, peers: readonly MeshPeer[]): Viol
       `(${pathMtu} bytes after padding and encryption).`,
     ),
     help: text`Set ${code(terms.assign('MTU', smaller))} on each host that has a larger MTU`,
+    ...(helpNote && { helpNote }),
     related: remotes
       .slice(0, 20)
       .map(remote => ({ span: getMtuSpan(remote), message: msg`the MTU of host ${formatInterfaceName(remote)}` })),
     entities: [settingEntity(iface.file, 'MTU')],
     relatedEntities: [hostEntity(iface), ...remotes.slice(0, 50).map(remote => interfaceTunnelEntity(iface, remote))],
     fixes: () => {
-      const oversized = [iface, ...remotes].filter(candidate => findExplicitMtu(candidate)! > smaller)
+      if (helpNote) return []
       const edits = oversized.map(candidate => replaceSpan(getMtuSpan(candidate), String(smaller)))
       return [{ title: `Set ${terms.key('MTU')} to ${smaller} on the hosts with a larger MTU`, safe: false, edits }]
     },

@@ -1,4 +1,4 @@
-import { computeAutomaticMtu, minIpv6Mtu } from '../../analysis/network/tunnel-mtu.ts'
+import { computeAutomaticMtu, getTunnelOverhead, minIpv6Mtu } from '../../analysis/network/tunnel-mtu.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
@@ -63,22 +63,29 @@ network: { underlayMtu: 1300 }
     if (losesIpv6(parsed)) {
       const terms = getWireGuardTerms(parsed)
       const setting = settings.findLast(({ key }) => key === 'MTU')!
+      // A larger MTU would be reported next, if its packets do not fit the network.
+      const hasRoom = (underlayMtu ?? Number.POSITIVE_INFINITY) >= minIpv6Mtu + getTunnelOverhead(4)
       yield {
         span: setting.valueSpan,
         headline: joinTexts(
           text`The interface will come up without ${ipv6Address.text},`,
           text`because IPv6 needs an MTU of at least ${minIpv6Mtu}`,
         ),
-        help: text`Set ${terms.key('MTU')} to ${code(minIpv6Mtu)} or more, or remove the IPv6 address`,
+        help: hasRoom
+          ? text`Set ${terms.key('MTU')} to ${code(minIpv6Mtu)} or more, or remove the IPv6 address`
+          : `Remove the IPv6 address, because the network MTU of ${underlayMtu} is too small for a tunnel MTU of ${minIpv6Mtu}`,
         related: [{ span: ipv6Address.span, message: 'the IPv6 address that will be missing' }],
         entities: [settingEntity(parsed, 'MTU')],
-        fixes: () => [
-          {
-            title: `Set ${terms.key('MTU')} to ${minIpv6Mtu}`,
-            safe: false,
-            edits: [replaceSpan(setting.valueSpan, String(minIpv6Mtu))],
-          },
-        ],
+        fixes: () =>
+          !hasRoom
+            ? []
+            : [
+                {
+                  title: `Set ${terms.key('MTU')} to ${minIpv6Mtu}`,
+                  safe: false,
+                  edits: [replaceSpan(setting.valueSpan, String(minIpv6Mtu))],
+                },
+              ],
       }
     }
 
