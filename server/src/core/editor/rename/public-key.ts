@@ -6,6 +6,7 @@
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { listFilesInSameClusters } from '../../refactorings/cluster-files.ts'
 import type { RenameTarget } from '../../refactorings/rename-target.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { isWireGuardKey } from '../../syntax/wireguard/value-parsers.ts'
@@ -32,7 +33,7 @@ export function preparePublicKeyRename(
   const owner = interfaces.find(iface => iface.publicKey === name)
   if (owner)
     return err(
-      `This public key is derived from the PrivateKey in ${owner.file.file.path}. Change that private key first.`,
+      `This public key is derived from the PrivateKey in ${getOriginPath(owner.span)}. Change that private key first.`,
     )
 
   const rename = (newName: string) => {

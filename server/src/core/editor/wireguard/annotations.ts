@@ -4,6 +4,7 @@ import { formatInterfaceName } from '../../model/mesh/mesh-queries.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isSecretValue } from '../../source/redact-secrets.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardPeer, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import { getInterfacesByPath, type Snapshot } from '../../workspace/snapshot.ts'
@@ -25,7 +26,7 @@ export function getWireGuardInlayHints(snapshot: Snapshot, path: string): readon
         tooltip:
           matchedBy === 'likely'
             ? 'Probable match. The peer was identified by address, endpoint or comment, not by key.'
-            : `The PublicKey matches the PrivateKey in ${remote.file.file.path}.`,
+            : `The PublicKey matches the PrivateKey in ${getOriginPath(remote.span)}.`,
       },
     ]
   })

@@ -16,6 +16,7 @@ import {
 import { draftPeerSection } from '../../model/mesh/peer-draft.ts'
 import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { knownValue } from '../../source/fact.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { createSpan } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
@@ -94,7 +95,7 @@ function suggestPeerSections(snapshot: Snapshot, { iface }: WireGuardCursorConte
     const block = iface ? draftPeerSection(mesh, iface, other) : suggestPeerSection(mesh, other)
     if (!block) return []
     const name = formatInterfaceName(other)
-    const source = `Inserts a complete [Peer] section for host ${name}, based on ${other.file.file.path}.`
+    const source = `Inserts a complete [Peer] section for host ${name}, based on ${getOriginPath(other.span)}.`
     return [
       {
         label: `[Peer] ${name}`,

@@ -125,9 +125,10 @@ function createNode(host: NewHost, nodes: readonly Node[], texts: FileTextByPath
     .filter(name => name.includes(template.name))
     .map(name => name.replace(template.name, () => host.name))
   const addresses = host.address === '' ? [] : [host.address]
+  const container = template.container && { container: giveOwnVolumes(template.container, template.name, host.name) }
 
   const node = mapDeployedFiles(
-    { ...template, name: host.name, hostNames, addresses, wireguard: [], faults: [] },
+    { ...template, ...container, name: host.name, hostNames, addresses, wireguard: [], faults: [] },
     file => {
       const path = `${dirName(files[0]!.path)}/${baseName(file.path)}`
       // A file that the snitch does not read keeps its text, which may be a default of the image.
@@ -140,4 +141,11 @@ function createNode(host: NewHost, nodes: readonly Node[], texts: FileTextByPath
     },
   )
   return { node, reference }
+}
+
+/** The step gives a new Compose service its own volumes. A claim template makes one for each pod, under its name. */
+function giveOwnVolumes(container: NonNullable<DeployedNode['container']>, original: string, name: string) {
+  const rename = (volume: string): string =>
+    container.composeService || volume.endsWith(`-${original}`) ? `${volume}-${name}` : volume
+  return { ...container, volumes: container.volumes.map(volume => ({ ...volume, name: rename(volume.name) })) }
 }

@@ -2,7 +2,7 @@ import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../f
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getClientEncryption, getInternodeEncryption } from '../../model/node/encryption.ts'
-import { getBooleanSetting } from '../../model/node/setting.ts'
+import { getBooleanSetting, getClassSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { nameNode } from '../shared/node-messages.ts'
@@ -18,7 +18,7 @@ export default defineRule({
     'Reports TLS settings that lack `require_client_auth: true`. The rule checks two kinds of connection:',
     bulletList(
       'Connections between nodes, if the node has `internode_encryption: all`.',
-      'Client connections, if the node requires TLS from clients.',
+      'Client connections, if the node requires TLS from clients, but no login.',
     ),
   ),
   rationale: joinParagraphs(
@@ -64,14 +64,19 @@ server_encryption_options:
         entities: [nodeSettingEntity(node, 'server_encryption_options')],
         relatedEntities: [node],
       }
+
     const clients = getClientEncryption(node)
     const requiresClientCert = getBooleanSetting(node, 'client_encryption_options.require_client_auth', false)
-    if (clients.kind === 'known' && clients.value === 'on' && clients.span && knownValue(requiresClientCert) === false)
+    // With a password, clients already prove who they are.
+    const admitsAnyone =
+      knownValue(getClassSetting(node, 'authenticator')) === 'AllowAllAuthenticator' &&
+      knownValue(requiresClientCert) === false
+    if (clients.kind === 'known' && clients.value === 'on' && clients.span && admitsAnyone)
       yield {
         span: clients.span,
         headline: 'Clients can connect without a client certificate',
         detail: text`TLS is enabled, but ${nameNode(node)} does not ask for one.`,
-        help: 'If every client has a certificate, set `require_client_auth: true` in client_encryption_options',
+        help: 'If every client has a certificate, set `require_client_auth: true` in client_encryption_options, with a `truststore` and `truststore_password` for their certificate authority',
         entities: [nodeSettingEntity(node, 'client_encryption_options')],
         relatedEntities: [node],
       }

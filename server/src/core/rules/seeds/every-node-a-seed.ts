@@ -6,6 +6,7 @@
 
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { formatList } from '../../format/text-format.ts'
 import { chooseCommonSeeds } from '../../model/cluster/common-seeds.ts'
 import { getResolvedSeedMap, getSeedNodes, rewriteSeedLists } from '../../model/cluster/seed-map.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -31,7 +32,7 @@ export default defineRule({
     ),
     'A node is a seed if its own address is in its seed list.',
   ),
-  remedy: 'List only two seeds per datacenter, and use the same seed list on all nodes.',
+  remedy: 'List two seeds per datacenter, or one where it has only two nodes. Use the same seed list on all nodes.',
   errorMessages: [
     'This node will not auto bootstrap because it is configured to be a seed node.',
     'Replacing a node without bootstrapping risks invalidating consistency guarantees',
@@ -69,17 +70,22 @@ seed_provider:
     for (const { entry } of list) counts.set(entry.value.text, (counts.get(entry.value.text) ?? 0) + 1)
     const sharedNames = [...counts].flatMap(([name, count]) => (count > 1 ? name : []))
 
+    const seeds = chooseCommonSeeds(cluster)
+    const advice =
+      seeds.length > 0
+        ? `Keep only ${formatList(seeds, seeds.length)} in every seed list`
+        : 'Take at least one node of each datacenter out of every seed list'
+
     yield {
       span: findFactSpan(first.seeds) ?? first.span,
       headline: msg`All ${cluster.nodes.length} nodes are seeds, so you cannot replace a dead node`,
       detail: 'A seed does not bootstrap, so a replacement first needs a change to the seed list.',
       help:
         sharedNames.length === 0
-          ? 'List only two seeds per datacenter'
+          ? advice
           : text`List two nodes per datacenter by name, because ${sharedNames} [resolves|resolve] to several nodes`,
       entities: [cluster],
       fixes: () => {
-        const seeds = chooseCommonSeeds(cluster)
         const edits = seeds.length === 0 ? [] : rewriteSeedLists(cluster.nodes, () => seeds)
         return edits.length > 0 ? [{ title: msg`Keep only ${seeds} as seeds`, safe: false, edits }] : []
       },

@@ -11,7 +11,7 @@ interface RiskyValue {
   /** The settings that share this risk, by their newest names. A node gets one finding for all of them. */
   readonly settings: readonly string[]
   /** Receives milliseconds, bytes or bytes per second, and 1 for true. */
-  readonly isRisky: (value: number, node: Node) => boolean
+  readonly isRisky: (value: number, node: Node, setting: string) => boolean
   /** `name` is the setting as the node's file spells it. */
   readonly describe: (name: string, value: number) => ViolationText
 }
@@ -71,15 +71,26 @@ export const disabledSafeguards: readonly RiskyValue[] = [
   },
   {
     settings: ['permissions_validity'],
-    isRisky: (value, node) => value > 60 * minute && hasPermissions(node),
+    isRisky: (value, node, setting) => staysCachedLong(value, node, setting) && hasPermissions(node),
     describe: describeStaleAuthCache,
   },
   {
     settings: ['roles_validity', 'credentials_validity'],
-    isRisky: (value, node) => value > 60 * minute && hasPasswords(node),
+    isRisky: (value, node, setting) => staysCachedLong(value, node, setting) && hasPasswords(node),
     describe: describeStaleAuthCache,
   },
 ]
+
+/** With active updates, a cache reloads every entry at its update interval, which by default is the validity. */
+function staysCachedLong(validity: number, node: Node, setting: string): boolean {
+  const isActive = getSetting(node, setting.replace('_validity', '_cache_active_update'))
+  const interval = getSetting(node, setting.replace('_validity', '_update_interval'))
+  if (validity <= 60 * minute || isActive.kind === 'unknown') return false
+  if (knownValue(isActive) !== true) return true
+
+  const period = Number(knownValue(interval) ?? -1)
+  return interval.kind !== 'unknown' && (period < 0 || period > 60 * minute)
+}
 
 function describeStaleAuthCache(name: string, value: number): ViolationText {
   return {
@@ -162,7 +173,7 @@ export function* checkRiskyValues(node: Node, risks: readonly RiskyValue[]): Ite
       const fact = getSetting(node, setting)
       if (fact.kind !== 'known' || !fact.span) return []
       const value = Number(fact.value)
-      if (fact.value === null || !isRisky(value, node)) return []
+      if (fact.value === null || !isRisky(value, node, setting)) return []
       return [{ setting, value, span: fact.span, name: getNodeSettingName(node, setting) }]
     })
     if (!first) continue

@@ -1,5 +1,6 @@
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import { classifyIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -11,7 +12,8 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   title: 'broadcast address that the snitch overrides',
-  description: 'Reports Ec2MultiRegionSnitch on a node that sets broadcast_address or has a WireGuard interface.',
+  description:
+    'Reports Ec2MultiRegionSnitch on a node that sets a private broadcast_address or has a WireGuard interface.',
   rationale: joinSentences(
     'Traffic to the node bypasses any WireGuard tunnel.',
     'Ec2MultiRegionSnitch always broadcasts the public EC2 address, and ignores broadcast_address.',
@@ -39,13 +41,18 @@ broadcast_address: 10.20.1.11
   valid: '#- cluster: 1x3',
   *check(node) {
     if (knownValue(node.snitch) !== 'Ec2MultiRegionSnitch') return
+
+    // The documented setup has the public address in broadcast_address, and the snitch broadcasts that same one.
     const { broadcast } = node.addresses
+    const address = parseIpAddress(knownValue(broadcast) ?? '')
+    const isOverridden = broadcast.kind === 'known' && address && classifyIpAddress(address) !== 'public'
     const tunnel = node.wireguard[0]
-    if (broadcast.kind !== 'known' && !tunnel) return
+    if (!isOverridden && !tunnel) return
+
     yield {
-      span: (broadcast.kind === 'known' && broadcast.span) || findFactSpan(node.snitch) || node.span,
+      span: (isOverridden && broadcast.span) || findFactSpan(node.snitch) || node.span,
       headline: text`Ec2MultiRegionSnitch will broadcast the public address of node ${node} instead of its ${
-        broadcast.kind === 'known' ? text`broadcast_address ${broadcast.value}` : 'WireGuard address'
+        isOverridden ? text`broadcast_address ${broadcast.value}` : 'WireGuard address'
       }`,
       detail: joinSentences(
         tunnel && 'Traffic to the node will bypass its WireGuard tunnel.',
