@@ -28,7 +28,8 @@ test.each(workspaces)('%s', async (_, files, nodes) => {
   const [cluster] = open(files).resilience().clusters
   expect(cluster!.restartErrors!.flatMap(error => error.nodes)).toEqual(nodes)
   expect(cluster!.scorecard[0]).toMatchObject({ failure: 'node', result: 'ok' })
-  expect(cluster!.restartBatches.flat()).toHaveLength(3)
+  expect(cluster!.restartBatches.flat()).toHaveLength(3 - nodes.length)
+  expect(cluster!.restartBatches.flat()).not.toContain(nodes[0])
 
   const text = await run('resilience', files)
   expect(text).toMatch(/WARN Nodes? \S+( and \S+)? will not start again/)

@@ -169,7 +169,8 @@ function listReaches(finding: RawFinding, context: FaultContext): readonly Pick<
   const isNarrow = scope === 'file' || scope === 'node' || affects === 'its-nodes' || stopsNodes(finding)
   const nodes = isNarrow ? listAffectedNodes(finding, context.nodes) : []
   if (nodes.length > 0) return only({ kind: 'nodes', nodes })
-  return cluster ? only({ kind: 'cluster' }) : listFileReaches(getOriginPath(span), context.clusters)
+  const ofFile = cluster ? [] : listFileReaches(getOriginPath(span), context.clusters)
+  return ofFile.length > 0 ? ofFile : only({ kind: 'cluster' })
 }
 
 function findKeyspaceName(entity: Entity | undefined): string | undefined {

@@ -24,7 +24,7 @@ export interface Fault {
   readonly rule: string
   readonly headline: string
   readonly span: Span
-  /** Undefined for the file of a gateway, which is in no cluster. */
+  /** Undefined for a file that is in no cluster, such as that of a gateway. */
   readonly cluster: Cluster | undefined
   readonly reach: FaultReach
   /** Its nodes will not start with these files, so a node that is up does not have it yet. */

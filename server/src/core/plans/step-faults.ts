@@ -1,5 +1,7 @@
 /** Keeps a step from promising anything beside a fault that the files have at that step. */
 
+import { memoize } from '../cache/memoize.ts'
+import { groupBy } from '../collections/group-by.ts'
 import type { Fault } from '../model/fault.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { listRestartRefusals } from '../reports/restart-errors.ts'
@@ -11,6 +13,8 @@ import { listJoiningNodes, listRestartedNodes } from './step-actions.ts'
 
 /** Steps move lines and change the nodes that a headline names, so neither identifies a fault. */
 const getKey = ({ rule, span }: Fault): string => `${rule} ${span.file.path}`
+
+const indexFaults = memoize(({ snapshot }: PlanClusterState) => groupBy(snapshot.faults.standing, getKey))
 
 function listFaults({ snapshot, cluster }: PlanClusterState): readonly ClusterFault[] {
   const running = getRunningCluster(cluster)
@@ -27,20 +31,34 @@ export function admitFaults(
   start: PlanClusterState,
 ): readonly PlannedStep[] {
   const initial = listFaults(real)
-  const listKeys = ({ snapshot }: PlanClusterState) => new Set(snapshot.faults.standing.map(getKey))
-  const [atStart, atEnd] = [listKeys(start), listKeys(steps.at(-1)?.after ?? start)]
+  const [atStart, atEnd] = [indexFaults(start), indexFaults(steps.at(-1)?.after ?? start)]
+
+  /** Returns a fault as the files have it at a step, unless the step need not wait for it. */
+  const follow = (fault: ClusterFault, { after }: PlannedStep): ClusterFault | [] => {
+    // Only saved output shows this fault, so no step can tell that it has gone.
+    if (!atStart.has(getKey(fault))) return fault
+    // A fault that the plan removes does not block it, but a node cannot start before that.
+    const alike = fault.preventsStart || atEnd.has(getKey(fault)) ? indexFaults(after).get(getKey(fault)) : undefined
+    if (!alike) return []
+    const { headline, span } = alike.some(other => other.headline === fault.headline) ? fault : alike[0]!
+    return { ...fault, headline, span }
+  }
 
   return steps.map(step => {
-    const restarted = [...listRestartedNodes(step.actions), ...listJoiningNodes(step.actions)]
-    const present = listKeys(step.after)
-    const stands = (fault: ClusterFault): boolean => {
-      // Only saved output shows this fault, so no step can tell that it has gone.
-      if (!atStart.has(getKey(fault))) return true
-      // A fault that the plan removes does not block it, but a node cannot start before that.
-      return present.has(getKey(fault)) && (fault.preventsStart || atEnd.has(getKey(fault)))
-    }
-    // Whether a client can connect does not decide a step that stops no node.
-    const faults = initial.filter(fault => stands(fault) && (restarted.length > 0 || fault.hosts.length > 0))
+    const stopped = [...listRestartedNodes(step.actions), ...listJoiningNodes(step.actions)]
+    const dependsOnNodes = stopped.length > 0 || step.preconditions.some(({ topic }) => topic === 'prediction')
+    // A step that only checks or edits, such as the pause of repairs, promises nothing.
+    if (!dependsOnNodes && !step.actions.some(({ data }) => data)) return step
+
+    // A client or a script that is wrong does not keep the nodes from moving data.
+    const faults = initial
+      .filter(({ hosts }) => dependsOnNodes || hosts.length > 0)
+      .flatMap(fault => follow(fault, step))
+
+    // A tunnel takes its whole file when it is reloaded, although no node restarts.
+    const isReloaded = ({ reach, span }: ClusterFault): boolean =>
+      reach.kind === 'tunnel' && step.files.some(({ path }) => path === span.file.path)
+    const restarted = [...stopped, ...faults.filter(isReloaded).flatMap(({ hosts }) => hosts)]
     return refuseStep(step, listRestartRefusals(step.after.snapshot, step.after.cluster, faults, restarted))
   })
 }

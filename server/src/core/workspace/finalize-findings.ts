@@ -149,7 +149,8 @@ export function finalizeFindings(
 
 function createFaultContext({ names, configs, harms }: FinalizeFindingsContext): FaultContext {
   const { nodes, templates, clusters, findFile } = harms.snapshot
-  const isWireGuardFile = (path: string): boolean => findFile(path)?.kind === 'wireguard'
+  const isWireGuardFile = (path: string): boolean =>
+    ['wireguard', 'network-config'].includes(findFile(path)?.kind ?? '')
   return { names, configs, clusters, nodes: [...nodes, ...templates], isWireGuardFile }
 }
 

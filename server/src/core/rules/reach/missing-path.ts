@@ -47,7 +47,7 @@ export default defineRule({
     supersededByLoopback,
     ...supersededByUnmatchedPeer,
     { rule: 'mesh/endpoint-on-neither-side', sharing: 'tunnel' },
-    { rule: 'mesh/address-not-allowed', sharing: 'tunnel' },
+    { rule: 'mesh/address-not-allowed', sharing: 'tunnel', minSeverity: 'warning' },
     { rule: 'mesh/preshared-key-mismatch', sharing: 'tunnel' },
   ],
   invalid: `

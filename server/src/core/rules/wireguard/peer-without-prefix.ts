@@ -27,7 +27,7 @@ export default defineRule({
   supersededBy: [
     { rule: 'mesh/endpoint-on-neither-side', sharing: 'peer' },
     { rule: 'mesh/one-sided-peer', sharing: 'peer' },
-    { rule: 'mesh/wrong-endpoint-port', sharing: 'peer' },
+    { rule: 'mesh/wrong-endpoint-port', sharing: 'peer', minSeverity: 'warning' },
   ],
   invalid: `
 #- wg0.conf

@@ -6,15 +6,17 @@ import { prefixContains } from '../../ip/ip-network.ts'
 import type { Client } from '../../model/client/client.ts'
 import { listStatementKeyspaces } from '../../model/client/client-statements.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import type { Entity } from '../../model/entity.ts'
 import type { Fault, FaultReach, WorkspaceFaults } from '../../model/fault.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { findInternodeAddress } from '../../model/mesh/forwarding-tables.ts'
-import type { MeshPeer } from '../../model/mesh/mesh.ts'
+import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import type { Node } from '../../model/node/node.ts'
 import { isOnlyListed } from '../../model/node/node-draft.ts'
 import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
 import { knownValue } from '../../source/fact.ts'
+import type { Span } from '../../source/span.ts'
 import { listRouters } from '../mesh/routers.ts'
 
 export interface ClusterFault extends Fault {
@@ -159,7 +161,7 @@ function findTunnelEnds(
   fault: Fault,
   { span, entities, isRejected }: Extract<FaultReach, { kind: 'tunnel' }>,
 ): FaultyHosts {
-  const iface = cluster.mesh?.interfaces.find(({ file }) => file.file.path === span.file.path)
+  const iface = cluster.mesh && findInterface(cluster.mesh, span, entities)
   if (!iface) return noHosts
 
   const routers = listRouters(cluster)
@@ -182,4 +184,19 @@ function findTunnelEnds(
 
   const others = ownTunnels.flat().filter(end => end !== host.name)
   return host.node ? { owners: [host.node], others } : { owners: [], others: [host.name, ...others] }
+}
+
+/** systemd-networkd keeps the routes of an interface in another file than its peers. */
+function findInterface({ interfaces }: Mesh, span: Span, entities: readonly Entity[]): MeshInterface | undefined {
+  const isNamed = ({ file, host }: MeshInterface): boolean =>
+    entities.some(
+      entity =>
+        ('file' in entity && entity.file === file) ||
+        entity === host ||
+        (entity.kind === 'tunnel' && entity.hosts[0] === (host.node ?? host)),
+    )
+  return (
+    interfaces.find(({ file }) => file.file.path === span.file.path) ??
+    interfaces.find(iface => iface.file.managed && isNamed(iface))
+  )
 }
