@@ -22,23 +22,24 @@ const listExamples = (rule: AnyRule) => [rule.invalid, ...(rule.moreInvalid ?? [
 
 describe.each(errorRules.filter(rule => !isExempt(rule)))('$id', rule => {
   test('closes the gate', () => {
-    const examples = listExamples(rule)
-      .map(example => buildSnapshot(parseFixture(example)))
-      .filter(({ findings }) => findings.some(finding => finding.rule === rule.id && finding.severity === 'error'))
-    expect(examples).not.toEqual([])
+    const fixtures = listExamples(rule)
+      .map(parseFixture)
+      .filter(({ marks }) => marks.some(mark => mark.rule === rule.id && mark.severity === 'error'))
+    expect(fixtures).not.toEqual([])
 
-    for (const snapshot of examples) {
+    // An error about an edit is reported only by `diff`.
+    for (const snapshot of fixtures.filter(({ before }) => !before).map(buildSnapshot)) {
       expect(snapshot.faults.standing.map(fault => fault.rule)).toContain(rule.id)
-      for (const { name, nodes } of snapshot.clusters.filter(hasKnownNodes)) {
+
+      const reports = snapshot.clusters.filter(hasKnownNodes).flatMap(({ name, nodes }) => {
         const lose = nodes.map(node => `node:${node.name}`)
         const result = buildFailureReport(snapshot, { cluster: name, lose, failOnOutage: true, allUp: true })
-        if (!result.ok) continue
-        const { gate, clusters } = result.value.report
-        const isNamed = clusters[0]?.faults?.some(fault => fault.rule === rule.id)
-        // The example of a file alone may be in no cluster. It must then be listed as not analyzed.
-        expect(isNamed ? gate!.reasons.join(' ') : 'suppress').toContain('suppress')
-        expect(isNamed || !snapshot.coverage.complete || snapshot.clusters.length > 1).toBe(true)
-      }
+        return result.ok ? result.value.report : []
+      })
+      const naming = reports.filter(({ clusters }) => clusters[0]?.faults?.some(fault => fault.rule === rule.id))
+      for (const { gate } of naming) expect(gate!.reasons.join(' ')).toContain('If the finding is wrong, suppress')
+      // A file that is in no cluster has no gate, or closes it as input that was not analyzed.
+      if (reports.length > 0 && snapshot.coverage.complete) expect(naming).not.toEqual([])
     }
   })
 })

@@ -26,7 +26,6 @@ import { describeMeshHost } from '../core/reports/mesh/mesh-map.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildClusterScorecard, type ClusterScorecard } from '../core/reports/scorecard-report.ts'
 import { getSavedState } from '../core/simulation/scenario/saved-state.ts'
-import { summarizeFaults } from '../core/simulation/wording/fault-messages.ts'
 import { knownValue } from '../core/source/fact.ts'
 import type { NotAnalyzed } from '../core/source/not-analyzed.ts'
 import { resolveOrigin } from '../core/source/rendered-file.ts'
@@ -69,7 +68,7 @@ function buildScorecardItem(
     assumed,
     conditions,
     notes,
-    faults,
+    faultSummary,
     faultWarnings,
   }: ClusterScorecard,
   cluster: string,
@@ -86,7 +85,7 @@ function buildScorecardItem(
   const children = [...(now ? [{ ...buildRow(now), isCurrent: true }] : []), ...lines.map(buildRow)]
 
   const names = {
-    ok: faults.length > 0 ? summarizeFaults(faults) : `Tolerates any single failure${conditions}`,
+    ok: faultSummary ?? `Tolerates any single failure${conditions}`,
     unknown: 'Failure tolerance unknown',
     // Without a weakest point, either something fails already or only the traffic of a lost datacenter must move.
     fails: now?.result === 'fails' ? 'Requests fail now' : 'Traffic must move if a datacenter fails',

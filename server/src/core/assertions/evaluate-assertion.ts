@@ -71,7 +71,7 @@ export function evaluateAssertion(
   return result
 }
 
-/** Like `evaluateAssertion`, but a fault, or what makes the scorecard of the same requests unknown, leaves it undecided. */
+/** Like `evaluateAssertion`, but a fault or a doubt about the same requests leaves it undecided. */
 export function settleAssertion(
   cluster: Cluster,
   assertion: ValidAssertion,

@@ -106,10 +106,11 @@ function nameRequests({ source, keyspace }: RequestResult): string {
   return keyspace === assumedKeyspaceName ? 'the assumed keyspace' : keyspace
 }
 
-export function summarizeMesh({ mesh, says, lost }: MeshFailureReport): ClusterSummary {
+export function summarizeMesh({ mesh, says, lost, faults }: MeshFailureReport): ClusterSummary {
   const lose = [...lost.hosts.map(name => `node:${name}`), ...lost.tunnels.map(name => `tunnel:${name}`)]
   const { status = 'UNKNOWN', says: text = 'the result is unknown' } = says.find(line => line.status !== 'NOTE') ?? {}
-  return { cluster: mesh, lose, status, text, clients: [] }
+  const warning = status === 'OK' && faults && ({ status: 'WARN', text: faults[0]!.says } as const)
+  return { cluster: mesh, lose, status, text, ...warning, clients: [] }
 }
 
 export function buildSummaryBlock(summaries: readonly ClusterSummary[]): ReportBlock {

@@ -61,7 +61,8 @@ import { buildMeshFailureReport, type MeshFailureReport } from './mesh/mesh-fail
 import { describeUnknownMeshTarget, selectMeshes } from './mesh/select-meshes.ts'
 import { searchFailure } from './next-steps.ts'
 import { createRealTargetTest, describeNonMemberTarget, refuseSimulation, refuseTarget } from './refused-targets.ts'
-import { listRestartRefusals, type ReportedFault, reportClusterFaults } from './restart-errors.ts'
+import { type FaultsField, reportClusterFaults } from './reported-faults.ts'
+import { listRestartRefusals } from './restart-errors.ts'
 import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
 import { type ScenarioRequest, selectScenarios, toScenarioOptions, toTableFilter } from './select-scenarios.ts'
 import { omitSimulatedClients } from './simulated-coverage.ts'
@@ -80,7 +81,7 @@ export interface FailureRequest extends ScenarioRequest {
   readonly onlyRepresentatives?: boolean
 }
 
-export interface ClusterFailureReport extends AnswerAssumptions, MovedTraffic, VerdictText, FailureAdvice {
+export interface ClusterFailureReport extends FaultsField, AnswerAssumptions, MovedTraffic, VerdictText, FailureAdvice {
   readonly cluster: string
   /** The verdict for the expected requests, under the listed assumptions. */
   readonly result: Verdict
@@ -88,8 +89,6 @@ export interface ClusterFailureReport extends AnswerAssumptions, MovedTraffic, V
   readonly assumedNodes?: true
   /** What foretell.yaml could state to change or decide the answer. */
   readonly missingFacts: readonly UnstatedFact[]
-  /** Set if `check` reports faults that concern these requests. `result` does not count them. */
-  readonly faults?: readonly ReportedFault[]
   /** Set if the results rest on saved output. */
   readonly snapshot?: ReportedSavedState
   /** The keyspaces that the request left out, if there are any. */
@@ -224,10 +223,10 @@ export function* buildFailureReportTask(
   }
 
   // A cluster or mesh that the failure does not touch is left out. Without any target, all are reported.
+  yield* snapshot.check()
   const pages: FailureTextReportData[] = []
   const clusters: ClusterFailureReport[] = []
   for (const candidate of candidates.filter(entry => lose.length === 0 || entry.targets.length > 0)) {
-    yield* snapshot.check()
     const { scenario, listFaults } = candidate.subject
     const { nodes, gateways } = parseFailure(candidate.targets, getClusterAnalysisInput(scenario.cluster)).named
     const restarted = [...nodes, ...gateways]
@@ -243,7 +242,7 @@ export function* buildFailureReportTask(
   const meshes = selectedMeshes.flatMap(mesh => {
     const failure = resolveMeshFailure(mesh, lose)
     const isAffected = lose.length === 0 || failure.hosts.size + failure.tunnels.size > 0
-    return isAffected ? [buildMeshFailureReport(mesh, failure, coverage)] : []
+    return isAffected ? [buildMeshFailureReport(mesh, failure, snapshot)] : []
   })
 
   const isIncomplete = request.requireComplete === true && !coverage.complete
@@ -323,7 +322,7 @@ function* simulateCluster(
     ...combineMovedTraffic([assessment]),
     ...describeVerdict(describeSituation(request.targets, scenario, forSeconds).text, { subject, assessment, failure }),
     missingFacts: request.missing.facts,
-    ...reportClusterFaults(subject),
+    ...reportClusterFaults(subject.listFaults()),
     ...reportNodeSource(scenario),
     ...reportAnswerAssumptions(scenario),
     ...(selection.ignoredKeyspaces && { ignoredKeyspaces: selection.ignoredKeyspaces }),

@@ -66,7 +66,7 @@ export function* precomputeSimulations(
   for (const mesh of listStandaloneMeshes(snapshot)) {
     const faults = findMeshFaults(snapshot, mesh)
     const simulate = (lose: readonly string[], target?: FailureTarget): SingleFailure => {
-      const failure = buildMeshFailureReport(mesh, resolveMeshFailure(mesh, lose), snapshot.coverage)
+      const failure = buildMeshFailureReport(mesh, resolveMeshFailure(mesh, lose), snapshot)
       answers.push(buildMeshAnswer(mesh, failure, lose, faults))
       const impact = failure.isolated.length
       return {

@@ -44,7 +44,7 @@ import { requestAllFacts, requestFacts } from './fact-request.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
 import { searchRow } from './next-steps.ts'
-import { type ReportedFault, reportClusterFaults, reportFaults } from './restart-errors.ts'
+import { type FaultsField, type ReportedFault, reportClusterFaults } from './reported-faults.ts'
 import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
 import {
   type ScenarioRequest,
@@ -68,7 +68,7 @@ export interface ScorecardEntry extends MovedTraffic, FailureAdvice {
   readonly example: readonly string[] | null
 }
 
-export interface ClusterResilience extends AnswerAssumptions {
+export interface ClusterResilience extends FaultsField, AnswerAssumptions {
   readonly cluster: string
   /** One row for each kind of single failure that the cluster has. */
   readonly scorecard: readonly ScorecardEntry[]
@@ -94,8 +94,6 @@ export interface ClusterResilience extends AnswerAssumptions {
   readonly restartBatches: readonly (readonly string[])[]
   /** With `snapshot`: the nodes that must wait for the down nodes, or for the fix of a fault. They are in no batch. */
   readonly unsafeToRestart?: readonly string[]
-  /** Set if `check` reports faults that concern these requests. `scorecard` and `rows` do not count them. */
-  readonly faults?: readonly ReportedFault[]
   /** Those of the faults that keep nodes from starting again once they are stopped. */
   readonly restartErrors?: readonly ReportedFault[]
   readonly assuming: readonly string[]
@@ -140,14 +138,14 @@ export function* buildResilienceReportTask(
   const selection = selectScenarios(snapshot, request)
   if (!selection.ok) return selection
   const pages: ResilienceTextReportData[] = []
-  if (selection.value.length > 0) yield* snapshot.check()
+  yield* snapshot.check()
   for (const selected of selection.value)
     pages.push({
       ...(yield* analyzeCluster(selected, request)),
       missing: requestFacts(snapshot, selected.original, selected),
     })
   const clusters = pages.map(reportCluster)
-  const meshes = selectMeshes(snapshot, request).map(mesh => buildMeshResilience(mesh, snapshot.coverage))
+  const meshes = selectMeshes(snapshot, request).map(mesh => buildMeshResilience(mesh, snapshot))
   return ok({
     report: {
       version: 1,
@@ -167,7 +165,7 @@ function reportCluster(page: ResilienceTextReportData): ClusterResilience {
   const { ignoredKeyspaces } = selection
 
   const faults = page.listFaults()
-  const stopping = faults.filter(({ unstartable }) => unstartable.length > 0)
+  const restartErrors = reportClusterFaults(faults.filter(({ unstartable }) => unstartable.length > 0)).faults
   const barred = selectBarredHosts(faults, restartPlan.batches.flat())
 
   // The rows of every keyspace are expanded lazily, because only programs read them.
@@ -192,8 +190,8 @@ function reportCluster(page: ResilienceTextReportData): ClusterResilience {
       .map(batch => batch.filter(name => !barred.has(name)))
       .filter(({ length }) => length > 0),
     ...(scenario.savedState && { unsafeToRestart: unique([...restartPlan.blockedNodes, ...barred]) }),
-    ...reportClusterFaults(page),
-    ...(stopping.length > 0 && { restartErrors: reportFaults(stopping) }),
+    ...reportClusterFaults(faults),
+    ...(restartErrors && { restartErrors }),
     assuming,
   }
 }

@@ -1,17 +1,14 @@
-/** What the files say against a restart, and the faults as programs get them. */
+/** What the files say against a restart. */
 
-import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { isOnlyObserved } from '../model/observed/cluster-membership.ts'
-import type { AssessedCluster } from '../simulation/verdict/assess-failure.ts'
 import { type ClusterFault, selectBlockingFaults } from '../simulation/verdict/cluster-faults.ts'
-import { describeFaults, describeRefusals, locateFault } from '../simulation/wording/fault-messages.ts'
-import { toOneBasedRange } from '../source/one-based-range.ts'
+import { describeRefusals } from '../simulation/wording/fault-messages.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
-/** Lists, in full sentences, why no promise holds while these nodes and gateways restart. The gate and the plans ask. */
+/** Lists, in full sentences, why no promise holds while these nodes and gateways restart. */
 export function listRestartRefusals(
   snapshot: Snapshot,
   cluster: Cluster,
@@ -38,32 +35,4 @@ function describeExcerpts({ faults }: Snapshot, cluster: Cluster, restarted: rea
       `because ${excerpts[0].path} is only an excerpt. Add the whole file.`,
     ),
   ]
-}
-
-export interface ReportedFault {
-  /** The nodes and gateways whose restart puts it into effect. Empty for a fault of a client or a keyspace. */
-  readonly nodes: readonly string[]
-  readonly rule: string
-  readonly file: string
-  /** One-based. */
-  readonly line: number
-  readonly says: string
-}
-
-/** Gives one entry for each line, however many nodes are rendered from it. */
-export function reportFaults(faults: readonly ClusterFault[]): readonly ReportedFault[] {
-  return [...groupBy(faults, fault => `${fault.rule} ${locateFault(fault)}`).values()].map(alike => {
-    const { rule, span } = alike[0]!
-    return {
-      nodes: unique(alike.flatMap(({ hosts }) => hosts)),
-      rule,
-      file: span.file.path,
-      line: toOneBasedRange(span).start.line,
-      says: describeFaults(alike)[0]!.says,
-    }
-  })
-}
-
-export function reportClusterFaults({ listFaults }: AssessedCluster): { readonly faults?: readonly ReportedFault[] } {
-  return listFaults().length > 0 ? { faults: reportFaults(listFaults()) } : {}
 }

@@ -5,8 +5,8 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { findWorstVerdict, type Verdict } from '../simulation/assessment/assess-request.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
-import type { ClusterFault } from '../simulation/verdict/cluster-faults.ts'
 import { computeScorecard } from '../simulation/verdict/scorecard.ts'
+import { summarizeFaults } from '../simulation/wording/fault-messages.ts'
 import {
   describeScorecard,
   explainScorecardLine,
@@ -28,7 +28,8 @@ export interface ClusterScorecard extends ScorecardText {
   readonly assumed: string | false
   /** What limits the lines that are OK, such as `, if clients switch`. */
   readonly conditions: string
-  readonly faults: readonly ClusterFault[]
+  /** A few words about the faults, if there are any. */
+  readonly faultSummary: string | undefined
 }
 
 export function buildClusterScorecard(cluster: Cluster, snapshot: Snapshot): ClusterScorecard {
@@ -41,11 +42,11 @@ export function buildClusterScorecard(cluster: Cluster, snapshot: Snapshot): Clu
     result,
     assumed: formatAssumptions(text.assumptions),
     conditions: formatSurvivalConditions(scorecard.rows),
-    faults: subject.listFaults(),
+    faultSummary: text.faultWarnings.length > 0 ? summarizeFaults(subject.listFaults()) : undefined,
   }
 }
 
-interface ReportScorecard extends Omit<ClusterScorecard, 'lines' | 'now' | 'result' | 'conditions' | 'faults'> {
+interface ReportScorecard extends Omit<ClusterScorecard, 'lines' | 'now' | 'result' | 'conditions' | 'faultSummary'> {
   readonly lines: readonly Pick<FailureOverviewLine, 'status' | 'says'>[]
 }
 

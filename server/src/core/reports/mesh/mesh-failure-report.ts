@@ -13,8 +13,9 @@ import {
 } from '../../simulation/mesh/mesh-failure.ts'
 import { formatOutage } from '../../simulation/wording/situation.ts'
 import { summaryLineStatuses } from '../../simulation/wording/summary-lines.ts'
-import type { Coverage } from '../../source/not-analyzed.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import { buildReportListBlock, buildStatusLinesBlock, type ReportBlock } from '../document.ts'
+import { type FaultsField, reportMeshFaults } from '../reported-faults.ts'
 import {
   describeContactProblem,
   describeCoveredAddresses,
@@ -28,7 +29,7 @@ import {
   toSummaryLines,
 } from './mesh-summary.ts'
 
-export interface MeshFailureReport {
+export interface MeshFailureReport extends FaultsField {
   readonly mesh: string
   readonly lost: { readonly hosts: readonly string[]; readonly tunnels: readonly string[] }
   /** The summary lines, sorted by status. */
@@ -52,13 +53,14 @@ interface ReportedHostPair {
 export function buildMeshFailureReport(
   mesh: StandaloneMesh,
   failure: MeshFailure,
-  coverage: Coverage,
+  snapshot: Snapshot,
 ): MeshFailureReport {
   const { pairs, isolated, separated, unaffected, results } = assessContacts(mesh, failure)
-  const lines = toSummaryLines(results, coverage)
+  const lines = toSummaryLines(results, snapshot.coverage)
 
   return {
     mesh: mesh.name,
+    ...reportMeshFaults(mesh, snapshot),
     lost: { hosts: [...failure.hosts].map(({ name }) => name).sort(), tunnels: [...failure.tunnels].sort() },
     says: summaryLineStatuses.flatMap(status => lines.filter(line => line.status === status)),
     isolated: [...isolated].map(({ name }) => name),
@@ -208,15 +210,23 @@ export function buildMeshFailureBlocks(report: MeshFailureReport, verbose: boole
   const heading = `No contact: ${pluralize(rows.length, 'pair')}`
   return [
     { kind: 'title', text: `WireGuard mesh ${report.mesh}: ${outage}` },
-    ...buildMeshStatusLines(report.says, verbose),
+    ...buildMeshStatusLines(report, verbose),
     ...(rows.length > 0 ? [{ kind: 'table', heading, columns: ['Host', 'Other host', 'Reason'], rows } as const] : []),
     ...buildReportListBlock('Assumptions', report.assuming),
   ]
 }
 
-export function buildMeshStatusLines(lines: readonly MeshSummaryLine[], verbose: boolean): readonly ReportBlock[] {
+export function buildMeshStatusLines(
+  { says: lines, faults = [] }: Pick<MeshFailureReport, 'says' | 'faults'>,
+  verbose: boolean,
+): readonly ReportBlock[] {
+  // Any other line already says that hosts lack contact.
+  const warnings = lines.every(({ status }) => status === 'OK' || status === 'NOTE') ? faults : []
   return buildStatusLinesBlock(
-    lines.map(({ status, says }) => ({ status, text: says })),
+    [...warnings.map(({ says }) => ({ status: 'WARN', says }) as const), ...lines].map(({ status, says }) => ({
+      status,
+      text: says,
+    })),
     verbose ? Number.POSITIVE_INFINITY : maxLinesPerStatus,
   )
 }

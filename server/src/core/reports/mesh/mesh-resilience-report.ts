@@ -6,8 +6,9 @@ import { isPeerOnly, type StandaloneMesh } from '../../model/mesh/standalone-mes
 import { listHostPairs } from '../../simulation/mesh/mesh-contacts.ts'
 import { listSinglePointsOfFailure, type SinglePointOfFailure } from '../../simulation/mesh/mesh-failure.ts'
 import { summaryLineStatuses } from '../../simulation/wording/summary-lines.ts'
-import type { Coverage } from '../../source/not-analyzed.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import { buildReportListBlock, type ReportBlock } from '../document.ts'
+import { type FaultsField, reportMeshFaults } from '../reported-faults.ts'
 import { buildMeshStatusLines } from './mesh-failure-report.ts'
 import {
   describeCoveredAddresses,
@@ -18,7 +19,7 @@ import {
   toSummaryLines,
 } from './mesh-summary.ts'
 
-export interface MeshResilience {
+export interface MeshResilience extends FaultsField {
   readonly mesh: string
   /** The summary lines, sorted by status. */
   readonly says: readonly MeshSummaryLine[]
@@ -34,11 +35,11 @@ export interface MeshResilience {
   readonly assuming: readonly string[]
 }
 
-export function buildMeshResilience(mesh: StandaloneMesh, coverage: Coverage): MeshResilience {
+export function buildMeshResilience(mesh: StandaloneMesh, snapshot: Snapshot): MeshResilience {
   const pairs = listHostPairs(mesh)
   const points = listSinglePointsOfFailure(mesh)
   const hostLines = points.flatMap(describeCriticalHost)
-  const lines: MeshSummaryLine[] = [...toSummaryLines(describeExistingGaps(pairs), coverage), ...hostLines]
+  const lines: MeshSummaryLine[] = [...toSummaryLines(describeExistingGaps(pairs), snapshot.coverage), ...hostLines]
   if (hostLines.length === 0 && pairs.some(({ contact }) => contact.kind === 'connected')) {
     const hasUnknownPairs =
       mesh.hosts.filter(isPeerOnly).length > 1 ||
@@ -51,6 +52,7 @@ export function buildMeshResilience(mesh: StandaloneMesh, coverage: Coverage): M
   }
   return {
     mesh: mesh.name,
+    ...reportMeshFaults(mesh, snapshot),
     says: summaryLineStatuses.flatMap(status => lines.filter(line => line.status === status)),
     singlePointsOfFailure: points.map(({ target, pairs, isolatedHosts }) => ({
       target: typeof target === 'string' ? `tunnel:${target}` : `host:${target.name}`,
@@ -88,7 +90,7 @@ export function buildMeshResilienceBlocks(report: MeshResilience, verbose: boole
   }
   return [
     { kind: 'title', text: `WireGuard mesh ${report.mesh}: single points of failure` },
-    ...buildMeshStatusLines(report.says, verbose),
+    ...buildMeshStatusLines(report, verbose),
     ...(shown.length > 0 ? [table] : []),
     { kind: 'footnote', text: 'WireGuard does not fail over, so a failed tunnel separates all hosts that use it.' },
     ...buildReportListBlock('Assumptions', report.assuming),

@@ -17,7 +17,6 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works', 'breaks-later', 'exposes', 'informs'],
   certainty: 'proven',
-  affects: 'simulated',
   fixGround: 'repair',
   title: 'environment variable without effect',
   description: joinParagraphs(
@@ -120,6 +119,7 @@ services:
         effect: getEffect(node, variable, value, alternative),
         ...describeIgnoredVariable(variable, alternative, node.deployment?.kind === 'compose'),
         cause: variable,
+        endsWithJoin: alternative === 'CASSANDRA_SEEDS',
         changesStored: listStoredChanges(node, [alternative], value),
         relatedEntities: alternative === 'CASSANDRA_SEEDS' ? [nodeSettingEntity(node, 'seed_provider')] : [],
         fixes: () => createRenameFixes(span, variable, alternative),

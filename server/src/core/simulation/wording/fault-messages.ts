@@ -35,12 +35,20 @@ export const describeRefusals = (faults: readonly ClusterFault[]): readonly stri
   describeFaults(faults).map(({ first, says }) => `${says} ${offerSuppression(first)}.`)
 
 function describeAlike(faults: readonly ClusterFault[]): string {
-  const first = faults[0]!
   const nodes = unique(faults.flatMap(({ unstartable }) => unstartable))
-  const noun = nodes.length > 0 ? 'error' : 'problem'
+  return nodes.length > 0
+    ? quoteFaults(msg`[Node|Nodes] ${nodes} will not start again.`, faults, 'error')
+    : quoteFaults(describeEffect(faults[0]!), faults, 'problem')
+}
+
+export const describeMeshFaults = (faults: readonly Fault[]): string =>
+  quoteFaults('The files have a problem that can break a tunnel.', faults, 'problem')
+
+function quoteFaults(effect: string, faults: readonly Fault[], noun: string): string {
+  const first = faults[0]!
   const count = unique(faults.map(fault => `${fault.rule} ${locateFault(fault)}`)).length - 1
   return joinSentences(
-    nodes.length > 0 ? msg`[Node|Nodes] ${nodes} will not start again.` : describeEffect(first),
+    effect,
     `${locateFault(first)}: ${first.headline}.`,
     first.isBaselined && `Your baseline hides this ${noun}.`,
     count > 0 && `The files have ${count} more such ${noun}${count > 1 ? 's' : ''}.`,
