@@ -114,12 +114,13 @@ test('a baseline overrules nothing', () => {
   expect(askGate(fixture, 'db2').reasons).toEqual([expect.stringContaining('Your baseline hides this problem.')])
 })
 
-test('a finding that supersedes a fault is one too', () => {
-  const fixture = `${healthy}\n#- dc1/db3/cassandra-rackdc.properties\ndc=DC1\nrack=r3\n${withKeyspaces("'dc1': 3, 'Dc1': 1")}`
-  const { faults } = open(fixture).resilience().clusters[0]!
-  const shown = open(fixture).check.findings.map(({ rule }) => rule)
-  expect(faults).not.toEqual([])
-  for (const { rule } of faults!) expect(shown).toContain(rule)
+test('a warning that supersedes a fault is one too', () => {
+  const rackFiles = [1, 2, 3].map(
+    i => `\n#- dc1/db${i}/cassandra-rackdc.properties\ndc=dc1 # the old hall\nrack=r${i}\n`,
+  )
+  const workspace = open(healthy + rackFiles.join(''))
+  expect(workspace.check.findings.map(({ rule }) => rule)).not.toContain('replication/unknown-datacenter')
+  expect(workspace.resilience().clusters[0]!.faults![0]!.rule).toBe('syntax/properties-trailing-comment')
 })
 
 describe('a plan', () => {

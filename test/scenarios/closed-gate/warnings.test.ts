@@ -53,9 +53,7 @@ test.each([
 
 test('a mesh without Cassandra gets the warning too', async () => {
   const files = snapshotOf('#- mesh: 3').parsed
-  const text = files
-    .get('db1/wg0.conf')!
-    .file.text.replace(/MTU.*/, 'MTU = 1200\nAddress = fd00::1/64')
+  const text = files.get('db1/wg0.conf')!.file.text.replace(/MTU.*/, 'MTU = 1200\nAddress = fd00::1/64')
   expect(await run('resilience', `#- mesh: 3\n#- db1/wg0.conf\n${text}`)).toMatch(
     /WARN The files have a problem that can break a tunnel\. db1\/wg0\.conf:.* OK /,
   )

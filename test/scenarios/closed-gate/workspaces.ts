@@ -35,7 +35,11 @@ datastax-java-driver {
 }
 `
 
-const ring = createRunningNodes(['UN', 'UN', 'UN']).map((node, i) => ({ ...node, address: `10.20.1.1${i + 1}`, tokens: Array(16).fill(0n) }))
+const ring = createRunningNodes(['UN', 'UN', 'UN']).map((node, i) => ({
+  ...node,
+  address: `10.20.1.1${i + 1}`,
+  tokens: Array(16).fill(0n),
+}))
 export const savedOutput = `
 #- cluster.txt
 ${formatStatus(ring)}
