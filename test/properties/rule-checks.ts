@@ -15,6 +15,7 @@ import { type Fixture, type Mark, parseFixture } from '../support/fixture.ts'
 import { findHiddenMarks } from '../support/hidden-marks.ts'
 import { readSource } from '../support/source-files.ts'
 import { listWordingProblems } from './finding-wording.ts'
+import { checkFixedExample } from './fixed-example.ts'
 import { checkRuleSources } from './rule-sources.ts'
 
 type FixtureResult = ReturnType<typeof analyzeFixture>
@@ -51,6 +52,7 @@ export const ruleChecks: readonly RuleCheck[] = [
   { name: 'has a plain headline and help, with names as values', problems: checkWording },
   { name: 'cites a verifiable source', problems: ({ sources }) => checkRuleSources(sources) },
   { name: 'has fixes that remove their findings', problems: checkFixes },
+  { name: 'has examples that show what its fix writes', problems: checkFixedExample },
   { name: 'has nothing left of its scaffold', problems: findScaffoldLines },
 ]
 

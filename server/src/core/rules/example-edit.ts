@@ -9,6 +9,12 @@ export interface ExampleEdit {
   readonly with: string
 }
 
+/** An edit of each file of an example that has the text, including those that `#- cluster` and `#- mesh` stand for. */
+export interface FixedEdit extends ExampleEdit {
+  /** The path of the only file to edit, or of a new one. */
+  readonly in?: string
+}
+
 /** Returns the example without its marks, and with the edit. */
 export function applyExampleEdit(invalid: string, edit: ExampleEdit): string {
   const unmarked = invalid.split('\n').filter(line => !markLine.test(line))

@@ -20,7 +20,7 @@ import type { WorkspaceContext } from '../simulation/verdict/cluster-gaps.ts'
 import type { Joined } from '../source/basis.ts'
 import type { Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
-import { applyExampleEdit, type ExampleEdit } from './example-edit.ts'
+import { applyExampleEdit, type ExampleEdit, type FixedEdit } from './example-edit.ts'
 import type { Fix, FixContext, FixGround } from './fix.ts'
 import type { StoredValueChange } from './fix-harm.ts'
 
@@ -287,6 +287,8 @@ export interface Rule<S extends RuleScope> {
   readonly moreInvalid?: readonly string[]
   /** A fixture on which this rule reports nothing. It is a test and the documented counterexample. */
   readonly valid: string
+  /** What the first fixes change in the first example that has any. Only needed if that does not give `valid`. */
+  readonly fixed?: FixedEdit | readonly FixedEdit[]
   /** The rules whose findings supersede the findings of this rule. */
   readonly supersededBy?: readonly Supersession[]
   /**

@@ -35,6 +35,7 @@ nodes:
 #              ^^ 💡 warning[assertions/contradicts-files]: r3
 `,
   valid: { replace: 'db3: { rack: r9 }', with: 'db3: { rack: r3, memory: 64GiB }' },
+  fixed: { replace: 'db3: { rack: r9', with: 'db3: { rack: r3' },
   *checkProject({ config, workspace }) {
     for (const cluster of workspace.clusters.filter(other => other.config.file === config.file))
       for (const conflict of listStatedConflicts(cluster))

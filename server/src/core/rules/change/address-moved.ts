@@ -49,6 +49,7 @@ rpc_address: 10.20.1.31
 listen_address: 10.20.1.31
 rpc_address: 10.20.1.31
 `,
+  fixed: { replace: '10.20.1.13=dc1', with: '10.20.1.31=dc1' },
   *check(change) {
     for (const { before, after } of change.nodes) {
       const [oldAddress, newAddress] = [before, after].map(node => knownValue(node.addresses.effectiveBroadcast))

@@ -56,6 +56,7 @@ authenticator: AllowAllAuthenticator
 #- dc1/db1/cassandra.yaml (patch)
 authenticator: AllowAllAuthenticator
 `,
+  fixed: { replace: 'AllowAllAuthenticator', with: 'PasswordAuthenticator' },
   *check({ nodes }) {
     for (const pair of nodes) yield* checkNode(pair)
   },

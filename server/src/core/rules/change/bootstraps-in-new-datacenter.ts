@@ -54,6 +54,7 @@ seed_provider:
 #- edit
 #- cluster: 2x2
 `,
+  fixed: { replace: '10.20.1.12"\n', with: '10.20.1.12"\nauto_bootstrap: false\n' },
   *check({ before, after, added }) {
     if ([before, after].some(mayReplicateToAnyDatacenter)) return
 

@@ -81,6 +81,7 @@ CREATE KEYSPACE shop WITH replication =
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
+  fixed: { replace: "'dc1': 3", with: "'dc1': 3, 'dc2': 3" },
   check: checkEdit,
 })
 

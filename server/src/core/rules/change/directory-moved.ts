@@ -54,6 +54,7 @@ data_file_directories: [/srv/a]
 #- dc1/db3/cassandra.yaml (patch)
 data_file_directories: [/srv/a, /srv/b]
 `,
+  fixed: { replace: '/mnt/log', with: '/var/lib/cassandra/commitlog' },
   *check({ nodes }) {
     for (const pair of nodes)
       for (const name of Object.keys(consequences)) {

@@ -72,6 +72,7 @@ partitioner: RandomPartitioner
 #- dc1/db3/cassandra.yaml (patch)
 partitioner: Murmur3Partitioner
 `,
+  fixed: { replace: 'rack=row7', with: 'rack=r3' },
   *check(change) {
     for (const pair of change.nodes) if (!listOverriddenNodes(change).has(pair.after)) yield* checkSavedState(pair)
   },

@@ -35,6 +35,7 @@ dc=dc1
 rack=r1
 `,
   valid: { replace: '- seeds: "10.20.1.11,10.20.1.14"', with: '- seeds: "10.20.1.11,10.20.1.12"' },
+  fixed: { replace: ',10.20.1.14', with: '' },
   *check({ before: cluster, after, added }) {
     const existingDatacenters = new Set(cluster.datacenters.map(({ name }) => name as string))
     for (const node of added) {

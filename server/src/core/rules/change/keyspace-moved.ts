@@ -52,6 +52,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- 002_extend.cql
 ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
+  fixed: { replace: "'dc2'", with: "'dc1'" },
   check: checkEdit,
 })
 

@@ -36,6 +36,7 @@ export default defineRule({
     replace: '-Dcassandra.replace_address=10.20.1.19',
     with: '-Dcassandra.replace_address_first_boot=10.20.1.19',
   },
+  fixed: { replace: '-Dcassandra.replace_address=10.20.1.19\n', with: '' },
   *check({ nodes }) {
     for (const { before, after } of nodes) {
       const property = before === after ? undefined : getJvmFacts(after).properties.get(propertyName)

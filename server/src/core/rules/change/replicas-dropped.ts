@@ -75,6 +75,7 @@ CREATE KEYSPACE shop WITH replication =
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
+  fixed: { replace: "'dc1': 3", with: "'dc1': 5" },
   check: checkEdit,
 })
 

@@ -84,6 +84,7 @@ CREATE KEYSPACE shop WITH replication =
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': '3'};
 `,
+  fixed: { replace: "'dc1': 3", with: "'dc1': 2" },
   *check(change) {
     if (!isChangedCluster(change)) return yield* checkKeyspaces(change.keyspaces.pairs)
     const moved = computeMovedData(change).flatMap(({ keyspace, copies }) => (copies === 0 ? [] : keyspace))

@@ -68,6 +68,7 @@ seed_provider:
 `,
   ],
   valid: { replace: '- seeds: "10.20.1.13"', with: '- seeds: "10.20.1.13,10.20.1.11"' },
+  fixed: { replace: 'seeds: "10.20.1.13', with: 'seeds: "10.20.1.11,10.20.1.12' },
   *check(change) {
     const index = buildAddressIndex(change)
     for (const pair of change.nodes) {

@@ -86,6 +86,7 @@ datastax-java-driver {
 `,
   ],
   valid: { replace: 'contact-points: 10.20.1.11', with: 'contact-points: 10.20.1.11,10.20.1.12' },
+  fixed: { replace: 'contact-points: 10.20.1.11', with: 'contact-points: 10.20.1.11,10.20.1.12,10.20.1.13' },
   check: cluster => checkClients(cluster, checkContactPoints),
 })
 

@@ -41,6 +41,17 @@ spring.cassandra.local-datacenter=datacenter1
 spring.cassandra.keyspace-name=cart
 #                              ^^^^ warning[client/keyspace-not-created]: keyspace cart
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- schema.cql
+CREATE KEYSPACE Cart WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 1};
+#- app.py
+from cassandra.cluster import Cluster
+session = Cluster(["10.20.1.11"]).connect("Cart")
+#                                          ^^^^ 💡 warning[client/keyspace-not-created]: cart
+`,
+  ],
   valid: `
 #- compose.yaml
 services:
@@ -63,6 +74,7 @@ spring.cassandra.contact-points=db
 spring.cassandra.local-datacenter=datacenter1
 spring.cassandra.keyspace-name=cart
 `,
+  fixed: { replace: '"Cart', with: '"cart' },
   *check({ setupProblems = [] }) {
     for (const { span, keyspace, created } of setupProblems.filter(
       problem => problem.kind === 'keyspace-in-other-case',

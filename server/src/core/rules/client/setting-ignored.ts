@@ -68,6 +68,10 @@ ${pom}
 spring.cassandra.contact-points=10.20.1.11,10.20.1.12
 spring.cassandra.local-datacenter=dc1
 `,
+  fixed: {
+    replace: 'spring.data.cassandra.contact-points=10.20.1.11,10.20.1.12\n  spring.data.cassandra.local-datacenter=dc1',
+    with: 'spring.cassandra.contact-points=10.20.1.11,10.20.1.12\n  spring.cassandra.local-datacenter=dc1',
+  },
   *check({ parsed, clients = [] }) {
     const all = clients
       .flatMap(({ ignoredSettings = [] }) => ignoredSettings)

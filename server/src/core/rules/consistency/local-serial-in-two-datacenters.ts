@@ -76,6 +76,7 @@ datastax-java-driver.basic {
 `,
   ],
   valid: { replace: 'clients: [dc1, dc2]', with: 'clients: [dc1]\n    failover: [dc2]' },
+  fixed: { replace: 'serial: LOCAL_SERIAL', with: 'serial: SERIAL' },
   *check(keyspace) {
     const { cluster } = keyspace
     const replication = getRingReplication(keyspace)

@@ -40,6 +40,16 @@ CREATE TABLE shop.prices (sku text, region text, day date, price decimal, PRIMAR
 UPDATE shop.prices SET price = 9.5 WHERE sku = ? AND day = ?;
 --                                 ^^^^^ error[cql/query-rejected]: it is part of the partition key (sku, region)
 `,
+  moreInvalid: [
+    `
+#- schema.cql
+CREATE TABLE shop.prices (sku text PRIMARY KEY, price decimal);
+#- queries.cql
+SELECT price FROM shop.prices WHERE sku = 5;
+--                                        ^ 💡 error[cql/query-rejected]
+`,
+  ],
   valid: { replace: 'AND day', with: 'AND region = ? AND day' },
+  fixed: { replace: 'sku = 5', with: "sku = '5'" },
   check: subject => reportQueryErrors(subject, 'other'),
 })

@@ -81,6 +81,11 @@ CREATE TABLE shop.page_views (
   moreInvalid: [
     `
 #- schema.cql
+CREATE TABLE shop.prices (sku text PRIMARY KEY, cents integer);
+--                                              ^^^^^ 💡 error[cql/schema-rejected]: integer
+`,
+    `
+#- schema.cql
 CREATE TABLE shop.orders (id uuid PRIMARY KEY, status text);
 CREATE TABLE shop.refunds (id uuid PRIMARY KEY, status text);
 CREATE INDEX IF NOT EXISTS by_status ON shop.orders (status);
@@ -93,6 +98,7 @@ CREATE INDEX IF NOT EXISTS by_status ON shop.refunds (status);
 CREATE TABLE shop.page_views (page text PRIMARY KEY, views counter);
 CREATE TABLE shop.pages (page text PRIMARY KEY, title text);
 `,
+  fixed: { replace: 'integer', with: 'int' },
   checkFile({ parsed, version, tables }) {
     return parsed.kind === 'cql' ? reportErrors(listSchemaErrors(parsed, tables), version) : []
   },

@@ -53,6 +53,13 @@ spec:
 `,
   moreInvalid: [
     `
+#- compose.yaml
+services:
+  seed: { image: cassandra:5.0 }
+  db2: { image: cassandra:5.0, depends_on: [sead] }
+#                                           ^^^^ 💡 warning[deploy/name-refused]: seed
+`,
+    `
 #- cluster.yaml
 apiVersion: k8ssandra.io/v1alpha1
 kind: K8ssandraCluster
@@ -67,6 +74,7 @@ spec:
 `,
   ],
   valid: { replace: '- name: dc-1', with: '- name: dc1' },
+  fixed: { replace: '[sead', with: '[seed' },
   *check(node) {
     yield* checkDependencies(node)
     for (const { span, name, allowed } of listDeploymentFaults(node, 'name-refused'))

@@ -66,6 +66,7 @@ db1 my_cluster_name=shop
 cluster_name: {{ my_cluster_name }}
 endpoint_snitch: SimpleSnitch
 `,
+  fixed: { replace: 'my_cluster_nmae', with: 'my_cluster_name' },
   *check({ parsed, undefinedVariables = [] }) {
     for (const variable of undefinedVariables) {
       const { name, span, hosts, isDefinedForOthers, similar } = variable

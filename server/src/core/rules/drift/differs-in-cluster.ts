@@ -97,6 +97,7 @@ authenticator: org.apache.cassandra.auth.PasswordAuthenticator
 #- dc1/db3/cassandra.yaml (patch)
 authenticator: PasswordAuthenticator
 `,
+  fixed: { replace: 'tables_fail_threshold: 300', with: 'tables_fail_threshold: 150' },
   *check(cluster) {
     for (const { name, groups } of findSettingMismatches(cluster.nodes, settingsToCompare)) {
       const [majority, ...minorities] = groups

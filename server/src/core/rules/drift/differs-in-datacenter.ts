@@ -109,6 +109,7 @@ phi_convict_threshold: 8
 #- dc1/db1/cassandra.yaml (patch)
 phi_convict_threshold: 8
 `,
+  fixed: { replace: 'phi_convict_threshold: 8', with: 'phi_convict_threshold: 12' },
   *check(datacenter) {
     const { nodes } = datacenter
     if (nodes.length < 3) return

@@ -49,6 +49,7 @@ listen_address: 10.20.1.13
 #- dc1/db3/cassandra.yaml (patch)
 concurrent_writes: 128
 `,
+  fixed: { in: 'dc1/db1/cassandra.yaml', replace: '10.20.1.13', with: '10.20.1.11' },
   check: () => [],
 })
 

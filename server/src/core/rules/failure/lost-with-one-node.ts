@@ -101,6 +101,7 @@ datacenters:
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
+  fixed: { replace: "'dc1': 2", with: "'dc1': 3" },
   *check(keyspace) {
     for (const uses of groupBySmallestFailure(evaluateWorkloadUses(keyspace), 'node')) {
       const { workload, use } = uses[0]!

@@ -48,6 +48,7 @@ CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 3600;
 --                                                                   ^^^^ 💡 warning[hints/gc-grace-below-window]: 1 hour
 `,
   valid: { replace: 'gc_grace_seconds = 3600', with: 'gc_grace_seconds = 864000' },
+  fixed: { replace: '3600;', with: '10800;' },
   *check(keyspace) {
     const { cluster, tables, name } = keyspace
     const window = cluster ? getLongestHintWindow(cluster).millis : undefined

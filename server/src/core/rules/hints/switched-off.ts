@@ -57,6 +57,7 @@ hinted_handoff_disabled_datacenters: [dc1]
 `,
   ],
   valid: '#- cluster: 1x3',
+  fixed: { replace: 'false', with: 'true' },
   *check(cluster) {
     const disabledOn = cluster.nodes.filter(hasHintsDisabled)
     const sharedSpans = listSpansByFile(disabledOn, node =>

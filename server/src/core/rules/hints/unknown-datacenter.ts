@@ -30,6 +30,7 @@ hinted_handoff_disabled_datacenters:
 #   ^^^ 💡 warning[hints/unknown-datacenter]: dc2
 `,
   valid: '#- cluster: 2x2',
+  fixed: { replace: '- DC2', with: '- dc2' },
   *check(cluster) {
     if (!isClusterComplete(cluster)) return
     const datacenterNames = new Set<string>(cluster.datacenters.map(datacenter => datacenter.name))

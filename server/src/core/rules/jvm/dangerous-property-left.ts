@@ -29,6 +29,7 @@ export default defineRule({
 #^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[jvm/dangerous-property-left]: rack
 `,
   valid: { replace: '-Dcassandra.ignore_rack=true', with: '#-Dcassandra.ignore_rack=true\n-Dcassandra.join_ring=true' },
+  fixed: { replace: '-Dcassandra.ignore_rack=true', with: '#-Dcassandra.ignore_rack=true' },
   *check(node) {
     const { properties } = getJvmFacts(node)
     for (const { name, unsafeValue, consequence, keepsNodeOffline } of dangerousJvmProperties) {

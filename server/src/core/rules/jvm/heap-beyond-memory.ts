@@ -82,6 +82,7 @@ services:
 nodes:
   db1: { memory: 32GiB }
 `,
+  fixed: { replace: '-Xms12G\n-Xmx12G', with: '-Xms8G\n-Xmx8G' },
   *check(node) {
     const limit = node.deployed?.memoryLimit
     if (limit && hasDefaultHeap(node)) yield* checkCalculatedHeap(node, limit)

@@ -108,6 +108,10 @@ export default defineRule({
 -Xms8G
 -Xmx8G
 `,
+  fixed: {
+    replace: '-Xmx8GB\n-XX:+PrintGCDateStamps\n-XX:MaxGCPauseMillis=300ms',
+    with: '-Xmx8G\n#-XX:+PrintGCDateStamps\n-XX:MaxGCPauseMillis=300',
+  },
   *check(node) {
     const rejected = [...findRejectedJavaOptions(node, getJvmFacts(node).flags)]
     const conflicts = [...findHeapConflicts(node)].filter(({ flag }) => !rejected.some(other => other.flag === flag))

@@ -101,6 +101,7 @@ Datacenter: dc1
 UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
 UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 `,
+  fixed: { replace: 'rack=r2', with: 'rack=row7' },
   *check(cluster) {
     for (const node of cluster.nodes)
       for (const conflict of node.observed ? listConflicts(cluster, node) : [])

@@ -74,6 +74,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 
 (1 rows)
 `,
+  fixed: { replace: "'dc1': 3", with: "'dc1': 2" },
   *check(cluster) {
     if (!cluster.observed) return
     const running = new Map(listObservedKeyspaces(cluster).map(keyspace => [keyspace.name, keyspace]))

@@ -78,6 +78,7 @@ seed_provider:
     replace: '-----------------+----------\n max_hint_window | 600000ms',
     with: '-----------------+------------\n max_hint_window | 10800000ms',
   },
+  fixed: { replace: 'max_hint_window: 3h', with: 'max_hint_window: 600000ms' },
   *check({ nodes }) {
     for (const node of nodes) {
       const outputs = [node.observed?.tableSettings, node.observed?.logSettings].filter(output => output !== undefined)

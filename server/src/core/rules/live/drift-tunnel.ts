@@ -73,6 +73,7 @@ peer: kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
   allowed ips: 10.20.1.12/32
   persistent keepalive: every 25 seconds
 `,
+  fixed: { replace: 'AllowedIPs = 10.20.1.12/32', with: 'AllowedIPs = 10.20.1.12/32, 10.30.0.0/24' },
   *check({ observed }) {
     for (const [iface, output] of observed) {
       const { file } = iface

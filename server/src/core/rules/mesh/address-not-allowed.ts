@@ -129,6 +129,7 @@ PersistentKeepalive = 25
 `,
   ],
   valid: '#- mesh: 2',
+  fixed: { replace: 'Endpoint = 192.0.2.2', with: 'AllowedIPs = 10.20.1.12/32\nEndpoint = 192.0.2.2' },
   *check(mesh) {
     for (const peer of listTunnelPeers(mesh)) {
       if (peer.prefixes.length === 0 || peer.prefixes.some(({ isOverridden }) => isOverridden)) continue

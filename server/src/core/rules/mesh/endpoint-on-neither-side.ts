@@ -147,6 +147,10 @@ PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
 AllowedIPs = 10.20.1.12/32
 PersistentKeepalive = 25
 `,
+  fixed: [
+    { in: 'db2/wg0.conf', replace: '\n[Peer]\nPublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=\n', with: '' },
+    { in: 'db3/wg0.conf', replace: '\n[Peer]\nPublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=\n', with: '' },
+  ],
   *check(mesh) {
     yield* mesh.interfaces.filter(cannotCallOrBeCalled).map(reportIsolatedInterface)
     for (const { a, b } of mesh.tunnels) {

@@ -89,6 +89,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  fixed: { replace: 'Table = off\n', with: 'Table = off\nPostUp = ip route add 10.20.1.12/32 dev %i\n' },
   *check(mesh) {
     const destinations = mesh.hosts.flatMap(({ node, name }) => {
       const value = node && (knownValue(node.addresses.effectiveBroadcast) ?? knownValue(node.addresses.listen))

@@ -152,6 +152,18 @@ AllowedIPs = 10.99.0.2/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  fixed: [
+    {
+      in: 'dc1/db1/wg0.conf',
+      replace: 'PersistentKeepalive = 25\n',
+      with: 'PersistentKeepalive = 25\n\n# db3\n[Peer]\nPublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=\nAllowedIPs = 10.99.0.3/32\nEndpoint = 192.0.2.3:51820\nPersistentKeepalive = 25\n',
+    },
+    {
+      in: 'dc1/db3/wg0.conf',
+      replace: 'PersistentKeepalive = 25\n',
+      with: 'PersistentKeepalive = 25\n\n# db1\n[Peer]\nPublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=\nAllowedIPs = 10.99.0.1/32\nEndpoint = 192.0.2.1:51820\nPersistentKeepalive = 25\n',
+    },
+  ],
   *check(mesh) {
     const interfaces = mesh.interfaces.filter(
       iface =>

@@ -114,6 +114,11 @@ PersistentKeepalive = 25
 `,
   ],
   valid: '#- mesh: 2',
+  fixed: {
+    in: 'db2/wg0.conf',
+    replace: 'MTU = 1420\n',
+    with: 'MTU = 1420\n\n# db1\n[Peer]\nPublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=\nAllowedIPs = 10.20.1.11/32\nPersistentKeepalive = 25\n',
+  },
   *check(mesh) {
     const intendedRemotes = new Map<MeshInterface, Set<MeshInterface>>()
     for (const { peer, intended } of mesh.misdirectedPeers)

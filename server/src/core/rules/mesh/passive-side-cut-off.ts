@@ -107,6 +107,7 @@ PublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=
 AllowedIPs = 10.20.1.11/32
 PersistentKeepalive = 25
 `,
+  fixed: { replace: 'Endpoint = 192.0.2.2:51820\n', with: 'Endpoint = 192.0.2.2:51820\nPersistentKeepalive = 25\n' },
   *check(mesh) {
     for (const tunnel of mesh.tunnels) {
       const initiator = findSoleInitiator(tunnel)

@@ -62,6 +62,10 @@ AllowedIPs = 10.99.0.2/32, 192.168.20.0/24
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  fixed: [
+    { replace: 'PostUp = ip route add', with: 'PostUp = ip route replace' },
+    { replace: 'AllowedIPs = 10.99.0.2/32', with: 'AllowedIPs = 10.99.0.2/32, 192.168.20.0/24' },
+  ],
   *check(mesh) {
     for (const iface of mesh.interfaces)
       if (iface.peers.length > 0 && !hasUnknownAllowedIps([iface]) && !mayAddPeersInHooks(iface))

@@ -114,6 +114,7 @@ Endpoint = 192.0.2.2:51820
 `,
   ],
   valid: '#- mesh: 2',
+  fixed: { replace: 'PersistentKeepalive = 60', with: 'PersistentKeepalive = 25' },
   *check(mesh) {
     for (const iface of mesh.interfaces) {
       for (const peer of iface.peers) {

@@ -66,6 +66,10 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   valid: '#- cluster: 1x1',
+  fixed: {
+    replace: 'seeds: 10.0.0.1\n',
+    with: 'seeds: 10.0.0.1\ncross_node_timeout: false\ncompaction_throughput_mb_per_sec: 16\nenable_materialized_views: true\nstart_native_transport: false\n',
+  },
   *check(cluster) {
     const target = cluster.config.upgradeTo?.series
     if (target === undefined) return

@@ -80,6 +80,7 @@ network:
 network:
   underlayMtu: 1500
 `,
+  fixed: { replace: 'MTU = 1500', with: 'MTU = 1440' },
   *check(mesh) {
     for (const iface of mesh.interfaces) {
       const mtu = findExplicitMtu(iface)

@@ -59,6 +59,7 @@ network:
   underlayMtu: 1500
 `,
   valid: { replace: '--set-mss 1420', with: '--set-mss 1380' },
+  fixed: { replace: '--set-mss 1420', with: '--set-mss 1400' },
   *check(mesh) {
     for (const iface of mesh.interfaces) {
       const mtu = findExplicitMtu(iface)

@@ -67,6 +67,7 @@ Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25
 `,
   valid: '#- mesh: 3',
+  fixed: { replace: 'MTU = 1420', with: 'MTU = 1340' },
   *check(mesh) {
     const reported = new Set<MeshPeer>()
     for (const [iface, peers] of groupMismatchedPeers(mesh)) {

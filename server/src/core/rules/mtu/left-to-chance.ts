@@ -94,6 +94,7 @@ network: { underlayMtu: 9000 }
 #- cluster: 1x2
 #- mesh: 2
 `,
+  fixed: { in: 'dc1/db1/wg0.conf', replace: 'PrivateKey', with: 'MTU = 1420\nPrivateKey' },
   *check(mesh) {
     for (const iface of mesh.interfaces)
       if (hasDefaultMtu(iface) && (iface.node || isTooLarge(mesh, iface)))

@@ -66,6 +66,7 @@ broadcast_address: 192.0.2.2
 #                  ^^^^^^^^^ 💡 warning[reach/bypasses-tunnel]: 192.0.2.2
 `,
   valid: { replace: 'broadcast_address: 192.0.2.2\n', with: '' },
+  fixed: { replace: 'broadcast_address: 192.0.2.2', with: 'broadcast_address: 10.20.1.12' },
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

@@ -84,6 +84,18 @@ PersistentKeepalive = 25
 #- cluster: 1x3
 #- mesh: 3
 `,
+  fixed: [
+    {
+      in: 'dc1/db1/wg0.conf',
+      replace: 'PersistentKeepalive = 25\n',
+      with: 'PersistentKeepalive = 25\n\n# db3\n[Peer]\nPublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=\nAllowedIPs = 10.20.1.13/32\nEndpoint = 192.0.2.3:51820\nPersistentKeepalive = 25\n',
+    },
+    {
+      in: 'dc1/db3/wg0.conf',
+      replace: 'PersistentKeepalive = 25\n',
+      with: 'PersistentKeepalive = 25\n\n# db1\n[Peer]\nPublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=\nAllowedIPs = 10.20.1.11/32\nEndpoint = 192.0.2.1:51820\nPersistentKeepalive = 25\n',
+    },
+  ],
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

@@ -46,6 +46,7 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   valid: { replace: '--dport 9042', with: '--dport 7000' },
+  fixed: { replace: '-j DROP\n', with: '-j DROP\nPostUp = iptables -I INPUT 1 -i %i -p tcp --dport 7000 -j ACCEPT\n' },
   *check(cluster) {
     const { mesh } = cluster
     if (!mesh) return

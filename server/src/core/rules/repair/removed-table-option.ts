@@ -78,6 +78,7 @@ CREATE TABLE shop.carts (id int PRIMARY KEY)
 #- schema.cql
 CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = 864000 AND read_repair = 'BLOCKING';
 `,
+  fixed: { replace: ' AND read_repair_chance = 0.1', with: '' },
   *check(subject) {
     for (const { error, table, violation } of listTableErrors(subject))
       if (!isAboutPrimaryKey(error))

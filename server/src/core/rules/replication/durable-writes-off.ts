@@ -31,6 +31,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3}
   AND durable_writes = true;
 `,
+  fixed: { replace: 'false', with: 'true' },
   *check(keyspace) {
     const { durableWrites, name } = keyspace
     if (durableWrites.kind !== 'known' || durableWrites.value || !durableWrites.span || keyspace.isSystem) return

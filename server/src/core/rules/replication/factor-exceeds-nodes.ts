@@ -73,6 +73,7 @@ CREATE KEYSPACE shop WITH replication =
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
 `,
+  fixed: { replace: ': 33};', with: ': 3};' },
   *check(keyspace) {
     const nodeCounts = countNodesByDatacenter(keyspace.cluster) ?? keyspace.cluster?.stated?.sizes
     // Cassandra does not give this warning for its system keyspaces.

@@ -99,6 +99,10 @@ durable_writes = 'on';
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3} AND durable_writes = true;
 `,
+  fixed: [
+    { replace: "{'class': 'NetworkTopologyStrategi'", with: "{'class': 'NetworkTopologyStrategy'" },
+    { replace: "{'Class'", with: "{'class'" },
+  ],
   *check(keyspace) {
     for (const span of keyspace.refusedDrops)
       yield {

@@ -97,6 +97,10 @@ ListenPort = 51820
 MTU = 1420
 PostUp = wg set %i private-key /etc/wireguard/private.key
 `,
+  fixed: {
+    replace: 'PrivateKey = foretellExampleKeyOfDb1///////////////////A=',
+    with: 'PostUp = wg set %i private-key /etc/wireguard/%i.key',
+  },
   *check({ parsed, isOutsideGit }) {
     for (const violation of findKeys(parsed)) yield isOutsideGit ? { ...violation, ...outsideGit } : violation
   },

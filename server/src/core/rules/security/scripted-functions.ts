@@ -62,6 +62,7 @@ allow_insecure_udfs: true
 user_defined_functions_enabled: true
 scripted_user_defined_functions_enabled: true
 `,
+  fixed: { replace: 'false', with: 'true' },
   *check(node) {
     const isEnabled = (name: string) => knownValue(getBooleanSetting(node, name)) === true
     const threads = getBooleanSetting(node, 'user_defined_functions_threads_enabled')

@@ -48,6 +48,7 @@ auto_bootstrap: false
 #               ^^^^^ 💡 warning[seeds/auto-bootstrap-off]: db3
 `,
   valid: '#- cluster: 1x3',
+  fixed: { replace: 'false', with: 'true' },
   *check(cluster) {
     const locations = listDisabledBootstraps(cluster)
     const [first, ...rest] = locations

@@ -51,6 +51,7 @@ seed_provider:
 `,
   ],
   valid: '#- cluster: 1x3',
+  fixed: { replace: 'seeds: "10.20.1.11,"', with: 'seeds: "10.20.1.11"' },
   *check(node) {
     const { seeds } = node
     if (seeds.kind !== 'known' || !seeds.span) return

@@ -55,6 +55,7 @@ seed_provider:
 #               ^^^^^^^^^^ 💡 warning[seeds/not-the-broadcast-address]: 10.30.1.11
 `,
   valid: '#- cluster: 1x3',
+  fixed: { replace: 'seeds: "10.20.1.11', with: 'seeds: "10.30.1.11' },
   *check(cluster) {
     yield* checkMultiRegionSeeds(cluster)
 

@@ -66,6 +66,7 @@ seed_provider:
 `,
   ],
   valid: '#- cluster: 1x3',
+  fixed: { replace: '7001,', with: '7000,' },
   *check(cluster) {
     for (const [node, seeds] of getResolvedSeedMap(cluster).editableLists) {
       const isBefore40 = isCertainlyBefore(node.version, '4.0')

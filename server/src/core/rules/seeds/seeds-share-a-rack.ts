@@ -52,6 +52,7 @@ dc=dc1
 rack=r1
 `,
   valid: '#- cluster: 1x3',
+  fixed: { replace: '10.20.1.12"', with: '10.20.1.13"' },
   *check(datacenter) {
     const { cluster, name, nodes, racks } = datacenter
     if (!hasAllRacks(cluster, name) || racks.length < 2) return

@@ -61,6 +61,7 @@ seed_provider:
 `,
   ],
   valid: { replace: '- seeds: "10.20.1.11 10.20.1.12"', with: '- seeds: "10.20.1.11, 10.20.1.12"' },
+  fixed: { replace: 'seeds: "10.20.1.11 ', with: 'seeds: "10.20.1.11,' },
   *check(node) {
     const { seeds } = node
     if (seeds.kind === 'absent' || !seeds.span) return

@@ -39,6 +39,7 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   valid: '#- cluster: 1x1',
+  fixed: { replace: 'otc_coalescing_strategy: DISABLED\n', with: '' },
   *check(node) {
     const { yaml, version } = node
     if (!yaml?.root || !validateNodeSettings(node)) return

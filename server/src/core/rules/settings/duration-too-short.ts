@@ -70,6 +70,7 @@ read_request_timeout: 10ms
 #                     ^^^^ 💡 warning[settings/duration-too-short]: 10s
 `,
   valid: { replace: 'read_request_timeout: 10ms', with: 'read_request_timeout: 500ms' },
+  fixed: { replace: 'read_request_timeout: 10ms', with: 'read_request_timeout: 10s' },
   *check(node) {
     for (const { settings, consequence, isZeroUnlimited } of groups)
       for (const setting of settings) {

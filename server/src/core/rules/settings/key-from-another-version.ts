@@ -61,6 +61,7 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   valid: '#- cluster: 1x1',
+  fixed: { replace: 'start_rpc: true\nstorage_compatibility_mode: NONE\n', with: '' },
   *check(node) {
     const { series } = node.version
     const errors = getNodeSettingLoadErrors(node).flatMap(error => {

@@ -96,6 +96,10 @@ seed_provider:
 `,
   ],
   valid: '#- cluster: 1x1',
+  fixed: {
+    replace: 'seeds: 10.0.0.1\n',
+    with: 'seeds: 10.0.0.1\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n',
+  },
   *check(node) {
     if (node.yaml?.template && !isWholeFile(node.yaml.file)) return
 

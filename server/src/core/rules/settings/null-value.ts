@@ -43,6 +43,7 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   valid: '#- cluster: 1x1',
+  fixed: { replace: 'native_transport_port:\n', with: '' },
   *check(node) {
     for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'null-value') continue

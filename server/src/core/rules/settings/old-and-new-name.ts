@@ -65,6 +65,7 @@ seed_provider:
 `,
   ],
   valid: '#- cluster: 1x1',
+  fixed: { replace: 'read_request_timeout_in_ms: 5000\n', with: '' },
   *check(node) {
     for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'old-and-new-name' || !error.newKey) continue

@@ -47,6 +47,7 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   valid: '#- cluster: 1x1',
+  fixed: { replace: 'phi_convict_threshold: 20', with: 'phi_convict_threshold: 16' },
   *check(node) {
     for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'too-large') continue

@@ -46,6 +46,7 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   valid: '#- cluster: 1x1',
+  fixed: { replace: 'commitlog_sync_period_in_ms: 10000', with: 'commitlog_sync_period: 10000ms' },
   *check(node) {
     const { yaml, version } = node
     if (!yaml?.root || !validateNodeSettings(node)) return

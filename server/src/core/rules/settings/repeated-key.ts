@@ -57,6 +57,7 @@ concurrent_reads: 64
 `,
   ],
   valid: '#- cluster: 1x1',
+  fixed: { replace: 'concurrent_reads: 32\n', with: '' },
   *check(node) {
     const { yaml } = node
     if (!yaml?.root || yaml.template || !validateNodeSettings(node) || !hasDuplicateKeys(yaml.root)) return

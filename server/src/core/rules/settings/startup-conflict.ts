@@ -66,6 +66,10 @@ sstable:
 `,
   ],
   valid: '#- cluster: 1x1',
+  fixed: [
+    { replace: 'commitlog_sync_period: 10s\n', with: '' },
+    { replace: 'seeds: 10.0.0.1\n', with: 'seeds: 10.0.0.1\nauthenticator: PasswordAuthenticator\n' },
+  ],
   *check(node) {
     for (const error of getNodeStartupErrors(node)) {
       if (error.kind !== 'conflict') continue

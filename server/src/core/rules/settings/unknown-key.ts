@@ -82,6 +82,14 @@ concurent_reads: 64
 `,
   ],
   valid: '#- cluster: 1x1',
+  fixed: [
+    {
+      replace:
+        'concurent_reads: 64\ngossip_interval_ms: 500\ninter_dc_stream_throughput: 200Mb/s\nnodesync: { enabled: false }',
+      with: 'concurrent_reads: 64\n# gossip_interval_ms: 500\ninter_dc_stream_throughput_outbound: 25000000B/s',
+    },
+    { replace: 'internode_encription', with: 'internode_encryption' },
+  ],
   *check(node) {
     const product = node.yaml && !node.version.stated ? detectOtherProduct(node.yaml) : undefined
     // ScyllaDB starts despite an unknown key.

@@ -70,6 +70,11 @@ sstable:
 `,
   ],
   valid: '#- cluster: 1x1',
+  fixed: [
+    { replace: 'GossipingPropertyFilesnitch', with: 'GossipingPropertyFileSnitch' },
+    { replace: 'Periodic', with: 'periodic' },
+    { replace: '/var/lib/cassandra/data', with: '[/var/lib/cassandra/data]' },
+  ],
   *check(node) {
     for (const error of getNodeSettingLoadErrors(node)) {
       const wording = describeLoadError(error, node.version.series)

@@ -63,6 +63,11 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   valid: '#- cluster: 1x1',
+  fixed: {
+    replace:
+      '10 s\nread_request_timeout: 5000\ncommitlog_segment_size: 32MB\ninter_dc_stream_throughput_outbound: 200Mb/s',
+    with: '10s\nread_request_timeout: 5s\ncommitlog_segment_size: 32MiB\ninter_dc_stream_throughput_outbound: 25000000B/s',
+  },
   *check(node) {
     for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'wrong-unit') continue

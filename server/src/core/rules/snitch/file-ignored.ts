@@ -105,6 +105,7 @@ rack=r1
 `,
   ],
   valid: '#- cluster: 1x3',
+  fixed: { replace: 'SimpleSnitch', with: 'GossipingPropertyFileSnitch' },
   *check(cluster) {
     yield* checkIgnoredRackdc(cluster)
     yield* checkTopologyConflicts(cluster)

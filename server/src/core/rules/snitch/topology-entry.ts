@@ -75,6 +75,7 @@ Default=dc1:r1
 `,
   ],
   valid: { replace: '10.20.1.99=dc1:r1\n10.20.1.98=dc1', with: '10.20.1.11=dc1:r1' },
+  fixed: { replace: 'Default=dc1', with: 'default=dc1' },
   *check(node) {
     const { topology } = node
     const snitch = knownValue(node.snitch)

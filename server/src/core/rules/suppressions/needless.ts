@@ -40,6 +40,7 @@ dc=dc1
 rack=r1
 `,
   valid: { replace: 'dc=dc1', with: 'dc=dc1 # the first' },
+  fixed: { replace: '# foretell: ignore syntax/properties-trailing-comment renamed with the next rebuild\n', with: '' },
   check: () => [],
 })
 

@@ -37,6 +37,7 @@ rack=r1
 dc=dc1 # the first
 rack=r1
 `,
+  fixed: { replace: 'syntax/properties-trailing-coment', with: 'syntax/properties-trailing-comment' },
   check: () => [],
 })
 

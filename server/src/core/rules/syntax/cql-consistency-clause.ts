@@ -31,6 +31,7 @@ INSERT INTO shop.carts (id) VALUES (1) USING CONSISTENCY QUORUM;
     replace: 'INSERT INTO shop.carts (id) VALUES (1) USING CONSISTENCY QUORUM;',
     with: 'CONSISTENCY QUORUM\nINSERT INTO shop.carts (id) VALUES (1) USING TTL 60;',
   },
+  fixed: { replace: ' USING CONSISTENCY QUORUM', with: '' },
   *check({ parsed }) {
     if (parsed.kind !== 'cql') return
     const { file, statements, dataExtents } = parsed

@@ -67,6 +67,10 @@ CREATE KEYSPACE logs replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 `,
+  fixed: [
+    { replace: 'dc1: 3};', with: "'dc1': 3};" },
+    { replace: ',};\nCREATE KEYSPACE logs', with: '};\nCREATE KEYSPACE logs WITH' },
+  ],
   *check(subject) {
     const { parsed, version } = subject
     if (parsed.kind !== 'cql') return

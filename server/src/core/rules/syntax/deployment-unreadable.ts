@@ -81,6 +81,7 @@ services:
   db1:
     image: "cassandra:5.0"
 `,
+  fixed: { replace: 'image: "cassandra:5.0', with: 'image: "cassandra:5.0"' },
   *check({ parsed, unreadableDeployment }) {
     if (!unreadableDeployment) return
     const { tool, problem } = unreadableDeployment

@@ -104,6 +104,10 @@ network:
   underlayMtu: 1500
   links: [{ between: [dc1, dc2], roundTrip: 80ms, rate: 1Gbit/s, mtu: 1400 }]
 `,
+  fixed: [
+    { replace: 'asertions', with: 'assertions' },
+    { replace: 'LOCAL_QUORUMS', with: 'LOCAL_QUORUM' },
+  ],
   *check({ parsed, unreadableFiles = [] }) {
     if (parsed.kind !== 'foretell-yaml') return
 

@@ -53,6 +53,7 @@ rack=r1
 `,
   ],
   valid: '#- cluster: 1x1',
+  fixed: { replace: '>>>>>>> feature\n', with: '' },
   *check({ parsed, unreadableDeployment }) {
     for (const problem of unreadableDeployment ? [unreadableDeployment.problem] : parsed.problems)
       if (problem.kind === 'merge-conflict')

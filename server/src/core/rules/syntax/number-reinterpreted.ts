@@ -38,6 +38,7 @@ seed_provider:
       - seeds: 10.0.0.1
 `,
   valid: '#- cluster: 1x1',
+  fixed: { replace: '07000', with: '3584' },
   *check({ parsed, version }) {
     if (parsed.kind !== 'cassandra-yaml' || !parsed.root) return
     for (const { key, value } of findAmbiguousNumbers(parsed.root)) {

@@ -38,7 +38,17 @@ commitlog_sync: periodic
 partitioner: a: b
 #             ^ error[syntax/yaml-unreadable]: second colon
 `,
+  moreInvalid: [
+    `
+#- cassandra.yaml
+cluster_name: prod
+ num_tokens: 16
+#          ^ 💡 error[syntax/yaml-unreadable]
+commitlog_sync: periodic
+`,
+  ],
   valid: '#- cluster: 1x1',
+  fixed: { replace: ' num_tokens', with: 'num_tokens' },
   *check({ parsed }) {
     if (parsed.kind !== 'cassandra-yaml') return
     const [first] = parsed.problems

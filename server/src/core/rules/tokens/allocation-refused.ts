@@ -85,6 +85,10 @@ nodes: { db3: { state: new } }
 #- dc1/db1/cassandra.yaml (patch)
 allocate_tokens_for_local_replication_factor: 3
 `,
+  fixed: {
+    replace: 'allocate_tokens_for_local_replication_factor: 3',
+    with: 'allocate_tokens_for_local_replication_factor: 2',
+  },
   check: datacenter => checkRacks(datacenter, findRejectedNodes(datacenter)),
   *checkFirstStart(cluster) {
     for (const datacenter of cluster.datacenters)

@@ -65,6 +65,7 @@ num_tokens: 16
 `,
   ],
   valid: { replace: 'num_tokens: 1', with: 'allocate_tokens_for_local_replication_factor: 3' },
+  fixed: { replace: '10.20.1.12"\n', with: '10.20.1.12"\nallocate_tokens_for_local_replication_factor: 3\n' },
   *check(cluster) {
     if (!hasSeveralNodes(cluster)) return
 

@@ -66,6 +66,7 @@ endpoint=192.0.2.2:51820
 `),
   ],
   valid: { replace: 'PersistentKeepalive=25s', with: 'PersistentKeepalive=25' },
+  fixed: { replace: 'endpoint=192.0.2.2', with: 'Endpoint=192.0.2.2' },
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const issue of parsed.managed?.issues ?? []) {

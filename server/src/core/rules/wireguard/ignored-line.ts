@@ -49,6 +49,7 @@ PostUp =
 `,
   ],
   valid: { replace: 'MTU =', with: 'MTU = 1420' },
+  fixed: { replace: 'MTU =\n', with: '' },
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.managed) return
 

@@ -109,6 +109,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  fixed: { replace: 'AllowedIPs = 10.30.2.7/24', with: 'AllowedIPs = 10.30.2.0/24' },
   *check({ parsed, belongsToNode }) {
     if (parsed.kind !== 'wireguard') return
     for (const { prefix } of parsed.warnings) yield reportHostBits(parsed, prefix)

@@ -58,6 +58,7 @@ ListenPort=51820
 `,
   ],
   valid: { replace: 'MTU = 1420', with: 'MTU = 1420\nPostUp = wg set %i private-key /etc/wireguard/private.key' },
+  fixed: { replace: 'Address', with: 'PostUp = wg set %i private-key /etc/wireguard/%i.key\nAddress' },
   *check({ parsed, hasAssumedKeys }) {
     if (parsed.kind !== 'wireguard' || !lacksPrivateKey(parsed)) return
 

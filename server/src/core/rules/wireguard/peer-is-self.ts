@@ -76,6 +76,11 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  fixed: {
+    replace:
+      '[Peer]\nPublicKey = aAie12XCsVY8aDCzBnNDC7nBUgzAVuEr4H3jfVbP3V0=\nAllowedIPs = 10.20.1.12/32\nEndpoint = 192.0.2.1:51820\nPersistentKeepalive = 25\n',
+    with: '',
+  },
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     const terms = getWireGuardTerms(parsed)

@@ -78,6 +78,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  fixed: { replace: 'AllowedIP', with: 'AllowedIPs' },
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard') return
     for (const error of parsed.errors) {

@@ -40,6 +40,12 @@ export default defineRule({
           allowed-ips: [10.20.1.12]
 #                       ^^^^^^^^^^ error[wireguard/rejected-by-netplan]: prefix length
 `),
+  moreInvalid: [
+    example(`
+          alowed-ips: [10.20.1.12/32]
+#         ^^^^^^^^^^ 💡 error[wireguard/rejected-by-netplan]: allowed-ips
+`),
+  ],
   valid: { replace: 'allowed-ips: [10.20.1.12]', with: 'allowed-ips: [10.20.1.12/32]' },
   *check({ parsed }) {
     const consequence = "netplan will reject this host's network configuration"

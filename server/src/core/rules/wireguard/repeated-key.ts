@@ -48,6 +48,7 @@ MTU = 1420
 ListenPort = 51821
 `,
   valid: { replace: 'ListenPort = 51821\n', with: '' },
+  fixed: { replace: 'ListenPort = 51820\n', with: '' },
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     yield* checkDuplicateKeys(parsed, parsed.interface.settings)

@@ -62,6 +62,14 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  fixed: [
+    {
+      replace:
+        '[Peer]\nPublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=\nAllowedIPs = 10.20.1.12/32\nEndpoint = 192.0.2.2:51820\nPersistentKeepalive = 25\n',
+      with: '',
+    },
+    { replace: 'PersistentKeepalive = 25\n', with: 'PersistentKeepalive = 25\nAllowedIPs = 10.20.1.12/32\n' },
+  ],
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
 

@@ -58,6 +58,7 @@ PersistentKeepalive = 25
 `,
   ],
   valid: { replace: 'SaveConfig = true', with: 'SaveConfig = false' },
+  fixed: { replace: 'SaveConfig = true\n', with: '' },
   *check({ parsed }) {
     if (
       parsed.kind !== 'wireguard' ||

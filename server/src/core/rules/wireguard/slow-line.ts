@@ -9,7 +9,9 @@ import { replaceSpan } from '../shared/line-edits.ts'
  */
 const secondsPerSquaredLength = 6.9 / 14_600 ** 2
 
-const manyPrefixes = Array.from({ length: 320 }, (_, i) => `10.${20 + (i >> 6)}.${(i & 63) * 2}.0/24`).join(', ')
+const prefixes = Array.from({ length: 320 }, (_, i) => `10.${20 + (i >> 6)}.${(i & 63) * 2}.0/24`)
+const manyPrefixes = prefixes.join(', ')
+const shortLines = Array.from({ length: 16 }, (_, i) => prefixes.slice(20 * i, 20 * i + 20).join(', '))
 
 export default defineRule({
   id: 'wireguard/slow-line',
@@ -50,6 +52,7 @@ AllowedIPs = ${manyPrefixes}
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  fixed: { replace: manyPrefixes, with: shortLines.join('\nAllowedIPs = ') },
   valid: `
 #- wg0.conf
 [Interface]

@@ -67,6 +67,23 @@ AllowedIPs = 10.20.0.0/16
 Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25
 `,
+  moreInvalid: [
+    `
+#- wg0.conf
+[Interface]
+PrivateKey = foretellExampleKeyOfDb1///////////////////A=
+Address = 10.20.1.11/24
+
+[Peer]
+PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
+AllowedIPs = 10.20.1.12/24
+#            ^^^^^^^^^^^^^ 💡 error[wireguard/stolen-prefix]
+
+[Peer]
+PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
+AllowedIPs = 10.20.1.13/24
+`,
+  ],
   valid: `
 #- wg0.conf
 [Interface]
@@ -87,6 +104,10 @@ AllowedIPs = 10.20.1.13/32
 Endpoint = 192.0.2.3:51820
 PersistentKeepalive = 25
 `,
+  fixed: [
+    { replace: 'AllowedIPs = 10.20.1.12/24', with: 'AllowedIPs = 10.20.1.12/32' },
+    { replace: 'AllowedIPs = 10.20.1.13/24', with: 'AllowedIPs = 10.20.1.13/32' },
+  ],
   *check({ parsed }) {
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
     for (const claims of groupClaimsByPrefix(parsed)) if (claims.length > 1) yield reportConflict(parsed, claims)

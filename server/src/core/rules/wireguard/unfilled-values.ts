@@ -103,6 +103,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
+  fixed: { replace: 'PrivateKey = NONE', with: 'PostUp = wg set %i private-key /etc/wireguard/%i.key' },
   *check({ parsed, belongsToNode, filledElsewhere, hasAssumedKeys }) {
     // A template is meant to be filled in.
     if (parsed.kind !== 'wireguard' || parsed.template) return
