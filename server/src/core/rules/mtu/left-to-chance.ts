@@ -15,6 +15,7 @@ import { nameInterface } from '../shared/interface-messages.ts'
 import { insertLinesBelow } from '../shared/line-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
 import { adviseOnUnmeasuredMtu, type MtuAdvice } from './advised-mtu.ts'
+import { warnAboutIpv6 } from './ipv6-loss.ts'
 import { describeOversizedEffect } from './oversized-effect.ts'
 
 export default defineRule({
@@ -112,6 +113,7 @@ function createViolation(mesh: Mesh, iface: MeshInterface, role: 'node' | 'gatew
   const span = iface.file.interface.headers[0]!
   const underlayMtus = new Set(iface.peers.flatMap(peer => findConfiguredUnderlayMtu(mesh, peer) ?? []))
   const advice = adviseOnMtu(mesh, iface)
+  const helpNote = advice && warnAboutIpv6([iface], advice.mtu)
 
   const { managed } = iface.file
   const terms = getWireGuardTerms(iface.file)
@@ -132,10 +134,11 @@ function createViolation(mesh: Mesh, iface: MeshInterface, role: 'node' | 'gatew
     help:
       advice?.help ??
       `Set ${terms.key('MTU')} to the path MTU from \`tracepath\` minus 60, or minus 80 with IPv6 endpoints`,
+    ...(helpNote && { helpNote }),
     entities: [settingEntity(iface.file, 'MTU')],
     relatedEntities: [hostEntity(iface)],
     fixes: () =>
-      advice && !managed
+      advice && !managed && !helpNote
         ? [
             {
               title: `Set MTU to ${advice.mtu}`,

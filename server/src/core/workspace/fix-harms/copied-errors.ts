@@ -74,11 +74,19 @@ function listFaultyLines({ span, entities, relatedEntities }: RawFinding): reado
 const isDrift = ({ rule, severity }: RawFinding): boolean =>
   severity !== 'error' && (rule.startsWith('drift/') || rule.endsWith('differs') || rule.endsWith('differ'))
 
-export function indexErrorLines(
-  findings: readonly RawFinding[],
-  { findCluster }: Pick<EntityResolver, 'findCluster'>,
-): ErrorLines {
-  const getCluster = ({ entities: [subject] }: RawFinding) => subject && findCluster(subject)
+/**
+ * Checks whether the first fix corrects the value of another setting. A node with the wrong storage_port cannot reach
+ * its seeds, but their list is right.
+ */
+function blamesOtherLine(finding: RawFinding, span: Span, names: EntityResolver): boolean {
+  const edits = finding.fixes(names)[0]?.edits ?? []
+  const replacesOtherValue = (edit: TextEdit): boolean =>
+    edit.span.end > edit.span.start && edit.newText !== '' && getLineKey(edit.span) !== getLineKey(span)
+  return edits.length > 0 && edits.every(replacesOtherValue)
+}
+
+export function indexErrorLines(findings: readonly RawFinding[], names: EntityResolver): ErrorLines {
+  const getCluster = ({ entities: [subject] }: RawFinding) => subject && names.findCluster(subject)
   const getFaults = lazy(() =>
     findings
       .filter(finding => isErrorOrWarning(finding) && !isDrift(finding))
@@ -91,12 +99,13 @@ export function indexErrorLines(
 
   const getByLine = lazy(() => groupBy(getFaults(), ({ span }) => getLineKey(span)))
   const getBySetting = lazy(() => groupBy(getFaults(), ({ span }) => findSettingKey(span)))
-  const listKinds = memoize((faults: Readonly<ReturnType<typeof getFaults>>) =>
-    [...groupBy(faults, ({ finding }) => `${finding.rule} ${finding.severity}`).values()].map(some => ({
+  const listKinds = memoize((faults: Readonly<ReturnType<typeof getFaults>>) => {
+    const wrong = faults.filter(({ finding, span }) => !blamesOtherLine(finding, span, names))
+    return [...groupBy(wrong, ({ finding }) => `${finding.rule} ${finding.severity}`).values()].map(some => ({
       sample: some[0]!.finding,
       clusters: new Set(some.map(({ finding }) => getCluster(finding))),
-    })),
-  )
+    }))
+  })
 
   const isCopied = (edit: TextEdit, finding: RawFinding): boolean => {
     const own = getByLine().get(getLineKey(edit.span)) ?? []
