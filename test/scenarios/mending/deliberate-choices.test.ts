@@ -21,6 +21,11 @@ const choices: Record<string, readonly Flaw[]> = {
   'one seed for each site, with a comment': [
     ['cassandra.yaml', `"${seeds}"`, '"10.44.1.1,10.44.2.1" # only these have fixed addresses'],
   ],
+  'one seed for each site, with a comment above their provider': [
+    ['cassandra.yaml', seeds, '10.44.1.1,10.44.2.1'],
+    ['cassandra.yaml', 'seed_provider', '# Only two hosts have fixed addresses.\nseed_provider'],
+  ],
+  'a keepalive that is switched off': [['wg0', /Keepalive = 25/g, 'Keepalive = 0']],
   'hints that are off on one host': [['graz2/cassandra.yaml', /$/, 'hinted_handoff_enabled: false\n']],
   'a host that does not bootstrap': [['graz3/cassandra.yaml', /$/, 'auto_bootstrap: false\n']],
   'a collector that the version of Java lacks': [['.options', '-XX:+UseG1GC', '-XX:+UseZGC\n-XX:+ZGenerational']],

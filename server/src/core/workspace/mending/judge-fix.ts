@@ -12,7 +12,7 @@ import { type Fix, type FixCaution, type FixGround, severityByEffect } from '../
 import type { TextEdit } from '../../source/text-edit.ts'
 import { isRespelling } from '../causes/blame-fix.ts'
 import type { Snapshot } from '../snapshot.ts'
-import { compareWords, dropsWords, losesComment, rewritesLine } from './edited-words.ts'
+import { compareWords, dropsWords, type EditedWords, losesComment, rewritesLine } from './edited-words.ts'
 import { hasTestContainer, hasUnreadClient, spansMachines } from './surroundings.ts'
 import { hasUserComment } from './user-comments.ts'
 
@@ -84,27 +84,29 @@ const listLostWords = (edits: readonly TextEdit[]): readonly string[] => edits.f
 
 function objectToRepair(proposal: Proposal): Objection | undefined {
   const { finding, fix, works } = proposal
-  if (fix.safe || fix.replacesLeftover) return undefined
+  const overwrites = listOverwrites(fix)
+  if (fix.replacesLeftover) return undefined
+  if (!fix.safe && !isErrorOrWarning(finding)) return overwrites.length > 0 ? 'overrules' : 'guess'
+
+  // A misspelled word has no effect, but a value that only differs from the other hosts' has one.
+  const isMisspelled = isRespelling(fix) && !(works && fix.isRestoring)
+  if (isMisspelled) return undefined
+
+  if (works && !fix.safe) {
+    if (fix.edits.some(edit => compareWords(edit).lost.length > 0 && hasUserComment(edit.span))) return 'commented'
+    // Nobody sets a switch by accident.
+    if (listLostWords(overwrites).some(word => word === 'true' || word === 'false')) return 'overrules'
+  }
+  if (!fix.isRestoring) return objectToBinding(proposal)
 
   // Hosts that still have the shipped line are no evidence against the one that was edited.
-  const overwrites = listOverwrites(fix)
-  const writesShipped = overwrites
-    .map(compareWords)
-    .some(({ before, after }) => shippedPattern.test(after) && !shippedPattern.test(before))
-  if (fix.isRestoring && writesShipped && !isRespelling(fix)) return 'guess'
-
-  if (works && overwrites.length > 0 && !isErrorOrWarning(finding)) return 'overrules'
-  if (isRespelling(fix)) return undefined
-
-  // Nobody sets a switch by accident.
-  if (works && listLostWords(overwrites).some(word => word === 'true' || word === 'false')) return 'overrules'
-  if (works && fix.edits.some(edit => compareWords(edit).lost.length > 0 && hasUserComment(edit.span)))
-    return 'commented'
-  return fix.isRestoring ? undefined : objectToBinding(proposal)
+  const writesShipped = ({ before, after }: EditedWords) => shippedPattern.test(after) && !shippedPattern.test(before)
+  return overwrites.map(compareWords).some(writesShipped) ? 'guess' : undefined
 }
 
-/** People guess amounts, such as `2` or `-Xmx32G`, and copy SimpleStrategy with its RF. */
-const guessedPattern = /^(?:(?:xm[nsx])?[\d.]{1,20}[a-z]{0,3}|(?:[a-z.]{1,40}\.)?simplestrategy|replication_factor)$/
+/** People guess amounts, such as `2` or `-Xmx32G`, and copy SimpleStrategy with its RF. A zero is a switch. */
+const guessedPattern =
+  /^(?:(?:xm[nsx])?[1-9][\d.]{0,20}[a-z]{0,3}|(?:[a-z.]{1,40}\.)?simplestrategy|replication_factor)$/
 
 function objectToTuning(proposal: Proposal): Objection | undefined {
   const { finding, fix, cluster } = proposal

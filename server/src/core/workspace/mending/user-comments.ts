@@ -6,14 +6,14 @@ import type { Span } from '../../source/span.ts'
 import { isShippedComment } from './shipped-comments.ts'
 
 /** The markers of all formats count, because one file may hold another, as a manifest holds a script. */
-const commentPattern = /(?:(?<![^\s{])#|(?<![^\s;,{}()'])(?:--(?![a-z]{1,20}[-=])|\/\/|\/\*)|^[!;])(.*)/gim
+const commentPattern = /(?:(?<![^\s\d{])#|(?<![^\s;,{}()'])(?:--(?![a-z]{1,20}[-=])|\/\/|\/\*)|^[!;])(.*)/gim
 
 /** Lists the text of each comment, up to the end of its first line. */
 export const listComments = (text: string): readonly string[] =>
   [...text.matchAll(commentPattern)].map(match => match[1]!.trim())
 
 /** A setting that is commented out explains nothing. */
-const settingPattern = /^(?:-[XD]|[a-z]{1,40}_\w{1,80} ?[:=] ?\S{0,200}$)/i
+const settingPattern = /^(?:-[XD]|[a-z]{1,40}_\w{1,80} ?[:=] ?)\S{0,200}$/i
 
 const isOfUser = (comment: string): boolean =>
   /[\p{L}\d]/u.test(comment) && !settingPattern.test(comment) && !isShippedComment(comment)
@@ -43,10 +43,14 @@ function findEntryLines({ file, start, end }: Span): { readonly first: number; r
   const statement = findKeyspaceStatement(file, start)
   if (statement) return { first: getLine(statement.start), last: getLine(statement.end) }
 
-  // In Kubernetes, a variable has its name on one line and its value on the next.
   const line = getLine(start)
-  const isSecondLine = getLineText(file, line).trimStart().startsWith('value:')
-  return { first: isSecondLine ? line - 1 : line, last: getLine(Math.max(start, end - 1)) }
+  const last = getLine(Math.max(start, end - 1))
+  const startsWith = (index: number, key: string) => getLineText(file, index).trimStart().startsWith(key)
+  // In Kubernetes, a variable has its name on one line and its value on the next.
+  if (startsWith(line, 'value:')) return { first: line - 1, last }
+  // The seeds are the only value of their provider.
+  const provider = [3, 4, 5].map(distance => line - distance).find(index => startsWith(index, 'seed_provider:'))
+  return { first: startsWith(line, '- seeds:') ? (provider ?? line) : line, last }
 }
 
 const maxStatementLength = 1000
