@@ -22,6 +22,7 @@ test('it gives the old and the new value of each edit, and counts what remains',
     Foretell leaves 1 fix for you to decide:
       schema.cql:2: Rewrite the statement as CQL (removes NOT NULL). It takes away something that you wrote.
     1 error would remain.
+    schema.cql:2:58: error syntax/cql-unreadable Cassandra 5.0 will reject this statement because a column cannot be marked NULL or NOT NULL
     "
   `)
 })

@@ -52,7 +52,7 @@ export function* mendCluster(original: Snapshot, request: MendingRequest): Task<
   const whole = yield* applySteps(original, request, () => undefined, planned)
   if (whole.changes.every(({ before }) => canEdit(before))) return whole
 
-  // Without a step, a later one may adapt the files to its mistake. So only the steps that come out the same are applied.
+  // Without one step, a later one may adapt the files to its mistake. So a step must come out as it did with all.
   return yield* applySteps(original, request, ({ edits }) => {
     if (!edits.every(({ span }) => canEdit(span.file))) return 'unwritable'
     return planned.has(getContentKey(edits)) ? undefined : 'rests-on-unwritten'
