@@ -6,7 +6,7 @@ import { listMapNodes } from '../../server/src/core/reports/map-nodes.ts'
 import { carryFailure, keepExistingTargets } from '../../server/src/core/reports/what-if/carry-failure.ts'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type { SmallestFailureParams, WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
-import type { FaultFix } from '../../server/src/lsp/what-if-handler.ts'
+import type { WhatIfEditorResponse } from '../../server/src/lsp/what-if-handler.ts'
 import type { MessageFromWhatIfPage, MessageToWhatIfPage, WhatIfState } from '../panel/messages.ts'
 import { applyFaultFix } from './apply-fault-fix.ts'
 import { askForNames, editFacts } from './edit-facts.ts'
@@ -53,8 +53,8 @@ interface PanelState {
   /** The map on which the failure was selected. */
   shownMap?: ClusterMap | undefined
   answer: WhatIfState['answer']
-  /** The fix of the answer's first fault. */
-  fix?: FaultFix | undefined
+  /** The fixes of the answer's faults. */
+  fixes?: WhatIfEditorResponse['fixes']
   smallestFailure: WhatIfState['smallest']
   /** The result as Markdown. */
   markdown: string
@@ -199,10 +199,8 @@ async function handlePageMessage(
       return openLine(state, state.shownMap?.brokenTunnels?.[message.index])
     case 'open-fault':
       return openLine(state, state.answer?.faults?.find(({ id }) => id === message.id)?.places[0])
-    case 'fix': {
-      const isShown = state.answer?.faults?.[0]?.id === message.id
-      return applyFaultFix(server.client, isShown ? state.fix : undefined, chooseFileColumn(state))
-    }
+    case 'fix':
+      return applyFaultFix(server.client, state.fixes?.[message.id], chooseFileColumn(state))
     case 'plan':
       return vscode.commands.executeCommand('foretell.openPlan', {
         ...(state.answer?.remedies?.find(({ id }) => id === message.remedy)?.plan ?? state.answer?.trialPlan),
@@ -313,7 +311,7 @@ async function refreshPanel(server: LanguageServerController, state: PanelState,
     if (weakest && response.answer) state.selection = { ...state.selection, lose: response.answer.lose }
     // The previous answer must not stand in for that of a request that was rejected.
     state.answer = response.answer
-    state.fix = response.fix
+    state.fixes = response.fixes
     state.markdown = response.markdown
     postState(response.answer ? 'ready' : 'failed', false, response.problem ?? response.notice)
   } catch (error) {

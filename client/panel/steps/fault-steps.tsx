@@ -1,9 +1,9 @@
-/** The steps for the faults in the files: the first with its fix, and one folded row for the others. */
+/** The steps for the faults in the files: the first, and one folded row for the others. Each has its own fix. */
 
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { formatList, pluralize } from '../../../server/src/core/format/text-format.ts'
-import type { FaultAnswer } from '../../../server/src/core/reports/what-if/fault-answers.ts'
+import type { FaultAdvice, FaultAnswer } from '../../../server/src/core/reports/what-if/fault-answers.ts'
 import { Button, Prose } from '../parts/basics.tsx'
 import { FaultMark, Icon } from '../parts/icons.tsx'
 import { useView } from '../view.ts'
@@ -28,8 +28,7 @@ function FaultStep({ fault }: { readonly fault: FaultAnswer }): JSX.Element {
 
   const note = (
     <>
-      <span class="place-list quiet">{formatList(lines)}</span>{' '}
-      {action.map(({ text, style }, index) => (style ? <b key={index}>{text}</b> : <Prose key={index} text={text} />))}
+      <span class="place-list quiet">{formatList(lines)}</span> <Action phrases={action} />
     </>
   )
 
@@ -52,6 +51,14 @@ function FaultStep({ fault }: { readonly fault: FaultAnswer }): JSX.Element {
         </>
       )}
     </Step>
+  )
+}
+
+function Action({ phrases }: { readonly phrases: FaultAdvice['action'] }): JSX.Element {
+  return (
+    <>
+      {phrases.map(({ text, style }, index) => (style ? <b key={index}>{text}</b> : <Prose key={index} text={text} />))}
+    </>
   )
 }
 
@@ -79,7 +86,7 @@ function OtherFaults({ faults }: { readonly faults: readonly FaultAnswer[] }): J
   )
 }
 
-function FaultLink({ fault: { id, headline, places } }: { readonly fault: FaultAnswer }): JSX.Element {
+function FaultLink({ fault: { id, headline, places, advice } }: { readonly fault: FaultAnswer }): JSX.Element {
   const { host, isEditor } = useView()
   const { file, shortFile, line, uri } = places[0]!
   return (
@@ -94,6 +101,14 @@ function FaultLink({ fault: { id, headline, places } }: { readonly fault: FaultA
         </span>
       )}{' '}
       <Prose text={headline} />
+      {isEditor && uri && advice && (
+        <span class="place-list quiet">
+          <Action phrases={advice.action} />{' '}
+          <Button look="link" onClick={() => host.send({ kind: 'fix', id })}>
+            Apply fix
+          </Button>
+        </span>
+      )}
     </li>
   )
 }

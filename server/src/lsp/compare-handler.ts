@@ -15,6 +15,7 @@ import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { listCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
+import type { Finding } from '../core/findings/finding.ts'
 import { joinSentences } from '../core/format/message-template.ts'
 import { withLineEndsOf } from '../core/source/line-ends.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
@@ -145,6 +146,14 @@ function listChangeDiagnostics(session: LanguageServerSession, { leading }: Fold
   changeDiagnostics.clear()
   for (const { uri, diagnostics } of files) changeDiagnostics.set(uri, diagnostics)
   return files
+}
+
+/** Lists the errors of the change rules, which the map marks as Problems does. */
+export function* listChangeErrors(session: LanguageServerSession, base: Snapshot): Task<readonly Finding[]> {
+  const { added } = yield* getChangeReport(base, session.host.today())(getFilesSnapshot(session))
+  return foldConsequences(added.filter(({ rule }) => rule.startsWith('change/'))).filter(
+    ({ severity }) => severity === 'error',
+  )
 }
 
 /** Compares the files as they are when the task starts. Edits that arrive between its steps are not included. */

@@ -16,7 +16,13 @@ import { getAnalysis, getFilesSnapshot, getLastGoodAnalysis } from './analysis.t
 import { applyEditCommand } from './client-fallbacks.ts'
 import { buildClusterTree } from './cluster-tree-handler.ts'
 import { mendCommand } from './code-actions.ts'
-import { compareWithBaseRevision, emptyCompareResponse, type LoadedBase, loadBaseRevision } from './compare-handler.ts'
+import {
+  compareWithBaseRevision,
+  emptyCompareResponse,
+  type LoadedBase,
+  listChangeErrors,
+  loadBaseRevision,
+} from './compare-handler.ts'
 import type { StateFactsResponse } from './custom-requests.ts'
 import {
   type ClusterMapsResponse,
@@ -68,7 +74,6 @@ import type { LanguageServerSession } from './session-state.ts'
 import { handleSimulate, listFailureTargetItems } from './simulate-handler.ts'
 import { shiftLspPositions, withStaleNotice } from './stale-files.ts'
 import { handleStateFacts } from './state-facts-handler.ts'
-import type { UriResolver } from './to-lsp.ts'
 import { pathToUri } from './uri-paths.ts'
 import { toWhatIfResponse } from './what-if-handler.ts'
 
@@ -144,7 +149,7 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
     run: (
       snapshot: Snapshot,
       base: NamedRevision | undefined,
-      toUri: UriResolver,
+      session?: LanguageServerSession,
     ) => Task<SimulateResponse | WhatIfResponse>,
   ) =>
     runner.withProgress<SimulateResponse | WhatIfResponse>('simulate', failedSimulateResponse, {
@@ -154,13 +159,12 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
         const session = viewWorkspace(whole, params)
         const snapshot = getRequestedSnapshot(session, params)
         if (!snapshot.ok) return { problem: snapshot.error, markdown: '' }
-        if (findJsonStringProperty(params, 'sketch') !== undefined)
-          return yield* run(snapshot.value, undefined, () => undefined)
+        if (findJsonStringProperty(params, 'sketch') !== undefined) return yield* run(snapshot.value, undefined)
 
         // The base revision lacks the pasted output, so a comparison would blame the edits for the down nodes.
         const base = session.paste || findJsonStringProperty(params, 'output') !== undefined ? undefined : session.base
         const revision = base && { name: base.name, snapshot: base.workspace.snapshot() }
-        return withStaleNotice(getAnalysis(session), yield* run(snapshot.value, revision, session.main.toUri))
+        return withStaleNotice(getAnalysis(session), yield* run(snapshot.value, revision, session))
       },
     })
 
@@ -168,8 +172,10 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
     simulate(params, token, (snapshot, base) => handleSimulate(snapshot, parseSimulateParams(params), base)),
   )
   connection.onRequest(whatIfRequest, (params: unknown, token: CancellationToken) =>
-    simulate(params, token, function* (snapshot, base, toUri) {
-      return toWhatIfResponse(yield* askWhatIf(snapshot, parseWhatIfParams(params), base), toUri)
+    simulate(params, token, function* (snapshot, base, session) {
+      const changeErrors = base && session ? yield* listChangeErrors(session, base.snapshot) : []
+      const result = yield* askWhatIf(snapshot, parseWhatIfParams(params), base, changeErrors)
+      return toWhatIfResponse(result, path => session?.main.toUri(path))
     }),
   )
 

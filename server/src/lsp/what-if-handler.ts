@@ -12,6 +12,8 @@ import { toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
 export interface WhatIfEditorResponse extends WhatIfResponse {
   /** The fix of the answer's first fault. */
   readonly fix?: FaultFix
+  /** The fixes of all faults that show one, by id. */
+  readonly fixes?: Readonly<Record<string, FaultFix | undefined>>
 }
 
 export interface FaultFix {
@@ -27,11 +29,13 @@ export function toWhatIfResponse({ fixEdits, ...response }: WhatIfResult, toUri:
   const addUri = <Place extends { readonly file: string }>(place: Place) => ({ ...place, uri: toUri(place.file) })
   const statements = answer.statements?.map(addUri)
   const faults = answer.faults?.map(fault => ({ ...fault, places: fault.places.map(addUri) }))
-  const fix = fixEdits && toFaultFix(fixEdits, toUri)
+  const fixes = Object.fromEntries([...(fixEdits ?? [])].map(([id, edits]) => [id, toFaultFix(edits, toUri)]))
+  const fix = faults?.[0] && fixes[faults[0].id]
   return {
     ...response,
     answer: { ...answer, ...(statements && { statements }), ...(faults && { faults }) },
     ...(fix && { fix }),
+    ...(fixEdits?.size && { fixes }),
   }
 }
 

@@ -69,6 +69,12 @@ test('of several faults, the blocking one leads with its condition, and the othe
   expect(read('main')[0]).not.toMatch(/foretell check|topology\//)
 })
 
+test('a fault behind the first has its own fix', async () => {
+  const { read, click } = await open(plant(plant(healthy, 'mistyped address', 'por3'), 'misspelled key', 'far1'))
+  await click('The files have 1 more mistake')
+  expect(read('.other-faults li')[0]).toMatch(/Rename to concurrent_writes\. Apply fix$/)
+})
+
 test('a suppressed finding marks nothing, and requests still fail', () => {
   const files = new Map(plant(healthy, 'blocked port', 'por3'))
   files.set(

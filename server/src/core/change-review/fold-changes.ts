@@ -4,7 +4,7 @@ import { addToGroup } from '../collections/group-by.ts'
 import { keepBest } from '../collections/lists.ts'
 import { compareSeverity, foldConsequences } from '../findings/consequences.ts'
 import { expandOccurrences, type Finding, type FindingAtOccurrence, isErrorOrWarning } from '../findings/finding.ts'
-import { offsetToPosition } from '../source/line-index.ts'
+import { shareLine } from '../source/line-index.ts'
 import type { Span } from '../source/span.ts'
 import { hasFileText, type Snapshot } from '../workspace/snapshot.ts'
 
@@ -49,10 +49,4 @@ export function foldChanges(added: readonly Finding[], snapshot: Snapshot): Fold
       addToGroup(folded, getProblemKey(lead), change)
   }
   return { all: changes, leading: [...leadingByPath.values()].flat(), folded }
-}
-
-function shareLine(a: Span, b: Span): boolean {
-  const getLine = (offset: number): number => offsetToPosition(a.file, offset).line
-  const getLastLine = ({ start, end }: Span): number => getLine(Math.max(start, end - 1))
-  return a.file.text === b.file.text && getLine(a.start) <= getLastLine(b) && getLine(b.start) <= getLastLine(a)
 }

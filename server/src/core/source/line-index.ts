@@ -9,6 +9,7 @@ import { countLeading } from '../collections/lists.ts'
 import { trimEndChars } from '../strings/trim.ts'
 import { getTextLength } from './file-interner.ts'
 import type { SourceFile } from './source-file.ts'
+import type { Span } from './span.ts'
 
 export interface Position {
   readonly line: number
@@ -63,4 +64,10 @@ export function getLineText(file: SourceFile, line: number): string {
   const start = starts[line]
   if (start === undefined) return ''
   return trimEndChars(file.text.slice(start, starts[line + 1] ?? getTextLength(file)), '\r\n')
+}
+
+export function shareLine(a: Span, b: Span): boolean {
+  const getLine = (offset: number): number => offsetToPosition(a.file, offset).line
+  const getLastLine = ({ start, end }: Span): number => getLine(Math.max(start, end - 1))
+  return a.file.text === b.file.text && getLine(a.start) <= getLastLine(b) && getLine(b.start) <= getLastLine(a)
 }

@@ -3,6 +3,7 @@
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { runToCompletion } from '../../control-flow/task.ts'
+import type { Finding } from '../../findings/finding.ts'
 import { verdictOrder } from '../../simulation/assessment/assess-request.ts'
 import { computeScorecard } from '../../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
@@ -40,11 +41,17 @@ export interface WhatIfResponse {
 }
 
 export interface WhatIfResult extends WhatIfResponse {
-  /** The fix of the first fault. It may hold text of the files, so it is not part of the answer, which gets saved. */
-  readonly fixEdits?: readonly TextEdit[] | undefined
+  /** The fixes by the id of their fault. They may hold text of the files, so the answer, which gets saved, has none. */
+  readonly fixEdits?: ReadonlyMap<string, readonly TextEdit[]>
 }
 
-export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: NamedRevision): Task<WhatIfResult> {
+/** `changeErrors` are those of the comparison with `base`. */
+export function* askWhatIf(
+  snapshot: Snapshot,
+  asked: WhatIfQuestion,
+  base?: NamedRevision,
+  changeErrors: readonly Finding[] = [],
+): Task<WhatIfResult> {
   const question = asked.weakest ? { ...asked, lose: yield* findWeakestFailure(snapshot, asked) } : asked
   const { lose, replication, ring } = question
   const tried = yield* applyTrial(snapshot, question)
@@ -61,7 +68,10 @@ export function* askWhatIf(snapshot: Snapshot, asked: WhatIfQuestion, base?: Nam
   const original = getTriedCluster({ snapshot, cluster: isChanged ? question.cluster : failure.cluster })
   const comparison = base && !isChanged ? yield* compareFailureWithBase(base, snapshot, failure, question) : undefined
   const changed = comparison?.failure.outcomes.filter(({ onBase }) => onBase)
-  const { computed, scorecard, faults } = yield* getStanding(snapshot, question, original, page.subject)
+  const { computed, scorecard, faults } = yield* getStanding(snapshot, question, original, {
+    subject: page.subject,
+    changeErrors,
+  })
   const answer: WhatIfAnswer = {
     ...buildClusterAnswer(failure, page, {
       scorecard,

@@ -18,9 +18,10 @@ import {
 } from '../../simulation/verdict/assess-failure.ts'
 import { listUnstartableHosts } from '../../simulation/verdict/cluster-faults.ts'
 import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
+import { shareLine } from '../../source/line-index.ts'
 import { getSpanKey } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { findClusterFaults, type MarkedFault } from './find-faults.ts'
+import { findChangeFaults, findClusterFaults, type MarkedFault } from './find-faults.ts'
 
 export interface FaultStanding {
   /** The one that the verdict is about comes first, and then the errors. */
@@ -42,8 +43,8 @@ export interface UnstartableNodes {
 export function assessFaults(
   snapshot: Snapshot,
   original: Cluster,
-  subject: AssessedCluster,
-  current: Assessment,
+  { subject, current }: { readonly subject: AssessedCluster; readonly current: Assessment },
+  changeErrors: readonly Finding[],
 ): FaultStanding {
   const cluster = getRunningCluster(original)
   const hasDownNodes = !!subject.scenario.savedState?.down.length
@@ -55,11 +56,18 @@ export function assessFaults(
   // The search for remedies knows which finding must be fixed first.
   const blockers = failing.length > 0 ? findFailureBlockers(subject, current) : []
   const blockingRules = blockers.flatMap(({ finding }) => finding?.rule ?? [])
-  const all = findClusterFaults(snapshot, cluster, subject.listFaults(), {
+  const ofFiles = findClusterFaults(snapshot, cluster, subject.listFaults(), {
     failingKeyspaces,
     splitNodes,
     blockingRules,
   })
+
+  // As in Problems, a line that has a mistake of its own gets no second entry for its edit.
+  const changes = findChangeFaults(cluster, changeErrors)
+  const isOnMarkedLine = ({ finding }: MarkedFault): boolean =>
+    ofFiles.some(other => other.finding.occurrences.some(({ span }) => shareLine(span, finding.span)))
+  const all = [...ofFiles, ...changes.filter(change => !isOnMarkedLine(change))]
+  const refused = changes.flatMap(({ finding, hosts }) => (finding.effect === 'refuses' ? hosts : []))
 
   const isBlocker = ({ finding }: MarkedFault): boolean =>
     blockers.some(blocker => blocker.finding && includesFinding(finding, blocker.finding))
@@ -71,7 +79,7 @@ export function assessFaults(
       (tunnels.length > 0 || isOfNetwork(finding) || hosts.some(host => splitNodes.includes(host))),
   )
 
-  const unstartable = findUnstartableNodes(subject, current)
+  const unstartable = findUnstartableNodes(subject, current, refused)
   const stopping = all.filter(({ hosts }) => hosts.some(host => unstartable?.nodes.includes(host)))
   const isDoubted = current.result === 'unknown' && splitting.length > 0
   const effect = blocking.length + breaking.length > 0 ? 'fails' : isDoubted && 'doubt'
@@ -95,8 +103,12 @@ function includesFinding(cause: Finding, { rule, span }: RawFinding): boolean {
   )
 }
 
-function findUnstartableNodes(subject: AssessedCluster, current: Assessment): UnstartableNodes | undefined {
-  const nodes = listUnstartableHosts(subject.listFaults())
+function findUnstartableNodes(
+  subject: AssessedCluster,
+  current: Assessment,
+  refused: readonly string[],
+): UnstartableNodes | undefined {
+  const nodes = unique([...listUnstartableHosts(subject.listFaults()), ...refused])
   if (nodes.length === 0) return undefined
   if (current.result === 'fails') return { nodes, keyspaces: [], datacenters: [] }
 

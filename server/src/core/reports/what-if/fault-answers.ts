@@ -1,9 +1,8 @@
-/** A fault as the panel shows it: its marks, its places and, for the first, what to do. */
+/** A fault as the panel shows it: its marks, its places and what to do. */
 
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { listPlanParts, offerPlans } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -25,7 +24,9 @@ export interface FaultAnswer {
   /** The ends of the broken tunnels that get a mark. */
   readonly tunnels: readonly (readonly [string, string])[]
   readonly keyspaces: readonly string[]
-  /** Only the first fault has it, because a fix is tried on a copy of the workspace before it is offered. */
+  /** It is about the edits since a base revision, and so holds only for a cluster that has run. */
+  readonly isOfEdit?: true
+  /** The first fault always has it, and another one if it has a fix. */
   readonly advice?: FaultAdvice
 }
 
@@ -39,11 +40,14 @@ export interface FaultAdvice {
 }
 
 const maxPlaces = 2
+/** Each fix is tried on a copy of the workspace before it is offered, which takes time. */
+const maxFixedFaults = 10
 
 export function describeFaults(faults: readonly MarkedFault[]): readonly FaultAnswer[] {
   return faults.map((fault, index) => {
     const { finding, hosts, tunnels, keyspaces } = fault
     const places = listPlaces(fault)
+    const hasAdvice = index === 0 || (index < maxFixedFaults && chooseFix(finding) !== undefined)
     return {
       id: finding.id,
       headline: finding.headline,
@@ -52,14 +56,21 @@ export function describeFaults(faults: readonly MarkedFault[]): readonly FaultAn
       hosts,
       tunnels: tunnels.map(({ ends }) => ends),
       keyspaces,
-      ...(index === 0 && { advice: adviseOnFault(finding) }),
+      ...(finding.rule.startsWith('change/') && { isOfEdit: true }),
+      ...(hasAdvice && { advice: adviseOnFault(finding, index === 0) }),
     }
   })
 }
 
-/** Returns the edits of the fix that the first fault shows. */
-export const listFixEdits = ([first]: readonly MarkedFault[]): readonly TextEdit[] | undefined =>
-  first && chooseFix(first.finding)?.edits
+/** Returns the edits of the fixes that the faults show, by the id of the fault. */
+export function listFixEdits(faults: readonly MarkedFault[]): ReadonlyMap<string, readonly TextEdit[]> {
+  return new Map(
+    faults.slice(0, maxFixedFaults).flatMap(({ finding }) => {
+      const fix = chooseFix(finding)
+      return fix ? [[finding.id, fix.edits] as const] : []
+    }),
+  )
+}
 
 function listPlaces({ finding, tunnels, oddLine }: MarkedFault): readonly FilePlace[] {
   if (oddLine) return [toFilePlace(oddLine)]
@@ -87,10 +98,11 @@ function describeHelp(finding: Finding): string {
   return replaceCommands(help, { rule: finding.rule, planParts: plans ? listPlanParts(offerPlans(plans)) : [] })
 }
 
-function adviseOnFault(finding: Finding): FaultAdvice {
-  const help = `${describeHelp(finding)}.`
+/** The help may need a search for remedies, so only the first fault shows it. */
+function adviseOnFault(finding: Finding, isFirst: boolean): FaultAdvice {
+  const getHelp = () => `${describeHelp(finding)}.`
   const fix = chooseFix(finding)
-  if (!fix) return { action: [{ text: help }] }
+  if (!fix) return { action: [{ text: getHelp() }] }
 
   const { action = fix.title, effects = [], conditions = [] } = fix.caveat ?? {}
   const fileCount = unique(fix.edits.map(({ span }) => span.file.path)).length
@@ -108,6 +120,6 @@ function adviseOnFault(finding: Finding): FaultAdvice {
   return {
     action: phrases,
     fix: fix.caveat ? 'conditional' : 'plain',
-    ...omitUndefined({ details: fix.caveat || finding.helpParts || finding.plan || finding.goal ? help : undefined }),
+    ...(isFirst && (fix.caveat || finding.helpParts || finding.plan || finding.goal) && { details: getHelp() }),
   }
 }

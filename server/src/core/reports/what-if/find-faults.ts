@@ -1,6 +1,6 @@
 /**
- * Selects the findings that the panel marks, and says where each belongs on the map: the faults, and other mistakes
- * that break tunnels or requests now. Only causes count.
+ * Selects the findings that the panel marks, and says where each belongs on the map: the faults, other mistakes that
+ * break tunnels or requests now, and the errors of the comparison with a base revision. Only causes count.
  */
 
 import { memoize } from '../../cache/memoize.ts'
@@ -75,22 +75,42 @@ export function findClusterFaults(
   faults: readonly Fault[],
   symptoms: Symptoms,
 ): readonly MarkedFault[] {
+  return findFaults(snapshot, createClusterScope(cluster, faults, symptoms))
+}
+
+/** Marks the errors of a comparison that are in the files of this cluster, or about its keyspaces. */
+export function findChangeFaults(cluster: Cluster, errors: readonly Finding[]): readonly MarkedFault[] {
+  const scope = createClusterScope(cluster, [], noSymptoms)
+  return errors.flatMap(finding => {
+    const { occurrences } = finding
+    const keyspaces = unique(occurrences.flatMap(other => listKeyspaces(other, scope)))
+    const owners = unique(occurrences.flatMap(({ span }) => scope.listOwners(span.file.path)))
+    // A comparison has copies of the nodes, so they are known by name.
+    const named = occurrences.flatMap(({ entities, relatedEntities }) =>
+      [...entities, ...relatedEntities].flatMap(entity => (entity.kind === 'node' ? (entity.name as string) : [])),
+    )
+    const hosts = owners.some(name => named.includes(name)) ? owners.filter(name => named.includes(name)) : owners
+    return hosts.length + keyspaces.length > 0 ? { finding, hosts, tunnels: [], keyspaces } : []
+  })
+}
+
+const noSymptoms: Symptoms = { failingKeyspaces: [], splitNodes: [], blockingRules: [] }
+
+function createClusterScope(cluster: Cluster, faults: readonly Fault[], symptoms: Symptoms): Scope {
   const getHosts = () => indexClusterHosts(cluster)
-  return findFaults(snapshot, {
+  return {
     ...symptoms,
     cluster,
     faults,
     brokenTunnels: listBrokenClusterTunnels(cluster),
     listOwners: path => getHosts().listOwners(path),
     nameNode: node => getHosts().names.get(node),
-  })
+  }
 }
 
 export function findMeshFaults(snapshot: Snapshot, mesh: StandaloneMesh): readonly MarkedFault[] {
   return findFaults(snapshot, {
-    failingKeyspaces: [],
-    splitNodes: [],
-    blockingRules: [],
+    ...noSymptoms,
     faults: listMeshFaults(mesh, snapshot.faults.standing),
     brokenTunnels: listBrokenMeshTunnels(mesh, snapshot.meshes),
     listOwners: indexOwners(mesh.hosts.map(({ name, interfaces }) => [name, interfaces.map(getPath)])),
@@ -146,6 +166,9 @@ function breaksSomething(finding: Finding, scope: Scope): boolean {
   const { brokenTunnels, splitNodes, failingKeyspaces } = scope
   if (requestRules.includes(rule))
     return occurrences.some(other => listKeyspaces(other, scope).some(name => failingKeyspaces.includes(name)))
+
+  // Small packets pass, so the simulation shows nothing, but replication stalls.
+  if (rule === 'mtu/above-underlay') return occurrences.some(other => listHosts(other, scope).length > 0)
 
   // An operator or an entrypoint gives the node another value than the one that is written.
   const isOverridden = ruleById.get(rule)?.scope === 'node' && finding.effect === 'never-works'

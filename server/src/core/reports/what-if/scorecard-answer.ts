@@ -5,6 +5,7 @@ import { LruCache } from '../../cache/lru-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
+import type { Finding } from '../../findings/finding.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
@@ -71,26 +72,40 @@ export function* getStanding(
   snapshot: Snapshot,
   { cluster, replication, values, trial }: WhatIfQuestion,
   original: Cluster,
-  subject: AssessedCluster,
+  { subject, changeErrors = [] }: Omit<StandingInput, 'computed'>,
 ): Task<Standing> {
   const recent = getRecent(snapshot)
-  const key = JSON.stringify([cluster, subject.scenario.cluster.name, replication, values, trial])
+  const key = JSON.stringify([
+    cluster,
+    subject.scenario.cluster.name,
+    replication,
+    values,
+    trial,
+    changeErrors.map(({ id }) => id),
+  ])
   const cached = recent.get(key)
   if (cached) return cached
 
   const computed = yield* computeScorecard(subject)
   yield* snapshot.check()
-  return recent.set(key, buildStanding(snapshot, original, { subject, computed }))
+  return recent.set(key, buildStanding(snapshot, original, { subject, computed, changeErrors }))
+}
+
+interface StandingInput {
+  readonly subject: AssessedCluster
+  readonly computed: Scorecard
+  /** The errors of the comparison with a base revision. */
+  readonly changeErrors?: readonly Finding[]
 }
 
 /** `original` is the cluster in the files, of which `subject` may be a trial. */
 export function buildStanding(
   snapshot: Snapshot,
   original: Cluster,
-  { subject, computed }: { readonly subject: AssessedCluster; readonly computed: Scorecard },
+  { subject, computed, changeErrors = [] }: StandingInput,
   steps: readonly ReportStep[] = [],
 ): Standing {
-  const faults = assessFaults(snapshot, original, subject, computed.current)
+  const faults = assessFaults(snapshot, original, { subject, current: computed.current }, changeErrors)
   const scorecard = buildScorecard(subject, computed, steps)
   if (faults.effect === 'fails') {
     const blocked = 'Once requests work again, this row will show which failures they survive.'
