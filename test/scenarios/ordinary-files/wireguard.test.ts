@@ -30,13 +30,13 @@ test('a gateway with `Table = off` has no default route', () => {
 })
 
 test.each([
-  [30, 'info', false],
-  [31, 'warning', true],
-])('a keepalive of %d s behind NAT is of severity %s', (seconds, severity, safe) => {
+  [30, 'info'],
+  [31, 'warning'],
+])('a keepalive of %d s behind NAT is of severity %s', (seconds, severity) => {
   const hub = createGateway(1, '10.20.2.0/24').replace(/Endpoint.*\n/, '')
   const spoke = `${createGateway(2, '10.20.1.0/24')}PersistentKeepalive = ${seconds}\n`
   const findings = getFindings('mesh/slow-keepalive', hub + spoke)
-  expect(findings.map(finding => [finding.severity, finding.fixes()[0]!.safe])).toEqual([[severity, safe]])
+  expect(findings.map(finding => [finding.severity, finding.fixes()[0]!.safe])).toEqual([[severity, false]])
 })
 
 describe('a mesh without its keys', () => {

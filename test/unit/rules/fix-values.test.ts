@@ -1,5 +1,6 @@
 /** The values that fixes write, and the text that they must leave alone. */
 import { describe, expect, test } from 'vitest'
+import routeWithoutPeer from '../../../server/src/core/rules/mesh/route-without-peer.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { buildTracedSnapshot, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
@@ -267,6 +268,7 @@ describe('a replication map', () => {
 
   test.each([
     ['datacenter1', undefined],
+    ['DC2', undefined],
     ['US_East_1', undefined],
     ['us-esat-1', undefined],
     ['us-east', undefined],
@@ -278,6 +280,19 @@ describe('a replication map', () => {
     const fix = tryFirstFix('replication/unknown-datacenter', nodes + script(`{${topology}, '${name}': 3}`))
     expect([fix?.title, fix?.caution]).toEqual(["Change the datacenter name to 'us-east-1'", caution])
   })
+})
+
+test('a keyspace of another site is not moved to the datacenter that other keyspaces name correctly', () => {
+  const create = (name: string, site: string) =>
+    `CREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', '${site}': 3};\n`
+  const fixture = `#- cluster: 1x3\n#- schema.cql\n${create('shop', 'dc1')}${create('africa', 'lagos')}`
+  expect(tryFirstFix('replication/unknown-datacenter', fixture)).toBeUndefined()
+})
+
+test('a peer without a name is named by its line', () => {
+  expect(tryFirstFix('mesh/route-without-peer', routeWithoutPeer.invalid)?.title).toBe(
+    'Route 192.168.20.0/24 to the peer on line 7',
+  )
 })
 
 describe('a key that no version has', () => {

@@ -64,7 +64,7 @@ test.each([3, 0])('does not suggest a datacenter that the replication map alread
 test('suggests the closest datacenter that the replication map does not list yet', () => {
   const text = `#- cluster: 2x3\n#- schema.cql\n${create(nts(", 'dc1': 3, 'dc9': 3"))}`
   const [finding] = getFindings('replication/unknown-datacenter', text)
-  expect(finding!.message).toContain('If you meant "dc2", correct the name')
+  expect(finding!.message).toContain('correct the name if you meant "dc2"')
   expect(finding!.fixes?.().map(({ title }) => title)).toEqual(["Change the datacenter name to 'dc2'"])
 })
 

@@ -6,6 +6,7 @@ import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { listUnmatchedDatacenters } from '../../model/cluster/map-datacenters.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
+import { isDatacenterInUse } from '../../model/cluster/rank-values.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { countNodesByDatacenter } from '../../model/keyspace/keyspace-validation.ts'
 import type { Span } from '../../source/span.ts'
@@ -103,8 +104,12 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 
     for (const { datacenter } of unknown) {
       const name = datacenter.value
-      const suggestion = onlyChoice ?? findIntendedName(name, unlistedNames)
-      const caution = suggestion && isSlip(name, suggestion) ? undefined : 'guess'
+      const candidate = onlyChoice ?? findIntendedName(name, unlistedNames)
+      const caution = candidate && isSlip(name, candidate) ? undefined : 'guess'
+      // Whoever spells a datacenter correctly elsewhere means another site with a map that has only another name.
+      const isOwnSite =
+        caution && candidate && listedNames.size === 1 && isDatacenterInUse(keyspace.cluster!, candidate)
+      const suggestion = isOwnSite ? undefined : candidate
       yield {
         span: datacenter.span,
         effect: isRejected ? 'refuses' : 'never-works',
@@ -118,8 +123,15 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   },
 })
 
-/** The names that tutorials and shipped files use. */
-const placeholderNames = ['datacenter', 'datacenter1', 'dc', 'dc1']
+/** Checks for a name from a tutorial, such as `datacenter1`. Beside `dc1`, the name `dc2` is none. */
+function isPlaceholder(name: string, intended: string): boolean {
+  const [stem, intendedStem] = [name, intended].map(text =>
+    splitName(text)
+      .filter(word => !Number(word))
+      .join(''),
+  )
+  return (stem === 'dc' || stem === 'datacenter') && stem !== intendedStem
+}
 
 /**
  * Checks for a placeholder, a misspelling or a shorter form. Any other name, such as `us-east-2` beside `us-east-1`,
@@ -127,7 +139,7 @@ const placeholderNames = ['datacenter', 'datacenter1', 'dc', 'dc1']
  */
 function isSlip(name: string, intended: string): boolean {
   const [written, meant] = [name, intended].map(text => splitName(text).join('')) as [string, string]
-  if (placeholderNames.includes(written) || findNearMiss(name, [intended])) return true
+  if (isPlaceholder(name, intended) || findNearMiss(name, [intended])) return true
   return written.length >= 3 && meant.includes(written)
 }
 
