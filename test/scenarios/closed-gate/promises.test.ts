@@ -71,6 +71,13 @@ test.each<[string, string, readonly string[], boolean]>([
     everyNode,
     true,
   ],
+  [
+    'an error in that peer',
+    extendTunnel(`[Peer]\nPublicKey = ${'A'.repeat(43)}=\nAllowedIPs = 192.168.9.9/32`),
+    everyNode,
+    true,
+  ],
+  ['a line in it that wg rejects', extendTunnel('[Peer]\nPublicKey = short\nAllowedIPs = 192.168.9.9/32'), [], false],
 ])('%s', (_, fixture, gates, assertionHolds) => {
   expect(listOpenGates(fixture)).toEqual(gates)
   expect(holds(fixture)).toBe(assertionHolds)

@@ -6,6 +6,7 @@ import { prefixContains } from '../../ip/ip-network.ts'
 import type { Client } from '../../model/client/client.ts'
 import { listStatementKeyspaces } from '../../model/client/client-statements.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import type { Entity } from '../../model/entity.ts'
 import type { Fault, FaultReach, WorkspaceFaults } from '../../model/fault.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
@@ -176,11 +177,16 @@ function findTunnelEnds(
   // If wg rejects one line, the whole interface stays down, whichever peer the line is about.
   const tunnels = entities.flatMap(entity => (entity.kind === 'tunnel' ? [entity.hosts.map(({ name }) => name)] : []))
   const ownTunnels = tunnels.filter(ends => ends.every(end => end === host.name || routers.has(end)))
-  const peers = iface.peers.filter(({ section }) =>
-    entities.some(other => other.kind === 'peer' && other.peer === section),
+  const isInSection = ({ file, start, end }: Span): boolean =>
+    file === span.file && start <= span.start && span.start < end
+  const peers = iface.peers.filter(
+    ({ section }) =>
+      isInSection(section.block) || entities.some(other => other.kind === 'peer' && other.peer === section),
   )
   const isAboutOthers = tunnels.length + peers.length > 0 && ownTunnels.length === 0 && !peers.some(leadsToCluster)
-  if (isAboutOthers && !isRejected) return noHosts
+  // The peer of a member without files looks like that of a laptop once the mistake has taken its address.
+  const isCutOff = getKnowledge(cluster).routes.hostsWithFaults.some(({ name }) => name === host.name)
+  if (isAboutOthers && !isRejected && !isCutOff) return noHosts
 
   const others = ownTunnels.flat().filter(end => end !== host.name)
   return host.node ? { owners: [host.node], others } : { owners: [], others: [host.name, ...others] }
