@@ -10,6 +10,7 @@ import { unique } from '../../collections/lists.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { formatEstimate } from '../../format/estimate.ts'
 import { joinSentences } from '../../format/message-template.ts'
+import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import { formatDecimal, formatList, pluralize } from '../../format/text-format.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -98,7 +99,7 @@ const effectDescribers: { readonly [newestName: string]: EffectDescriber } = {
   num_tokens: describeTokenCount,
   max_hint_window: (value, node, cluster) => {
     const longestOutage = (cluster?.config ?? undefined)?.longestOutageMillis
-    const missed = `A node that is down for longer than ${formatDuration(value)} will miss writes and need a repair.`
+    const missed = `A node that is down for longer than ${formatDuration(value)} will miss writes. When it is back, run ${formatRepair(onThatNode)}.`
     if (!longestOutage || !node) return [missed]
     const coverage = longestOutage.value <= value ? 'Hints cover such an outage.' : 'Such an outage will need a repair.'
     return [missed, `foretell.yaml expects outages of up to ${formatDuration(longestOutage.value)}. ${coverage}`]

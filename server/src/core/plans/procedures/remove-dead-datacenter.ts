@@ -6,6 +6,7 @@
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
+import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { listRemoveNodeActions } from '../data-commands.ts'
 import {
   createDropReplicasStep,
@@ -31,7 +32,7 @@ export function planDeadDatacenterRemoval(
     title: `Remove the dead datacenter ${datacenter}`,
     rationale: joinSentences(
       `This plan cannot recover writes that reached only datacenter ${datacenter} before it failed.`,
-      'If you can start its nodes within gc_grace_seconds of the failure, start and repair them instead.',
+      `If you can start its nodes within gc_grace_seconds of the failure, do that instead, and run ${formatRepair({ on: 'each of them' })}.`,
     ),
     steps: [
       createMoveClientsStep(removal),
