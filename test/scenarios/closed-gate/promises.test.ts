@@ -11,6 +11,7 @@ import {
   patch,
   run,
   savedOutput,
+  snapshotOf,
   tlsOnOne,
   withDriver,
   withKeyspaces,
@@ -122,12 +123,14 @@ test('a baseline overrules nothing', () => {
 })
 
 test('a warning that supersedes a fault is one too', () => {
-  const rackFiles = [1, 2, 3].map(
-    i => `\n#- dc1/db${i}/cassandra-rackdc.properties\ndc=dc1 # the old hall\nrack=r${i}\n`,
-  )
-  const workspace = open(healthy + rackFiles.join(''))
-  expect(workspace.check.findings.map(({ rule }) => rule)).not.toContain('replication/unknown-datacenter')
-  expect(workspace.resilience().clusters[0]!.faults![0]!.rule).toBe('syntax/properties-trailing-comment')
+  const joining =
+    patch('db3', 'allocate_tokens_for_local_replication_factor: 3') + configure('nodes: { db3: { state: new } }')
+  const inRack = (rack: string) =>
+    `\n#- dc1/db2/cassandra-rackdc.properties\ndc=dc1\nrack=${rack}\n#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r1\n`
+  const listRules = (rack: string) =>
+    snapshotOf(healthy + joining + inRack(rack)).faults.standing.map(({ rule }) => rule)
+  expect(listRules('r2')).toEqual(['tokens/allocation-refused'])
+  expect(listRules('R1')).toEqual(['topology/names-nearly-equal'])
 })
 
 describe('a plan', () => {
