@@ -39,7 +39,7 @@ function parseUnmarked(example: string): Fixture {
 const readTexts = ({ files }: Fixture): Texts => new Map(files.map(({ path, text }) => [path, text]))
 
 /** Applies the first fix of each finding of the rule. Returns undefined if none has a fix. */
-export function applyFirstFixes(id: string, example: string) {
+function applyFirstFixes(id: string, example: string) {
   const fixture = parseUnmarked(example)
   const fixes = analyzeFixture(fixture).findings.flatMap(({ rule, fixes }) => (rule === id ? (fixes()[0] ?? []) : []))
   if (fixes.length === 0) return undefined
