@@ -7,12 +7,18 @@ import { generateManyNodes } from './thousand-nodes.ts'
 
 const { processorOfCommand, rounds } = await loadBenchTools()
 
+const seedsOfOneDatacenter = `seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.1.1.1,10.1.2.1"`
+
 /** A part of the paths, a text and its replacement. */
 const mistakes: readonly (readonly [string, string | RegExp, string])[] = [
   ['cassandra.yaml', /^hinted_handoff_enabled:/m, 'hinted_handof_enabled:'],
   ['cassandra.yaml', /^disk_failure_policy: .*/m, ''],
   ['cassandra.yaml', /^allocate_tokens_for_local_replication_factor: .*/m, ''],
-  ['cassandra.yaml', /- seeds: .*/, '- seeds: "10.1.1.1,10.1.2.1"'],
+  // The generated comments would count as the user's, and protect the seeds.
+  ['cassandra.yaml', /^(?:#.*\n)*seed_provider:[\s\S]*?- seeds: .*/m, seedsOfOneDatacenter],
   ['db17/cassandra.yaml', 'cluster_name: big', 'cluster_name: bgi'],
   ['db130/cassandra.yaml', 'GossipingPropertyFileSnitch\n', 'SimpleSnitch\n'],
   ['db420/cassandra.yaml', /^listen_address: .*/m, 'listen_address: 10.1.9.1'],
