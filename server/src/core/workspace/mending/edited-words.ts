@@ -1,6 +1,7 @@
 /** Compares the words of a file before and after an edit, whatever its format and however the edit is cut. */
 
 import { memoize } from '../../cache/memoize.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { findLineAt } from '../../source/line-index.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -43,9 +44,9 @@ export const compareWords = memoize((edit: TextEdit): EditedWords => {
   const after = before.slice(0, start - from) + edit.newText + before.slice(end - from)
 
   const [old, now] = [listOwnWords(before), listOwnWords(after)]
-  const gained = [...now]
-  for (const word of old) if (gained.includes(word)) gained.splice(gained.indexOf(word), 1)
-  return { span, before, after, lost: old.filter(word => !now.includes(word)), gained }
+  const [oldByWord, newByWord] = [groupBy(old, word => word), groupBy(now, word => word)]
+  const gained = [...newByWord].flatMap(([word, uses]) => uses.slice(oldByWord.get(word)?.length ?? 0))
+  return { span, before, after, lost: old.filter(word => !newByWord.has(word)), gained }
 })
 
 /** Checks whether an edit changes a line, as opposed to only adding lines. */
@@ -54,11 +55,15 @@ export function rewritesLine(edit: TextEdit): boolean {
   return listLines(before).some(line => line !== '' && !listLines(after).includes(line))
 }
 
+const maxWordsInValue = 10
+
 /** Checks for an edit that writes fewer values than it takes away, or that comments a line out. Words may move. */
 export function dropsWords(edits: readonly TextEdit[]): boolean {
   const written = new Set(edits.flatMap(edit => compareWords(edit).gained))
   return edits.map(compareWords).some(({ before, after, lost, gained }) => {
     const dropped = lost.filter(word => !written.has(word))
+    if (dropped.length > gained.length + maxWordsInValue) return true
+
     // Words in a row are one value, as in `Test Cluster` or `10 GB`.
     const values = dropped.filter((word, i) => i === 0 || !before.toLowerCase().includes(`${dropped[i - 1]} ${word}`))
     const comments = listComments(after)

@@ -70,7 +70,8 @@ function removesText(fix: Fix): boolean {
 }
 
 /** What Cassandra comes with, for the user to replace. */
-const shippedPattern = /cluster_name\W{1,4}Test Cluster|SimpleSnitch|localhost|127\.0\.0\.1|phi_convict_threshold: 8\s/i
+const shippedPattern =
+  /cluster_name\W{1,4}Test Cluster|SimpleSnitch|localhost|127\.0\.0\.1|phi_convict_threshold: 8(?![\d.])/i
 
 /** Lists the edits that replace a value which the user wrote. */
 function listOverwrites({ edits }: Fix): readonly TextEdit[] {
