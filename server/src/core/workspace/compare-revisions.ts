@@ -6,15 +6,16 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
-import { compareModels, type ModelComparison } from '../changes/comparison.ts'
+import { type ChangedCluster, compareModels, type ModelComparison } from '../changes/comparison.ts'
 import { findMovedFiles } from '../changes/moved-files.ts'
 import { subtractFindings } from '../findings/diff-findings.ts'
 import { createEntityResolver, type EntityNameProvider } from '../findings/entity-names.ts'
-import type { Finding } from '../findings/finding.ts'
+import { type Finding, isErrorOrWarning, type RawFinding } from '../findings/finding.ts'
 import { mergeClusterFindings } from '../findings/schema-findings.ts'
 import { toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
+import { listCopies } from '../rules/identity/copies/find-copies.ts'
 import { dirName } from '../source/source-file.ts'
 import { runChangeRules, runRevisionRules, runTemplateEditRules } from './check-subjects.ts'
 import { finalizeChangeFindings } from './finalize-findings.ts'
@@ -58,7 +59,9 @@ export function compareRevisions(
     finding => stateHarms(finding, harm => isPossibleAfter(before, harm, harms)),
   )
 
-  const findingsByCluster = comparison.clusters.map(change => [change.after, runChangeRules(change)] as const)
+  const findingsByCluster = comparison.clusters.map(
+    change => [change.after, dropEffectsOfCopies(runChangeRules(change), change)] as const,
+  )
   const changeFindings = [
     ...mergeClusterFindings(findingsByCluster, after.reportingClusters),
     ...comparison.templates.flatMap(runTemplateEditRules),
@@ -77,6 +80,15 @@ export function compareRevisions(
     ),
     fixed: subtractFindings(current, previous),
   }
+}
+
+/** A new host that still has the address of a seed only seems to be one. What it will do is open until it has its own. */
+function dropEffectsOfCopies(findings: readonly RawFinding[], { after, added }: ChangedCluster): readonly RawFinding[] {
+  const copies = listCopies(after).filter(
+    ({ node, lines, isTypo }) => !isTypo && added.includes(node) && lines.some(({ key }) => key !== 'PrivateKey'),
+  )
+  const paths = new Set(copies.flatMap(({ node }) => [...getNodeFilePaths(node)]))
+  return findings.filter(finding => !isErrorOrWarning(finding) || !paths.has(finding.span.file.path))
 }
 
 /** Maps the entities of the earlier revision to their names in the later revision. */

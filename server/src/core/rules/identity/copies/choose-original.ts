@@ -39,6 +39,7 @@ export function chooseOriginal(
     node => readHostLines(node).filter(line => line.value === value).length,
     node => !isContradictedByPeers(cluster, node),
     node => !node.wireguard.some(listsItself),
+    node => getPeerRoster(cluster).listNamed(node).length > 0,
     node => findSite(node) === getNodeDatacenter(node),
     node => `${value}.`.startsWith(`${getShortName(node)}.`),
     mentionsItself,
