@@ -143,10 +143,8 @@ export function checkIncrementally(
   )
 }
 
-/** Only a full pass can tell which findings wait for an unfinished copy, or have another reading. */
-const dependsOnCopies = memoize(({ findings }: CheckedModel) =>
-  findings.some(finding => isAboutCopy(finding) || finding.otherReading),
-)
+/** Only a full pass can tell which findings wait for an unfinished copy. */
+const dependsOnCopies = memoize(({ findings }: CheckedModel) => findings.some(isAboutCopy))
 
 const indexFindings = memoize(({ findings }: CheckedModel) => new Map(findings.map(finding => [finding.id, finding])))
 

@@ -4,6 +4,7 @@ import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import { isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
+import { isAboutCopy } from '../../findings/replaced-findings.ts'
 import { findLineAt, getLineText } from '../../source/line-index.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
@@ -123,6 +124,7 @@ export function indexErrorLines(findings: readonly RawFinding[], names: EntityRe
 
   return {
     has: span => getByLine().has(getLineKey(span)),
-    isCopiedBy: (edits, finding) => edits.some(edit => isCopied(edit, finding)),
+    // The errors that an unfinished copy causes are on right lines.
+    isCopiedBy: (edits, finding) => !isAboutCopy(finding) && edits.some(edit => isCopied(edit, finding)),
   }
 }
