@@ -13,9 +13,12 @@ import type { Stage } from './stage-types.ts'
 const hosts = createHosts(['por1', 'por2', 'por3', 'far1', 'far2', 'far3'])
 const [original, ...copies] = hosts
 
+/** The keys are committed and there are no logins, which is not the subject here. */
+const ignoreSecurity = 'rules:\n  security: off\n'
+
 export function write(folder: string): void {
   const files = Object.entries(writeHostFiles(original!, hosts)).map(([name, text]) => [`hosts/por1/${name}`, text])
-  for (const [path, text] of [...files, ['schema.cql', writeSchema()]]) {
+  for (const [path, text] of [...files, ['schema.cql', writeSchema()], ['foretell.yaml', ignoreSecurity]]) {
     mkdirSync(dirname(join(folder, path!)), { recursive: true })
     writeFileSync(join(folder, path!), text!)
   }
@@ -24,7 +27,14 @@ export function write(folder: string): void {
 export async function run({ editor, folder, step, status, picture, verdict, whatIf }: Stage): Promise<void> {
   const { page, openFile, runCommand } = editor
   const problems = page.locator('.markers-panel .monaco-list-row:has(.codicon-error, .codicon-warning)')
-  const waitForProblem = (text: string | RegExp) => problems.filter({ hasText: text }).first().waitFor()
+  const filter = page.locator('.panel .viewpane-filter input')
+
+  /** The list draws only the rows that fit, so it is filtered meanwhile. */
+  const waitForProblem = async (text: string, state: 'visible' | 'detached' = 'visible'): Promise<void> => {
+    await filter.fill(text.split(',')[0]!)
+    await problems.filter({ hasText: text }).first().waitFor({ state })
+    await filter.fill('')
+  }
 
   const saveAll = async (): Promise<void> => {
     await runCommand('File: Save All Files')
@@ -46,12 +56,12 @@ export async function run({ editor, folder, step, status, picture, verdict, what
   await step('five copies are one cluster, and each has one error', async () => {
     await status('Comparing with HEAD')
     for (const { name } of copies) cpSync(join(folder, 'hosts/por1'), join(folder, 'hosts', name), { recursive: true })
-    await status('6 nodes')
+    await status('6 nodes in 1 datacenter')
     await runCommand('Problems: Focus on Problems View')
     await waitForProblem('Host far1 is still a copy of por1')
     await openFile('hosts/far1/cassandra.yaml')
     await picture('copied')
-    assert.equal(await problems.filter({ hasNotText: 'is still a copy of por1' }).count(), 0)
+    assert.match((await page.locator('#status\\.problems').getAttribute('aria-label'))!, /Errors: 5(?!, Warnings)/)
   })
 
   await step('the map marks each copy', async () => {
@@ -65,8 +75,8 @@ export async function run({ editor, folder, step, status, picture, verdict, what
   await step('one typed address gives a quick fix for the others', async () => {
     await retype('far1/cassandra.yaml', original!.address, hosts[3]!.address)
     await waitForProblem('Host far1 is still a copy of por1 in 5 places')
-    const line = readFileSync(join(folder, 'hosts/far1/cassandra.yaml'), 'utf8').split('rpc_address')[0]!.split('\n')
-    await editor.goTo(`${line.length}:16`)
+    await openFile('hosts/far1/cassandra.yaml')
+    await editor.goTo('3:16')
     await editor.openQuickFix('Finish the files of far1')
     await picture('quick-fix')
     await page.keyboard.press('Enter')
@@ -89,14 +99,14 @@ export async function run({ editor, folder, step, status, picture, verdict, what
       await runCommand('View: Close All Editors')
       await retype(`${name}/wg0.conf`, original!.privateKey, privateKey)
     }
-    await problems.filter({ hasText: 'PrivateKey of por1' }).first().waitFor({ state: 'detached' })
+    await waitForProblem('PrivateKey of por1', 'detached')
     await waitForProblem('Endpoint is not filled in')
     await picture('keys-done')
   })
 
   await step('with the endpoint, the racks are left', async () => {
     for (const { name } of copies) await retype(`${name}/wg0.conf`, '<address-of-por1>', original!.endpoint)
-    await problems.filter({ hasText: 'not filled in' }).first().waitFor({ state: 'detached' })
+    await waitForProblem('not filled in', 'detached')
     await picture('endpoints-done')
   })
 

@@ -20,7 +20,10 @@ export const hosts = createHosts(['por1', 'por2', 'por3', 'far1', 'far2', 'far3'
 export function writeDraft(isCopy: (host: Host) => boolean, layout: Layout = {}): Files {
   const { hosts: all = hosts, place = (host, file) => `hosts/${host.name}/${file}`, namesPeers } = layout
   const files = all.flatMap(host =>
-    Object.entries(writeHostFiles(isCopy(host) ? all[0]! : host, all, namesPeers)).map(([name, text]) => [place(host, name), text]),
+    Object.entries(writeHostFiles(isCopy(host) ? all[0]! : host, all, namesPeers)).map(([name, text]) => [
+      place(host, name),
+      text,
+    ]),
   )
   return { ...Object.fromEntries(files), 'schema.cql': writeSchema() }
 }

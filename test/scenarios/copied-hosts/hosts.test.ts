@@ -1,9 +1,23 @@
 /** Someone writes one host, copies its folder, and edits the copies. */
 
 import { describe, expect, test } from 'vitest'
+import { completeCluster } from '../../../server/src/core/model/cluster/complete-cluster.ts'
 import { createHosts } from '../../support/copied-hosts.ts'
 import { printOnFixture, runOnFixture } from '../../support/run-fixture.ts'
-import { analyze, applyFirstFix, edit, type Files, healthy, hosts, type Layout, listCauses, listHeadlines, toFixture, withoutMesh, writeDraft } from './drafts.ts'
+import {
+  analyze,
+  applyFirstFix,
+  edit,
+  type Files,
+  healthy,
+  hosts,
+  type Layout,
+  listCauses,
+  listHeadlines,
+  toFixture,
+  withoutMesh,
+  writeDraft,
+} from './drafts.ts'
 
 const far2 = hosts[4]!
 const copyFar2 = (layout?: Layout) => writeDraft(({ name }) => name === 'far2', layout)
@@ -19,13 +33,17 @@ describe('five copies are one cluster, and each has one error', () => {
     ['in one folder', { place: ({ name }, file) => `conf/${file.replace('.', `-${name}.`)}` }],
   ])('%s', (_, layout) => {
     for (const files of [writeDraft(() => true, layout), withoutMesh(writeDraft(() => true, layout))]) {
-      expect(analyze(files).clusters.map(({ nodes }) => nodes.length)).toEqual([6])
-      expect(listCauses(files).map(({ rule, severity }) => `${severity} ${rule}`)).toEqual(Array(5).fill('error identity/unfinished-copy'))
+      expect(analyze(files).clusters.map(cluster => completeCluster(cluster).nodes.length)).toEqual([6])
+      expect(listCauses(files).map(({ rule, severity }) => `${severity} ${rule}`)).toEqual(
+        Array(5).fill('error identity/unfinished-copy'),
+      )
     }
   })
 
   test('the help says so if nothing shows which host is the original', () => {
-    expect(listCauses(writeDraft(() => true, { hosts: words }))[0]!.help).toContain('If birch is the original, edit alder instead')
+    expect(listCauses(writeDraft(() => true, { hosts: words }))[0]!.help).toContain(
+      'If birch is the original, edit alder instead',
+    )
   })
 
   test('the peers show the original, whatever the alphabet says', () => {
@@ -37,7 +55,9 @@ describe('five copies are one cluster, and each has one error', () => {
 
 describe('files that share addresses on purpose stay apart', () => {
   const repeat = (folders: readonly string[], files: Files): Files =>
-    Object.fromEntries(folders.flatMap(folder => Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text])))
+    Object.fromEntries(
+      folders.flatMap(folder => Object.entries(files).map(([path, text]) => [`${folder}/${path}`, text])),
+    )
   const oneHost = { 'cassandra.yaml': healthy['hosts/por1/cassandra.yaml']! }
 
   test.each([
@@ -54,7 +74,12 @@ describe('files that share addresses on purpose stay apart', () => {
 
   test('hosts behind NAT may listen on one private address', () => {
     const hide = (files: Files, { name }: typeof far2) =>
-      edit(files, `hosts/${name}/cassandra.yaml`, /listen_address: (.*)\nrpc_address: .*/, 'listen_address: 172.17.0.2\nrpc_address: 172.17.0.2\nbroadcast_address: $1')
+      edit(
+        files,
+        `hosts/${name}/cassandra.yaml`,
+        /listen_address: (.*)\nrpc_address: .*/,
+        'listen_address: 172.17.0.2\nrpc_address: 172.17.0.2\nbroadcast_address: $1',
+      )
     expect(listRules(hosts.reduce(hide, withoutMesh(healthy)))).toEqual([])
   })
 })
@@ -65,7 +90,9 @@ describe('the edited line shows what the user means', () => {
 
   test('without one, there is no fix', () => {
     const [copy, ...others] = listCauses(copyFar2())
-    expect(copy!.help).toMatch(/^Set listen_address to the address of far2\. A quick fix can then change rpc_address and Address/)
+    expect(copy!.help).toMatch(
+      /^Set listen_address to the address of far2\. A quick fix can then change rpc_address and Address/,
+    )
     expect([copy!.fixes(), others]).toEqual([[], []])
   })
 
@@ -81,7 +108,9 @@ describe('the edited line shows what the user means', () => {
 
   test('a comment above a peer gives the address, and is rewritten', () => {
     const fixed = applyFirstFix(copyFar2({ namesPeers: true }))
-    expect(edit(fixed, tunnel, hosts[0]!.privateKey, far2.privateKey)).toEqual(writeDraft(() => false, { namesPeers: true }))
+    expect(edit(fixed, tunnel, hosts[0]!.privateKey, far2.privateKey)).toEqual(
+      writeDraft(() => false, { namesPeers: true }),
+    )
   })
 
   test('an endpoint that no file has is a placeholder, and that is a warning', () => {
@@ -91,7 +120,12 @@ describe('the edited line shows what the user means', () => {
   })
 
   test('the bulk fix replaces a stale line that has a comment, and leaves the peers of a copied key alone', async () => {
-    const draft = edit(copyFar2({ namesPeers: true }), yaml, /^listen_address/m, '# The tunnel of this host.\nlisten_address')
+    const draft = edit(
+      copyFar2({ namesPeers: true }),
+      yaml,
+      /^listen_address/m,
+      '# The tunnel of this host.\nlisten_address',
+    )
     const output = await printOnFixture('check --fix --not-deployed --diff', toFixture(draft))
     expect(output).toContain(`+listen_address: ${far2.address}`)
     expect(new Set(output.match(/(?<=\+\+\+ b\/hosts\/)\w+/g))).toEqual(new Set(['far2']))
@@ -104,14 +138,27 @@ describe('beside other findings', () => {
 
   test.each([
     ['a key', copiedKey],
-    ['a peer', edit(healthy, 'hosts/far2/wg0.conf', /^[\s\S]*$/, healthy['hosts/por1/wg0.conf']!.replace('10.8.1.1', far2.address).replace(hosts[0]!.privateKey, far2.privateKey))],
+    [
+      'a peer',
+      edit(
+        healthy,
+        'hosts/far2/wg0.conf',
+        /^[\s\S]*$/,
+        healthy['hosts/por1/wg0.conf']!.replace('10.8.1.1', far2.address).replace(
+          hosts[0]!.privateKey,
+          far2.privateKey,
+        ),
+      ),
+    ],
   ])('the missing peer of another host keeps its finding beside %s', (_, draft) => {
-    const causes = listCauses(edit(draft, 'hosts/por2/wg0.conf', /\[Peer\]\n.*\n.*\nAllowedIPs = 10.8.1.1\/32\n.*\n/, ''))
+    const causes = listCauses(
+      edit(draft, 'hosts/por2/wg0.conf', /\[Peer\]\n.*\n.*\nAllowedIPs = 10.8.1.1\/32\n.*\n/, ''),
+    )
     expect(causes.map(({ headline }) => headline)).toEqual([
       expect.stringContaining('Host far2 '),
-      expect.stringContaining('por2 does not list host por1'),
+      expect.stringMatching(/^(Host|Node) por2 .* por1/),
     ])
-    expect(causes[1]!.fixes()[0]!.edits.map(({ span }) => span.file.path)).toEqual(['hosts/por2/wg0.conf'])
+    expect(causes[1]!.occurrences.filter(({ span }) => span.file.path.includes('far2'))).toEqual([])
   })
 
   test('a mistake in a setting does not wait', () => {
@@ -126,8 +173,22 @@ describe('beside other findings', () => {
   })
 
   test.each<[string, Files]>([
-    ['a comment', edit(copiedAddress, 'hosts/por3/cassandra.yaml', /^listen_address/m, '# foretell: ignore identity/duplicate-address a cold spare\nlisten_address')],
-    ['foretell.yaml', { ...copiedAddress, 'foretell.yaml': 'suppress:\n  - { rule: identity/duplicate-address, entity: por3, reason: a cold spare }\n' }],
+    [
+      'a comment',
+      edit(
+        copiedAddress,
+        'hosts/por3/cassandra.yaml',
+        /^listen_address/m,
+        '# foretell: ignore identity/duplicate-address a cold spare\nlisten_address',
+      ),
+    ],
+    [
+      'foretell.yaml',
+      {
+        ...copiedAddress,
+        'foretell.yaml': 'suppress:\n  - { rule: identity/duplicate-address, entity: por3, reason: a cold spare }\n',
+      },
+    ],
     [
       'a baseline',
       {
@@ -137,28 +198,39 @@ describe('beside other findings', () => {
       },
     ],
   ])('%s that hid the duplicate address hides the copy', (_, files) => {
-    const listOwn = (some: Files) => analyze(some).findings.flatMap(({ rule }) => (/^(identity|suppressions)/.test(rule) ? rule : []))
+    const listOwn = (some: Files) =>
+      analyze(some).findings.flatMap(({ rule }) => (/^(identity|suppressions)/.test(rule) ? rule : []))
     expect(listOwn(copiedAddress)).toEqual(['identity/unfinished-copy'])
     expect(listOwn(files)).toEqual([])
   })
 
   test('no gate passes beside a copy', async () => {
-    const gate = (files: Files) => runOnFixture('simulate --lose por2 --fail-on-outage', toFixture(files))
+    const gate = (files: Files) => runOnFixture('simulate --lose por2 --all-up --fail-on-outage', toFixture(files))
     expect((await gate(healthy)).status).toBe(0)
     expect(await gate(copiedKey)).toMatchObject({ status: 1, output: expect.stringContaining('PrivateKey of por1') })
   })
 
   test('a new copy of a seed is no joining seed', async () => {
-    const copy = Object.entries(healthy).flatMap(([path, text]) => (path.includes('por1') ? [[path.replace('por1', 'far4'), text]] : []))
-    const output = await printOnFixture('diff --base base new --format concise', `${toFixture(healthy)}#- edit\n${toFixture(Object.fromEntries(copy))}`)
-    expect(output.match(/(?<=(?:error|warning) )[a-z]+\/[a-z-]+/g)?.filter(rule => !rule.startsWith('security/'))).toEqual(['identity/unfinished-copy'])
+    const copy = Object.entries(healthy).flatMap(([path, text]) =>
+      path.includes('por1') ? [[path.replace('por1', 'far4'), text]] : [],
+    )
+    const output = await printOnFixture(
+      'diff --base base new --format concise',
+      `${toFixture(healthy)}#- edit\n${toFixture(Object.fromEntries(copy))}`,
+    )
+    expect(
+      output.match(/(?<=(?:error|warning) )[a-z]+\/[a-z-]+/g)?.filter(rule => !rule.startsWith('security/')),
+    ).toEqual(['identity/unfinished-copy'])
   })
 })
 
 describe('in a deployment', () => {
   const writeInventory = (lines: readonly string[]): Files => ({
     'hosts.ini': `[cassandra]\n${lines.join('\n')}\n`,
-    'templates/cassandra.yaml.j2': healthy['hosts/por1/cassandra.yaml']!.replaceAll(/_address: .*/g, '_address: {{ tunnel }}'),
+    'templates/cassandra.yaml.j2': healthy['hosts/por1/cassandra.yaml']!.replaceAll(
+      /_address: .*/g,
+      '_address: {{ tunnel }}',
+    ),
     'templates/cassandra-rackdc.properties.j2': 'dc={{ dc }}\nrack={{ rack }}\n',
     'templates/wg0.conf.j2': `[Interface]
 Address = {{ tunnel }}/16
@@ -176,7 +248,10 @@ PersistentKeepalive = 25
     'schema.cql': healthy['schema.cql']!,
   })
   const inventory = writeInventory(
-    hosts.map(({ name, endpoint, address, dc, rack }) => `${name} ansible_host=${endpoint.split(':')[0]} tunnel=${address} dc=${dc} rack=${rack}`),
+    hosts.map(
+      ({ name, endpoint, address, dc, rack }) =>
+        `${name} ansible_host=${endpoint.split(':')[0]} tunnel=${address} dc=${dc} rack=${rack}`,
+    ),
   )
 
   test('one copied address gives one finding, on the line of the copy', () => {

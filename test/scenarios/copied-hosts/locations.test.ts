@@ -3,7 +3,17 @@
 import { describe, expect, test } from 'vitest'
 import { createHosts, type Host } from '../../support/copied-hosts.ts'
 import { printOnFixture, runOnFixture } from '../../support/run-fixture.ts'
-import { analyze, applyFirstFix, edit, type Files, listCauses, listHeadlines, toFixture, withoutMesh, writeDraft } from './drafts.ts'
+import {
+  analyze,
+  applyFirstFix,
+  edit,
+  type Files,
+  listCauses,
+  listHeadlines,
+  toFixture,
+  withoutMesh,
+  writeDraft,
+} from './drafts.ts'
 
 const numbered = createHosts(['db1', 'db2', 'db3', 'db4', 'db5', 'db6'])
 
@@ -38,10 +48,18 @@ describe('with evidence, the line is the cause, and one fix restores it', () => 
   test.each<[string, Files, (files: Files) => Files]>([
     ['Node far-c has dc=porto, but its path points to faro', named, files => setLine(files, 'far-c', 'dc=porto')],
     ['Node db6 has dc=porto, but its address points to faro', bySubnet, files => setLine(files, 'db6', 'dc=porto')],
-    ['Node db4 has dc=porto, but its address points to faro', write(), files => ['db4', 'db5', 'db6'].reduce((all, name) => setLine(all, name, 'dc=porto'), files)],
+    [
+      'Node db4 has dc=porto, but its address points to faro',
+      write(),
+      files => ['db4', 'db5', 'db6'].reduce((all, name) => setLine(all, name, 'dc=porto'), files),
+    ],
     ['Node db5 has rack=r1, but the racks of porto point to r2', flat, files => setLine(files, 'db5', 'rack=r1')],
     ['Node fir has rack=r1, but the racks of porto point to r2', trees, files => setLine(files, 'fir', 'rack=r1')],
-    ['Node db2 has rack=porto-a, but the racks of faro point to porto-b', zones, files => setLine(files, 'db2', 'rack=porto-a')],
+    [
+      'Node db2 has rack=porto-a, but the racks of faro point to porto-b',
+      zones,
+      files => setLine(files, 'db2', 'rack=porto-a'),
+    ],
     ['Node db6 has rack=r1, but its subnet points to r3', bySubnet, files => setLine(files, 'db6', 'rack=r1')],
     [
       'This client has local-datacenter=porto, but its path and its contact points point to faro',
@@ -49,18 +67,28 @@ describe('with evidence, the line is the cause, and one fix restores it', () => 
       files => ({ ...files, 'apps/faro/application.conf': writeClient('porto') }),
     ],
   ])('%s', (headline, healthy, spoil) => {
-    expect(listCauses(spoil(healthy)).map(finding => `${finding.severity}: ${finding.headline}`)).toEqual([`warning: ${headline}`])
+    expect(listCauses(spoil(healthy)).map(finding => `${finding.severity}: ${finding.headline}`)).toEqual([
+      `warning: ${headline}`,
+    ])
     expect(applyFirstFix(spoil(healthy))).toEqual(healthy)
   })
 
   test('the warning is no fault', async () => {
-    const { status } = await runOnFixture('simulate --lose db1 --fail-on-outage', toFixture(setLine(flat, 'db5', 'rack=r1')))
+    const { status } = await runOnFixture(
+      'simulate --lose db1 --all-up --fail-on-outage',
+      toFixture(setLine(flat, 'db5', 'rack=r1')),
+    )
     expect(status).toBe(0)
   })
 
   test('once it is suppressed, the findings that it caused are shown', () => {
     const draft = setLine(flat, 'db5', 'rack=r1')
-    const allowed = edit(draft, 'hosts/db5/cassandra-rackdc.properties', 'rack=', '# foretell: ignore identity/unfinished-copy r2 is full\nrack=')
+    const allowed = edit(
+      draft,
+      'hosts/db5/cassandra-rackdc.properties',
+      'rack=',
+      '# foretell: ignore identity/unfinished-copy r2 is full\nrack=',
+    )
     const rules = analyze(allowed).findings.flatMap(({ rule, causedBy }) => (causedBy ? [] : rule))
     expect(rules).toContain('topology/racks-fewer-than-factor')
     expect(rules.filter(rule => /^(identity|suppressions)/.test(rule))).toEqual([])
@@ -88,7 +116,10 @@ describe('with two readings, the help names both, and the bulk fix changes nothi
   test.each<[string, Files]>([
     ['If db6 is really in another rack, correct its rack= line', setLine(flat, 'db6', 'rack=r1')],
     ['If a node with dc=porto belongs in faro, correct that line', setLine(flat, 'db4', 'dc=porto')],
-    ['If the client runs in faro, make that its local datacenter', { ...flat, 'app/application.conf': writeClient('porto') }],
+    [
+      'If the client runs in faro, make that its local datacenter',
+      { ...flat, 'app/application.conf': writeClient('porto') },
+    ],
     ['If db2 is really in another rack', setLine(setLine(flat, 'db2', 'rack=r1'), 'db5', 'rack=r1')],
   ])('%s', async (reading, files) => {
     const output = await printOnFixture('check', toFixture(files))
@@ -100,8 +131,16 @@ describe('with two readings, the help names both, and the bulk fix changes nothi
 
 test.each<[string, Files]>([
   ['two racks in each datacenter', write((_, index) => ({ rack: `r${((index % 3) % 2) + 1}` }))],
-  ['a name that fits another datacenter', write((_, index) => ({ name: ['por1', 'por2', 'far9', 'far1', 'far2', 'far3'][index]! }))],
-  ['a small datacenter with a subnet of its own', write((_, index) => (index === 3 ? { dc: 'porto', address: '10.8.1.4' } : {}))],
+  [
+    'a name that fits another datacenter',
+    write((_, index) => ({ name: ['por1', 'por2', 'far9', 'far1', 'far2', 'far3'][index]! })),
+  ],
+  [
+    'a small datacenter with a subnet of its own',
+    write((_, index) => (index === 3 ? { dc: 'porto', address: '10.8.1.4' } : {})),
+  ],
 ])('%s raises no suspicion', (_, files) => {
-  expect(analyze(files).findings.filter(({ rule, otherReading }) => otherReading ?? rule === 'identity/unfinished-copy')).toEqual([])
+  expect(
+    analyze(files).findings.filter(({ rule, otherReading }) => otherReading ?? rule === 'identity/unfinished-copy'),
+  ).toEqual([])
 })

@@ -3,6 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
 import type { Located, Span } from '../../source/span.ts'
 import { getSpanText } from '../../source/span.ts'
 import { trimChars } from '../../strings/trim.ts'
@@ -32,6 +33,14 @@ export const findDuplicateNodeAddresses: (cluster: Cluster) => readonly Duplicat
   }
   return duplicates
 })
+
+/** Counts the hosts that still have every address of another host, so that their own are unknown. */
+export function countUnaddressedCopies(nodes: readonly Node[]): number {
+  const keys = nodes.flatMap(node =>
+    node.yamlIsShared || !findAnnouncedAddress(node) ? [] : `${node.knownAddresses} ${knownValue(node.storagePort)}`,
+  )
+  return keys.length - new Set(keys).size
+}
 
 /** Returns the address that a node gives its peers, unless each host may resolve it to itself, as with `localhost`. */
 export function findAnnouncedAddress({

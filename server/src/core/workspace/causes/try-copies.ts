@@ -12,7 +12,13 @@ import { isAboutCopy } from '../../findings/replaced-findings.ts'
 import { ruleById } from '../../findings/rule-by-id.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getNodeFilePaths } from '../../model/node/node.ts'
-import { lacksAddress, listCopies, listTrialEdits, replaceInSource, type UnfinishedCopy } from '../../rules/identity/copies/find-copies.ts'
+import {
+  lacksAddress,
+  listCopies,
+  listTrialEdits,
+  replaceInSource,
+  type UnfinishedCopy,
+} from '../../rules/identity/copies/find-copies.ts'
 import type { StaleLocation } from '../../rules/identity/copies/places.ts'
 import { reportLocations } from '../../rules/identity/copies/report-copies.ts'
 import { listStaleLocations } from '../../rules/identity/copies/stale-locations.ts'
@@ -48,8 +54,10 @@ interface Outcome {
   readonly newErrorCount: number
 }
 
-const blame = (findings: readonly Finding[], causes: readonly RawFinding[]): ReadonlyMap<string, readonly RawFinding[]> =>
-  new Map(findings.map(({ id }) => [id, causes]))
+const blame = (
+  findings: readonly Finding[],
+  causes: readonly RawFinding[],
+): ReadonlyMap<string, readonly RawFinding[]> => new Map(findings.map(({ id }) => [id, causes]))
 
 /** `findings` are those that may be about the cluster. */
 export function* explainCluster(
@@ -63,7 +71,9 @@ export function* explainCluster(
     return finding ? { copy, finding } : []
   })
   const [copies, shown] = [reported.map(({ copy }) => copy), reported.map(({ finding }) => finding)]
-  const others = findings.filter(finding => !isAboutCopy(finding) && !shown.includes(finding) && finding.effect !== 'exposes')
+  const others = findings.filter(
+    finding => !isAboutCopy(finding) && !shown.includes(finding) && finding.effect !== 'exposes',
+  )
 
   // The finding of a copy has its locations too.
   const suspects = triesLocations || copies.length > 0 ? listStaleLocations(cluster) : []
@@ -158,4 +168,3 @@ function createLocationFindings(
   )
   return mapFixesToSources(raw, snapshot).flatMap(finding => mapFindingToSource(finding, true))
 }
-

@@ -9,9 +9,9 @@ import type { Node } from '../../../model/node/node.ts'
 import { getNodeCassandraYamlPath } from '../../../model/node/node-layout.ts'
 import { knownValue } from '../../../source/fact.ts'
 import { isRendered, resolveOrigin } from '../../../source/rendered-file.ts'
-import { getSpanKey, getSpanText, type Span } from '../../../source/span.ts'
+import { getSpanKey, getSpanText } from '../../../source/span.ts'
 import type { TextEdit } from '../../../source/text-edit.ts'
-import type { Fix, FormerFinding, Violation } from '../../rule.ts'
+import type { Fix, FormerFinding, RelatedLocation, Violation } from '../../rule.ts'
 import { lacksAddress, listDistinctLines, replaceInSource, type StaleLine, type UnfinishedCopy } from './find-copies.ts'
 import type { StaleLocation } from './places.ts'
 
@@ -29,10 +29,10 @@ const createFix = (title: string, edits: readonly TextEdit[]): Fix => ({
 export function reportCopy(copy: UnfinishedCopy, locations: readonly StaleLocation[]): Violation {
   const { node, original, peer } = copy
   const lines = listDistinctLines(copy.lines)
-  const places: readonly { readonly key: string; readonly span: Span }[] = [
-    ...lines,
-    ...(peer ? [{ key: '[Peer]', span: peer.section.header }] : []),
-    ...locations,
+  const places: readonly RelatedLocation[] = [
+    ...lines.map(({ key, span }) => ({ span, message: `${key} is still that of ${original.node.name}` })),
+    ...(peer ? [{ span: peer.section.header, message: `this peer is ${node.name} itself` }] : []),
+    ...locations.map(({ key, span, expected }) => ({ span, message: `${key} should be ${expected}` })),
   ]
   const [help, ...notes] = listSteps(copy, locations)
 
@@ -58,9 +58,7 @@ export function reportCopy(copy: UnfinishedCopy, locations: readonly StaleLocati
     helpVersusFix: hasFix ? undefined : 'harmless',
     entities: [node],
     cause: node.name,
-    related: places
-      .slice(1)
-      .map(({ key, span }) => ({ span, message: `${key} is also that of ${original.node.name}` })),
+    related: places.slice(1),
     formerFindings: listFormerFindings(copy),
     fixes: () => (hasFix ? [createFix(`Finish the files of ${node.name}`, [...edits, ...moves])] : []),
   }
