@@ -7,7 +7,11 @@ import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts
 import { type ClusterSpec, threeRacks, writeCluster } from '../../unit/remedies/cluster-spec.ts'
 
 const datacenter = fc.record({
-  racks: fc.constantFrom(['r1'], ['r1', 'r2'], ['r1', 'r1', 'r1'], threeRacks, threeRacks, [...threeRacks, 'r4', 'r5']),
+  racks: fc.constantFrom(['r1'], ['r1', 'r2'], ['r1', 'r1', 'r1'], ['r1', 'r2', 'r1', 'r2'], threeRacks, threeRacks, [
+    ...threeRacks,
+    'r4',
+    'r5',
+  ]),
   rf: fc.constantFrom(0, 1, 1, 2, 2, 3, 3, 5),
 })
 const levels = ['LOCAL_QUORUM', 'LOCAL_QUORUM', 'QUORUM', 'QUORUM', 'ONE', 'LOCAL_ONE', 'TWO', 'ALL']

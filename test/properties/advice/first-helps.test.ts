@@ -1,4 +1,4 @@
-/** Following the first help again and again comes to an end, weakens nothing, and never turns back. */
+/** Following the first help again and again comes to an end, weakens nothing, never turns back, and buys no spare node. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
@@ -29,6 +29,13 @@ function countSpare({ nodes, replication }: ClusterSpec, name: string): number {
   return Math.min(rf, nodes[name]?.length ?? 0) - Math.floor(rf / 2) - 1
 }
 
+/** The usual design has three nodes in a datacenter, in three racks of the same size. */
+function countUsualNodes(racks: readonly string[] = []): number {
+  const sizes = [...new Set(racks)].map(name => racks.filter(rack => rack === name).length)
+  const missingRacks = sizes.length === 2 ? Math.max(...sizes) : 0
+  return Math.max(3, racks.length + missingRacks)
+}
+
 function followHelps(start: ClusterSpec): readonly ClusterSpec[] {
   const [states, texts] = [[start], [] as string[]]
   for (let current = inspect(start); current.help; ) {
@@ -36,7 +43,13 @@ function followHelps(start: ClusterSpec): readonly ClusterSpec[] {
     const after = applyRemedy(before, change)
     const next = inspect(after)
     texts.push(text)
+    expect(states, texts.join('\n')).not.toContainEqual(after)
     expect(states.push(after), texts.join('\n')).toBeLessThanOrEqual(10)
+
+    for (const [name, racks] of Object.entries(after.nodes))
+      expect(racks.length, texts.join('\n')).toBeLessThanOrEqual(
+        name in start.nodes ? countUsualNodes(start.nodes[name]) : 0,
+      )
 
     expect(
       next.fatal.filter(kind => current.survived.includes(kind)),
@@ -63,7 +76,9 @@ function followHelps(start: ClusterSpec): readonly ClusterSpec[] {
   return states
 }
 
-test('no step lowers what the cluster tolerates, and none is undone by a later one', { timeout: 600_000 }, () => {
+test('no step lowers what the cluster tolerates, buys a needless node, or is undone later', {
+  timeout: 600_000,
+}, () => {
   const property = fc.property(drawnCluster, spec => {
     followHelps(spec)
   })
