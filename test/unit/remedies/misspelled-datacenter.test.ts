@@ -9,7 +9,7 @@ const passwords = '#- */*/cassandra.yaml (patch)\nauthenticator: PasswordAuthent
 const assertion = '#- foretell.yaml\nassertions: [shop from dc1 survives any 1 node]\n'
 
 const firstSteps: Record<string, RegExp> = {
-  'replication/unknown-datacenter': /^First correct the name of the datacenter|^Fix the cause first/,
+  'replication/unknown-datacenter': /^First fix .*: No node is in datacenter "DC2"|^Fix the cause first/,
   'topology/names-nearly-equal': /^First fix .*, but other nodes are in "dc2"|^Fix the cause first/i,
 }
 

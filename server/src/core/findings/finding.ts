@@ -3,6 +3,7 @@
 import type { PlanLink } from '../format/plan-link.ts'
 import type { PlanPart } from '../format/text.ts'
 import type { Entity } from '../model/entity.ts'
+import type { Misplacement } from '../model/misplacement.ts'
 import type { FixHarm, StoredValueChange } from '../rules/fix-harm.ts'
 import type {
   FindingEffect,
@@ -132,6 +133,8 @@ export interface Finding extends FindingOccurrence {
   readonly causedBy?: string
   /** Set if it is no plain consequence: it holds only once an ignored edit is applied, or it shares a reason. */
   readonly relation?: 'if-applied' | 'same-reason' | undefined
+  /** Set if it puts a node, a client or replicas in the wrong place, so that other advice waits for it. */
+  readonly misplacements?: readonly Misplacement[]
   /** Set if it is reported only because of the findings that it causes. */
   readonly isInferred?: true
   /** Set where consequences are folded (`consequences.ts`): the findings that it stands for, the most severe first. */

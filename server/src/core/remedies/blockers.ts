@@ -6,8 +6,7 @@ import { getDistinctRoutes } from '../analysis/network/route-table.ts'
 import { memoize } from '../cache/memoize.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { ruleById } from '../findings/rule-by-id.ts'
-import { resolveSeverity } from '../findings/suppressions.ts'
-import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { copyCluster } from '../model/cluster/copy-cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { DependencyScope } from '../simulation/requests/dependencies.ts'
@@ -16,14 +15,16 @@ import { isStrayRequest, type KeyspaceRequest } from '../simulation/requests/wor
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { asGiven } from '../simulation/scenario/prepare-cluster.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
-import { runClusterRule, runClusterRulesOfGroups, runKeyspaceRule, runMeshRules } from '../workspace/check-subjects.ts'
+import { runClusterRule, runClusterRulesOfGroups, runMeshRules } from '../workspace/check-subjects.ts'
 import type { Goal } from './goals.ts'
-import { findRoleKeyspace } from './role-candidates.ts'
 import { listFindings } from './side-effects.ts'
 
-export interface Blocker {
+/** Identifies a finding. */
+export type BlockingFinding = Pick<RawFinding, 'rule' | 'span'>
+
+export interface Blocker<F = RawFinding> {
   /** Undefined for a fault of the network that no rule about the mesh names. */
-  readonly finding: RawFinding | undefined
+  readonly finding: F | undefined
 }
 
 /** The rules that explain why requests lack replicas with all nodes up, the root causes first. */
@@ -37,8 +38,6 @@ const replicaRules: readonly string[] = [
 export function findBlocker(goal: Goal): Blocker | undefined {
   const { keyspace, kinds } = goal
   const cluster = keyspace.cluster!
-  const misspelling = findMisspelledDatacenter(keyspace)
-  if (misspelling) return { finding: misspelling }
 
   // The network is to blame if the requests would work, or the goal be reached, once all nodes reach each other.
   const connected = hasMissingRoutes(cluster) ? connect(keyspace) : keyspace
@@ -66,19 +65,6 @@ export function findBlocker(goal: Goal): Blocker | undefined {
   const rules = isOfReplicas ? replicaRules : ['replication/system-keyspace-not-per-datacenter']
   const [finding] = rules.flatMap(rule => findings.filter(other => other.rule === rule))
   return finding && { finding }
-}
-
-/** A wrong name, in a map or on a node, makes a datacenter look smaller than it is, whether or not requests fail. */
-function findMisspelledDatacenter(keyspace: Keyspace): RawFinding | undefined {
-  const cluster = keyspace.cluster!
-  if (!hasKnownNodes(cluster)) return undefined
-  const ofNodes = runClusterRule(cluster, 'topology/names-nearly-equal').filter(({ changesStored }) =>
-    changesStored?.some(({ property }) => property === 'datacenter'),
-  )
-  const ofMaps = [keyspace, findRoleKeyspace(cluster)].flatMap(other =>
-    other ? runKeyspaceRule(other, 'replication/unknown-datacenter') : [],
-  )
-  return [...ofNodes, ...ofMaps].find(finding => resolveSeverity(cluster.config, finding) !== 'off')
 }
 
 const failsWithAllUp = (keyspace: Keyspace, dependencies: DependencyScope): boolean =>
@@ -114,20 +100,9 @@ const connect = ({ cluster, name }: Keyspace): Keyspace =>
 
 const dropMesh = memoize((cluster: Cluster) => copyCluster(cluster, { mesh: undefined }))
 
-/** These never report an error, because another route or address may exist, but can cut hosts off all the same. */
-const cuttingRules = [
-  'identity/loopback-in-cluster',
-  'mesh/endpoint-out-of-reach',
-  'mesh/missing-pair',
-  'mesh/missing-route',
-  'mesh/route-without-peer',
-  'mesh/subnet-not-routed',
-  'reach/bypasses-tunnel',
-]
-
 const neverWorks = (rule: string): boolean => ruleById.get(rule)?.effects.includes('never-works') === true
 
-export const canCutHostsOff = (rule: string): boolean => neverWorks(rule) || cuttingRules.includes(rule)
+export const canCutHostsOff = (rule: string): boolean => neverWorks(rule) || ruleById.get(rule)?.warnsOfOutage === true
 
 /** A fault that keeps traffic from ever passing is an error, or a warning where it is not confirmed. */
 const findRouteFinding = memoize((cluster: Cluster): RawFinding | undefined => {

@@ -3,13 +3,15 @@
 import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { unique } from '../collections/lists.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
+import { describeFirstStep } from '../model/misplacement.ts'
 import { refusesClients } from '../simulation/assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseUnit } from '../simulation/scenario/failure-targets.ts'
-import type { AssessedCluster, Assessment } from '../simulation/verdict/assess-failure.ts'
+import type { AssessedCluster, Assessment, RequestResult } from '../simulation/verdict/assess-failure.ts'
+import { findDoubtCause } from '../simulation/verdict/doubt-causes.ts'
 import { losesOnlyOwnDatacenter, rankByDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
-import { type Blocker, findBlocker } from './blockers.ts'
+import { type Blocker, type BlockingFinding, findBlocker } from './blockers.ts'
 import type { Remedy } from './describe-remedy.ts'
 import { findRemedies, type RemedySearch } from './find-remedies.ts'
 import type { Goal } from './goals.ts'
@@ -36,18 +38,30 @@ export function findFailureRemedies(
 
   return listFailingKeyspaces(subject, assessment, kindOrTargets)
     .slice(0, maxKeyspaces)
-    .map(({ keyspace, createGoal }) => ({
-      keyspace: keyspace.name,
-      ...findRemedies(createGoal(keyspace), isHypothetical(keyspace)),
-    }))
+    .map(({ keyspace, createGoal, own }) => {
+      // Without the doubt, it may be enough that the traffic of a lost datacenter moves.
+      const mistake =
+        subject.findMisplacement(keyspace.name) ?? (own.every(losesOnlyOwnDatacenter) && findDoubtCause(subject))
+      const search = mistake
+        ? { remedies: [], firstStep: describeFirstStep(mistake), blocker: mistake }
+        : findRemedies(createGoal(keyspace), isHypothetical(keyspace))
+      return { keyspace: keyspace.name, ...search }
+    })
 }
 
 /** Finds what must be fixed first for the first few keyspaces that fail with all nodes up. It searches no remedy. */
-export function findFailureBlockers(subject: AssessedCluster, current: Assessment): readonly Blocker[] {
+export function findFailureBlockers(
+  subject: AssessedCluster,
+  current: Assessment,
+): readonly Blocker<BlockingFinding>[] {
   return listFailingKeyspaces(subject, current, 'node')
     .slice(0, 3)
-    .map(({ keyspace, createGoal }) => createGoal(keyspace))
-    .flatMap(goal => (goal.workloads.length > 0 && findBlocker(goal)) || [])
+    .flatMap(({ keyspace, createGoal }): Blocker<BlockingFinding> | [] => {
+      const goal = createGoal(keyspace)
+      if (goal.workloads.length === 0) return []
+      const mistake = subject.findMisplacement(keyspace.name)
+      return mistake ? { finding: mistake } : (findBlocker(goal) ?? [])
+    })
 }
 
 /**
@@ -60,6 +74,8 @@ export function findClientRemedies(
   kindOrTargets: FailureKind | readonly string[],
 ): readonly Remedy[] {
   const failing = listFailingKeyspaces(subject, assessment, kindOrTargets)
+  if (failing.some(({ keyspace }) => subject.findMisplacement(keyspace.name))) return []
+
   const remedies: Remedy[] = []
   let cluster: Cluster = subject.scenario.cluster
   const findCurrent = ({ name }: Keyspace): Keyspace => cluster.keyspaces.find(other => other.name === name)!
@@ -82,12 +98,19 @@ export function findClientRemedies(
 export const listHeadlineKeyspaces = (assessment: Assessment): readonly string[] =>
   unique(selectWorstResults(assessment).map(({ keyspace }) => keyspace))
 
+interface FailingKeyspace {
+  readonly keyspace: Keyspace
+  /** Its requests that fail. */
+  readonly own: readonly RequestResult[]
+  readonly createGoal: (keyspace: Keyspace) => Goal
+}
+
 /** The keyspaces that the verdict names come first. */
 function listFailingKeyspaces(
   { scenario, selection }: AssessedCluster,
   assessment: Assessment,
   kindOrTargets: FailureKind | readonly string[],
-): readonly { readonly keyspace: Keyspace; readonly createGoal: (keyspace: Keyspace) => Goal }[] {
+): readonly FailingKeyspace[] {
   const { results } = assessment
   if (scenario.substitute || scenario.savedState?.down.length || scenario.cluster.nodesWithoutDatacenter.length > 0)
     return []
@@ -122,6 +145,10 @@ function listFailingKeyspaces(
       // Clients that only lose their own datacenter must not stand in the way of a remedy for the others.
       const stranded = rank === 0 && typeof failure !== 'string' ? own.filter(losesOnlyOwnDatacenter) : []
       const exempt = unique(stranded.map(({ client }) => client))
-      return { keyspace, createGoal: (current: Keyspace) => createFailureGoal(current, selection, failure, exempt) }
+      return {
+        keyspace,
+        own,
+        createGoal: (current: Keyspace) => createFailureGoal(current, selection, failure, exempt),
+      }
     })
 }

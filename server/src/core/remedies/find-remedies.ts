@@ -11,11 +11,12 @@ import type { RawFinding } from '../findings/finding.ts'
 import { resolveSeverity } from '../findings/suppressions.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
+import { describeFirstStep } from '../model/misplacement.ts'
 import { type Dependency, listDependencies } from '../simulation/requests/dependencies.ts'
 import { asGiven } from '../simulation/scenario/prepare-cluster.ts'
 import { adviseOnDependency } from '../simulation/wording/dependency-messages.ts'
 import { runKeyspaceRules } from '../workspace/check-subjects.ts'
-import { findBlocker } from './blockers.ts'
+import { type BlockingFinding, findBlocker } from './blockers.ts'
 import { listFactorChanges } from './change-facts.ts'
 import type { Remedy } from './describe-remedy.ts'
 import { combineGoals, createAssertionGoal, createFindingGoal, type Goal } from './goals.ts'
@@ -38,7 +39,7 @@ export interface RemedySearch {
   /** What must be corrected first, as an imperative phrase. Nothing else is offered then. */
   readonly firstStep?: string
   /** The finding that `firstStep` names. */
-  readonly blocker?: RawFinding
+  readonly blocker?: BlockingFinding
 }
 
 /** A remedy that changes only these needs no word on why the RF is not enough. */
@@ -86,7 +87,7 @@ function deferTo(finding: RawFinding | undefined, goal: Goal): RemedySearch {
   const remedies = found.remedies.filter(({ change }) => !changesLostDatacenter(goal, change))
   if (own?.key === goal.key || (remedies[0] && reaches(goal, remedies[0])))
     return { remedies: remedies.filter(remedy => reaches(goal, remedy)) }
-  const firstStep = `First fix the problem in ${finding.span.file.path}: ${finding.headline}`
+  const firstStep = describeFirstStep(finding)
   // Changing what a node has stored is safe only under the conditions that the finding itself gets.
   if (finding.changesStored) return { remedies: [], firstStep, blocker: finding }
   return { remedies: [], firstStep: `${firstStep}. ${remedies[0]?.help ?? finding.help}`, blocker: finding }

@@ -76,12 +76,6 @@ function search(finding: Advised): FindingRemedies {
   }))
   // The help of a rule about levels states its condition, and one about the mesh offers what no remedy can.
   if (goal.kinds.length === 0 && !goal.moves.includes('raise')) return { remedies }
-  // That finding is in the same script, with its own headline and the conditions of its fix.
-  if (
-    found.blocker?.rule === 'replication/unknown-datacenter' &&
-    found.blocker.span.file === goal.keyspace.statement.file
-  )
-    return { remedies, firstStep: 'First correct the name of the datacenter that this script gets wrong' }
   if (found.firstStep) return { remedies, firstStep: sanitizeMessage(found.firstStep) }
   const recommended = goal.isAssertion || !goal.kinds.some(isMeshKind) ? remedies[0] : undefined
   const alternatives = remedies.filter(remedy => remedy !== recommended)

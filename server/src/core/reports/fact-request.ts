@@ -183,7 +183,8 @@ const factNouns: { readonly [F in UnstatedFact['fact']]: string } = {
 
 /** Returns the sentence that leads from a decided answer to the block. `init --write` keeps an existing file. */
 export function pointToFacts(requests: readonly FactRequest[], hasConfig: boolean): string | false {
-  const nouns = unique(aboutOutages(requests).flatMap(({ facts }) => facts.map(({ fact }) => factNouns[fact])))
+  const settling = requests.filter(({ settlesNothing }) => !settlesNothing)
+  const nouns = unique(aboutOutages(settling).flatMap(({ facts }) => facts.map(({ fact }) => factNouns[fact])))
   const action = hasConfig
     ? 'add the lines that `foretell init` prints to foretell.yaml'
     : 'run `foretell init --write` and edit foretell.yaml'

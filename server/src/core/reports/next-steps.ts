@@ -7,12 +7,14 @@ import { joinSentences, msg } from '../format/message-template.ts'
 import { describePlanOffer } from '../format/plan-link.ts'
 import { capitalize, formatAlternatives } from '../format/text-format.ts'
 import { isSketch } from '../model/cluster/cluster.ts'
+import { describeFirstStep } from '../model/misplacement.ts'
 import { adviseTogether, identifySteps, type RemedyAdvice } from '../remedies/describe-remedy.ts'
 import { findFailureRemedies, type KeyspaceRemedies, listHeadlineKeyspaces } from '../remedies/failure-remedies.ts'
 import { adviseOnSavedState } from '../simulation/recovery/down-node-advice.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseFailure } from '../simulation/scenario/failure-targets.ts'
 import { type AssessedCluster, type Assessment, assessFailure } from '../simulation/verdict/assess-failure.ts'
+import { findDoubtCause } from '../simulation/verdict/doubt-causes.ts'
 import { losesOnlyOwnDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import type { Scorecard, ScorecardRow } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
@@ -80,8 +82,12 @@ export function listScorecardSteps(
     return toStep(group, purpose, verbose, groups[index - 1])
   })
 
+  const isUnknown = steps.length === 0 && rows.some(({ result }) => result === 'unknown')
   const unit = rows.findLast(({ trafficMovesTo }) => trafficMovesTo)?.unit
-  return unit ? [...steps, describeTrafficStep(formatFailureTarget(unit))] : steps
+  return [
+    ...(isUnknown ? listDoubtSteps(subject) : steps),
+    ...(unit ? [describeTrafficStep(formatFailureTarget(unit))] : []),
+  ]
 }
 
 /** Searches for the keyspaces of the headline, or with `verbose` for the first few that fail. */
@@ -111,6 +117,7 @@ export function listFailureSteps(
   targets: readonly string[],
   verbose: boolean,
 ): readonly ReportStep[] {
+  if (assessment.result === 'unknown') return listDoubtSteps(subject)
   const restore = assessment.result === 'fails' && !assessment.trafficMovesTo && findReturnStep(subject, targets)
   if (restore) return [restore]
 
@@ -120,6 +127,11 @@ export function listFailureSteps(
     const isForHeadline = keyspaces.length === named.length && named.every(name => keyspaces.includes(name))
     return toStep(group, msg`To prevent this${!isForHeadline && msg` for ${keyspaces}`}`, verbose)
   })
+}
+
+function listDoubtSteps(subject: AssessedCluster): readonly ReportStep[] {
+  const mistake = findDoubtCause(subject)
+  return mistake ? [{ action: `${describeFirstStep(mistake)}.` }] : []
 }
 
 /** If the failure is harmless without the nodes that saved output shows as down, their return is all that it takes. */

@@ -17,6 +17,7 @@ import { listStandIns } from '../model/node/stand-in-nodes.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import type { WorkspaceContext } from '../simulation/verdict/cluster-gaps.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { waitForMisplacements } from './causes/misplacements.ts'
 import { traceCauses } from './causes/trace-causes.ts'
 import { isAmongRaw } from './causes/try-fix.ts'
 import { checkClusters } from './check-clusters.ts'
@@ -131,7 +132,7 @@ export function* checkModel(
   const result = yield* traceCauses({ snapshot, options, names, rawFindings, harms, wasReported, finalize })
   return {
     ...result,
-    findings: stateAllHarms(result.findings, options),
+    findings: stateAllHarms(waitForMisplacements(result.findings, names), options),
     harms,
     names,
     subjects,

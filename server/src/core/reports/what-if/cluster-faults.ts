@@ -1,11 +1,12 @@
 /** What the faults in the files mean for a cluster: whether requests fail, and which nodes will not start again. */
 
 import { unique } from '../../collections/lists.ts'
-import type { Finding, RawFinding } from '../../findings/finding.ts'
+import type { Finding } from '../../findings/finding.ts'
 import { toSourceSpan } from '../../findings/map-to-source.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
+import type { BlockingFinding } from '../../remedies/blockers.ts'
 import { findFailureBlockers } from '../../remedies/failure-remedies.ts'
 import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
 import { createNodeFailure } from '../../simulation/scenario/cluster-projection.ts'
@@ -96,7 +97,7 @@ const listFailing = ({ results }: Assessment): readonly RequestResult[] =>
 const isOfNetwork = ({ rule }: Finding): boolean => ['mesh/', 'reach/', 'wireguard/'].some(id => rule.startsWith(id))
 
 /** The search runs its rules anew, so its finding is another object than that of `check`. */
-function includesFinding(cause: Finding, { rule, span }: RawFinding): boolean {
+function includesFinding(cause: Finding, { rule, span }: BlockingFinding): boolean {
   const key = getSpanKey(toSourceSpan(span))
   return [cause, ...(cause.consequences ?? [])].some(
     other => other.rule === rule && (other.root || other.occurrences.some(place => getSpanKey(place.span) === key)),

@@ -5,6 +5,7 @@ import { unique } from '../../collections/lists.ts'
 import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
+import type { ExecutionProfile } from '../../model/client/client.ts'
 import { usesEveryDatacenter } from '../../model/client/client-routing.ts'
 import { isTransaction, listClientStatements } from '../../model/client/client-statements.ts'
 import type { StatementUse } from '../../model/client/statement-uses.ts'
@@ -103,7 +104,7 @@ const checkSettings = (cluster: Cluster): Iterable<Violation> =>
 
     // At LOCAL_SERIAL, the transactions of clients in two datacenters could conflict.
     const { keyspace, replication } = target
-    if (listSenders(listKeyspaceRequests(keyspace)).length > 1) return
+    if (listSenders(listKeyspaceRequests(keyspace)).length > 1 || mayRunElsewhere(keyspace, profile)) return
 
     const datacenters = cluster.datacenters.filter(datacenter => hasReplicasIn(replication, datacenter.name))
     // The other profiles inherit the fix.
@@ -129,6 +130,18 @@ const checkSettings = (cluster: Cluster): Iterable<Violation> =>
 /** Lists the datacenters that the files give as the place of some requests. */
 const listSenders = (requests: readonly KeyspaceRequest[]): readonly string[] =>
   unique(requests.flatMap(({ client, isLocationAssumed }) => (isLocationAssumed ? [] : client)))
+
+/** A client whose datacenter is missing or misspelled has no place among the requests, and may be anywhere. */
+function mayRunElsewhere({ cluster, name }: Keyspace, { loadBalancing }: ExecutionProfile): boolean {
+  const isOtherKeyspace = (shown: string): boolean =>
+    shown !== name && cluster!.keyspaces.some(other => other.name === shown)
+  return cluster!.clients.some(
+    client =>
+      !client.isSetupJob &&
+      !isOtherKeyspace(knownValue(client.keyspace) ?? name) &&
+      knownValue(client.profiles[0].loadBalancing.localDatacenter) !== knownValue(loadBalancing.localDatacenter),
+  )
+}
 
 function checkTransactions(keyspace: Keyspace): readonly Violation[] {
   const transactions = listKeyspaceRequests(keyspace).flatMap(request =>

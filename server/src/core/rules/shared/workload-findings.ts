@@ -160,7 +160,7 @@ export function createLevelFixes(
 export const ignoresDatacenters = ({ replication, cluster }: Keyspace): boolean =>
   replication.kind === 'simple' && cluster!.datacenters.length > 1
 
-/** Offers the local counterpart of a level, unless it could fail, or give up the strong consistency that is required. */
+/** Offers the local counterpart of a level, unless it could fail, or give up a required strong consistency. */
 export function createLocalLevelFixes(subject: Pick<WorkloadUseTolerance, 'workload' | 'use'>): readonly Fix[] {
   const { workload, use } = subject
   const level = !ignoresDatacenters(workload.keyspace) && toLocalLevel(use.level)

@@ -9,7 +9,7 @@ import { type ExpectedRequest, listKeyspaceRequests } from './workload-requests.
 export const isUnseenRequest = (request: ExpectedRequest): boolean =>
   request.source === 'default' ? hasPartlyReadClients(request.workload!.keyspace) : isUnseenTransaction(request)
 
-/** Many sessions set a serial level and never use it. One on a statement, or in foretell.yaml, is there for a reason. */
+/** Many sessions set a serial level and never use it. One on a statement or in foretell.yaml is meant. */
 export function isUnseenTransaction({ operation, workload, statements, keyspace }: ExpectedRequest): boolean {
   const source = workload?.config?.levelsFrom
   if (operation !== 'lwt' || !source || statements) return false

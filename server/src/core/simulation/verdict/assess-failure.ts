@@ -13,6 +13,7 @@ import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.
 import { listClusterAssumptions } from '../../model/joins/describe-basis.ts'
 import { getNodeKeyspaceSettings } from '../../model/keyspace/keyspace-settings.ts'
 import { superuserReadLevel } from '../../model/keyspace/logins.ts'
+import { findMisplacement, type Misplacement } from '../../model/misplacement.ts'
 import type { Node } from '../../model/node/node.ts'
 import {
   assessRequest,
@@ -61,6 +62,8 @@ export interface AssessedCluster {
   readonly listAssumptions: () => readonly string[]
   /** Lists the faults that concern its requests, which runs the rules. */
   readonly listFaults: () => readonly ClusterFault[]
+  /** Finds a mistake that the advice on a keyspace must wait for, which runs the rules too. */
+  readonly findMisplacement: (keyspace: string) => Misplacement | undefined
 }
 
 export function prepareAssessment(
@@ -70,6 +73,7 @@ export function prepareAssessment(
 ): AssessedCluster {
   const expected = listExpectedRequests(scenario.cluster, selection)
   const listAssumptions = () => [...scenario.assuming, ...listClusterAssumptions(scenario.cluster, workspace.joins)]
+  const listMisplacements = lazy(() => workspace.findings?.flatMap(({ misplacements = [] }) => misplacements) ?? [])
   return {
     scenario,
     selection,
@@ -78,6 +82,7 @@ export function prepareAssessment(
     listFaults: lazy(() =>
       listClusterFaults(scenario.cluster, workspace.faults?.standing ?? [], expected.coversKeyspace),
     ),
+    findMisplacement: keyspace => findMisplacement(listMisplacements(), scenario.cluster, keyspace),
     doubts: listDoubts(scenario, { selection, expected }, workspace),
   }
 }

@@ -14,6 +14,7 @@ import type { FileJoins } from '../../model/joins/file-joins.ts'
 import { couldChange, type UnreadContext } from '../../model/joins/unread-scope.ts'
 import { getCqlSchemaPath } from '../../model/keyspace/schema-precedence.ts'
 import { listUnplacedStatements } from '../../model/keyspace/script-gaps.ts'
+import type { Misplacement } from '../../model/misplacement.ts'
 import { getNodeFilePaths, indexNodesByFile } from '../../model/node/node.ts'
 import { isGuessed } from '../../source/basis.ts'
 import {
@@ -33,6 +34,7 @@ export interface WorkspaceContext extends UnreadContext {
   readonly joins?: FileJoins
   /** Reading them runs the rules. */
   readonly faults?: WorkspaceFaults
+  readonly findings?: readonly { readonly rule: string; readonly misplacements?: readonly Misplacement[] }[]
 }
 
 /** An entry in a file of other clusters does not count. One in a file of none counts for all that it could change. */

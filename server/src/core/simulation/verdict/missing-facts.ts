@@ -20,6 +20,7 @@ import { isAboutClients } from '../../source/not-analyzed.ts'
 import { containsPlaceholder } from '../../source/placeholder.ts'
 import { assumedKeyspaceName } from '../scenario/scenario.ts'
 import type { AssessedCluster } from './assess-failure.ts'
+import { findDoubtCause } from './doubt-causes.ts'
 import type { Doubt } from './doubts.ts'
 import { canChangeReplication, mayChangeMembers } from './gap-scope.ts'
 import { listNeededDatacenters } from './needed-datacenters.ts'
@@ -103,7 +104,10 @@ export function listMissingFacts(
 }
 
 /** Checks whether an answer is in doubt only for reasons that no fact removes, such as a broken tunnel. */
-export function isBeyondFacts({ doubts, scenario }: AssessedCluster, facts: readonly UnstatedFact[]): boolean {
+export function isBeyondFacts(subject: AssessedCluster, facts: readonly UnstatedFact[]): boolean {
+  const { doubts, scenario } = subject
+  if (findDoubtCause(subject)) return true
+
   const isBeyond = (doubt: Doubt): boolean => {
     if (doubt.reason === 'not-analyzed') return !doubt.entries.some(entry => canBeSettled(entry, scenario.cluster))
     return doubt.reason === 'unresolved-name' ? doubt.kind === 'level' : isSplitDoubt(doubt)

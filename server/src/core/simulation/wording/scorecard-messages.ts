@@ -1,7 +1,7 @@
 /** The lines of a scorecard, which say what each kind of failure would do, and why. Every front end shows these. */
 
 import { type FailureKind, isMeshKind } from '../../analysis/network/failure-kinds.ts'
-import { type FailureUnit, resolveFailureUnits } from '../../analysis/network/reachability.ts'
+import type { FailureUnit } from '../../analysis/network/reachability.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
@@ -9,30 +9,21 @@ import { formatAlternatives } from '../../format/text-format.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { AssessedCluster, Assessment } from '../verdict/assess-failure.ts'
-import { canWork, isNewFailure } from '../verdict/assess-failure.ts'
+import { canWork } from '../verdict/assess-failure.ts'
+import { findOwnSplit } from '../verdict/doubt-causes.ts'
 import type { Doubt } from '../verdict/doubts.ts'
-import { type FailureSpread, findFailureSpread } from '../verdict/failure-spread.ts'
 import { combineMovedTraffic, type MovedTraffic } from '../verdict/moved-traffic.ts'
 import { isSplitDoubt } from '../verdict/network-doubts.ts'
 import type { Scorecard, ScorecardRow } from '../verdict/scorecard.ts'
-import { failsOnlyAsAlways, findWeakestRow, mayBeNewFailure } from '../verdict/scorecard.ts'
+import { findWeakestRow } from '../verdict/scorecard.ts'
 import { awaitsLogin, hasOnlyLoginProblems, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
-import { findWorkingLevels } from '../verdict/working-levels.ts'
 import { describeFailingDefaults, describeReplacedRequests } from './default-level-messages.ts'
 import { describeUnknownRoles } from './dependency-messages.ts'
-import {
-  type DoubtText,
-  describeDoubts,
-  describeWorkingLevels,
-  formatDoubt,
-  listStatedDoubts,
-} from './doubt-messages.ts'
+import { type DoubtText, describeDoubts, formatDoubt, listStatedDoubts } from './doubt-messages.ts'
 import { describeFaults } from './fault-messages.ts'
 import { describeOversizedTunnels } from './network-messages.ts'
-import { nameKeyspaces } from './request-names.ts'
-import { describeEnoughReplicas } from './success-messages.ts'
+import { describeLoginDoubt, describeRowParts, effectByVerdict, type RowParts } from './row-parts.ts'
 import { describeTrafficMove } from './summary-lines.ts'
-import { describeFailureUnit, formatFailureTarget, formatUnitName, toShownUnit } from './unit-names.ts'
 import { listVerdictAssumptions, type VerdictAssumption } from './verdict-assumptions.ts'
 import {
   describeChronicFailures,
@@ -40,7 +31,6 @@ import {
   describeWorstProblem,
   explainProblem,
   formatProblem,
-  identifyWorstProblem,
   selectWorstResults,
 } from './verdict-messages.ts'
 import { describeWeakestPoint } from './weakest-point.ts'
@@ -93,11 +83,12 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
 
   const weakest = findWeakestRow({ current, rows })
   const assessments = [current, ...rows.map(({ assessment }) => assessment)]
-  const now = describePresent(subject, current, rows.length > 0)
+  const ownSplit = findOwnSplit(cluster, current.doubts, selectWorstResults(current))
+  const now = describePresent(subject, current, ownSplit, rows.length > 0)
 
   // Each doubt is stated once: by the line about the present, by the first row that it leaves unknown, or by a note.
   const doubts = describeDoubts(listScorecardDoubts({ current, rows }))
-  const split = doubts.find(({ doubt }) => doubt === current.doubts.find(isSplitDoubt))
+  const split = doubts.find(({ doubt }) => doubt === ownSplit)
   const stated = new Set(split ? [split.cause] : [])
   const lines = describeRows(subject, rows, current, stated)
   const others = doubts.filter(text => text !== split)
@@ -147,12 +138,17 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
 }
 
 /** The present gets a line only if something is already wrong or down. A doubt about logins is left to the rows. */
-function describePresent(subject: AssessedCluster, current: Assessment, hasRows: boolean): ScorecardLine | undefined {
+function describePresent(
+  subject: AssessedCluster,
+  current: Assessment,
+  ownSplit: Doubt | undefined,
+  hasRows: boolean,
+): ScorecardLine | undefined {
   const { scenario } = subject
   const down = scenario.savedState?.down ?? []
   if (lacksOnlyLogins(current) && hasRows && down.length === 0) return undefined
 
-  const [split] = describeDoubts(current.doubts.filter(isSplitDoubt).slice(0, 1))
+  const [split] = describeDoubts(ownSplit ? [ownSplit] : [])
   const problem = describeWorstProblem(subject, current)
   const effects = [
     split?.cause,
@@ -162,7 +158,8 @@ function describePresent(subject: AssessedCluster, current: Assessment, hasRows:
   if (effects.length === 0 && down.length === 0) return undefined
 
   const reason = joinSentences(
-    problem && explainProblem(problem, current, { scenario, state: split ? 'reachable' : 'up' }),
+    problem &&
+      explainProblem(problem, current, { scenario, state: current.doubts.some(isSplitDoubt) ? 'reachable' : 'up' }),
     split?.help,
   )
   return {
@@ -174,9 +171,6 @@ function describePresent(subject: AssessedCluster, current: Assessment, hasRows:
   }
 }
 
-const describeLoginDoubt = (subject: AssessedCluster, assessment: Assessment): string =>
-  `${describeEnoughReplicas(subject, assessment, false).text}, but logins may fail`
-
 /** Lists the doubts that the notes of a scorecard state. The present counts only if it gets a line, or no row does. */
 export function listScorecardDoubts({ current, rows }: Scorecard): readonly Doubt[] {
   const present = rows.length === 0 || selectWorstResults(current).length > 0 ? [current] : []
@@ -184,12 +178,6 @@ export function listScorecardDoubts({ current, rows }: Scorecard): readonly Doub
     ...current.doubts.filter(({ reason }) => reason !== 'not-analyzed'),
     ...[...present, ...rows.map(({ assessment }) => assessment)].flatMap(listStatedDoubts),
   ])
-}
-
-const effectByVerdict: { readonly [V in Verdict]: string } = {
-  ok: 'requests succeed',
-  fails: 'requests fail',
-  unknown: 'the result is unknown',
 }
 
 /** Joins the rows that would say the same. `stated` has the causes of the named doubts, and gets the new ones. */
@@ -201,7 +189,7 @@ function describeRows(
 ): readonly ScorecardLine[] {
   const isMore = hasDownNodes(subject)
   const groups = groupBy(
-    rows.map(row => ({ ...row, ...describeRowParts(subject, row, current), doubt: findRowDoubt(row) })),
+    rows.map(row => ({ ...row, ...describeRowParts(subject, row, current), doubt: findRowDoubt(row, current) })),
     identifyLine,
   )
 
@@ -246,11 +234,14 @@ function identifyLine({ kind, result, effectKey, place, reason, doubt, isUnchang
 }
 
 /** Finds the doubt about the input that leaves a row unknown, although none of its requests has a problem. */
-function findRowDoubt({ result, isTruncated, assessment }: ScorecardRow): DoubtText | undefined {
+function findRowDoubt({ result, isTruncated, assessment }: ScorecardRow, current: Assessment): DoubtText | undefined {
   if (result !== 'unknown' || isTruncated || !hasOnlyLoginProblems(assessment) || lacksOnlyLogins(assessment))
     return undefined
+
+  // A doubt that only this failure raises, as about the rack of a node, comes before those about the whole cluster.
   const doubts = listStatedDoubts(assessment)
-  return describeDoubts([...doubts.filter(isSplitDoubt), ...doubts])[0]
+  const own = doubts.filter(({ reason }) => !current.doubts.some(other => other.reason === reason))
+  return describeDoubts([...own, ...doubts.filter(isSplitDoubt), ...doubts])[0]
 }
 
 const hasDownNodes = ({ scenario }: AssessedCluster): boolean => (scenario.savedState?.down.length ?? 0) > 0
@@ -281,119 +272,6 @@ function describeSurvival({ scenario }: AssessedCluster, rows: readonly Scorecar
   const condition =
     needsSwitch && `, if its clients connect to ${target} ${kind === 'datacenter' ? 'one' : 'datacenter'}`
   return msg`Requests ${isMore && 'also '}survive ${loss}${condition}.`
-}
-
-interface RowParts extends Pick<ScorecardLine, 'effect' | 'target'> {
-  /** The subject of the condition, such as `a node`. */
-  readonly units: string
-  /** `any` comes before the units. A list does not repeat it. */
-  readonly isAny?: true
-  /** Such as ` in east`. It follows the units of all rows that share the line. */
-  readonly place?: string
-  readonly reason?: string | false
-  readonly isUnchanged?: true
-  /** Is equal for rows with the same effect. An effect that names the kind of its row has none. */
-  readonly effectKey?: string | undefined
-}
-
-/** Checks for a row in which every request has its replicas, and the input or the logins are in doubt. */
-const isOnlyDoubted = ({ result, assessment }: ScorecardRow): boolean =>
-  result === 'unknown' &&
-  hasOnlyLoginProblems(assessment) &&
-  (assessment.doubts.length > 0 || lacksOnlyLogins(assessment))
-
-function describeRowParts(subject: AssessedCluster, row: ScorecardRow, current: Assessment): RowParts {
-  const { kind, result, unit, assessment } = row
-  const affected = selectWorstResults(assessment)
-  if (affected.length === 0 || !unit || isOnlyDoubted(row)) return describeRowWithoutProblem(subject, row)
-
-  if (row.trafficMovesTo) {
-    const effect = `the application ${describeTrafficMove(row.trafficMovesTo)}`
-    return { units: `a ${kind}`, effect, target: formatFailureTarget(unit) }
-  }
-
-  if (result === 'fails' && assessment.result !== 'fails')
-    return { units: `a certain ${kind}`, effect: `requests fail, and the tokens decide which ${kind} that is` }
-
-  // A problem that exists without the failure is stated once.
-  const isChronic = failsOnlyAsAlways(subject.scenario, current)
-  const addsFailure = isChronic && affected.some(isNewFailure)
-  const isCertain = assessment.doubts.length === 0 && !row.isTruncated && !row.needsSwitch
-  const addsNothing = result === 'fails' && isChronic && isCertain && !assessment.results.some(mayBeNewFailure)
-  const failing = addsNothing ? 'nothing else breaks, but the requests above still fail' : 'requests still fail'
-  if (current.result === result && selectWorstResults(current).length > 0 && !addsFailure)
-    return {
-      units: `a ${kind}`,
-      effect: result === 'fails' ? failing : 'the result is still unknown, for the reason above',
-      effectKey: `unchanged ${addsNothing}`,
-      isUnchanged: true,
-    }
-
-  return describeFailingRow(subject, { ...row, unit })
-}
-
-/** The row names one unit only if the others differ from it. Otherwise it speaks of any unit of the kind. */
-function describeFailingRow(subject: AssessedCluster, row: ScorecardRow & { readonly unit: FailureUnit }): RowParts {
-  const { scenario } = subject
-  const { kind, unit, assessment } = row
-  const spread = findFailureSpread(scenario, row, selectWorstResults(assessment))
-  const place = kind === 'datacenter' ? 'that datacenter' : 'its datacenter'
-  const isGeneral = spread.units === 'all' || spread.units === 'datacenter'
-  const general = isGeneral ? { place: spread.units === 'all' && spread.isLocal ? place : undefined } : undefined
-
-  const problem = describeWorstProblem(subject, assessment, general)!
-  const state = kind === 'link' || isMeshKind(kind) ? 'reachable' : 'left'
-  const counts = explainProblem(problem, assessment, { scenario, state, isGeneral })
-  return {
-    ...describeUnits(toShownUnit(scenario.cluster, unit), spread),
-    effect: formatProblem(problem),
-    reason: counts && (describeWeakestPoint(scenario, unit, assessment).reason ?? counts),
-    effectKey: identifyWorstProblem(assessment, general),
-    target: formatFailureTarget(unit),
-  }
-}
-
-function describeKnownPart(subject: AssessedCluster, { distinctUnits, assessment }: ScorecardRow): string | undefined {
-  const { scenario, expected } = subject
-  const { topology, network } = getClusterAnalysisInput(scenario.cluster)
-  // Beside a node that is down, the nodes of a rack differ, and the row may have tried only one of them.
-  const units = scenario.savedState?.down.length ? [] : distinctUnits
-  const failures = units.map(unit => resolveFailureUnits(topology, network, [unit]).failure)
-  return describeWorkingLevels(findWorkingLevels(subject, assessment, failures), nameKeyspaces(expected.requests))
-}
-
-function describeRowWithoutProblem(subject: AssessedCluster, row: ScorecardRow): RowParts {
-  const { kind, result, isTruncated, needsSwitch } = row
-  const units = `a ${kind}`
-  if (result === 'ok') {
-    const effect = msg`${effectByVerdict.ok}${needsSwitch && ' if its clients connect to another datacenter'}`
-    return { units: kind, isAny: true, effect, effectKey: `no problem ${needsSwitch}` }
-  }
-
-  if (isTruncated)
-    return { units, effect: `${effectByVerdict[result]}, because there are too many ${kind}s to try each` }
-  if (lacksOnlyLogins(row.assessment)) {
-    const effect = describeLoginDoubt(subject, row.assessment)
-    const reason = needsSwitch && 'Clients whose own datacenter is down must connect to another one.'
-    return { units, effect, reason, effectKey: effect }
-  }
-
-  const known = result === 'unknown' && describeKnownPart(subject, row)
-  const effect = msg`${known && `${known}, but `}${effectByVerdict[result]}`
-  return { units, effect, effectKey: effect }
-}
-
-function describeUnits(unit: FailureUnit, spread: FailureSpread): Pick<RowParts, 'units' | 'isAny' | 'place'> {
-  switch (spread.units) {
-    case 'all':
-      return { units: unit.kind, isAny: true }
-    case 'datacenter':
-      return { units: unit.kind, isAny: true, place: ` in ${spread.datacenter}` }
-    case 'some':
-      return { units: `a ${unit.kind} such as ${formatUnitName(unit)}` }
-    case 'one':
-      return { units: describeFailureUnit(unit) }
-  }
 }
 
 /** Returns the sentence of a line, without its reason. */
