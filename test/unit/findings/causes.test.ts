@@ -167,9 +167,9 @@ test('the first node with encryption is not told to follow the others', () => {
 })
 
 test('a fix that only stops nodes from being compared explains nothing', () => {
-  // Three files with one address would be read as alternatives for one host, which have no findings.
+  // Giving db2's address to the third node too must not count as a fix.
   const text = exampleCluster('1x3', { 'dc1/db2': { listen_address: '10.20.1.11', rpc_address: '10.20.1.11' } })
   expect(foldConsequences(listFailures(text)).map(describeFinding)).toEqual([
-    'error identity/duplicate-address dc1/db2/cassandra.yaml',
+    'error identity/unfinished-copy dc1/db2/cassandra.yaml',
   ])
 })

@@ -219,13 +219,16 @@ describe.each([true, false])('nodes without peers (private keys: %s)', hasKeys =
   const peerless = writeNetwork(nodes, 'site', hasKeys)
 
   test('get one finding each, whose fix writes all sections', () => {
+    const listOthers = (some: Files) =>
+      listNetworkFindings(analyzeFiles(some)).filter(({ rule }) => rule !== 'wireguard/unfilled-values')
+
     let files: Files = peerless
     for (let left = nodes.length; left > 0; left--) {
-      const findings = listNetworkFindings(analyzeFiles(files)).flatMap(({ occurrences }) => occurrences)
+      const findings = listOthers(files).flatMap(({ occurrences }) => occurrences)
       expect(findings.map(({ related }) => related)).toEqual(Array(left).fill([]))
       files = applyFirstFix(files, findings[0]!)
     }
-    expect(listHeadlines(files)).toEqual([])
+    expect(listOthers(files)).toEqual([])
     expect(analyzeFiles(files).findings.map(({ rule }) => rule)).toContain('wireguard/unfilled-values')
     expect(analyzeFiles(files).meshes[0]!.tunnels).toHaveLength(6)
     expect(files.get('east/east1/wg0.conf')!.includes('<public-key-of-west1>')).toBe(!hasKeys)

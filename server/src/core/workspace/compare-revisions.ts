@@ -82,7 +82,7 @@ export function compareRevisions(
   }
 }
 
-/** A new host that still has the address of a seed only seems to be one. What it will do is open until it has its own. */
+/** A new host that still has the address of a seed only seems to be one, so the warnings about it wait. */
 function dropEffectsOfCopies(findings: readonly RawFinding[], { after, added }: ChangedCluster): readonly RawFinding[] {
   const copies = listCopies(after).filter(
     ({ node, lines, isTypo }) => !isTypo && added.includes(node) && lines.some(({ key }) => key !== 'PrivateKey'),

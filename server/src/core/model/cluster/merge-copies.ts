@@ -37,12 +37,12 @@ export function mergeCopies(grouping: NodeClusteringState): void {
     const sharing = address !== undefined && all.length > 1 ? all.filter(node => !isStage(node)) : []
     const hasSiblings = groupBy(sharing, node => locateHost(node).parent).size < sharing.length
 
-    // Two files that stand alone may be alternatives for one host, and so may any that differ in their settings.
-    const isOneOfSeveral = (node: Node) => namesOtherHost(node) || groups.getGroup(node).nodes.length > 1
+    // Two files such as `tuned` and `plain` may be alternatives for one host, and so may any that differ in a setting.
+    const hasFellows = (node: Node) => hasPeers(node) || groups.getGroup(node).nodes.length > 1
     const areCopies = (a: Node, b: Node): boolean => {
-      const hasOthers = [a, b].some(isOneOfSeveral) || formatLocation(a) !== formatLocation(b)
-      if (getCommonText(a.yaml!.file) !== getCommonText(b.yaml!.file)) return hasOthers && areNumberedAlike(a, b)
-      return hasOthers || sharing.length > 2
+      const isCluster = [a, b].some(hasFellows) || formatLocation(a) !== formatLocation(b)
+      if (areNumberedAlike(a, b) && (isCluster || hasOtherSeed(a))) return true
+      return (isCluster || sharing.length > 2) && getCommonText(a.yaml!.file) === getCommonText(b.yaml!.file)
     }
 
     // `blue/db1` and `green/db1` are in two clusters. With `dc=porto`, `porto/db1` and `faro/db1` are in one.
@@ -67,7 +67,7 @@ export function mergeCopies(grouping: NodeClusteringState): void {
   }
 }
 
-/** The folders between a host and its files, if they mirror its disk, as in `db1/root/opt/apache-cassandra-5.0/conf`. */
+/** The folders of a host that mirror its disk, as in `db1/root/opt/apache-cassandra-5.0/conf`. */
 const diskFolderPattern = /^(?:root|rootfs|fs|overlay|opt|usr|local|var|lib|srv|(?:apache-)?cassandra-\d\.[\d.]{1,9})$/
 
 /** Splits the place of a host's files into its name and the folder that it shares with its siblings. */
@@ -98,8 +98,9 @@ function countSharedAddresses(a: Node, b: Node, { groups }: NodeClusteringState)
   return [...groups.getGroup(a).endpoints].filter(endpoint => endpoints.has(endpoint)).length
 }
 
-const namesOtherHost = ({ seeds, knownAddresses, broadcastHostName, wireguard }: Node): boolean =>
-  wireguard.some(({ peers }) => peers.length > 0) ||
+const hasPeers = ({ wireguard }: Node): boolean => wireguard.some(({ peers }) => peers.length > 0)
+
+const hasOtherSeed = ({ seeds, knownAddresses, broadcastHostName }: Node): boolean =>
   (knownValue(seeds) ?? []).some(({ value: { host } }) => !knownAddresses.includes(host) && host !== broadcastHostName)
 
 const formatLocation = ({ location }: Node): string => `${knownValue(location.datacenter)} ${knownValue(location.rack)}`

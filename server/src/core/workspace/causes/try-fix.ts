@@ -92,9 +92,15 @@ export function compareFindings(
   const wasShown = isAmong(before.filter(isErrorOrWarning), after)
   return {
     removed: new Set(before.filter(finding => !(isErrorOrWarning(finding) ? staysMajor : stays)(finding))),
-    added: after.filter(finding => isErrorOrWarning(finding) && !wasShown(finding) && !wasHidden(finding)),
+    added: after.filter(
+      finding => isErrorOrWarning(finding) && !isAboutDraft(finding) && !wasShown(finding) && !wasHidden(finding),
+    ),
   }
 }
+
+/** A fix leaves a placeholder on purpose where no file has the value, so the warning about it is no side effect. */
+const isAboutDraft = ({ rule, warnsOfOutage }: Finding): boolean =>
+  rule === 'wireguard/unfilled-values' && warnsOfOutage === true
 
 /** Is equal for fixes that lead to the same files, however their edits are cut. */
 export function getResultKey({ edits }: Pick<Fix, 'edits'>): string {

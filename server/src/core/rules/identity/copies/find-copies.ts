@@ -50,16 +50,17 @@ export const listCopies = memoize((cluster: Cluster): readonly UnfinishedCopy[] 
     return original ? { node, original, lines, peer } : []
   })
 
-  // One wrong address may as well be a typo, unless its owner has been copied more than once.
+  // One wrong address may as well be a typo. Among several copies, it is left to its own rule only if the host's other
+  // addresses were edited, and do not show the right one.
   const byOriginal = groupBy(copies, ({ original }) => original.node)
-  return copies.map(copy => ({
-    ...copy,
-    isTypo: byOriginal.get(copy.original.node)!.length === 1 && isReportedAlone(cluster, copy),
-  }))
+  const standsAlone = (copy: (typeof copies)[number]): boolean =>
+    byOriginal.get(copy.original.node)!.length === 1 ||
+    (lacksAddress(copy) && readHostLines(copy.node).some(line => !line.tunnel && !findModel(line, copy.original.node)))
+  return copies.map(copy => ({ ...copy, isTypo: isReportedAlone(cluster, copy) && standsAlone(copy) }))
 })
 
 /** Checks whether the host has a stale address, and no file shows its own. */
-export const lacksAddress = ({ lines }: UnfinishedCopy): boolean =>
+export const lacksAddress = ({ lines }: Pick<UnfinishedCopy, 'lines'>): boolean =>
   lines.some(({ key, expected }) => key !== 'PrivateKey' && expected === undefined)
 
 const groupByValue = memoize(({ nodes }: Cluster) => {

@@ -1,4 +1,4 @@
-/** What the [Peer] sections of a cluster say about its hosts. The mesh cannot tell, because copies look like one host. */
+/** What the [Peer] sections say about the hosts. The mesh cannot tell, because copies look like one host. */
 
 import { memoize } from '../../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../../collections/group-by.ts'
