@@ -41,7 +41,7 @@ export interface SavedWhatIfPage extends Required<MessageToWhatIfPage> {
 /** A message from the page to the host. */
 export type MessageFromWhatIfPage =
   | { readonly kind: 'ready' | 'ask' | 'cancel' | 'text' | 'copy' | 'save' | 'keep' | 'discard' }
-  | { readonly kind: 'paste' | 'open-sketch' | 'edit-sketch' | 'write-sketch' }
+  | { readonly kind: 'paste' | 'open-sketch' | 'edit-sketch' | 'write-sketch' | 'never-run' }
   | ({ readonly kind: 'lose' } & WhatIfQuestion)
   | ({ readonly kind: 'state' } & Pick<StateRequest, 'subject' | 'keyspace'>)
   | { readonly kind: 'break'; readonly request: SmallestFailureParams }

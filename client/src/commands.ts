@@ -19,6 +19,7 @@ import { explainRule, showKeyspace, showWholeHover } from './report-commands.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
 import type { ClusterTreeNode, SimulateParams } from './server-requests.ts'
+import type { UndeployedAnswer } from './undeployed-answer.ts'
 import { migrateToVersion, setCassandraVersion } from './version-picker.ts'
 import type { WhatIfPanel } from './what-if-panel.ts'
 
@@ -28,28 +29,17 @@ interface Views {
   readonly comparison: ComparisonController
   readonly plans: PlanPanels
   readonly paste: PastedOutput
+  readonly undeployed: UndeployedAnswer
   readonly storage: vscode.Memento
 }
 
 export function registerCommands(
   server: LanguageServerController,
   extensionUri: vscode.Uri,
-  { reports, whatIf, comparison, plans, paste, storage }: Views,
+  { reports, whatIf, comparison, plans, paste, undeployed, storage }: Views,
 ): readonly vscode.Disposable[] {
   const { client } = server
-  const command = (name: string, run: (...args: never[]) => Promise<void>) =>
-    vscode.commands.registerCommand(name, async (...args: never[]) => {
-      try {
-        // In a workspace without a cluster, the view and the walkthrough stay hidden until the user asks for Foretell.
-        await vscode.commands.executeCommand('setContext', 'foretell.used', true)
-        if (!serverlessCommands.has(name)) await server.whenAnalyzed()
-        await run(...args)
-      } catch (error) {
-        client.error(`The command ${name} failed`, error, false)
-        const message = 'The command failed. See the Foretell log for details.'
-        if ((await vscode.window.showErrorMessage(message, 'Show Log')) !== undefined) client.outputChannel.show()
-      }
-    })
+  const command = createCommandRegistrar(server)
   const plan = (item?: ClusterTreeNode, name?: string) =>
     runPlanChangeCommand(client, plans, toWizardPreset(item, name))
 
@@ -73,7 +63,9 @@ export function registerCommands(
     command('foretell.explainRule', async (...rules: string[]) => explainRule(client, reports, rules)),
     command('foretell.setCassandraRelease', setCassandraVersion),
     command('foretell.migrateToRelease', async () => migrateToVersion(client, reports)),
-    command('foretell.fixUndeployed', async () => fixUndeployedCluster(client)),
+    command('foretell.fixUndeployed', async () => fixUndeployedCluster(client, undeployed)),
+    command('foretell.markUndeployed', async (cluster?: string) => void (await undeployed.ask(cluster))),
+    command('foretell.withdrawUndeployed', undeployed.withdraw),
     command('foretell.planChange', async () => plan()),
     command('foretell.planChangeFor', async (item?: ClusterTreeNode) => plan(item)),
     command('foretell.openPlan', async ({ link, answers, cluster, document }: PlanToOpen & WorkspaceParams) =>
@@ -103,6 +95,23 @@ export function registerCommands(
   ]
 }
 
+function createCommandRegistrar(server: LanguageServerController) {
+  const { client } = server
+  return (name: string, run: (...args: never[]) => Promise<void>) =>
+    vscode.commands.registerCommand(name, async (...args: never[]) => {
+      try {
+        // In a workspace without a cluster, the view and the walkthrough stay hidden until the user asks for Foretell.
+        await vscode.commands.executeCommand('setContext', 'foretell.used', true)
+        if (!serverlessCommands.has(name)) await server.whenAnalyzed()
+        await run(...args)
+      } catch (error) {
+        client.error(`The command ${name} failed`, error, false)
+        const message = 'The command failed. See the Foretell log for details.'
+        if ((await vscode.window.showErrorMessage(message, 'Show Log')) !== undefined) client.outputChannel.show()
+      }
+    })
+}
+
 /** Commands that work while the server is not running. */
 const serverlessCommands: ReadonlySet<string> = new Set([
   'foretell.createConfig',
@@ -114,6 +123,7 @@ const serverlessCommands: ReadonlySet<string> = new Set([
   'foretell.savePastedOutput',
   'foretell.setCassandraRelease',
   'foretell.showLog',
+  'foretell.withdrawUndeployed',
 ])
 
 /** Converts the argument from a code lens or tree node to simulation parameters. */
@@ -171,6 +181,7 @@ const menu = [
   { label: '$(flame) Simulate failure…', command: 'foretell.simulate' },
   { label: '$(clippy) Diagnose error or nodetool output…', command: 'foretell.analyzeNodetoolOutput' },
   { label: '$(checklist) Plan a change…', command: 'foretell.planChange' },
+  { label: '$(rocket) This cluster has never run…', command: 'foretell.markUndeployed' },
   { label: '$(ellipsis) More commands…', command: 'workbench.action.quickOpen', text: '>Foretell: ' },
 ]
 

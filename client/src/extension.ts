@@ -23,6 +23,7 @@ import { createLanguageServerController } from './server-lifecycle.ts'
 import { statusNotificationMethod, type WorkspaceStatus } from './server-requests.ts'
 import { sendSingleYamlFiles } from './single-yaml.ts'
 import { createStatusItem } from './status-item.ts'
+import { createUndeployedAnswer } from './undeployed-answer.ts'
 import { createWhatIfPanel } from './what-if-panel.ts'
 import { detectEmptyFolder, watchForRelevantFiles } from './workspace-detection.ts'
 
@@ -95,6 +96,7 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
   const comparison = createBranchComparison(server, reports)
   const plans = createPlanPanels(server, context.extensionUri)
   const whatIf = createWhatIfPanel(server, context.extensionUri, reports, [statusEmitter.event, comparison.onDidChange])
+  const undeployed = createUndeployedAnswer(server, context.workspaceState)
   const paste = createPastedOutput(server, whatIf, reports)
 
   context.subscriptions.push(
@@ -111,12 +113,14 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
     registerRuleDocuments(server),
     whatIf,
     paste,
+    undeployed,
     ...registerCommands(server, context.extensionUri, {
       reports,
       whatIf,
       comparison,
       plans,
       paste,
+      undeployed,
       storage: context.globalState,
     }),
     watchForRelevantFiles(() => void server.ensureStarted().catch(() => undefined)),

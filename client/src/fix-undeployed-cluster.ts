@@ -1,58 +1,90 @@
-/** The command that fixes a cluster which has never run. It asks first, and makes one edit that can be undone. */
+/** The command that fixes a cluster which has never run. It shows a diff, and makes one edit that can be undone. */
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { requestMending } from './server-requests.ts'
+import type { UndeployedAnswer } from './undeployed-answer.ts'
 
-const confirmation = 'It Has Never Run'
-
-export async function fixUndeployedCluster(client: BaseLanguageClient, cluster?: string): Promise<void> {
+export async function fixUndeployedCluster(client: BaseLanguageClient, answer: UndeployedAnswer): Promise<void> {
+  const stated = await answer.ask()
+  if (!stated) return
   const preview = await vscode.window.withProgress(
     { location: vscode.ProgressLocation.Window, title: 'Foretell: looking for fixes' },
-    () => requestMending(client, cluster),
+    () => requestMending(client, stated.cluster),
   )
-  if (preview.clusters) {
-    const picked = await vscode.window.showQuickPick([...preview.clusters], { title: 'Which cluster has never run?' })
-    return picked === undefined ? undefined : fixUndeployedCluster(client, picked)
-  }
   if (preview.problem !== undefined) return void vscode.window.showWarningMessage(preview.problem)
 
   const [first = '', ...others] = preview.lines
   if (!preview.edit)
     return void vscode.window.showInformationMessage(first, { modal: others.length > 0, detail: others.join('\n') })
 
-  // The edit is for the files as they were listed, and other programs can change them while the question is open.
-  let isStale = false
-  const edited = new Set(Object.keys(preview.edit.changes ?? {}).map(uri => vscode.Uri.parse(uri).toString()))
-  const noteChange = (uri: vscode.Uri) => {
-    isStale ||= edited.has(uri.toString())
-  }
-  const watcher = vscode.workspace.createFileSystemWatcher('**/*', true, false, true)
-  const listeners = vscode.Disposable.from(
-    watcher,
-    watcher.onDidChange(noteChange),
-    vscode.workspace.onDidChangeTextDocument(
-      ({ document, contentChanges }) => contentChanges.length > 0 && noteChange(document.uri),
-    ),
-  )
-  const detail = ['These fixes can harm nodes that have data.', '', ...preview.lines].join('\n')
-  const answer = await vscode.window.showWarningMessage(
-    'Has this cluster never run?',
-    { modal: true, detail },
-    confirmation,
-  )
-  listeners.dispose()
-  if (answer !== confirmation) return
-
   // VS Code would save a refactoring and close its files, after which Undo takes back only the edit of the open one.
   const edit = await client.protocol2CodeConverter.asWorkspaceEdit(preview.edit)
+  const documents = await Promise.all(edit.entries().map(([uri]) => vscode.workspace.openTextDocument(uri)))
+  const texts = documents.map(document => document.getText())
+  const diff = await showDiff(edit, documents)
+  const isAccepted = await askToApply(preview.lines).finally(diff.close)
+  if (!isAccepted) return
+
+  // The edit is for the files as they were shown, and other programs can change them while the question is open.
+  const current = await Promise.all(documents.map(({ uri }) => vscode.workspace.openTextDocument(uri)))
+  const isStale = current.some((document, index) => document.getText() !== texts[index])
   if (isStale || !(await vscode.workspace.applyEdit(edit)))
-    return void vscode.window.showWarningMessage(
+    void vscode.window.showWarningMessage(
       'Nothing was fixed, because the files have changed or cannot be edited. Run the command again.',
     )
+}
 
-  // The comparison with HEAD cannot know that the committed files were never deployed.
-  void vscode.window.showInformationMessage(
-    'Review the fixes, and then save and commit them. In a Git repository, uncommitted fixes are reported as edits of a running cluster.',
+/** A dialog would cover the diff, and a notification would disappear while the user reads it. */
+async function askToApply(lines: readonly string[]): Promise<boolean> {
+  const [apply, list] = ['Apply the fixes', 'List the fixes, and those that are left to you']
+  const choice = await vscode.window.showQuickPick([apply, list, 'Cancel'], {
+    title: `Apply the fixes in this diff? ${lines.at(-1)}`,
+    ignoreFocusOut: true,
+  })
+  if (choice !== list) return choice === apply
+
+  const [first = '', ...others] = lines
+  await vscode.window.showInformationMessage(first, { modal: true, detail: others.join('\n') })
+  return askToApply(lines)
+}
+
+const title = 'Fixes for a cluster that has never run'
+/** Each diff has its own scheme, because the editor keeps the texts of an earlier one. */
+let diffCount = 0
+
+async function showDiff(edit: vscode.WorkspaceEdit, documents: readonly vscode.TextDocument[]) {
+  const scheme = `foretell-fixes-${++diffCount}`
+  // The server would read a document with the name of a configuration file as a further node.
+  const toUri = ({ uri }: vscode.TextDocument, side: string) =>
+    uri.with({ scheme, path: `${uri.path} (preview)`, query: side })
+  const texts = new Map(
+    documents.flatMap(document => [
+      [toUri(document, 'now').toString(), document.getText()],
+      [toUri(document, 'fixed').toString(), applyToText(document, edit.get(document.uri))],
+    ]),
   )
+  const provider = vscode.workspace.registerTextDocumentContentProvider(scheme, {
+    provideTextDocumentContent: uri => texts.get(uri.toString()),
+  })
+
+  const pairs = documents.map(document => [document.uri, toUri(document, 'now'), toUri(document, 'fixed')])
+  await vscode.commands.executeCommand('vscode.changes', title, pairs)
+  return {
+    async close() {
+      const { tabGroups } = vscode.window
+      await tabGroups.close(tabGroups.all.flatMap(({ tabs }) => tabs.filter(({ label }) => label.startsWith(title))))
+      provider.dispose()
+    },
+  }
+}
+
+function applyToText(document: vscode.TextDocument, edits: readonly vscode.TextEdit[]): string {
+  return edits
+    .toSorted((a, b) => b.range.start.compareTo(a.range.start))
+    .reduce(
+      (text, { range, newText }) =>
+        text.slice(0, document.offsetAt(range.start)) + newText + text.slice(document.offsetAt(range.end)),
+      document.getText(),
+    )
 }

@@ -4,7 +4,14 @@ import type { CancellationToken } from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type * as requests from '../../server/src/lsp/custom-requests.ts'
-import type { MendParams, MendResponse, mendRequest } from '../../server/src/lsp/mend-requests.ts'
+import type {
+  MendParams,
+  MendResponse,
+  mendRequest,
+  StatementResponse,
+  setStatementRequest,
+  statementRequest,
+} from '../../server/src/lsp/mend-requests.ts'
 import type {
   NewClusterParams,
   NewClusterResponse,
@@ -38,6 +45,8 @@ const clusterMapsMethod: typeof requests.clusterMapsRequest = 'foretell/clusterM
 const smallestFailureMethod: typeof requests.smallestFailureRequest = 'foretell/smallestLoss'
 const migrateMethod: typeof requests.migrateToVersionRequest = 'foretell/migrateToRelease'
 const mendMethod: typeof mendRequest = 'foretell/fixUndeployed'
+const statementMethod: typeof statementRequest = 'foretell/prepareUndeployed'
+const setStatementMethod: typeof setStatementRequest = 'foretell/setUndeployed'
 const planMethod: typeof requests.planRequest = 'foretell/plan'
 const compareMethod: typeof requests.compareRequest = 'foretell/compare'
 const initialConfigMethod: typeof requests.initialConfigRequest = 'foretell/initialConfig'
@@ -116,6 +125,14 @@ export function requestVersionMigration(
 
 export function requestMending(client: BaseLanguageClient, cluster: string | undefined): Promise<MendResponse> {
   return client.sendRequest(mendMethod, { cluster } satisfies MendParams)
+}
+
+export function requestStatement(client: BaseLanguageClient, cluster: string | undefined): Promise<StatementResponse> {
+  return client.sendRequest(statementMethod, { cluster } satisfies MendParams)
+}
+
+export function sendStatement(client: BaseLanguageClient, statement: StatementResponse['statement']): Promise<void> {
+  return client.sendRequest(setStatementMethod, { statement })
 }
 
 export function requestPlan(client: BaseLanguageClient, params: requests.PlanParams): Promise<requests.PlanResponse> {

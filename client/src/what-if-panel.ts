@@ -201,6 +201,8 @@ async function handlePageMessage(
       return openLine(state, state.answer?.faults?.find(({ id }) => id === message.id)?.places[0])
     case 'fix':
       return applyFaultFix(server.client, state.fixes?.[message.id], chooseFileColumn(state))
+    case 'never-run':
+      return vscode.commands.executeCommand('foretell.markUndeployed', state.answer?.cluster)
     case 'plan':
       return vscode.commands.executeCommand('foretell.openPlan', {
         ...(state.answer?.remedies?.find(({ id }) => id === message.remedy)?.plan ?? state.answer?.trialPlan),

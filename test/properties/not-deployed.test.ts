@@ -5,7 +5,7 @@ import type { Finding } from '../../server/src/core/findings/finding.ts'
 import { addRemedies } from '../../server/src/core/remedies/finding-remedies.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { getSpanKey } from '../../server/src/core/source/span.ts'
-import { selectUndeployedScope } from '../../server/src/core/workspace/first-start/undeployed-scope.ts'
+import { stateUndeployed } from '../../server/src/core/workspace/first-start/undeployed-scope.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../support/fixture.ts'
 import { share } from '../support/test-size.ts'
@@ -34,7 +34,7 @@ test.each(share(examples))('the option keeps the errors of an example of %s', (_
   const deployed = workspace.snapshot()
 
   const name = deployed.clusters.find(({ nodes }) => nodes.length > 0)?.name
-  const scope = selectUndeployedScope(deployed, name)
+  const scope = stateUndeployed(deployed, name)
   workspace.apply({ options: { ...options, ...(scope.ok && { undeployed: scope.value }) } })
   const { findings } = workspace.snapshot()
   expect(listErrors(findings)).toEqual(expect.arrayContaining([...listErrors(deployed.findings)]))

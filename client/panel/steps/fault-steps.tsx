@@ -13,13 +13,15 @@ import { Step } from './step.tsx'
 const maxListedFaults = 20
 
 export function listFaultSteps([first, ...others]: readonly FaultAnswer[] = []): readonly JSX.Element[] {
+  const mayBeDraft = [first, ...others].some(fault => fault?.assumesDeployed)
   return [
-    ...(first ? [<FaultStep key={`fault ${first.id}`} fault={first} />] : []),
+    ...(first ? [<FaultStep key={`fault ${first.id}`} fault={first} mayBeDraft={mayBeDraft} />] : []),
     ...(others.length > 0 ? [<OtherFaults key="other faults" faults={others} />] : []),
   ]
 }
 
-function FaultStep({ fault }: { readonly fault: FaultAnswer }): JSX.Element {
+/** With `mayBeDraft`, some advice or error holds only for a cluster that has run. */
+function FaultStep({ fault, mayBeDraft }: { readonly fault: FaultAnswer; readonly mayBeDraft: boolean }): JSX.Element {
   const { host, isEditor } = useView()
   const { id, headline, places, placeCount, advice } = fault
   const { action = [], details, fix } = advice ?? {}
@@ -29,6 +31,13 @@ function FaultStep({ fault }: { readonly fault: FaultAnswer }): JSX.Element {
   const note = (
     <>
       <span class="place-list quiet">{formatList(lines)}</span> <Action phrases={action} />
+      {isEditor && mayBeDraft && (
+        <span class="place-list">
+          <Button look="link" onClick={() => host.send({ kind: 'never-run' })}>
+            This cluster has never run…
+          </Button>
+        </span>
+      )}
     </>
   )
 

@@ -8,6 +8,7 @@ import { escapeControlCharacters } from '../core/format/escape.ts'
 import type { Fix } from '../core/rules/rule.ts'
 import { getLinkTarget, type SourceFile, withText } from '../core/source/source-file.ts'
 import { applyEdits } from '../core/source/text-edit.ts'
+import { findUndeployedScope } from '../core/workspace/first-start/undeployed-scope.ts'
 import { type FixedFileChange, type Mending, mendCluster } from '../core/workspace/mending/mend-cluster.ts'
 import type { MendingScope } from '../core/workspace/mending/mending-scope.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -54,7 +55,7 @@ export function applyFixes(
   const write = !request.diff
   const failures = new Map<string, string>()
   const canEdit = ({ path }: SourceFile) => workspace.isRequested(path) && !failures.has(path)
-  const { undeployed } = workspace.options
+  const undeployed = findUndeployedScope(workspace.snapshot, workspace.options.undeployed)
   const fix: Fixer = undeployed
     ? createMender(undeployed, workspace, isSelected, host)
     : isEditable => fixInMemory(workspace, isSelected, isEditable)

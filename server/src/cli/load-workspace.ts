@@ -19,7 +19,7 @@ import {
 } from '../core/source/source-file.ts'
 import { collectNamedFiles } from '../core/syntax/named-files.ts'
 import { listUnreadBundleParts } from '../core/workspace/diagnostics-bundles.ts'
-import { selectUndeployedScope } from '../core/workspace/first-start/undeployed-scope.ts'
+import { stateUndeployed } from '../core/workspace/first-start/undeployed-scope.ts'
 import { listDeploymentErrorFindings, listLimitFindings } from '../core/workspace/internal-error-findings.ts'
 import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
 import { listMendableClusters } from '../core/workspace/mending/mending-scope.ts'
@@ -27,7 +27,7 @@ import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { listUnreadCaptures } from '../core/workspace/unread-captures.ts'
 import { createWorkspace, type Workspace, type WorkspaceChange } from '../core/workspace/workspace.ts'
-import type { UndeployedScope, WorkspaceOptions } from '../core/workspace/workspace-options.ts'
+import type { UndeployedStatement, WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { parseCassandraVersionOption } from './arguments.ts'
 import type { CliHost, FileAccessError, ReadPathsResult } from './host.ts'
 import { stdinPath } from './host.ts'
@@ -168,16 +168,16 @@ function requireUndeployed(
   snapshot: Snapshot,
   name: string | undefined,
   formatPath: (path: string) => string,
-): UndeployedScope {
+): UndeployedStatement {
   selectClusters(listMendableClusters(snapshot), name)
-  const scope = selectUndeployedScope(snapshot, name)
-  if (scope.ok) return scope.value
+  const statement = stateUndeployed(snapshot, name)
+  if (statement.ok) return statement.value
 
   const advice =
-    scope.error.kind === 'needs-cluster'
+    statement.error.kind === 'needs-cluster'
       ? 'Add --cluster with the name of the one that has never run.'
       : 'Otherwise, run `foretell check` without --not-deployed.'
-  throw new UsageError(`${describeRefusal(scope.error, formatPath)} ${advice} Nothing was changed.`)
+  throw new UsageError(`${describeRefusal(statement.error, formatPath)} ${advice} Nothing was changed.`)
 }
 
 function findUnreadCaptures(

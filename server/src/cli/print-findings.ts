@@ -93,7 +93,6 @@ function buildSummary(run: CheckRun): CheckSummary {
   // The named cluster may have no nodes, or a fix may have renamed it.
   const clusters = listClustersWithNodes(snapshot).filter(({ name }) => name === (request.cluster ?? name))
   const checkedPaths = listCheckedPaths(snapshot, workspace.isRequested)
-  const { undeployed } = workspace.options
   return {
     files: checkedPaths.length,
     requestedFiles: checkedPaths.filter(path => workspace.isRequested(path)).length,
@@ -102,6 +101,6 @@ function buildSummary(run: CheckRun): CheckSummary {
     coverage: selectCoverage(run),
     savedOutputs: listSavedOutputPaths(clusters),
     queries: snapshot.countQueries(workspace.isRequested),
-    firstStart: undeployed && describeFirstStart(snapshot, undeployed, run.formatPath),
+    firstStart: describeFirstStart(snapshot, workspace.options.undeployed, run.formatPath),
   }
 }

@@ -16,7 +16,7 @@ export function printFixSummary(findings: readonly Finding[], run: CheckRun): re
   if (mending) return describeMending(mending, !request.diff, formatPath).map(escapeControlCharacters)
 
   const causes = foldConsequences(findings)
-  if (request.notDeployed) return describeUndeployedCheck(causes, run)
+  if (request.notDeployed) return request.fix ? ['Nothing was changed.'] : describeUndeployedCheck(causes, run)
 
   const safeCount = causes.filter(hasSafeFix).length
   const offer = offerMending(causes, run)

@@ -29,11 +29,11 @@ import {
 } from '../core/reports/resilience-report.ts'
 import { selectScenarios } from '../core/reports/select-scenarios.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
-import { selectUndeployedScope } from '../core/workspace/first-start/undeployed-scope.ts'
+import { stateUndeployed } from '../core/workspace/first-start/undeployed-scope.ts'
 import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
 import { type Snapshot, summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
-import type { UndeployedScope } from '../core/workspace/workspace-options.ts'
+import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
 import { today } from '../entry/today.ts'
 
 /** One file of a workspace. */
@@ -108,11 +108,11 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
         `Expected one of ${allVersionSeries.join(', ')}, with an optional patch number.`,
     )
 
-  const createSnapshot = (set: readonly File[], undeployed?: UndeployedScope) => {
+  const createSnapshot = (set: readonly File[], undeployed?: UndeployedStatement) => {
     const workspace = createWorkspace({
       today: options.today ?? today(),
       ...(version ? { versionOverride: version } : {}),
-      ...(undeployed && { undeployed }),
+      undeployed,
     })
     workspace.apply({ set })
     return workspace.snapshot()
@@ -133,7 +133,7 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
   const { clusters } = snapshot
   const checked = undeployed ? createSnapshot(sources, undeployed) : snapshot
   const getCheck = lazy(() => {
-    const firstStart = undeployed && describeFirstStart(checked, undeployed, path => path)
+    const firstStart = describeFirstStart(checked, undeployed, path => path)
     return buildCheckReport(
       checked.findings,
       { ...summarizeCheckScope(checked), firstStart },
@@ -161,11 +161,11 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
   }
 }
 
-function requireUndeployed(snapshot: Snapshot, cluster: string | undefined): UndeployedScope {
-  const scope = selectUndeployedScope(snapshot, cluster)
-  if (scope.ok) return scope.value
-  const advice = scope.error.kind === 'needs-cluster' ? ' Set option cluster to the one that has never run.' : ''
-  throw new RangeError(describeRefusal(scope.error, path => path) + advice)
+function requireUndeployed(snapshot: Snapshot, cluster: string | undefined): UndeployedStatement {
+  const statement = stateUndeployed(snapshot, cluster)
+  if (statement.ok) return statement.value
+  const advice = statement.error.kind === 'needs-cluster' ? ' Set option cluster to the one that has never run.' : ''
+  throw new RangeError(describeRefusal(statement.error, path => path) + advice)
 }
 
 function unwrap<T>(result: Result<T>): T {

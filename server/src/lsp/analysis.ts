@@ -50,7 +50,7 @@ export function applyChanges(session: LanguageServerSession): void {
   const askHost = (uri: string | undefined) => uri !== undefined && session.host.isOutsideGit?.(uri) === true
   const isOutsideGit = (path: string) => askHost(pathToUri(session.roots, path))
   const options = session.areOptionsStale
-    ? { today, isOutsideGit, openPaths, ...toWorkspaceVersionOptions(session) }
+    ? { today, isOutsideGit, openPaths, undeployed: session.undeployed, ...toWorkspaceVersionOptions(session) }
     : undefined
   session.areOptionsStale = false
   syncWorkspace(session.main, options)

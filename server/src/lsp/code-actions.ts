@@ -19,8 +19,10 @@ import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
 import { getResultKey } from '../core/workspace/causes/try-fix.ts'
+import { ownsFile } from '../core/workspace/first-start/undeployed-scope.ts'
 import { addToTitle } from '../core/workspace/fix-harms/state-harms.ts'
 import { countMendable } from '../core/workspace/mending/choose-fixes.ts'
+import { listMendableClusters, selectMendingScope } from '../core/workspace/mending/mending-scope.ts'
 import { hasFileText } from '../core/workspace/snapshot.ts'
 import { listFindingsInRange } from './diagnostics.ts'
 import type { LspRequestContext } from './session-state.ts'
@@ -28,7 +30,7 @@ import { toCodeAction, toLspCommand, toLspRange, toWorkspaceEdit } from './to-ls
 import { pathToUri, type WorkspaceRoot } from './uri-paths.ts'
 
 export interface CodeActionSupport {
-  /** The client has the command `foretell.explainRule`. */
+  /** The client has the commands of the extension, such as `foretell.explainRule`. */
   readonly canExplain: boolean
   readonly canCreateFiles: boolean
   readonly canRenameFiles?: boolean
@@ -91,6 +93,8 @@ export function getCodeActions(
     const offered = others.filter(fix => 'edits' in fix)
     for (const fix of listReverts(request, range, offered)) addAction(toCodeAction(fix, context.diagnostics, toUri))
 
+    if (canExplain) actions.push(...offerUndeployedAnswer(request, range, context))
+
     // VS Code lists the actions that name a diagnostic first, so these two name none.
     const rules = [...diagnosticByRule.keys()]
     if (canExplain && rules.length > 0) {
@@ -125,6 +129,23 @@ function listMendActions(
   if (!isInvoked || countMendable(snapshot, snapshot.findings).count === 0) return []
   const title = 'Fix a cluster that has never run… (Foretell)'
   return [{ title, kind: mendActionKind, command: { title, command: mendCommand } }]
+}
+
+/** An error of the comparison holds only for a cluster that has run. */
+function offerUndeployedAnswer(
+  { listChanges, snapshot, file }: LspRequestContext,
+  range: Span,
+  { diagnostics }: CodeActionContext,
+): readonly CodeAction[] {
+  if (!listFindingsInRange(listChanges(), range).some(({ severity }) => severity === 'error')) return []
+  const cluster = listMendableClusters(snapshot).find(({ name }) => {
+    const scope = selectMendingScope(snapshot, name)
+    return scope.ok && ownsFile(scope.value, file.path)
+  })
+
+  const title = 'This cluster has never run…'
+  const command = cluster && { title, command: 'foretell.markUndeployed', arguments: [cluster.name] }
+  return command ? [{ title, kind: CodeActionKind.QuickFix, diagnostics, command }] : []
 }
 
 /** Lists the fixes of the comparison, without those that give the same files as one that is offered already. */

@@ -32,6 +32,7 @@ import type { LanguageServerSession } from './session-state.ts'
 import { inTimeSlices } from './time-slices.ts'
 import { toLspLocation, toWorkspaceEdit } from './to-lsp.ts'
 import { holdBack } from './typing.ts'
+import { getBaseSnapshot } from './undeployed-handler.ts'
 import { createWorkspaceRoots, findRootUri, uriToPath } from './uri-paths.ts'
 
 export const emptyCompareResponse: CompareResponse = { markdown: '', verdict: '', files: [], groups: [], lenses: [] }
@@ -65,7 +66,11 @@ const filesPerStep = 32
 /** Parses and checks the base in short steps, so that edits and hovers do not have to wait for it. */
 async function analyzeInBackground(session: LanguageServerSession, files: readonly SourceFile[]): Promise<Workspace> {
   const pause = () => new Promise<void>(resolve => void session.host.schedule(0, resolve))
-  const getOptions = () => ({ today: session.host.today(), ...toWorkspaceVersionOptions(session) })
+  const getOptions = () => ({
+    today: session.host.today(),
+    undeployed: session.undeployed,
+    ...toWorkspaceVersionOptions(session),
+  })
   const workspace = session.main.workspace.createRevision(getOptions())
   const { parsed } = getFilesSnapshot(session)
   // What is known about an unchanged file then serves both revisions, and comparing it takes no time.
@@ -78,10 +83,10 @@ async function analyzeInBackground(session: LanguageServerSession, files: readon
     await pause()
     workspace.apply({ set: files.slice(start, start + filesPerStep).map(reuse) })
   }
-  const [task, { settings }] = [inTimeSlices(workspace.check(), session.host), session]
+  const [task, { settings, undeployed }] = [inTimeSlices(workspace.check(), session.host), session]
   do await pause()
   while (!session.stopped && !task.next().done)
-  if (settings !== session.settings) workspace.apply({ options: getOptions() })
+  if (settings !== session.settings || undeployed !== session.undeployed) workspace.apply({ options: getOptions() })
   return workspace
 }
 
@@ -162,7 +167,7 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
   if (!base) return emptyCompareResponse
 
   const snapshot = getFilesSnapshot(session)
-  const report = yield* getChangeReport(base.workspace.snapshot(), host.today())(snapshot)
+  const report = yield* getChangeReport(getBaseSnapshot(session)!, host.today())(snapshot)
   const groups = groupChanges({ ...report, added: foldConsequences(report.added) })
 
   // A span in the base's text of a file does not match the current lines.

@@ -62,18 +62,19 @@ import {
 import { handleInitialConfig } from './initial-config-handler.ts'
 import { viewWorkspace } from './loose-files.ts'
 import { runMendCommand, runMendRequest } from './mend-handler.ts'
-import { mendRequest } from './mend-requests.ts'
+import { mendRequest, type StatementResponse, setStatementRequest, statementRequest } from './mend-requests.ts'
 import { failedMigrateResponse, handleMigrate } from './migrate-handler.ts'
 import { getSketchSnapshot, handleNewCluster } from './new-cluster-handler.ts'
 import { type NewClusterResponse, newClusterRequest } from './new-cluster-requests.ts'
 import { failedPasteResponse, handlePaste } from './paste-handler.ts'
 import { failedPlanResponse, handlePlanRequest, type RecentPlans, renderRestartPlans } from './plan-handler.ts'
 import type { LspRequestRunner } from './request-runner.ts'
-import { getCurrentSnapshot } from './session.ts'
+import { getCurrentSnapshot, setUndeployed } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { handleSimulate, listFailureTargetItems } from './simulate-handler.ts'
 import { shiftLspPositions, withStaleNotice } from './stale-files.ts'
 import { handleStateFacts } from './state-facts-handler.ts'
+import { getBaseSnapshot, handleStatementRequest, parseStatement } from './undeployed-handler.ts'
 import { pathToUri } from './uri-paths.ts'
 import { toWhatIfResponse } from './what-if-handler.ts'
 
@@ -124,16 +125,13 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
     (params: unknown): MigrateResponse => runMigrateRequest(runner, findJsonStringProperty(params, 'release') ?? ''),
   )
 
-  connection.onRequest(mendRequest, (params: unknown, token: CancellationToken) =>
-    runMendRequest(runner, params, token),
-  )
-
   connection.onRequest(newClusterRequest, (params: unknown) =>
     withSession<NewClusterResponse>('new cluster', failedNewClusterResponse, ({ host }) =>
       handleNewCluster(host, params),
     ),
   )
 
+  registerUndeployedHandlers(connection, runner)
   registerPlanHandler(connection, runner)
   registerCompareHandler(connection, runner)
   registerInitialConfigHandler(connection, runner)
@@ -163,7 +161,7 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
 
         // The base revision lacks the pasted output, so a comparison would blame the edits for the down nodes.
         const base = session.paste || findJsonStringProperty(params, 'output') !== undefined ? undefined : session.base
-        const revision = base && { name: base.name, snapshot: base.workspace.snapshot() }
+        const revision = base && { name: base.name, snapshot: getBaseSnapshot(session)! }
         return withStaleNotice(getAnalysis(session), yield* run(snapshot.value, revision, session))
       },
     })
@@ -213,6 +211,19 @@ function getRequestedSnapshot(session: LanguageServerSession, params: unknown): 
   const output = findJsonStringProperty(params, 'output')
   if (output === undefined) return ok(getCurrentSnapshot(session))
   return addPastedOutput(getLastGoodAnalysis(session).snapshot, output)
+}
+
+function registerUndeployedHandlers(connection: Connection, runner: LspRequestRunner): void {
+  const failed: StatementResponse = { problem: 'The request failed. See the Foretell log for details.' }
+  connection.onRequest(mendRequest, (params: unknown, token: CancellationToken) =>
+    runMendRequest(runner, params, token),
+  )
+  connection.onRequest(statementRequest, (params: unknown) =>
+    runner.withSession('preparing the answer', failed, session => handleStatementRequest(session, params)),
+  )
+  connection.onRequest(setStatementRequest, (params: unknown) =>
+    runner.withSession('storing the answer', undefined, session => setUndeployed(session, parseStatement(params))),
+  )
 }
 
 function registerPlanHandler(connection: Connection, { withWorkspace }: LspRequestRunner): void {

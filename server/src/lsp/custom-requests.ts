@@ -19,6 +19,7 @@ import type { SmallestFailure } from '../core/reports/smallest-failure.ts'
 import type { StatedText } from '../core/reports/what-if/state-facts.ts'
 import type { WhatIfQuestion } from '../core/reports/what-if/what-if-question.ts'
 import type { Coverage } from '../core/source/not-analyzed.ts'
+import type { UndeployedStatus } from './mend-requests.ts'
 
 /** Client → server. */
 export const failureTargetsRequest = 'foretell/losableThings'
@@ -356,6 +357,7 @@ export interface WorkspaceStatus {
   readonly infos: number
   /** The version series in use, such as `4.1`. An inferred one ends with a question mark: `5.0?`. */
   readonly releases: readonly string[]
+  readonly undeployed?: UndeployedStatus | undefined
   readonly coverage: Coverage
 }
 

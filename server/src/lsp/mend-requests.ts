@@ -1,8 +1,13 @@
-/** The request that fixes a cluster which has never run. */
+/** The requests about a cluster that has never run. */
 
 import type { WorkspaceEdit } from 'vscode-languageserver'
+import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
 
 export const mendRequest = 'foretell/fixUndeployed'
+/** Takes `MendParams`, and changes nothing. */
+export const statementRequest = 'foretell/prepareUndeployed'
+/** Takes `{ statement }` of a `StatementResponse`. Without one, it withdraws the previous statement. */
+export const setStatementRequest = 'foretell/setUndeployed'
 
 export interface MendParams {
   /** Needed if the workspace has several clusters. */
@@ -17,3 +22,11 @@ export interface MendResponse {
   readonly lines: readonly string[]
   readonly edit?: WorkspaceEdit
 }
+
+export interface StatementResponse extends Pick<MendResponse, 'problem' | 'clusters'> {
+  readonly statement?: UndeployedStatement
+}
+
+/** `has-run` means that the files or the pasted output now disprove the statement, so the client must forget it. */
+export type UndeployedStatus =
+  { readonly state: 'holds'; readonly cluster?: string; readonly title?: string } | { readonly state: 'has-run' }

@@ -57,6 +57,7 @@ import type { LanguageServerSession } from './session-state.ts'
 import { computeWorkspaceStatus } from './simulate-handler.ts'
 import { listStaleFileItems } from './stale-files.ts'
 import type { Analysis } from './synced-workspace.ts'
+import { describeStatement } from './undeployed-handler.ts'
 
 export interface LspServeOptions {
   /** The delay between an edit and its diagnostics, in milliseconds. The default is 150. */
@@ -251,7 +252,12 @@ function notifyRefreshed(server: Server, analysis: Analysis): void {
   const view = session && viewWorkspace(session)
   const shown = view?.viewed ? getAnalysis(view) : analysis
   const staleFiles = listStaleFileItems(shown)
-  const status = { ...computeWorkspaceStatus(shown.snapshot), ...(staleFiles.length > 0 && { staleFiles }) }
+  const undeployed = session && describeStatement(session, snapshot)
+  const status = {
+    ...computeWorkspaceStatus(shown.snapshot),
+    ...(undeployed && { undeployed }),
+    ...(staleFiles.length > 0 && { staleFiles }),
+  }
   void connection.sendNotification(statusNotification, status)
   refreshLenses(server)
   refreshPulledDiagnostics(server)

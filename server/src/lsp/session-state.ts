@@ -11,6 +11,7 @@ import type { SourceFile } from '../core/source/source-file.ts'
 import type { ParsedFile } from '../core/syntax/parsed-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
+import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
 import type { ClientSettingsByFolder, EditorSettings } from './client-settings.ts'
 import type { DiagnosticsPublisher } from './diagnostics-publisher.ts'
 import type { LanguageServerHost } from './host.ts'
@@ -133,6 +134,8 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   base: { readonly name: string; readonly workspace: Workspace; readonly commits: string } | undefined
   /** Output of nodetool that counts as a file, and the URI under which the client shows it. */
   paste: { readonly uri: string; readonly text: string } | undefined
+  /** The user says that this cluster has never run. */
+  undeployed: UndeployedStatement | undefined
   /** The last full pass had no paste and no stale file, so an incremental check can revise its diagnostics. */
   showsOnlyFiles: boolean
   /** The findings about the edits themselves, from the last comparison with `base`. */

@@ -69,6 +69,7 @@ export function createLanguageServerSession(
     firstPass: undefined,
     base: undefined,
     paste: undefined,
+    undeployed: undefined,
     showsOnlyFiles: true,
     changes: undefined,
     changeDiagnostics: new Map(),
@@ -193,6 +194,12 @@ export function getCurrentSnapshot(session: LanguageServerSession): Snapshot {
 
 export function setPaste(session: LanguageServerSession, paste: LanguageServerSession['paste']): void {
   session.paste = paste
+  scheduleFullPass(session)
+}
+
+export function setUndeployed(session: LanguageServerSession, undeployed: LanguageServerSession['undeployed']): void {
+  session.undeployed = undeployed
+  session.areOptionsStale = true
   scheduleFullPass(session)
 }
 

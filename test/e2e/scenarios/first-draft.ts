@@ -1,10 +1,9 @@
-/** A generated cluster gets three mistakes. One command asks, fixes them all, and can be undone. */
+/** A committed draft has three mistakes. One command asks, shows a diff, fixes them all, and can be undone. */
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { commitAll } from '../repository.ts'
 import type { Stage } from './stage-types.ts'
 
 export function write(folder: string): void {
@@ -16,38 +15,47 @@ export function write(folder: string): void {
   }
   spoil('db6/cassandra-rackdc.properties', 'dc=west', 'dc=West')
   spoil('db2/cassandra.yaml', /^cluster_name: .*/m, 'cluster_name: Test Cluster')
-  spoil('wg0.conf', /^MTU = .*/m, 'MTU = 1500')
+  spoil('wg0.conf', /^(?:#.*\n)*MTU = .*/m, 'MTU = 1500')
 }
 
-export async function run({ editor, folder, step, status }: Stage): Promise<void> {
+export async function run({ editor, step, status }: Stage): Promise<void> {
   const { page, openFile, runCommand } = editor
   const problems = page.locator('.markers-panel .monaco-list-row:has(.codicon-error, .codicon-warning)')
   const dialog = page.locator('.monaco-dialog-box')
   const findLine = (text: RegExp) => page.locator('.view-line', { hasText: text })
 
-  await step('the palette asks first, with the list of changes, and Cancel changes nothing', async () => {
+  const answer = page.locator('.statusbar-item', { hasText: 'has never run' })
+  const choose = (name: string) => page.locator('.quick-input-list .monaco-list-row', { hasText: name }).click()
+
+  await step('the palette asks first, and Cancel changes nothing', async () => {
     await status('6 nodes')
     await runCommand('Problems: Focus on Problems View')
     await openFile('db6/cassandra-rackdc.properties')
     await problems.first().waitFor()
     await runCommand('Foretell: Fix a Cluster That Has Never Run')
     await dialog.waitFor()
-    assert.match(
-      await dialog.innerText(),
-      /Has this cluster never run\?[\s\S]*Replace with west[\s\S]*WireGuard[\s\S]*MTU/,
-    )
+    assert.match(await dialog.innerText(), /Has this cluster never run\?[\s\S]*For a week/)
     await dialog.getByRole('button', { name: 'Cancel' }).click()
     await findLine(/^dc=West/).waitFor()
+    assert.equal(await answer.count(), 0)
   })
 
-  await step('the source action fixes all of them', async () => {
+  await step('the source action shows a diff, and then fixes all of them', async () => {
     await findLine(/^dc=West/).click()
     await runCommand('Source Action')
     await page.locator('.action-widget .monaco-list-row.focused', { hasText: 'has never run' }).waitFor()
     await page.keyboard.press('Enter')
     await dialog.getByRole('button', { name: 'It Has Never Run' }).click()
+    await answer.waitFor()
+    await page
+      .locator('.multiDiffEditor .view-line', { hasText: /cluster_name|MTU/ })
+      .first()
+      .waitFor()
+    await status('6 nodes')
+    await choose('Apply the fixes')
+    await page.locator('.tab.dirty').first().waitFor()
+    await openFile('db6/cassandra-rackdc.properties')
     await findLine(/^dc=west/).waitFor()
-    await page.locator('.notification-toast', { hasText: 'save and commit them' }).waitFor()
   })
 
   await step('one undo takes back the edits of every file', async () => {
@@ -58,15 +66,28 @@ export async function run({ editor, folder, step, status }: Stage): Promise<void
     await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
   })
 
-  await step('no error or warning is left once the fixes are committed', async () => {
+  await step('the answer is remembered, and no error or warning is left without a commit', async () => {
     await runCommand('Foretell: Fix a Cluster That Has Never Run')
-    await dialog.getByRole('button', { name: 'It Has Never Run' }).click()
-    await findLine(/^dc=west/).waitFor()
+    await choose('Apply the fixes')
+    await page.locator('.tab.dirty').first().waitFor()
     await runCommand('File: Save All Files')
     await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
-    await status('Rejected at the next start')
-
-    commitAll(folder)
     await problems.first().waitFor({ state: 'detached' })
+
+    await page.reload()
+    await answer.waitFor({ timeout: 120_000 })
+    await status('Comparing with HEAD')
+  })
+
+  await step('one click withdraws the answer, and an error of the comparison offers it again', async () => {
+    await answer.click()
+    await status('Rejected at the next start')
+    await openFile('db6/cassandra-rackdc.properties')
+    await editor.goTo('2:5')
+    await editor.openQuickFix('has never run')
+    await page.keyboard.press('ArrowDown')
+    await page.keyboard.press('Enter')
+    await dialog.getByRole('button', { name: 'It Has Never Run' }).click()
+    await status('Comparing with HEAD')
   })
 }

@@ -41,8 +41,8 @@ test('the request lists the fixes, and returns one edit that makes the cluster h
       ),
     ]
   })
-  expect(Object.fromEntries(fixed)).toEqual(healthy)
-  expect(lines).toContain('  graz2/cassandra.yaml:1: Set cluster_name to Trams.')
+  expect(Object.fromEntries(fixed)).toEqual(spoil([['wg0.conf', /MTU = \d+/, 'MTU = 1380']], healthy))
+  expect(lines).toContain('  graz2/cassandra.yaml:1: Set cluster_name to Trams (was Tram).')
 })
 
 test('the source action has only a command, and is not offered on save', async () => {
@@ -70,7 +70,7 @@ test.each([
     return { title }
   })
   await lsp.request('workspace/executeCommand', { command: 'foretell.fixUndeployed' })
-  expect(questions).toEqual([expect.stringMatching(/never run\?[\s\S]*Set MTU to 1420/)])
+  expect(questions).toEqual([expect.stringMatching(/never run\?[\s\S]*Set MTU to 1380/)])
   expect(lsp.serverRequests.filter(({ method }) => method === 'workspace/applyEdit')).toHaveLength(count)
 })
 
@@ -79,6 +79,6 @@ test('the first fix of a finding is preferred, although it is not safe', async (
   await lsp.open('graz1/wg0.conf')
   const actions = await listActions('graz1/wg0.conf', 3, { only: ['quickfix'] })
   expect(actions.filter(({ isPreferred }) => isPreferred).map(({ title }) => title)).toEqual([
-    'Set MTU to 1420 (only if the path MTU is at least 1480)',
+    'Set MTU to 1380 (only if the path MTU is at least 1440)',
   ])
 })

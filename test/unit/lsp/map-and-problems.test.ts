@@ -23,7 +23,7 @@ async function askMap(committed: Files, files: Files): Promise<WhatIfEditorRespo
 
 test('a node that will not start after an uncommitted edit is marked', async () => {
   const { answer } = await askMap(healthy, spoil([['graz3/cassandra-rackdc', 'rack3', 'rack4']]))
-  expect(answer!.faults).toMatchObject([{ hosts: ['graz3'], isOfEdit: true }])
+  expect(answer!.faults).toMatchObject([{ hosts: ['graz3'], assumesDeployed: true }])
   expect(answer!.banner).toMatchObject({ status: 'AT RISK', headline: 'Node graz3 will not start again' })
 })
 

@@ -23,8 +23,9 @@ import { redactMessage } from '../source/redact-secrets.ts'
 import { getOriginPath, isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
 import { listTlsStores } from '../validation/cassandra-yaml/startup/encryption.ts'
 import { adviseOnRoleSetup } from '../workspace/first-start/undeployed-findings.ts'
+import { findUndeployedScope } from '../workspace/first-start/undeployed-scope.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import type { UndeployedScope } from '../workspace/workspace-options.ts'
+import type { UndeployedStatement } from '../workspace/workspace-options.ts'
 import { formatClientName } from './cluster-map.ts'
 
 export interface FirstStart {
@@ -43,15 +44,18 @@ type Line = string | false | undefined
 /** Returns undefined while the cluster has an error, even one that the user did not ask to see. */
 export function describeFirstStart(
   snapshot: Snapshot,
-  scope: UndeployedScope,
+  statement: UndeployedStatement | undefined,
   formatPath: (path: string) => string,
 ): FirstStart | undefined {
-  const cluster = snapshot.clusters.find(other => scope.hasCluster(other) && other.nodes.length > 0)
+  const scope = findUndeployedScope(snapshot, statement)
+  const cluster = scope?.cluster
+  if (!scope || !cluster?.nodes.length) return undefined
+
   const hasError = snapshot.findings.some(
     ({ severity, occurrences }) =>
       severity === 'error' && occurrences.some(({ span }) => scope.findObstacle(getOriginPath(span)) !== 'foreign'),
   )
-  if (!cluster || hasError) return undefined
+  if (hasError) return undefined
 
   const order = cluster.nodes.some(({ deployed }) => deployed?.pod)
     ? []

@@ -33,6 +33,7 @@ import { findConflictEffects } from './conflict-sides.ts'
 import { createFileSubjects } from './file-subjects.ts'
 import { type CheckResult, type FinalizeFindingsContext, finalizeFindings } from './finalize-findings.ts'
 import { addFirstStartErrors } from './first-start/undeployed-findings.ts'
+import { findUndeployedScope, type UndeployedScope } from './first-start/undeployed-scope.ts'
 import { createHarmContext, type HarmContext } from './fix-harms/assess-fixes.ts'
 import { stateAllHarms } from './fix-harms/state-harms.ts'
 import { listDeploymentErrorFindings, listParserErrorFindings } from './internal-error-findings.ts'
@@ -44,6 +45,7 @@ export interface CheckedModel extends CheckResult {
   readonly subjects: ReadonlyMap<ParsedFile, FileSubject>
   readonly joins: FileJoins
   readonly harms: HarmContext
+  readonly undeployed: UndeployedScope | undefined
   readonly wasReported: Snapshot['wasReported']
   /** The ids of the findings that are left out, because they depend on a merge conflict. */
   readonly conflictEffects: ReadonlySet<string>
@@ -71,6 +73,7 @@ export function* checkModel(
 ): Task<CheckedModel> {
   const { withTexts, joins, findFile } = snapshot
   const isolated = options.isolated === true
+  const undeployed = findUndeployedScope(snapshot, options.undeployed)
 
   const rawFindings: RawFinding[] = []
   let checkedCount = 0
@@ -92,7 +95,7 @@ export function* checkModel(
   // After an edit, an incremental check reruns only the rules above. It carries over the findings from here on.
   const localCount = rawFindings.length
   add(standIns.flatMap(runStandInRules))
-  add(addFirstStartErrors(yield* checkClusters(model), model.clusters, options.undeployed))
+  add(addFirstStartErrors(yield* checkClusters(model), undeployed))
   // An isolated check treats each file as if it were alone in an empty folder.
   if (!isolated) for (const mesh of model.meshes) add(runMeshRules(mesh))
 
@@ -107,7 +110,7 @@ export function* checkModel(
     configs,
     names,
     today: options.today,
-    undeployed: options.undeployed,
+    undeployed,
     isolated,
     sources: { nodes: model.nodes, parsed: snapshot.parsed, renderedFiles, withTexts },
     hasMissingNodes: (config: ProjectConfig) => hasMissingNodes(model, config),
@@ -137,6 +140,7 @@ export function* checkModel(
     names,
     subjects,
     joins,
+    undeployed,
     conflictEffects,
     wasReported,
     crossNodeFindings: rawFindings.slice(localCount),

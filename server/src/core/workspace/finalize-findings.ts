@@ -37,12 +37,12 @@ import { findMergeConflict } from '../syntax/merge-conflict.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { compareByLocation } from './finding-order.ts'
 import { reduceHelpToEdit } from './first-start/undeployed-findings.ts'
+import type { UndeployedScope } from './first-start/undeployed-scope.ts'
 import { assessFixes, blamesRightLine, type HarmContext } from './fix-harms/assess-fixes.ts'
 import { stateHarms } from './fix-harms/state-harms.ts'
 import { deduplicateInternalErrors } from './internal-error-findings.ts'
 import { addRelatedPlaces } from './related-places.ts'
 import { type FixSources, mapFixesToSources } from './source-fixes/source-fixes.ts'
-import type { UndeployedScope } from './workspace-options.ts'
 
 export interface CheckResult {
   readonly findings: readonly Finding[]

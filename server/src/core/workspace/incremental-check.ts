@@ -97,7 +97,7 @@ export function checkIncrementally(
 
   const toPreviousEntity = createEntityMapper(edited, pairs as readonly ChangedNode[])
   const mapSpan = createSpanMapper(edited)
-  const { names, joins, harms } = lastPass.checked
+  const { names, joins, harms, undeployed } = lastPass.checked
   const rawFindings = [
     ...localFindings.map(finding => ({
       ...finding,
@@ -118,7 +118,7 @@ export function checkIncrementally(
   })
   const { findings } = finalizeFindings(
     rawFindings,
-    { files, configs, names, today, isolated, joins, harms },
+    { files, configs, names, today, isolated, joins, harms, undeployed },
     oddFindings,
   )
 

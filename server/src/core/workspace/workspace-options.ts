@@ -2,19 +2,17 @@
 
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import type { Deployment } from '../deployments/deployment.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
 import type { BaseScripts } from '../model/joins/stated-histories.ts'
 import type { BaseMembers } from '../model/members/base-members.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import type { SourceFile } from '../source/source-file.ts'
 
-/** Why a file is not edited for a cluster. A `foreign` one has nothing to do with it. */
-export type FileObstacle = 'application-code' | 'shared' | 'foreign'
-
-/** A cluster that has never run. It stays the same one while its files are edited. */
-export interface UndeployedScope {
-  readonly hasCluster: (cluster: Cluster) => boolean
-  readonly findObstacle: (path: string) => FileObstacle | undefined
+/** Says that a cluster has never run. It is plain data, so that an editor can store it (`first-start/`). */
+export interface UndeployedStatement {
+  readonly name: string
+  /** Identify the nodes that the cluster had at that time, and those of all other clusters. */
+  readonly nodes: readonly string[]
+  readonly otherNodes: readonly string[]
 }
 
 export interface WorkspaceOptions {
@@ -51,7 +49,7 @@ export interface WorkspaceOptions {
   /** The cassandra.yaml files that are no excerpts, such as those that lose required settings in a `diff`. */
   readonly wholePaths?: ReadonlySet<string>
   /** The user says that this cluster has never run. No file may set this, because it would outlive its truth. */
-  readonly undeployed?: UndeployedScope
+  readonly undeployed?: UndeployedStatement | undefined
   /** Do not search for the causes of findings, because nobody is shown them. */
   readonly skipsCauses?: boolean
   /**

@@ -24,8 +24,8 @@ export interface FaultAnswer {
   /** The ends of the broken tunnels that get a mark. */
   readonly tunnels: readonly (readonly [string, string])[]
   readonly keyspaces: readonly string[]
-  /** It is about the edits since a base revision, and so holds only for a cluster that has run. */
-  readonly isOfEdit?: true
+  /** It is about the edits since a base revision, or its fix can harm data. Neither holds for a draft. */
+  readonly assumesDeployed?: true
   /** The first fault always has it, and another one if it has a fix. */
   readonly advice?: FaultAdvice
 }
@@ -48,6 +48,7 @@ export function describeFaults(faults: readonly MarkedFault[]): readonly FaultAn
     const { finding, hosts, tunnels, keyspaces } = fault
     const places = listPlaces(fault)
     const hasAdvice = index === 0 || (index < maxFixedFaults && chooseFix(finding) !== undefined)
+    const mayHarm = hasAdvice && !finding.isUndeployed && !!chooseFix(finding)?.harms?.length
     return {
       id: finding.id,
       headline: finding.headline,
@@ -56,7 +57,7 @@ export function describeFaults(faults: readonly MarkedFault[]): readonly FaultAn
       hosts,
       tunnels: tunnels.map(({ ends }) => ends),
       keyspaces,
-      ...(finding.rule.startsWith('change/') && { isOfEdit: true }),
+      ...((finding.rule.startsWith('change/') || mayHarm) && { assumesDeployed: true }),
       ...(hasAdvice && { advice: adviseOnFault(finding, index === 0) }),
     }
   })

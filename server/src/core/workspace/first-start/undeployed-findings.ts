@@ -5,20 +5,18 @@ import type { RawFinding } from '../../findings/finding.ts'
 import { withHelp } from '../../findings/revise-finding.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
-import type { Cluster } from '../../model/cluster/cluster.ts'
 import { keyspaceEntity } from '../../model/entity.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
 import { runFirstStartRules } from '../check-subjects.ts'
-import type { UndeployedScope } from '../workspace-options.ts'
+import { ownsFile, type UndeployedScope } from './undeployed-scope.ts'
 
 /** Adds the errors of the first start. Each replaces its rule's warning or info about the same entity. */
 export function addFirstStartErrors(
   findings: readonly RawFinding[],
-  clusters: readonly Cluster[],
   scope: UndeployedScope | undefined,
 ): readonly RawFinding[] {
-  const errors = scope ? clusters.filter(scope.hasCluster).flatMap(runFirstStartRules) : []
+  const errors = scope?.cluster ? runFirstStartRules(scope.cluster) : []
   if (errors.length === 0) return findings
 
   const isSame = (a: RawFinding, b: RawFinding): boolean => a.rule === b.rule && a.entities[0] === b.entities[0]
@@ -32,10 +30,9 @@ export function reduceHelpToEdit(
   names: EntityResolver,
   scope: UndeployedScope | undefined,
 ): RawFinding {
-  const obstacle = scope?.findObstacle(getOriginPath(finding.span))
-  if (!scope || obstacle === 'shared' || obstacle === 'foreign') return finding
+  if (!scope || !ownsFile(scope, getOriginPath(finding.span))) return finding
   const cluster = finding.entities[0] && names.findCluster(finding.entities[0])
-  if (cluster && !scope.hasCluster(cluster)) return finding
+  if (cluster && cluster.name !== scope.cluster?.name) return finding
 
   const { editHelp, plan, helpVersusFix } = finding
   const edit = editHelp ?? (plan && (finding.fixes(names)[0]?.title ?? describePlannedEdit(plan)))

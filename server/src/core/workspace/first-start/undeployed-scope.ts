@@ -1,26 +1,72 @@
-/** Turns the user's statement that a cluster has never run into the option of a workspace. */
+/** The user's statement that a cluster has never run, and the cluster and files that it covers as they are edited. */
 
+import { memoizeWithKey } from '../../cache/memoize.ts'
 import { ok, type Result } from '../../control-flow/result.ts'
-import type { Node } from '../../model/node/node.ts'
-import { listMendableClusters, type MendingRefusal, selectMendingScope } from '../mending/mending-scope.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import {
+  listMendableClusters,
+  type MendingRefusal,
+  type MendingScope,
+  selectMendingScope,
+} from '../mending/mending-scope.ts'
+import { findRunSign } from '../mending/run-signs.ts'
 import type { Snapshot } from '../snapshot.ts'
-import type { UndeployedScope } from '../workspace-options.ts'
+import type { UndeployedStatement } from '../workspace-options.ts'
 
-const identify = ({ name, span }: Node): string => `${name} ${span.file.path}`
+export interface UndeployedScope extends MendingScope {
+  /** Undefined if the files have no cluster, as for a mesh. */
+  readonly cluster: Cluster | undefined
+}
+
+const identifyNodes = ({ nodes }: Cluster): readonly string[] =>
+  nodes.map(({ name, span }) => `${name} ${span.file.path}`)
 
 /** Refuses if it is unclear which cluster is meant, or if the files show that it has run. */
-export function selectUndeployedScope(
+export function stateUndeployed(
   snapshot: Snapshot,
   name: string | undefined,
-): Result<UndeployedScope, MendingRefusal> {
+): Result<UndeployedStatement, MendingRefusal> {
   const scope = selectMendingScope(snapshot, name)
   if (!scope.ok) return scope
 
   const selected = listMendableClusters(snapshot).find(cluster => cluster.name === (name ?? cluster.name))
-  const nodes = new Set(selected?.nodes.map(identify))
   return ok({
-    // A fix may change the name of the cluster, or of some of its nodes.
-    hasCluster: cluster => cluster.name === selected?.name || cluster.nodes.some(node => nodes.has(identify(node))),
-    findObstacle: scope.value.findObstacle,
+    name: selected?.name ?? '',
+    nodes: selected ? identifyNodes(selected) : [],
+    otherNodes: snapshot.clusters.filter(cluster => cluster !== selected).flatMap(identifyNodes),
   })
 }
+
+/** An edit may change the name of a cluster, so it is known by its nodes. It must not have gained those of another. */
+function findStatedCluster(snapshot: Snapshot, { name, nodes, otherNodes }: UndeployedStatement): Cluster | undefined {
+  const [own, others] = [new Set(nodes), new Set(otherNodes)]
+  return listMendableClusters(snapshot).find(cluster => {
+    const keys = identifyNodes(cluster)
+    const isSame = own.size > 0 ? keys.some(key => own.has(key)) : cluster.name === name
+    return isSame && !keys.some(key => others.has(key))
+  })
+}
+
+/** Returns undefined if the files no longer have the cluster, or show that it has run. */
+export const findUndeployedScope = (
+  snapshot: Snapshot,
+  statement: UndeployedStatement | undefined,
+): UndeployedScope | undefined => statement && resolveStatement(snapshot, statement)
+
+const resolveStatement = memoizeWithKey(
+  (snapshot: Snapshot, statement: UndeployedStatement): UndeployedScope | undefined => {
+    const cluster = findStatedCluster(snapshot, statement)
+    const scope = cluster || snapshot.clusters.length === 0 ? selectMendingScope(snapshot, cluster?.name) : undefined
+    return scope?.ok ? { ...scope.value, cluster } : undefined
+  },
+  (snapshot, statement) => [snapshot, statement],
+)
+
+export function isDisproved(snapshot: Snapshot, statement: UndeployedStatement): boolean {
+  const cluster = findStatedCluster(snapshot, statement)
+  return cluster !== undefined && findRunSign(cluster) !== undefined
+}
+
+/** Checks that no other cluster uses a file, so that no running node gets its edits. */
+export const ownsFile = ({ findObstacle }: MendingScope, path: string): boolean =>
+  [undefined, 'application-code'].includes(findObstacle(path))

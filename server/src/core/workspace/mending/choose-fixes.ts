@@ -6,9 +6,8 @@ import { dropQuietFindings } from '../../findings/quiet-findings.ts'
 import { type Fix, type FixGround, severities } from '../../rules/rule.ts'
 import { isRespelling } from '../causes/blame-fix.ts'
 import type { Snapshot } from '../snapshot.ts'
-import type { FileObstacle } from '../workspace-options.ts'
 import { judgeFix, type Objection } from './judge-fix.ts'
-import { listMendableClusters, type MendingScope, selectMendingScope } from './mending-scope.ts'
+import { type FileObstacle, listMendableClusters, type MendingScope, selectMendingScope } from './mending-scope.ts'
 
 export type SkipReason =
   | Objection

@@ -9,8 +9,10 @@ import { listOriginFiles } from '../../source/rendered-file.ts'
 import { getLinkTarget, type SourceFile } from '../../source/source-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import type { Snapshot } from '../snapshot.ts'
-import type { FileObstacle } from '../workspace-options.ts'
 import { findRunSign, type RunSign } from './run-signs.ts'
+
+/** Why a file is not edited. A `foreign` one has nothing to do with the cluster. */
+export type FileObstacle = 'application-code' | 'shared' | 'foreign'
 
 /** It knows only paths, because a fix may change the name of the cluster or its members. */
 export interface MendingScope {
