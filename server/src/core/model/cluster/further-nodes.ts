@@ -14,6 +14,7 @@ import {
   unnamedDatacenter,
 } from './cluster.ts'
 import { copyCluster } from './copy-cluster.ts'
+import { countUnaddressedCopies } from './duplicate-endpoints.ts'
 import { standsForSeveral } from './shared-settings.ts'
 import { isIsolated, listUnmatchedSeeds } from './unmatched-seeds.ts'
 
@@ -35,7 +36,8 @@ export function mayHaveExternalNodes(nodes: readonly Node[], ignoredSeeds?: Read
     ({ deployed, addresses, broadcastHostName }) =>
       !deployed && addresses.effectiveBroadcast.kind !== 'known' && !broadcastHostName,
   )
-  return unmatched.length > (nodes.length > 1 ? unaddressed.length : 0)
+  if (unmatched.length === 0) return false
+  return nodes.length === 1 || unmatched.length > unaddressed.length + countUnaddressedCopies(nodes)
 }
 
 /**
