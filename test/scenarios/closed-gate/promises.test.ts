@@ -164,3 +164,17 @@ describe('a plan', () => {
     ).not.toContain('If the finding is wrong')
   })
 })
+
+test('the plan that the fix of a replication names runs as printed', async () => {
+  const staging = ['cluster_name: staging', 'listen_address: 10.9.0.1', seeds('10.9.0.1')].join('\n')
+  const roles = "ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};"
+  const fixture = `#- cluster: 2x3\n#- staging/db9/cassandra.yaml\n${staging}\n${withKeyspaces("'dc1': 3, 'dc2': 3")}${roles}\n`
+  const findHelp = (files: string) =>
+    open(files).check.findings.find(({ rule, severity }) => rule.startsWith('replication/') && severity === 'error')!
+      .help
+  const [, command] = /`foretell (plan [^`]+)`/.exec(findHelp(fixture))!
+  expect(await run(command!, fixture)).toContain('This plan has')
+
+  // No datacenter has data to copy.
+  expect(findHelp(healthy + withKeyspaces("'DC1': 3"))).not.toContain('foretell plan')
+})

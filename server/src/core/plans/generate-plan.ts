@@ -169,8 +169,14 @@ const manualClientRules: ReadonlySet<string> = new Set(['client/wrong-port', 'cl
 function listNewFindings(before: Snapshot, after: Snapshot): readonly Finding[] {
   if (before === after) return []
   const oldIds = new Set(before.findings.map(({ id }) => id))
+  // A finding that all nodes of a file shared gets another id once one of them is edited.
+  const getText = ({ span, message }: Finding): string => `${span.file.path} ${message}`
+  const oldTexts = new Set(before.findings.map(getText))
   return after.findings.filter(
-    ({ id, rule, severity }) =>
-      (severity === 'error' || severity === 'warning') && !oldIds.has(id) && !manualClientRules.has(rule),
+    finding =>
+      (finding.severity === 'error' || finding.severity === 'warning') &&
+      !oldIds.has(finding.id) &&
+      !oldTexts.has(getText(finding)) &&
+      !manualClientRules.has(finding.rule),
   )
 }

@@ -16,6 +16,13 @@ const getKey = ({ rule, span }: Fault): string => `${rule} ${span.file.path}`
 
 const indexFaults = memoize(({ snapshot }: PlanClusterState) => groupBy(snapshot.faults.standing, getKey))
 
+/** The nodes that are rendered from one file may get their edits in different steps. */
+function listAlike(state: PlanClusterState, fault: Fault): readonly Fault[] {
+  const listNames = ({ reach }: Fault) => (reach.kind === 'nodes' ? reach.nodes.map(({ name }) => name) : [''])
+  const names = new Set(listNames(fault))
+  return (indexFaults(state).get(getKey(fault)) ?? []).filter(other => listNames(other).some(name => names.has(name)))
+}
+
 function listFaults({ snapshot, cluster }: PlanClusterState): readonly ClusterFault[] {
   const running = getRunningCluster(cluster)
   return listClusterFaults(running, snapshot.faults.standing, listExpectedRequests(running).coversKeyspace)
@@ -31,15 +38,15 @@ export function admitFaults(
   start: PlanClusterState,
 ): readonly PlannedStep[] {
   const initial = listFaults(real)
-  const [atStart, atEnd] = [indexFaults(start), indexFaults(steps.at(-1)?.after ?? start)]
+  const end = steps.at(-1)?.after ?? start
 
   /** Returns a fault as the files have it at a step, unless the step need not wait for it. */
   const follow = (fault: ClusterFault, { after }: PlannedStep): ClusterFault | [] => {
     // Only saved output shows this fault, so no step can tell that it has gone.
-    if (!atStart.has(getKey(fault))) return fault
+    if (listAlike(start, fault).length === 0) return fault
     // A fault that the plan removes does not block it, but a node cannot start before that.
-    const alike = fault.preventsStart || atEnd.has(getKey(fault)) ? indexFaults(after).get(getKey(fault)) : undefined
-    if (!alike) return []
+    const alike = fault.preventsStart || listAlike(end, fault).length > 0 ? listAlike(after, fault) : []
+    if (alike.length === 0) return []
     const { headline, span } = alike.some(other => other.headline === fault.headline) ? fault : alike[0]!
     return { ...fault, headline, span }
   }

@@ -91,7 +91,11 @@ function adviseOnMove(harm: HarmOf<'moves-replicas'>): Wording {
     'On a running cluster, the change takes more steps',
     ...listSafetyConditions([assessWrittenChange(harm.change)]),
   ].join('. ')
-  return harm.hasPlan ? text`${advice}. ${offerPlans({ links: [linkMovePlan(harm)], delays: [] })}` : advice
+  if (!harm.hasPlan) return advice
+
+  const { isOnlyCluster, name } = harm.change.cluster!
+  const link = { ...linkMovePlan(harm), ...(!isOnlyCluster && { cluster: name }) }
+  return text`${advice}. ${offerPlans({ links: [link], delays: [] })}`
 }
 
 function linkMovePlan({ change: { keyspace }, changesStrategy, datacenter, rf }: HarmOf<'moves-replicas'>): PlanLink {

@@ -189,7 +189,7 @@ function createMove(
     kind: 'moves-replicas',
     change: { keyspace, cluster, from: assumeFactors(current), to: assumeFactors(placement), isRfAssumed },
     changesStrategy: strategy !== placement.strategy,
-    hasPlan: canPlan(keyspace, target),
+    hasPlan: canPlan(keyspace, current, target),
     datacenter,
     rf: placement.factors.get(datacenter),
   }
@@ -213,9 +213,13 @@ function listResidencyBreaches(before: ParsedCql, after: ParsedCql, target: Scri
   })
 }
 
-/** A plan needs the real nodes, and a keyspace that they are known to use. */
-function canPlan(keyspace: string, { cluster }: ScriptTarget): boolean {
+/** A plan needs the real nodes, and a keyspace that they are known to use and that has data on some of them. */
+function canPlan(keyspace: string, current: Placement | undefined, { cluster }: ScriptTarget): boolean {
   if (!cluster || !hasKnownNodes(cluster)) return false
+  const hasNodes = (name: string | undefined) =>
+    name === undefined || cluster.datacenters.some(other => other.name === name)
+  if (current?.factors.size && ![...current.factors.keys()].some(hasNodes)) return false
+
   return (
     cluster.keyspaces.some(({ name }) => name === keyspace) ||
     (keyspace === authKeyspaceName && findLoginWorkload(cluster) !== undefined)
