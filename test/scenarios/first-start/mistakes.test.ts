@@ -40,6 +40,12 @@ describe('a truststore', () => {
     ])
   })
 
+  test.each(['4.1', '5.0'])('is named by the help that advises client certificates on %s', async version => {
+    expect(await listFindings(withSettings(clients, version), 'security/mutual-tls-off')).toMatchObject([
+      { help: expect.stringContaining('truststore') },
+    ])
+  })
+
   test.each([
     ['has a password', `${internode}${truststore}  truststore_password: other\n`, '5.0'],
     ['has a file with its password', `${internode}${truststore}  truststore_password_file: /run/trust\n`, '6.0'],

@@ -205,6 +205,13 @@ describe('the statement', () => {
     ])
   })
 
+  test('leaves the steps that protect data in a script that the other cluster shares', async () => {
+    const schema = "CREATE KEYSPACE routes WITH replication = {'class': 'NetworkTopologyStrategy', 'porto': 1};\n"
+    const shared = Object.entries({ ...both, 'schema.cql': schema }).filter(([path]) => !path.endsWith('foretell.yaml'))
+    const { findings } = await report(Object.fromEntries(shared), '--cluster', 'Trams', '--select', 'replication')
+    expect(findings).toMatchObject([{ file: 'schema.cql', help: expect.stringContaining('repair') }])
+  })
+
   test('is refused beside a sign that the cluster has run', async () => {
     expect(await run(hasRun)).toMatchObject({
       status: 2,
