@@ -46,6 +46,12 @@ describe('five copies are one cluster, and each has one error', () => {
     )
   })
 
+  test('a host name shows whose it is', () => {
+    const yaml = healthy['hosts/por1/cassandra.yaml']!.replaceAll('10.8.1.1', 'oak.example.net')
+    const files = Object.fromEntries(['ash', 'elm', 'oak'].map(name => [`${name}/cassandra.yaml`, yaml]))
+    expect(listHeadlines(files)).toEqual(['ash', 'elm'].map(name => `Host ${name} is still a copy of oak in 2 places`))
+  })
+
   test('the peers show the original, whatever the alphabet says', () => {
     const reversed = createHosts(['larch', 'hazel', 'elder', 'cedar', 'birch', 'alder'])
     const headlines = listHeadlines(writeDraft(() => true, { hosts: reversed, namesPeers: true }))
@@ -262,6 +268,15 @@ PersistentKeepalive = 25
 
   test('a copied datacenter is corrected in the inventory', () => {
     expect(applyFirstFix(edit(inventory, 'hosts.ini', '10.8.2.3 dc=faro', '10.8.2.3 dc=porto'))).toEqual(inventory)
+  })
+
+  test('a Compose service that announces the name of another is its copy', () => {
+    const service = (name: string) => `  ${name}:
+    image: cassandra:5.0
+    environment: { CASSANDRA_SEEDS: oak, CASSANDRA_BROADCAST_ADDRESS: oak, MAX_HEAP_SIZE: 1G, HEAP_NEWSIZE: 200M }
+`
+    const files = { 'compose.yaml': `services:\n${['elm', 'oak'].map(service).join('')}` }
+    expect(listHeadlines(files)).toEqual(['Host elm still has the address of oak'])
   })
 
   test('each copy of a Compose service gets one error', () => {

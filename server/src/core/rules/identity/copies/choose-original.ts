@@ -42,7 +42,7 @@ export function chooseOriginal(
     node => getPeerRoster(cluster).listNamed(node).length > 0,
     node => findSite(node) === getNodeDatacenter(node),
     node => `${value}.`.startsWith(`${getShortName(node)}.`),
-    mentionsItself,
+    node => node.deployed?.hostNames?.includes(value) ?? mentionsItself(node),
     node => neighborSites.has(findSite(node)),
     // People begin with the first datacenter of the keyspace.
     node => -datacenters.indexOf(findSite(node)),

@@ -5,6 +5,7 @@ import { addToGroup, groupBy } from '../../../collections/group-by.ts'
 import { unique } from '../../../collections/lists.ts'
 import { formatIpAddress, parseIpAddress } from '../../../ip/ip-network.ts'
 import type { Cluster } from '../../../model/cluster/cluster.ts'
+import { findAnnouncedAddress, findListenName } from '../../../model/cluster/duplicate-endpoints.ts'
 import { getNodeInterfaces } from '../../../model/mesh/mesh-queries.ts'
 import { findUnbindableAddresses } from '../../../model/mesh/node-faults.ts'
 import type { Node } from '../../../model/node/node.ts'
@@ -101,6 +102,12 @@ function provesCopy({ mesh }: Cluster, node: Node, line: HostLine, original: Nod
   const model = findModel(line, original)
   if (!model) return false
 
+  // The rule about duplicate addresses has better advice for containers that listen on one name.
+  if (node.deployed?.container && !parseIpAddress(line.value) && !line.tunnel) {
+    const hasName = ({ deployed }: Node) => deployed?.hostNames?.includes(line.value)
+    if (!hasName(original) || hasName(node) || findListenName(node)?.value === line.value) return false
+  }
+
   const hosts = [node, original]
   const [port, originalPort] = hosts.map(host => knownValue(getRawNodeSetting(host, 'native_transport_port')) ?? '9042')
   if (line.key.endsWith('rpc_address') && port !== originalPort) return false
@@ -153,8 +160,9 @@ function findOwnAddress(cluster: Cluster, node: Node, original: Node, stale: str
 function isReportedAlone({ mesh }: Cluster, { node, lines, peer }: Omit<UnfinishedCopy, 'isTypo'>): boolean {
   const [line, second] = listDistinctLines(lines)
   if (!line || second || peer) return false
+  const isAnnounced = findAnnouncedAddress(node) && lines.some(({ span }) => span === findAnnouncedLine(node)?.span)
   const isUnbindable = mesh && findUnbindableAddresses(mesh, node).some(({ setting }) => setting === line.key)
-  return isUnbindable || line.key === 'Address' || lines.some(({ span }) => span === findAnnouncedLine(node)?.span)
+  return isUnbindable || line.key === 'Address' || isAnnounced === true
 }
 
 /** Edits the text that the user wrote. A variable of a deployment then also reaches the peers of the host. */

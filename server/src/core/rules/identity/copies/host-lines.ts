@@ -55,9 +55,11 @@ function readAddress(node: Node, key: string, fact: Fact<string>): readonly Host
   const text = getSpanText(span).toLowerCase()
   if (address !== undefined) return parseIpAddress(text) ? [{ key, value: address, span }] : []
 
-  // Each container, and each host with an alias such as `cassandra`, may resolve a name to itself.
-  const isHostName = /^[a-z][a-z\d.-]*$/.test(text) && /[.\d]/.test(text) && !text.startsWith('localhost')
-  return isHostName && !node.deployed?.container ? [{ key, value: text, span }] : []
+  // Each host may resolve an alias such as `cassandra` to itself. In Compose, the services show whose name it is.
+  const { container } = node.deployed ?? {}
+  const mayBeUnique = container ? container.composeService !== undefined : /[.\d]/.test(text)
+  const isHostName = /^[a-z][\w.-]*$/.test(text) && !text.startsWith('localhost')
+  return isHostName && mayBeUnique ? [{ key, value: text, span }] : []
 }
 
 function readTunnel(tunnel: ParsedWireGuard): readonly HostLine[] {
