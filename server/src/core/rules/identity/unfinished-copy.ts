@@ -70,8 +70,8 @@ rack=r1
     const copies = listCopies(cluster).filter(({ isTypo }) => !isTypo)
     if (copies.length === 0) return
 
-    const shown = listStaleLocations(cluster).filter(({ key, evidence }) => evidence && key !== 'default')
-    const locations = groupBy(shown, ({ node }) => node)
+    const suspects = listStaleLocations(cluster).filter(({ key }) => key !== 'default')
+    const locations = groupBy(suspects, ({ node }) => node)
     for (const copy of copies) yield reportCopy(copy, locations.get(copy.node) ?? [])
   },
 })

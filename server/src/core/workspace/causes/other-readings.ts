@@ -29,9 +29,11 @@ export function listOtherReadings(
 
 function describeOtherReading(lines: readonly StaleLocation[], { entities, relatedEntities, span }: Finding): string {
   const client = lines.find(line => !line.node && line.span.file.path === span.file.path)
-  const site = lines.find(({ key }) => key === 'dc')
-  if (site && !client)
-    return `If a node with dc=${getSpanText(site.span)} belongs in ${site.expected}, correct that line before the node first starts`
+  const moves = lines.filter(({ key }) => key === 'dc')
+  if (moves.length > 0) {
+    const sites = formatList(unique(moves.map(({ expected }) => expected)), 3, 'or')
+    return `If a node with dc=${getSpanText(moves[0]!.span)} belongs in ${sites}, correct that line before the node first starts`
+  }
 
   const racks = lines.filter(({ key }) => key === 'rack')
   if (client || racks.length === 0)

@@ -93,7 +93,13 @@ export function* explainCluster(
 
   const locations = triesLocations ? suspects.filter(line => !isOfCopy(line)) : []
   const remaining = others.filter(finding => !removed.includes(finding))
-  return [ofCopies, yield* explainLocations(locations, remaining, { edits, finished }, context)]
+  const ofLocations = yield* explainLocations(locations, remaining, { edits, finished }, context)
+
+  // The finding of a copy asks about its datacenter, so an error that the answer may remove waits for it.
+  const moves = locations.filter(({ key, evidence }) => key === 'dc' && !evidence)
+  const isAsked = moves.length > 0 && moves.every(({ node }) => copies.some(copy => copy.node === node))
+  const waiting = remaining.filter(({ id, severity }) => severity === 'error' && ofLocations.otherReadings?.has(id))
+  return [ofCopies, ofLocations, { causes: blame(isAsked ? waiting : [], []) }]
 }
 
 /** `before` has the edits that finish the copies, and what they alone do. */

@@ -1,6 +1,6 @@
 /** What the names of hosts, folders and racks say about where a host is. */
 
-import { memoize } from '../../../cache/memoize.ts'
+import { memoize, memoizeWithKey } from '../../../cache/memoize.ts'
 import { keepBest } from '../../../collections/lists.ts'
 import { parseIpAddress } from '../../../ip/ip-network.ts'
 import { type Cluster, unnamedDatacenter } from '../../../model/cluster/cluster.ts'
@@ -44,7 +44,13 @@ export const getOwnPath = (cluster: Cluster, node: Node): string =>
   node.deployed ? node.name : getNodeCassandraYamlPath(node).slice(getSharedLength(cluster))
 
 export const findPathDatacenter = (cluster: Cluster, node: Node): string | undefined =>
-  findNameIn(getOwnPath(cluster, node), [...getWantedDatacenters(cluster).keys()])
+  findNameOnce(node, getOwnPath(cluster, node), [...getWantedDatacenters(cluster).keys()])
+
+/** An edit leaves most nodes as they were. */
+const findNameOnce = memoizeWithKey(
+  (_: Node, path: string, names: readonly string[]) => findNameIn(path, names),
+  (node, path, names) => [node, `${path}\n${names.join()}`],
+)
 
 /** Returns the name as people write it in a comment: `db2` for `faro/db2.example.com`. */
 export function getShortName(node: Node): string {
@@ -53,4 +59,4 @@ export function getShortName(node: Node): string {
 }
 
 /** Checks for a name such as `db2` or `db-b`, which gives the hosts an order. */
-export const isNumbered = (node: Node): boolean => /\d|[-_][a-z]$/i.test(getShortName(node))
+export const isNumbered = memoize((node: Node): boolean => /\d|[-_][a-z]$/i.test(getShortName(node)))

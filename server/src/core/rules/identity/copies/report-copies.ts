@@ -25,8 +25,9 @@ const createFix = (title: string, edits: readonly TextEdit[]): Fix => ({
   replacesLeftover: true,
 })
 
-/** `locations` are the stale `dc` and `rack` lines of the host that have evidence. */
-export function reportCopy(copy: UnfinishedCopy, locations: readonly StaleLocation[]): Violation {
+/** `suspects` are the `dc` and `rack` lines of the host that may be stale. */
+export function reportCopy(copy: UnfinishedCopy, suspects: readonly StaleLocation[]): Violation {
+  const locations = suspects.filter(({ evidence }) => evidence)
   const { node, original, peer } = copy
   const lines = listDistinctLines(copy.lines)
   const places: readonly RelatedLocation[] = [
@@ -34,7 +35,7 @@ export function reportCopy(copy: UnfinishedCopy, locations: readonly StaleLocati
     ...(peer ? [{ span: peer.section.header, message: `this peer is ${node.name} itself` }] : []),
     ...locations.map(({ key, span, expected }) => ({ span, message: `${key} should be ${expected}` })),
   ]
-  const [help, ...notes] = listSteps(copy, locations)
+  const [help, ...notes] = listSteps(copy, suspects)
 
   // The edit of a rendered location is verified by rendering again, which an edit of a variable beside it would upset.
   const edits = [
@@ -72,7 +73,8 @@ function describeCopy({ node, original, lines: [line] }: UnfinishedCopy, count: 
 }
 
 /** Lists what the user must do, as sentences without a period. */
-function listSteps(copy: UnfinishedCopy, locations: readonly StaleLocation[]): readonly string[] {
+function listSteps(copy: UnfinishedCopy, suspects: readonly StaleLocation[]): readonly string[] {
+  const locations = suspects.filter(({ evidence }) => evidence)
   const { node, original, peer } = copy
   const lines = listDistinctLines(copy.lines)
   const addresses = [
@@ -91,6 +93,10 @@ function listSteps(copy: UnfinishedCopy, locations: readonly StaleLocation[]): r
   const toType = unknown!.map(([first]) => describeChange([first!], `the address of ${node.name}`))
   const followers = unknown!.flatMap(twins => twins.slice(1).map(({ key }) => key))
 
+  const isPlaceOpen =
+    locations.length < suspects.length ||
+    (lacksAddress(copy) && locations.length === 0 && hasSameRack(node, original.node))
+
   return [
     toType.length > 0 && capitalize(toType.join(', and ')),
     followers.length > 0 && `A quick fix can then change ${listAll(followers)} to match`,
@@ -99,10 +105,7 @@ function listSteps(copy: UnfinishedCopy, locations: readonly StaleLocation[]): r
       `No file has the ${listAll(peer.unknownKeys)} of ${original.node.name}, so you must fill that in`,
     lines.some(({ key }) => key === 'PrivateKey') &&
       `Give ${node.name} a PrivateKey of its own. \`wg genkey\` prints a new one, and \`wg pubkey\` turns that into the PublicKey for its peers`,
-    lacksAddress(copy) &&
-      locations.length === 0 &&
-      hasSameRack(node, original.node) &&
-      'Check its datacenter and rack too',
+    isPlaceOpen && 'Check its datacenter and rack too',
     original.isGuess && `If ${node.name} is the original, edit ${original.node.name} instead`,
   ].filter(step => typeof step === 'string')
 }

@@ -18,7 +18,7 @@ import { listStaleRacks } from './stale-racks.ts'
 import { listDefaultLocations } from './unlisted-nodes.ts'
 
 export const listStaleLocations = memoize((cluster: Cluster): readonly StaleLocation[] => {
-  const places = listPlaces(cluster)
+  const places = isBalanced(cluster) ? [] : listPlaces(cluster)
   const shown = listShownDatacenters(cluster, places)
   const moves = [...shown.lines, ...listCountedDatacenters(cluster, move(places, shown.lines), shown.settled)]
 
@@ -30,6 +30,17 @@ export const listStaleLocations = memoize((cluster: Cluster): readonly StaleLoca
   // Saved output shows where the nodes are, so nothing is open.
   return [...moves, ...racks, ...others].filter(({ evidence }) => evidence || !cluster.observed)
 })
+
+/** Spares a healthy cluster the search. Among large racks, one node more or less causes no finding. */
+function isBalanced(cluster: Cluster): boolean {
+  const { datacenters } = cluster
+  const isFilled = ([name, factor]: readonly [string, number]): boolean => {
+    const sizes = datacenters.find(other => other.name === name)?.racks.map(({ nodes }) => nodes.length) ?? []
+    const [smallest, largest] = [Math.min(...sizes), Math.max(...sizes)]
+    return sizes.length >= Math.max(3, factor) && largest - smallest < (smallest < 10 ? 1 : 2)
+  }
+  return listCopies(cluster).length === 0 && [...getWantedDatacenters(cluster)].every(isFilled)
+}
 
 function move(places: readonly Place[], lines: readonly StaleLocation[]): readonly Place[] {
   const moved = new Map(lines.map(({ node, expected }) => [node, expected]))
