@@ -30,6 +30,7 @@ describe('five copies are one cluster, and each has one error', () => {
     ['with names that have no numbers', { hosts: words }],
     ['in a folder for each site', { place: ({ dc, rack }, file) => `${dc}/node${rack.slice(1)}/conf/${file}` }],
     ['in mirrors of their disks', { place: ({ name }, file) => `${name}.example.net/root/etc/${file}` }],
+    ['with a word that tutorials use too', { place: ({ name }, file) => `lab-${name}/${file}` }],
     ['in one folder', { place: ({ name }, file) => `conf/${file.replace('.', `-${name}.`)}` }],
   ])('%s', (_, layout) => {
     for (const files of [writeDraft(() => true, layout), withoutMesh(writeDraft(() => true, layout))]) {

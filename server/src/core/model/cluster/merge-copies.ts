@@ -15,12 +15,14 @@ import { findAnnouncedAddress, findListenName } from './duplicate-endpoints.ts'
 import type { NodeClusteringState } from './merge-by-seeds.ts'
 
 /** Words in the names of folders that hold stages or alternatives, and not hosts. */
-const stageWords: ReadonlySet<string> = new Set(
-  (
-    'step steps lesson chapter ch part exercise ex lab module unit stage phase day week task demo test case scenario ' +
-    'attempt run version v variant option before after new next blue green start final solution default template'
-  ).split(' '),
-)
+const stageWords: readonly string[] =
+  'step lesson chapter part exercise phase scenario solution attempt variant before after template'.split(' ')
+
+/** These count only alone, because `lab-db1` and `new-york-1` are hosts. */
+const weakStageWords: readonly string[] =
+  'ch ex lab module day week task demo test case run version v option new next blue green start final default'.split(
+    ' ',
+  )
 
 /** Comparing all pairs would be quadratic. */
 const maxOriginals = 8
@@ -52,7 +54,7 @@ export function mergeCopies(grouping: NodeClusteringState): void {
       const parting = findParting(first.parent, second.parent)
       if (parting === undefined) return false
       const isSite = [a, b].some(node => namesPlace(parting, getNodeDatacenter(node)))
-      return isSite || hasSiblings || (first.name !== second.name && countSharedAddresses(a, b, grouping) === 1)
+      return isSite || ((hasSiblings || first.name !== second.name) && countSharedAddresses(a, b, grouping) === 1)
     }
 
     const originals = [...groupBy(sharing, node => locateHost(node).parent).values()].map(([first]) => first!)
@@ -81,8 +83,11 @@ export const locateHost = memoize((node: Node): { readonly name: string; readonl
   return { name: baseName(folder), parent: dirName(folder) }
 })
 
-const isStageName = (name: string): boolean =>
-  /^\d{1,3}[-_]?[a-z]{3}/i.test(name) || splitNameIntoWords(name).some(word => stageWords.has(word))
+function isStageName(name: string): boolean {
+  const words = splitNameIntoWords(name)
+  const isNumberedTitle = /^\d{1,3}[-_]?[a-z]{3}/i.test(name)
+  return isNumberedTitle || words.some(word => stageWords.includes(word)) || weakStageWords.includes(words.join())
+}
 
 const isStage = (node: Node): boolean => isStageName(locateHost(node).name)
 

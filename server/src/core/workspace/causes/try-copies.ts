@@ -20,7 +20,7 @@ import {
   type UnfinishedCopy,
 } from '../../rules/identity/copies/find-copies.ts'
 import type { StaleLocation } from '../../rules/identity/copies/places.ts'
-import { reportLocations } from '../../rules/identity/copies/report-copies.ts'
+import { reportLocations } from '../../rules/identity/copies/report-locations.ts'
 import { listStaleLocations } from '../../rules/identity/copies/stale-locations.ts'
 import unfinishedCopy from '../../rules/identity/unfinished-copy.ts'
 import type { TextEdit } from '../../source/text-edit.ts'

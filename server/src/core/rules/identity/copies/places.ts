@@ -21,7 +21,7 @@ export interface StaleLocation {
   readonly span: Span
   readonly expected: string
   readonly edits: readonly TextEdit[]
-  /** What points to the expected value, such as `its path`. Without it, the line may be meant, and is never edited. */
+  /** Why it is suspected, as in `its path points`. Without it, the line may be meant, and is never edited. */
   readonly evidence: string | undefined
 }
 

@@ -1,15 +1,13 @@
-/** Words the findings about copied hosts and copied locations. */
+/** Words the finding about a host that is an unfinished copy. */
 
 import { groupBy } from '../../../collections/group-by.ts'
 import { unique } from '../../../collections/lists.ts'
 import { joinSentences } from '../../../format/message-template.ts'
 import { capitalize, formatList } from '../../../format/text-format.ts'
-import { fileEntity } from '../../../model/entity.ts'
 import type { Node } from '../../../model/node/node.ts'
 import { getNodeCassandraYamlPath } from '../../../model/node/node-layout.ts'
 import { knownValue } from '../../../source/fact.ts'
-import { isRendered, resolveOrigin } from '../../../source/rendered-file.ts'
-import { getSpanKey, getSpanText } from '../../../source/span.ts'
+import { isRendered } from '../../../source/rendered-file.ts'
 import type { TextEdit } from '../../../source/text-edit.ts'
 import type { Fix, FormerFinding, RelatedLocation, Violation } from '../../rule.ts'
 import { lacksAddress, listDistinctLines, replaceInSource, type StaleLine, type UnfinishedCopy } from './find-copies.ts'
@@ -17,7 +15,7 @@ import type { StaleLocation } from './places.ts'
 
 const listAll = (items: readonly string[]): string => formatList(items, items.length)
 
-const createFix = (title: string, edits: readonly TextEdit[]): Fix => ({
+export const createFix = (title: string, edits: readonly TextEdit[]): Fix => ({
   title,
   safe: false,
   edits,
@@ -27,8 +25,8 @@ const createFix = (title: string, edits: readonly TextEdit[]): Fix => ({
 
 /** `suspects` are the `dc` and `rack` lines of the host that may be stale. */
 export function reportCopy(copy: UnfinishedCopy, suspects: readonly StaleLocation[]): Violation {
-  const locations = suspects.filter(({ evidence }) => evidence)
   const { node, original, peer } = copy
+  const locations = suspects.filter(({ evidence }) => evidence)
   const lines = listDistinctLines(copy.lines)
   const places: readonly RelatedLocation[] = [
     ...lines.map(({ key, span }) => ({ span, message: `${key} is still that of ${original.node.name}` })),
@@ -74,24 +72,23 @@ function describeCopy({ node, original, lines: [line] }: UnfinishedCopy, count: 
 
 /** Lists what the user must do, as sentences without a period. */
 function listSteps(copy: UnfinishedCopy, suspects: readonly StaleLocation[]): readonly string[] {
-  const locations = suspects.filter(({ evidence }) => evidence)
   const { node, original, peer } = copy
+  const locations = suspects.filter(({ evidence }) => evidence)
   const lines = listDistinctLines(copy.lines)
-  const addresses = [
-    ...groupBy(
-      lines.filter(({ key }) => key !== 'PrivateKey'),
-      ({ value }) => value,
-    ).values(),
-  ]
-  const [known, unknown] = [true, false].map(isKnown => addresses.filter(([line]) => !!line!.expected === isKnown))
+
+  // Lines with one address change together.
+  const addresses = lines.filter(({ key }) => key !== 'PrivateKey')
+  const groups = [...groupBy(addresses, ({ value }) => value).values()]
+  const known = groups.filter(([line]) => line!.expected !== undefined)
+  const unknown = groups.filter(([line]) => line!.expected === undefined)
 
   const changes = [
-    ...known!.map(twins => describeChange(twins, twins[0]!.expected!)),
+    ...known.map(twins => describeChange(twins, twins[0]!.expected!)),
     ...locations.map(({ key, expected }) => `set ${key} to ${expected}`),
     ...(peer ? [`list ${original.node.name} as a peer in place of ${node.name} itself`] : []),
   ]
-  const toType = unknown!.map(([first]) => describeChange([first!], `the address of ${node.name}`))
-  const followers = unknown!.flatMap(twins => twins.slice(1).map(({ key }) => key))
+  const toType = unknown.map(([first]) => describeChange([first!], `the address of ${node.name}`))
+  const followers = unknown.flatMap(twins => twins.slice(1).map(({ key }) => key))
 
   const isPlaceOpen =
     locations.length < suspects.length ||
@@ -142,52 +139,4 @@ function listFormerFindings({ node, original, lines, peer }: UnfinishedCopy): re
   )
   const spans = peer ? [peer.section.header, ...peer.section.allowedIps.map(({ span }) => span)] : []
   return [...ofLines, ...spans.map(span => ({ rule: 'wireguard/peer-is-self', entity: node, span }))]
-}
-
-/** Reports the stale locations of one host or client. Each has evidence. */
-export function reportLocations(lines: readonly StaleLocation[]): Violation {
-  const { node, key, span, expected, evidence } = lines[0]!
-  const common = {
-    span,
-    effect: 'breaks-later',
-    certainty: 'advice',
-    entities: [node ?? fileEntity(span.file)],
-    // A whole site that kept its name is one mistake.
-    cause: key === 'dc' && lines.length === 1 ? `${getSpanText(span)} ${expected}` : getSpanKey(resolveOrigin(span)),
-  } as const
-  if (key === 'default') return { ...common, ...describeDefault(lines[0]!) }
-
-  const action = `Set ${listAll(lines.map(line => `${line.key} to ${line.expected}`))}`
-  const verb = evidence!.startsWith('its') && !evidence!.includes(' and ') ? 'points' : 'point'
-  return {
-    ...common,
-    headline: `${node ? `Node ${node.name}` : 'This client'} has ${key}=${getSpanText(span)}, but ${evidence} ${verb} to ${expected}`,
-    detail: 'The line was probably left unchanged after the file was copied.',
-    help: action,
-    related: lines.slice(1).map(line => ({ span: line.span, message: `${line.key} was probably copied too` })),
-    changesStored: node
-      ? lines.map(line => ({
-          nodes: [node],
-          property: line.key === 'dc' ? 'datacenter' : 'rack',
-          value: line.expected,
-        }))
-      : [],
-    fixes: () => [
-      createFix(
-        action,
-        lines.flatMap(({ edits }) => edits),
-      ),
-    ],
-  }
-}
-
-/** Either the entry or the address of the node may be the mistake, so there is no fix. */
-function describeDefault({ node, expected, evidence }: StaleLocation) {
-  const address = knownValue(node!.addresses.effectiveBroadcast)
-  return {
-    headline: `Node ${node!.name} gets the default location, because ${address} is not listed`,
-    help: `List the node in every copy of this file, as in \`${address}=${expected}\`, or correct its address`,
-    helpNote: evidence,
-    changesStored: [{ nodes: [node!], property: 'datacenter', value: expected.split(':')[0] }],
-  } satisfies Partial<Violation>
 }

@@ -49,10 +49,10 @@ function move(places: readonly Place[], lines: readonly StaleLocation[]): readon
 
 /** Ways to group hosts that often follow their datacenters. */
 const groupings: readonly (readonly [evidence: string, (place: Place, cluster: Cluster) => string | undefined])[] = [
-  ['its folder', ({ node }, cluster) => dirName(getOwnPath(cluster, node)).split('/')[0]],
-  ['its name', ({ node }) => node.name.replace(/\d+/g, '')],
-  ['its address', place => findBlock(place, 'site')],
-  ['its address', place => findBlock(place, 'subnet')],
+  ['its folder points', ({ node }, cluster) => dirName(getOwnPath(cluster, node)).split('/')[0]],
+  ['its name points', ({ node }) => node.name.replace(/\d+/g, '')],
+  ['its address points', place => findBlock(place, 'site')],
+  ['its address points', place => findBlock(place, 'subnet')],
 ]
 
 /** Lists the lines that the files contradict, and the hosts whose datacenter they show either way. */
@@ -69,7 +69,7 @@ function listShownDatacenters(cluster: Cluster, places: readonly Place[]) {
   const named = new Map(places.map(place => [place, findPathDatacenter(cluster, place.node)]))
   const confirmed = new Set(places.flatMap(place => (named.get(place) === place.dc ? place.dc : [])))
   for (const place of places.filter(({ dc }) => confirmed.has(dc)))
-    settle(place, named.get(place), place.node.deployed ? 'its name' : 'its path')
+    settle(place, named.get(place), place.node.deployed ? 'its name points' : 'its path points')
 
   for (const [evidence, getKey] of groupings) {
     const groups = groupBy(move(places, lines), place => getKey(place, cluster))
@@ -147,7 +147,7 @@ function listStaleClients(cluster: Cluster): readonly StaleLocation[] {
 
     const { file, start } = local.span
     const span = createSpan(file, start + offset, start + offset + local.value.length)
-    const evidence = findNameIn(file.path, names) === expected ? 'its path and its contact points' : undefined
+    const evidence = findNameIn(file.path, names) === expected ? 'its path and its contact points point' : undefined
     return { node: undefined, key: 'local-datacenter', span, expected, evidence, edits: [{ span, newText: expected }] }
   })
 }

@@ -85,7 +85,7 @@ function compareSubnets(site: Site, model: Site): readonly StaleLocation[] | und
   const lines = pairs.flatMap(({ members, twin }) => {
     const mark = getMark(twin!.members[0]!)
     return members.flatMap(place =>
-      getMark(place) !== mark && isRepeated(place, site, model) ? suspectRack(place, mark, 'its subnet') : [],
+      getMark(place) !== mark && isRepeated(place, site, model) ? suspectRack(place, mark, 'its subnet points') : [],
     )
   })
   return lines.length > 0 ? lines : undefined
@@ -113,7 +113,7 @@ function compareOrder(site: Site, model: Site): readonly StaleLocation[] | undef
   const present = marks.map(mark => site.some(place => getMark(place) === mark))
   const isGap = (index: number) => !present[index] && present.indexOf(true) < index && index < present.lastIndexOf(true)
   const lines = strays.flatMap(({ place, mark }) =>
-    suspectRack(place, mark, isGap(marks.indexOf(mark)) ? `the racks of ${model[0]!.dc}` : undefined),
+    suspectRack(place, mark, isGap(marks.indexOf(mark)) ? `the racks of ${model[0]!.dc} point` : undefined),
   )
   return isAsLarge || lines.some(({ evidence }) => evidence) ? lines : undefined
 }
