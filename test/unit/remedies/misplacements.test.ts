@@ -91,6 +91,12 @@ test('an unknown answer names its mistake, and asks for no lines of foretell.yam
   }
 })
 
+test('reads in a joining datacenter wait for its rebuild, and get no other level or RF', async () => {
+  const spec = { ...twoSites, workload: use('LOCAL_QUORUM', 'east', 'west') }
+  const files = write(spec, ['foretell.yaml', /$/, 'datacenters: { west: { state: joining } }\n'])
+  expect(await print('resilience', files)).toMatch(/First fix .* joining datacenter west\. Until `nodetool rebuild`/)
+})
+
 test('a failure in one datacenter is not blamed on a doubt about the other', async () => {
   const spec = { nodes: { east: ['r1'], west: twoSites.nodes.west }, replication: { east: 3, west: 3 } }
   const files = write({ ...spec, workload: use('LOCAL_QUORUM', 'east') }, [yaml, 'name: prod', 'name: pord'])

@@ -33,18 +33,20 @@ const replicaRules: readonly string[] = [
   'consistency/level-never-met',
   'client/no-local-replicas',
   'replication/factor-exceeds-nodes',
+  'consistency/read-may-be-empty',
 ]
 
 export function findBlocker(goal: Goal): Blocker | undefined {
   const { keyspace, kinds } = goal
   const cluster = keyspace.cluster!
 
-  // The network is to blame if the requests would work, or the goal be reached, once all nodes reach each other.
+  // The network is to blame if the requests would work, or the goal be reached, once all nodes reach each other. What
+  // a lost tunnel or gateway does depends on the missing route in any case.
   const connected = hasMissingRoutes(cluster) ? connect(keyspace) : keyspace
   if (connected !== keyspace) {
     const finding = findRouteFinding(cluster)
     if (failsWithAllUp(keyspace, 'stated') && !failsWithAllUp(connected, 'stated')) return { finding }
-    if (finding && kinds.length > 0 && !kinds.some(isMeshKind) && goal.isReached(connected)) return { finding }
+    if (finding && kinds.length > 0 && (kinds.some(isMeshKind) || goal.isReached(connected))) return { finding }
   }
 
   // Any other blocker makes requests fail with all nodes up. They lack either replicas of their own keyspace, or those

@@ -19,7 +19,7 @@ import { runKeyspaceRules } from '../workspace/check-subjects.ts'
 import { type BlockingFinding, findBlocker } from './blockers.ts'
 import { listFactorChanges } from './change-facts.ts'
 import type { Remedy } from './describe-remedy.ts'
-import { combineGoals, createAssertionGoal, createFindingGoal, type Goal } from './goals.ts'
+import { combineGoals, createAssertionGoal, createFindingGoal, type Goal, isAboutLevels } from './goals.ts'
 import { adviseOnSecondSite, explainWhyNoRfWorks } from './obstacles.ts'
 import { applyChange, isRoutedByDriver, listLevelChanges, type RemedyChange } from './remedy-change.ts'
 import {
@@ -83,7 +83,7 @@ function deferTo(finding: RawFinding | undefined, goal: Goal): RemedySearch {
   if (!finding)
     return { remedies: [], firstStep: 'First fix the findings that keep the nodes from reaching each other' }
   const own = createFindingGoal(finding)
-  const found = own ? searchRemedies(own) : noGoals
+  const found = own && (own.key === goal.key || !isAboutLevels(own)) ? searchRemedies(own) : noGoals
   const remedies = found.remedies.filter(({ change }) => !changesLostDatacenter(goal, change))
   if (own?.key === goal.key || (remedies[0] && reaches(goal, remedies[0])))
     return { remedies: remedies.filter(remedy => reaches(goal, remedy)) }

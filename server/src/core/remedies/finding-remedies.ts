@@ -10,7 +10,7 @@ import { renderText } from '../format/text.ts'
 import { composeMessage } from '../rules/compose-message.ts'
 import type { Remedy } from './describe-remedy.ts'
 import { findRemedies } from './find-remedies.ts'
-import { createFindingGoal } from './goals.ts'
+import { createFindingGoal, isAboutLevels } from './goals.ts'
 
 export interface FindingRemedy extends Remedy {
   /** The finding also has other keyspaces, which `expenses` name. */
@@ -74,9 +74,10 @@ function search(finding: Advised): FindingRemedies {
       plan: undefined,
     }),
   }))
-  // The help of a rule about levels states its condition, and one about the mesh offers what no remedy can.
-  if (goal.kinds.length === 0 && !goal.moves.includes('raise')) return { remedies }
+  if (isAboutLevels(goal)) return { remedies }
   if (found.firstStep) return { remedies, firstStep: sanitizeMessage(found.firstStep) }
+
+  // The help of a rule about the mesh offers what no remedy can.
   const recommended = goal.isAssertion || !goal.kinds.some(isMeshKind) ? remedies[0] : undefined
   const alternatives = remedies.filter(remedy => remedy !== recommended)
   return { remedies, recommended, alternatives, obstacle: found.obstacle && sanitizeMessage(found.obstacle) }

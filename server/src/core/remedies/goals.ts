@@ -185,6 +185,9 @@ const meansByRule: Readonly<Record<string, Means>> = {
   'consistency/stale-after-failover': strongerLevel,
 }
 
+/** The help of a rule about levels states a condition that no remedy has, so it is never replaced. */
+export const isAboutLevels = ({ kinds, moves }: Goal): boolean => kinds.length === 0 && !moves.includes('raise')
+
 /** Returns undefined if no remedy can resolve findings of this kind. */
 export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' | 'goal'>): Goal | undefined {
   const { rule, severity, goal } = finding

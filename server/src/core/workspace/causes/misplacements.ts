@@ -34,6 +34,10 @@ const layoutPlans = ['add-node', 'add-datacenter', 'change-factor', 'change-stra
 const advisesOnDesign = ({ goal, plan }: RawFinding): boolean =>
   goal !== undefined || layoutPlans.includes(plan?.procedure ?? '')
 
+/** Such a help counts the nodes and racks of a datacenter, and has no plan. */
+const advisesOnRacks = ({ entities, fixes }: Finding): boolean =>
+  entities.some(({ kind }) => kind === 'datacenter') && fixes().length === 0
+
 const listEntities = ({ entities, relatedEntities }: RawFinding): readonly Entity[] => [...entities, ...relatedEntities]
 
 /** Marks the findings that misplace something, and withdraws the advice that was computed from that place. */
@@ -58,7 +62,7 @@ export function waitForMisplacements(findings: readonly Finding[], names: Entity
   const all = [...marks.values()].flat()
   return findings.map(finding => {
     if (marks.has(finding)) return { ...finding, misplacements: marks.get(finding)! }
-    const cluster = advisesOnDesign(finding) ? findCluster(finding) : undefined
+    const cluster = advisesOnDesign(finding) || advisesOnRacks(finding) ? findCluster(finding) : undefined
     const mistake = cluster && findMisplacement(all, cluster, findKeyspaceName(finding))
     return mistake ? withdrawAdvice(finding, mistake) : finding
   })
