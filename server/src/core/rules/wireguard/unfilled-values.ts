@@ -117,10 +117,13 @@ PersistentKeepalive = 25
     const terms = getWireGuardTerms(parsed)
     const keys = unique(values.map(({ key }) => terms.key(key)))
     const outcome = `${terms.program} will reject ${parsed.managed?.tool === 'systemd-networkd' ? 'the stand-in' : 'this file'}`
+    // An example may have placeholders of the same form, and then has one for its private key too.
+    const draftEffect = isCleanedCopy(parsed) && !belongsToNode ? 'informs' : 'breaks-later'
+
     yield {
       span: first.span,
-      effect: rejected.length === 0 ? 'breaks-later' : chooseEffect(parsed, belongsToNode, hasAssumedKeys),
-      warnsOfOutage: rejected.length === 0,
+      effect: rejected.length === 0 ? draftEffect : chooseEffect(parsed, belongsToNode, hasAssumedKeys),
+      ...(rejected.length === 0 && { warnsOfOutage: true }),
       headline:
         values.length === keys.length
           ? msg`${keys} [is|are] not filled in, so ${outcome}`

@@ -80,7 +80,14 @@ export function* explainCluster(
   const isOfCopy = ({ node, evidence }: StaleLocation) => evidence && copies.some(copy => copy.node === node)
   const edits = [...copies.flatMap(listTrialEdits), ...suspects.filter(isOfCopy).flatMap(listSourceEdits)]
   const finished = yield* tryEdits(edits, others, context)
-  const { removed, strays } = finished
+  const { strays } = finished
+
+  // A loop over copied variables repeats the public key too, for which a trial has no other value.
+  const isDeployed = copies.some(({ node, isTypo }) => node.deployed && !isTypo)
+  const removed = [
+    ...finished.removed,
+    ...others.filter(({ rule }) => isDeployed && rule === 'wireguard/repeated-peer'),
+  ]
 
   if (copies.some(lacksAddress)) {
     const waiting = others.filter(countsHosts).filter(createOwnCheck(cluster, context))
