@@ -27,6 +27,13 @@ test('it gives the old and the new value of each edit, and counts what remains',
   `)
 })
 
+test('it gives a map as it is written in the end', async () => {
+  const simple = "'class': 'SimpleStrategy', 'replication_factor': 1"
+  expect(await summarize(['schema', replication, `{${simple}}`])).toContain(
+    `(${simple} becomes 'class': 'NetworkTopologyStrategy', 'graz': 3, 'porto': 3)`,
+  )
+})
+
 test('it lists each edit of a fix for several places', async () => {
   const output = await summarize(['porto1/jvm', /8G/g, '8GB'], ['graz1/jvm', /8G/g, '6GB'])
   expect(output).not.toContain('similar fix')

@@ -78,8 +78,8 @@ function describeStep({ parts, skipped }: MendingStep, formatPath: FormatPath): 
 }
 
 const maxChanges = 4
-/** A longer addition is a whole statement or section, which its action names. */
-const maxAdditionLength = 100
+/** A longer addition is a whole section, which its action names. */
+const maxAdditionLength = 400
 
 /** Adds the values, as in `Set MTU to 1380 (was 1500)`, and repeats none. */
 function describeDetails({ action, changes, premise }: StepPart): string {

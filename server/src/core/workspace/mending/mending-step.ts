@@ -57,7 +57,7 @@ function toPart(fixes: readonly Fix[]): StepPart {
   const { file, start } = edits[0]!.span
 
   // The files of many hosts get the same edit, and only the first is examined for secrets.
-  const alike = groupBy(edits, ({ span, newText }) => `${getSpanText(span)}\n${newText}`)
+  const alike = groupBy(joinNeighbors(edits), ({ span, newText }) => `${getSpanText(span)}\n${newText}`)
   return {
     action: caveat?.action ?? title,
     premise,
@@ -65,6 +65,21 @@ function toPart(fixes: readonly Fix[]): StepPart {
     line: offsetToPosition(file, start).line + 1,
     changes: [...alike.values()].flatMap(([first]) => findValueChange(first!) ?? []),
   }
+}
+
+const maxGap = 8
+
+/** The key and the value of one entry may have an edit each, and neither alone gives what is written. */
+function joinNeighbors(edits: readonly TextEdit[]): readonly TextEdit[] {
+  const joined: TextEdit[] = []
+  for (const inFile of groupBy(edits, ({ span }) => span.file).values())
+    for (const { span, newText } of inFile.toSorted((a, b) => a.span.start - b.span.start || a.span.end - b.span.end)) {
+      const last = joined.at(-1)
+      const gap = last?.span.file === span.file ? getSpanText({ ...span, start: last.span.end, end: span.start }) : '\n'
+      if (!last || gap.length > maxGap || gap.includes('\n')) joined.push({ span, newText })
+      else joined[joined.length - 1] = { span: { ...last.span, end: span.end }, newText: last.newText + gap + newText }
+    }
+  return joined
 }
 
 /** An entry of a map, a string of CQL, or any other value without its quotes. */
