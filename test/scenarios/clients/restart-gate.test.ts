@@ -19,22 +19,22 @@ describe('a node that will not start', () => {
 
   test('leaves the answer OK, with one warning', async () => {
     const output = await print('simulate --lose db3', broken)
-    expect(output).toMatch(/^OK .* WARN Node db3 will not start again\. dc1\/db3\/cassandra.yaml:\d+: /)
+    expect(output).toMatch(/^WARN Node db3 will not start again\. dc1\/db3\/cassandra.yaml:\d+: .* OK With/)
     expect(output.match(/WARN/g)).toHaveLength(1)
   })
 
   test('is told apart from the other services of its Compose file', async () => {
     const text = containers(3).replace(/db3: .*SEEDS: db1/, '$&, CASSANDRA_NUM_TOKENS: many')
     expect(await gate('db3', text)).toContain('Node db3 will not start again')
-    expect(await gate('db2', text)).not.toContain('will not start again')
+    expect(await gate('db2', text)).toMatch(/^OK Outage check passed.* WARN Node db3 will not start again/)
   })
 
-  test('closes the gate although a baseline hides it from check and from the answer', async () => {
+  test('closes the gate although a baseline hides it from check', async () => {
     const { findings } = JSON.parse(await print('check --format json', broken))
     const baseline = JSON.stringify({ version: 2, findings: findings.map(({ id }: { id: string }) => id) })
     const text = `${broken}#- foretell.yaml\nbaseline: known.json\n#- known.json\n${baseline}\n`
     expect(await gate('db3', text)).toMatch(/Outage check failed.* Your baseline hides this error/)
-    expect(await print('simulate --lose db3', text)).not.toContain('WARN')
+    expect(await print('simulate --lose db3', text)).toMatch(/^WARN .* Your baseline hides this error/)
   })
 
   test('does not count if its rule is off', async () => {

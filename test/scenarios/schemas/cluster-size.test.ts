@@ -17,7 +17,7 @@ const keep = (fixture: string, paths: RegExp): string =>
 test.each([
   ['left,right,gone', '', /^FAIL/],
   ['${SEEDS}', '', /^UNKNOWN/],
-  ['left,192.0.2.7', "ports: ['7000:7000'], ", /^OK/],
+  ['left,192.0.2.7', "ports: ['7000:7000'], ", /^WARN .* announces its container address.* OK With node left down/],
 ])('two containers at RF 3 with seeds %s %s give %s', async (seeds, ports, status) => {
   const service = (name: string, more: string) =>
     `  ${name}: { image: 'cassandra:5.0', ${more}environment: { CASSANDRA_SEEDS: '${seeds}' } }\n`

@@ -143,7 +143,7 @@ describe('a K8ssandraCluster', () => {
   test('rebuilds a new datacenter itself', () => {
     const review = reviewReplacement(schema + k8ssandra, [east, east + west], annotate)
     expect(review.findings).toEqual(['info operator-adds-datacenter'])
-    expect(review.text).not.toContain('nodetool')
+    expect(review.text).not.toContain('nodetool rebuild')
   })
 
   test('does not remove a datacenter that still has replicas', () => {
@@ -159,5 +159,6 @@ test.each([
 ])('suggests no nodetool command for a setting of a %s, whose pods restart', (_, resource) => {
   const review = reviewReplacement(resource, ['3h', '2h'])
   expect(review.report.changes).toMatchObject([{ key: 'max_hint_window', takesEffect: 'restart' }])
-  expect(review.text).not.toContain('nodetool')
+  // The repair after a long outage is no way to apply the setting.
+  expect(review.text).not.toMatch(/nodetool (?!repair)/)
 })

@@ -90,7 +90,7 @@ test('starts with the worst step, even if it is the last', () => {
 test('gives no all-clear for a restart with files that Cassandra already rejects', () => {
   const broken = loadTwoDatacenters('5.0', [['phi_convict_threshold', 'phi_convict_treshold']])
   expect(planText(broken, 'rolling-restart')).toMatch(
-    /^✗ A precondition .* before the restart\. .*phi_convict_treshold/m,
+    /^✗ A precondition .* will not start again\. .*phi_convict_treshold/m,
   )
 })
 

@@ -50,6 +50,14 @@ const withTopologyFile = () => {
   ])
 }
 
+// No step promises anything about nodes that will not start, so the files must fit their version.
+const settingsOf41: readonly [string, string][] = [['storage_compatibility_mode: NONE\n', '']]
+const settingsOf40: readonly [string, string][] = [
+  ...settingsOf41,
+  ['commitlog_sync_period: 10s', 'commitlog_sync_period_in_ms: 10000'],
+  ['max_hint_window: 3h', 'max_hint_window_in_ms: 10800000'],
+]
+
 export const procedureCases: readonly ProcedureCase[] = [
   { name: 'add-datacenter', request: { datacenter: 'madrid', hosts: madridHosts } },
   { name: 'remove-datacenter', request: { datacenter: 'frankfurt' } },
@@ -77,9 +85,19 @@ export const procedureCases: readonly ProcedureCase[] = [
   { name: 'change-seeds', request: { to: '10.20.1.13,10.20.2.13' } },
   { name: 'internode-encryption', request: { to: 'all' } },
   { name: 'internode-encryption', request: { to: 'dc' } },
-  { name: 'internode-encryption', request: { to: 'all' }, version: '4.0' },
+  {
+    name: 'internode-encryption',
+    request: { to: 'all' },
+    version: '4.0',
+    createStart: () => loadTwoDatacenters('4.0', settingsOf40),
+  },
   { name: 'rolling-restart', request: {}, isRoundTrip: true },
-  { name: 'upgrade', request: { to: '4.1.10' }, version: '4.1' },
+  {
+    name: 'upgrade',
+    request: { to: '4.1.10' },
+    version: '4.1',
+    createStart: () => loadTwoDatacenters('4.1', settingsOf41),
+  },
   { name: 'upgrade', request: { to: '6.0' } },
   { name: 'upgrade', request: { to: '5.0' }, version: '4.1' },
   { name: 'switch-clients', request: { datacenter: 'amsterdam', to: 'frankfurt' }, isRoundTrip: true },

@@ -16,7 +16,6 @@ import { computeSingleFailureTolerance } from '../../simulation/tolerance/keyspa
 import type { RequestResult } from '../../simulation/verdict/assess-failure.ts'
 import { describeNeededNodes } from '../../simulation/wording/assumed-node-messages.ts'
 import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
-import { summarizeFaults } from '../../simulation/wording/fault-messages.ts'
 import { describeTrafficMove } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
@@ -42,7 +41,7 @@ import {
   renderOutageTable,
 } from './outage-table.ts'
 import { describeOverlap } from './read-after-write.ts'
-import { findOtherCause, isWeak } from './weakest-failure.ts'
+import { findOtherCause, isWeak, summarizeFaultsBeside } from './weakest-failure.ts'
 
 export interface QuorumHover {
   readonly markdown: string
@@ -72,8 +71,8 @@ export function renderKeyspaceHover(answer: KeyspaceTolerance, maxRows = 3): Quo
     !keyspace.isSystem &&
     describeOverlap(keyspace, [...all, ...subject.expected.requests], { levels: levels.map(used => used.level) })
   const used = outcomes.filter(({ isUsed }) => isUsed).map(outcome => `${outcome.level} ${drawOutcome(outcome)}`)
-  const faults = answer.scorecard.current.result === 'fails' ? [] : subject.listFaults()
-  const warning = faults.length > 0 && `**WARN** ${escapeMarkdownText(summarizeFaults(faults))}.`
+  const faults = summarizeFaultsBeside(answer)
+  const warning = faults && `**WARN** ${escapeMarkdownText(faults)}.`
   return {
     markdown: [warning, lead, notes].filter(Boolean).join('  \n'),
     background: [renderOutageTable(answer, unit, outcomes), overlap].filter(Boolean).join('\n\n'),

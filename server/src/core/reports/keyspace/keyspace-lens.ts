@@ -9,22 +9,21 @@ import { losesOnlyOwnDatacenter } from '../../simulation/verdict/lost-datacenter
 import type { ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { markAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
-import { summarizeFaults } from '../../simulation/wording/fault-messages.ts'
 import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatSurvivalConditions } from '../../simulation/wording/survival-conditions.ts'
 import { describeFailureUnit } from '../../simulation/wording/unit-names.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import type { KeyspaceTolerance, LevelInUse } from './level-in-use.ts'
 import { formatCause } from './level-tables.ts'
-import { assessUnit, findOtherCause, isWeak } from './weakest-failure.ts'
+import { assessUnit, findOtherCause, isWeak, summarizeFaultsBeside } from './weakest-failure.ts'
 
 /** With `before`, the answer in the base revision, an edit of the replication shows as `tolerates 1 node → 0`. */
 export function summarizeKeyspace(answer: KeyspaceTolerance, before?: KeyspaceTolerance): string {
   const { keyspace, subject } = answer
   const truncation =
     listTruncations(keyspace).length > 0 && !answer.row && !isWeak(answer) && 'TRUNCATE needs every node; '
-  const faults = answer.scorecard.current.result === 'fails' ? [] : subject.listFaults()
-  const warning = faults.length > 0 && `WARN: ${summarizeFaults(faults)}. `
+  const faults = summarizeFaultsBeside(answer)
+  const warning = faults && `WARN: ${faults}. `
   return msg`${warning}${truncation}${summarizeTolerance(answer, before)}${markAssumedNodes(subject.scenario.cluster)}`
 }
 

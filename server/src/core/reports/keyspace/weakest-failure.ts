@@ -15,6 +15,7 @@ import type { AssessedCluster, Assessment, RequestResult } from '../../simulatio
 import { assessFailure } from '../../simulation/verdict/assess-failure.ts'
 import type { Scorecard, ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { computeScorecard, findWeakestRow } from '../../simulation/verdict/scorecard.ts'
+import { summarizeFaults } from '../../simulation/wording/fault-messages.ts'
 import { getVerdictStatus } from '../../simulation/wording/summary-lines.ts'
 import { formatFailureTarget } from '../../simulation/wording/unit-names.ts'
 
@@ -71,4 +72,10 @@ export function findOtherCause(request: RequestResult | undefined): LevelVerdict
   if (!request || request.result === 'ok') return undefined
   if (request.outcome.changingNodes) return 'pending'
   return request.source === 'login' ? 'role' : request.unmet?.dependency.kind
+}
+
+/** Returns a few words about the faults, unless the answer already says that no node can be spared. */
+export function summarizeFaultsBeside({ subject, scorecard, row }: Weakness): string | undefined {
+  const faults = scorecard.current.result === 'fails' || row?.kind === 'node' ? [] : subject.listFaults()
+  return faults.length > 0 ? summarizeFaults(faults) : undefined
 }
