@@ -129,6 +129,11 @@ describe('with two readings, the help names both, and the bulk fix changes nothi
   })
 })
 
+test('resilience names the other reading before it advises new nodes', async () => {
+  const output = await printOnFixture('resilience', toFixture(setLine(flat, 'db6', 'rack=r1')))
+  expect(output).toMatch(/If db6 is really in another rack, .* To survive the loss of a rack, add/)
+})
+
 test.each<[string, Files]>([
   ['two racks in each datacenter', write((_, index) => ({ rack: `r${((index % 3) % 2) + 1}` }))],
   [

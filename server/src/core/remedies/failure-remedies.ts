@@ -19,6 +19,8 @@ import { createFailureGoal } from './goals.ts'
 import { applyChange } from './remedy-change.ts'
 
 export interface KeyspaceRemedies extends RemedySearch {
+  /** Set if the first remedy adds nodes that a corrected location may make needless. */
+  readonly otherReading?: string
   readonly keyspace: string
 }
 
@@ -45,7 +47,8 @@ export function findFailureRemedies(
       const search = mistake
         ? { remedies: [], firstStep: describeFirstStep(mistake), blocker: mistake }
         : findRemedies(createGoal(keyspace), isHypothetical(keyspace))
-      return { keyspace: keyspace.name, ...search }
+      const otherReading = search.remedies[0]?.change.addNodes && subject.findOtherReading()
+      return { keyspace: keyspace.name, ...search, ...(otherReading && { otherReading }) }
     })
 }
 

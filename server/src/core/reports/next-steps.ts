@@ -172,7 +172,7 @@ function toStep(
   verbose: boolean,
   previous?: readonly KeyspaceRemedies[],
 ): ReportStep {
-  const { remedies, obstacle, firstStep } = group.at(-1)!
+  const { remedies, obstacle, firstStep, otherReading } = group.at(-1)!
   if (firstStep) return { action: `${firstStep}.` }
   const [recommended, ...others] = remedies
   if (!recommended) return { action: obstacle! }
@@ -196,15 +196,16 @@ function toStep(
   // The title of a remedy names what it weakens, which its steps alone do not.
   const isSaid = steps !== whole.steps && recommended.loss === previous!.at(-1)!.remedies[0]!.loss
   const loss = !isSaid && recommended.loss
+  const opening = joinSentences(otherReading && `${otherReading}.`, purpose)
   if (steps.length === 1)
     return {
-      action: joinSentences(toParagraph(`${purpose}, ${steps[0]!.action}`, steps[0]!.conditions), loss),
+      action: joinSentences(toParagraph(`${opening}, ${steps[0]!.action}`, steps[0]!.conditions), loss),
       ...ending,
     }
   const items = steps.map(({ action, conditions }, index) =>
     joinSentences(toParagraph(capitalize(action), conditions), index === steps.length - 1 && loss),
   )
-  return { action: `${purpose}:`, items, ...ending }
+  return { action: `${opening}:`, items, ...ending }
 }
 
 const describeTrafficStep = (target: string): ReportStep => ({

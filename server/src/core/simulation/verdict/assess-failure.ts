@@ -64,6 +64,8 @@ export interface AssessedCluster {
   readonly listFaults: () => readonly ClusterFault[]
   /** Finds a mistake that the advice on a keyspace must wait for, which runs the rules too. */
   readonly findMisplacement: (keyspace: string) => Misplacement | undefined
+  /** Finds the sentence that says that a shortage may be only a copied `dc` or `rack` line. */
+  readonly findOtherReading: () => string | undefined
 }
 
 export function prepareAssessment(
@@ -83,6 +85,12 @@ export function prepareAssessment(
       listClusterFaults(scenario.cluster, workspace.faults?.standing ?? [], expected.coversKeyspace),
     ),
     findMisplacement: keyspace => findMisplacement(listMisplacements(), scenario.cluster, keyspace),
+    findOtherReading: () =>
+      workspace.findings?.find(
+        ({ otherReading, entities }) =>
+          otherReading &&
+          entities.some(entity => 'cluster' in entity && entity.cluster?.name === scenario.cluster.name),
+      )?.otherReading,
     doubts: listDoubts(scenario, { selection, expected }, workspace),
   }
 }

@@ -9,6 +9,7 @@ import { listOwnClientGaps, listUnconnectedGaps } from '../../model/client/clien
 import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { completeCluster, needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
+import type { Entity } from '../../model/entity.ts'
 import type { WorkspaceFaults } from '../../model/fault.ts'
 import type { FileJoins } from '../../model/joins/file-joins.ts'
 import { couldChange, type UnreadContext } from '../../model/joins/unread-scope.ts'
@@ -34,7 +35,12 @@ export interface WorkspaceContext extends UnreadContext {
   readonly joins?: FileJoins
   /** Reading them runs the rules. */
   readonly faults?: WorkspaceFaults
-  readonly findings?: readonly { readonly rule: string; readonly misplacements?: readonly Misplacement[] }[]
+  readonly findings?: readonly {
+    readonly rule: string
+    readonly entities: readonly Entity[]
+    readonly misplacements?: readonly Misplacement[]
+    readonly otherReading?: string
+  }[]
 }
 
 /** An entry in a file of other clusters does not count. One in a file of none counts for all that it could change. */
