@@ -95,10 +95,15 @@ describe.each([
     ['one word for every key', { key: () => 'REDACTED' }],
     ['one placeholder for every key', { key: () => '<public key>' }],
     ['names in place of keys', { key: peer => `DB${peer}_PUBLIC_KEY` }],
-    ['blanked keys', { key: peer => `[pk_${peer}]` }],
     ['one key for two laptops', { more: laptop('10.9.0.1') + laptop('10.9.0.2') }],
   ])('%s leave it open', (_, tunnel) => {
     expect(passesGate({ ...onOneHost(tunnel), ...stated }, lost)).toBe(true)
+  })
+
+  test('blanked keys that are reported as an error close it', () => {
+    const files = { ...onOneHost({ key: peer => `[pk_${peer}]` }), ...stated }
+    expect(listFindings(files)).toContain('error wireguard/unfilled-values')
+    expect(passesGate(files, lost)).toBe(false)
   })
 })
 
