@@ -20,7 +20,7 @@ import { markConsequence } from './revise-fixes.ts'
 import { countsHosts, type Explanation, explainCluster } from './try-copies.ts'
 
 /** The findings that no copy explains. */
-export interface Unexplained {
+interface Unexplained {
   /** Its `finalize` returns only those. */
   readonly context: CauseContext
   /** Adds the others again, once the causes of these have been traced. */

@@ -12,7 +12,7 @@ import { knownValue } from '../../../source/fact.ts'
 import type { ParsedWireGuard, WireGuardPeer } from '../../../syntax/wireguard/syntax-tree.ts'
 import { getShortName } from './place-names.ts'
 
-export interface PeerRoster {
+interface PeerRoster {
   readonly listAt: (address: string) => readonly WireGuardPeer[]
   readonly listWithKey: (publicKey: string) => readonly WireGuardPeer[]
   /** Lists the sections whose comment names the node. */
