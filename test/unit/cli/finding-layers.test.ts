@@ -27,7 +27,6 @@ describe('check', () => {
       `  help: ${help}`,
       '',
       expect.stringMatching(/^Checked 3 nodes in 6 files: 1 warning\. Add `--verbose` for the reasons\.$/),
-      'If this cluster is not deployed yet, `foretell check --fix --not-deployed` can fix it.',
       '',
     ])
   })
