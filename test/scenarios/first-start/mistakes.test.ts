@@ -110,6 +110,14 @@ describe('seeds that are WireGuard endpoints', () => {
     expect((await mend(draft)).files).toEqual(healthy)
   })
 
+  test('are an error on a node that a misspelled cluster name sets apart', async () => {
+    const draft = spoil([
+      ['graz3/cassandra.yaml', seeds, endpoints],
+      ['graz3/cassandra.yaml', 'Trams', 'Tramways'],
+    ])
+    expect(await listFindings(draft, 'reach/seed-not-covered')).toMatchObject([{ severity: 'error' }])
+  })
+
   test('are found by host name too', async () => {
     const named = spoil([['wg0.conf', '198.51.100.11', 'porto1.example.net']])
     const { files } = await mend(spoil([['cassandra.yaml', '"10.44.1.1,', '"porto1.example.net,']], named))

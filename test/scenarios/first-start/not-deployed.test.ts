@@ -167,6 +167,13 @@ describe('the list of what the files cannot show', () => {
     expect(await list(createRacks('abc', [1, 2]))).not.toMatch(/UDP|tunnel/)
   })
 
+  test('names the statements and the settings of clients that no file has', async () => {
+    const { steps, checklist } = (await report(spoil([passwords, roles]))).firstStart!
+    expect(steps[1]).toMatch(/CREATE ROLE.*GRANT/)
+    expect(checklist).toContain('Every client sets its local datacenter to graz or porto.')
+    expect(await list(spoil([['wg0.conf', /Address.*\n/, '']]))).toContain('has no Address')
+  })
+
   test('names ports, stores, and the clients whose TLS and credentials were not checked', async () => {
     const tls = `client_encryption_options:\n  enabled: true\n  keystore: /srv/node.p12\n  keystore_password: s3cond-Choice\n`
     const text = await list({

@@ -4,8 +4,8 @@ import { listGateways } from '../analysis/network/reachability.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
-import { formatList } from '../format/text-format.ts'
-import { type Client, isStated } from '../model/client/client.ts'
+import { formatAlternatives, formatList } from '../format/text-format.ts'
+import { type Client, type ClientSetting, isStated } from '../model/client/client.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listensOnlyInTunnel } from '../model/cluster/endpoint-seeds.ts'
 import { listStartOrder } from '../model/cluster/start-order.ts'
@@ -14,13 +14,14 @@ import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts
 import type { MeshInterface } from '../model/mesh/mesh.ts'
 import { getClientEncryption } from '../model/node/encryption.ts'
 import type { Node } from '../model/node/node.ts'
-import { getBooleanSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
+import { getBooleanSetting, getClassSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { findStartupConfig } from '../model/node/settings-validation.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import { getOriginPath, isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
+import { getSpanText } from '../source/span.ts'
 import { listTlsStores } from '../validation/cassandra-yaml/startup/encryption.ts'
 import { adviseOnRoleSetup } from '../workspace/first-start/undeployed-findings.ts'
 import { findUndeployedScope } from '../workspace/first-start/undeployed-scope.ts'
@@ -70,6 +71,7 @@ export function describeFirstStart(
   const steps = [
     describeAllocationKeyspace(cluster),
     describeRoleSetup(cluster, formatPath),
+    ...describeMissingStatements(cluster),
     order.length > 1 && describeStartOrder(order),
   ]
   const toSentences = (lines: readonly Line[]) => lines.flatMap(line => (line ? redactMessage(line) : []))
@@ -99,6 +101,9 @@ function describeTunnels(cluster: Cluster): readonly Line[] {
 
   const byPort = groupBy(mesh.interfaces, ({ file }) => knownValue(file.interface.listenPort))
   const withoutKey = mesh.interfaces.filter(({ publicKey }) => publicKey === undefined)
+  const withoutAddress = mesh.interfaces.filter(
+    ({ addresses, file }) => addresses.length === 0 && !file.interface.addressesUnknown,
+  )
   const { network } = getClusterAnalysisInput(cluster)
   const gateways = network ? listGateways(network).map(index => network.hosts[index]!) : []
   const behindGateways = gateways.length > 0 && nodes.some(({ wireguard }) => wireguard.length === 0)
@@ -106,6 +111,8 @@ function describeTunnels(cluster: Cluster): readonly Line[] {
   return [
     ...[...byPort].map(([port, some]) => !!port && `UDP port ${port} is open on ${name(some)}.`),
     withoutKey.length > 0 && `The private key on ${name(withoutKey)} belongs to the PublicKey that its peers list.`,
+    withoutAddress.length > 0 &&
+      `The tunnel on ${name(withoutAddress)} gets an address, although its file has no Address.`,
     gateways.length > 0 && `IP forwarding is on at ${formatList(gateways, 8)}.`,
     behindGateways && 'Each node has a route to the other datacenters through its gateway.',
     nodes.some(listensOnlyInTunnel) &&
@@ -171,21 +178,29 @@ const describeEmptyData = ({ nodes }: Cluster): string =>
 
 /** Names what the nodes demand of a client, unless its files show that it complies. */
 function describeClients(cluster: Cluster): readonly Line[] {
-  const { nodes, clients } = cluster
+  const { nodes, clients, datacenters } = cluster
   const withTls = nodes.filter(node => knownValue(getClientEncryption(node)) === 'on')
   const needsCertificate = withTls.some(node =>
     knownValue(getBooleanSetting(node, 'client_encryption_options.require_client_auth')),
   )
 
-  const describe = (demand: string, getSetting?: (client: Client) => Client['usesTls']): Line => {
-    const isShown = (setting: Client['usesTls'] | undefined) => setting && isStated(setting) && setting.value
+  const describe = (demand: string, getSetting?: (client: Client) => ClientSetting<unknown>): Line => {
+    const isShown = (setting: ClientSetting<unknown> | undefined) => setting && isStated(setting) && setting.value
     const names = unique(clients.filter(client => !isShown(getSetting?.(client))).map(formatClientName))
     if (clients.length === 0) return `Every client ${demand}.`
     return (
       names.length > 0 && `${names.length > 1 ? 'Each of the clients' : 'Client'} ${formatList(names, 8)} ${demand}.`
     )
   }
+  const localNames = formatAlternatives(datacenters.map(({ name }) => name))
+  // The Java driver, which is the default, needs the name even if there is no other.
+  const needsLocalName = datacenters.length > 1 || clients.some(({ driver }) => !driver)
   return [
+    clients.length === 0 && describe('has addresses of these nodes as its contact points'),
+    needsLocalName &&
+      localNames !== '' &&
+      describe(`sets its local datacenter to ${localNames}`, ({ profiles }) =>
+        profiles[0].loadBalancing.localDatacenter),
     withTls.length > 0 && describe("uses TLS, and trusts the nodes' certificates", ({ usesTls }) => usesTls),
     needsCertificate && describe('has a certificate of its own, because require_client_auth is on'),
     findLoginWorkload(cluster) &&
@@ -212,4 +227,24 @@ function describeRoleSetup(cluster: Cluster, formatPath: (path: string) => strin
     `${adviseOnRoleSetup(`the ALTER KEYSPACE ${authKeyspaceName} at ${place}`)}.`,
     'Logins can fail until that repair has finished.',
   )
+}
+
+/** A new cluster has nothing that somebody once created by hand. */
+function describeMissingStatements(cluster: Cluster): readonly Line[] {
+  const { clients, keyspaces, nodes, schemas } = cluster
+  const statements = schemas.flatMap(script => script.statements)
+  const uncreated = unique(clients.flatMap(({ keyspace }) => knownValue(keyspace) ?? [])).filter(
+    used => !keyspaces.some(({ name }) => name === used),
+  )
+
+  const needsRole = findLoginWorkload(cluster) && !statements.some(({ kind }) => kind === 'create-role')
+  const needsGrant =
+    nodes.some(node => knownValue(getClassSetting(node, 'authorizer')) === 'CassandraAuthorizer') &&
+    !statements.some(({ span }) => getSpanText(span).slice(0, 5).toLowerCase() === 'grant')
+  const actions = [
+    uncreated.length > 0 && msg`CREATE KEYSPACE for ${uncreated}`,
+    needsRole && 'CREATE ROLE with LOGIN and a password',
+    needsGrant && 'GRANT for the permissions of each role',
+  ].flatMap(action => action || [])
+  return [actions.length > 0 && `Your scripts lack what the clients need, so also run ${listAll(actions)}.`]
 }

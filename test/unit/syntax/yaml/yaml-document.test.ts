@@ -72,7 +72,7 @@ describe('syntax errors', () => {
     ['a: 1\n---\nb: 2\n', 'several-documents'],
     ['a: \u0007\n', 'control-character'],
     ['a: [b\n', 'bracket-list-not-closed'],
-    ['a: 1\n b: 2\n', 'second-colon'],
+    ['a: 1\n b: 2\n', 'bad-indentation'],
     ['foo\nbar: 1\n', 'second-colon'],
     ['[a]: b\n', 'key-not-scalar'],
     ['a: &x [*x]\n', 'recursive-alias'],

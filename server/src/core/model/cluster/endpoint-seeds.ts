@@ -13,7 +13,7 @@ import { getResolvedSeedMap } from './seed-map.ts'
 
 export interface EndpointSeed {
   readonly entry: Located<SeedEntry>
-  /** The node with that Endpoint. */
+  /** The node with that Endpoint. With such seeds, a second mistake can make it seem to be in another cluster. */
   readonly target: Node
   readonly tunnelAddress: string
 }
@@ -37,7 +37,7 @@ export const findEndpointSeeds = memoize((cluster: Cluster): ReadonlyMap<Node, r
     const [first, ...others] = byHost.get(address ?? host.toLowerCase()) ?? []
     const target = first?.node
     if (!target || others.some(({ node }) => node !== target)) return undefined
-    if (!listensOnlyInTunnel(target) || mayForwardPorts(target) || !cluster.nodes.includes(target)) return undefined
+    if (!listensOnlyInTunnel(target) || mayForwardPorts(target)) return undefined
     // If the seed is a tunnel address, the Endpoint is the mistake.
     if (address !== undefined && cluster.nodes.some(node => isTunnelAddress(node, address))) return undefined
     return { entry, target, tunnelAddress: knownValue(target.addresses.effectiveBroadcast)! }

@@ -6,6 +6,7 @@ import { listUncoveredSeeds } from '../../model/cluster/uncovered-seeds.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeInterfaces } from '../../model/mesh/mesh-queries.ts'
 import type { Node } from '../../model/node/node.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { supersededByLoopback } from '../shared/supersessions.ts'
@@ -115,6 +116,10 @@ function describeEndpointSeeds(node: Node, seeds: readonly EndpointSeed[]): Viol
     headline: msg`[Seed|Seeds] ${hosts} [is a WireGuard endpoint|are WireGuard endpoints], where Cassandra does not listen`,
     detail: msg`[Node|Nodes] ${targets} [listens|listen] only inside the tunnel.`,
     help: action,
+    related: seeds.map(({ target }) => ({
+      span: findFactSpan(target.addresses.listen) ?? target.span,
+      message: `node ${target.name} listens here`,
+    })),
     entities: [nodeSettingEntity(node, 'seeds')],
     relatedEntities: [node],
     fixes: () => [{ title: action, safe: false, edits }],
