@@ -63,13 +63,16 @@ describe('LOCAL_QUORUM beside a client at LOCAL_ONE', () => {
     ['a computed level', client(`${read}\nSimpleStatement(text, consistency_level=choose())`)],
     ['a level in a file without the import', `${client()}#- app/view.py\n${read}\nquery.consistency_level = wanted`],
     ['a client that may use another cluster', client(read, "['203.0.113.9']")],
-    ['a script that only creates tables', client('session.execute("CREATE TABLE t (id int PRIMARY KEY)")')],
     [
       'a client without its code',
       `${client()}#- web/application.properties\nspring.cassandra.contact-points=db1\nspring.cassandra.keyspace-name=shop`,
     ],
-  ])('still counts with %s', (_, files) => {
-    expect(judge(containers(2) + files)).toBe('fails fails')
+  ])('leaves the answer unknown with %s', (_, files) => {
+    expect(judge(containers(2) + files)).toBe('unknown fails')
+  })
+
+  test('still fails with a script that only creates tables', () => {
+    expect(judge(containers(2) + client('session.execute("CREATE TABLE t (id int PRIMARY KEY)")'))).toBe('fails fails')
   })
 })
 
@@ -174,9 +177,9 @@ services:
 test.each([
   ['is left out without a condition', read, 'ok'],
   ['counts with a condition', 'session.execute("DELETE FROM carts WHERE id = 1 IF EXISTS")', 'fails'],
-  ['counts beside a statement that is passed in', `${read}\nsession.execute(text)`, 'fails'],
-  ['counts if a clause is filled in', 'session.execute(f"DELETE FROM carts WHERE id = 1 {condition}")', 'fails'],
-  ['counts without any statement', '', 'fails'],
+  ['may count beside a statement that is passed in', `${read}\nsession.execute(text)`, 'unknown'],
+  ['may count if a clause is filled in', 'session.execute(f"DELETE FROM carts WHERE id = 1 {condition}")', 'unknown'],
+  ['may count without any statement', '', 'unknown'],
 ])('a serial level %s', (_, statements, answer) => {
   const levels = `${at('CL.ONE')}\nsession.default_serial_consistency_level = CL.SERIAL\n`
   expect(judge(containers(2) + client(levels + statements))).toBe(`${answer} fails`)

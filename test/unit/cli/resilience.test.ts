@@ -36,6 +36,8 @@ describe('resilience command', () => {
       'workloads',
       'restartBatches',
       'assuming',
+      'remedies',
+      'remedyLimits',
     ])
     expect(cluster.rows).toHaveLength(2)
     const [row] = cluster.rows

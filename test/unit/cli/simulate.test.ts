@@ -56,6 +56,8 @@ describe('JSON output', () => {
       'workloads',
       'numbers',
       'links',
+      'remedies',
+      'remedyLimits',
     ])
     expect(cluster.lost).toEqual({ nodes: ['db1'], tunnels: [], gateways: [] })
     expect(Object.keys(cluster.outcomes[0])).toEqual([

@@ -184,13 +184,11 @@ describe('with two datacenters', () => {
   })
 
   test('a new datacenter has an RF of its own, which goes with it', () => {
-    const workload = { read: 'QUORUM', write: 'QUORUM', clients: ['east'] }
-    const tried = open(loadSpec({ nodes, replication: { east: 3, west: 3 }, workload }), ['dc:west']).tryIt(
-      /datacenter/,
-    )
-    const changed = tried.setRf('dc3', 2).setRf('west', 2)
-    expect(changed.getFactors()).toEqual({ east: 3, west: 2, dc3: 2 })
-    expect(changed.undo().getFactors()).toEqual({ east: 3, west: 2 })
+    const spec = { nodes: { east: nodes.east }, replication: { east: 3 } }
+    const tried = open(loadSpec(spec), ['dc:east']).tryIt(/datacenter/)
+    const changed = tried.setRf('dc2', 2).setRf('east', 2)
+    expect(changed.getFactors()).toEqual({ east: 2, dc2: 2 })
+    expect(changed.undo().getFactors()).toEqual({ east: 2 })
   })
 
   test('a keyspace keeps its new strategy when one RF changes', () => {

@@ -1,7 +1,7 @@
 /** No advice is computed from a node, a client or replicas that a mistake puts in the wrong place. */
 import { describe, expect, test } from 'vitest'
 import { runCommand } from '../cli/run-command.ts'
-import { type ClusterSpec, type ReportedFinding, writeCluster } from './cluster-spec.ts'
+import { type ClusterSpec, findReported, type ReportedFinding, writeCluster } from './cluster-spec.ts'
 import { twoSites, use } from './remedy-fixtures.ts'
 
 type Edit = readonly [path: string, from: string | RegExp, to: string]
@@ -73,6 +73,13 @@ test.each<readonly [string, Edit]>([
 ])('the advice does not wait for %s', async (_, edit) => {
   const [helps] = await listAdvice(write(weak, edit))
   expect(helps).toContain('plan change-factor --keyspace shop')
+})
+
+test('advice whose plan needs saved output waits too', async () => {
+  const files = write({ nodes: {}, replication: { EAST: 3 } }, [driver, '= east', '= west'])
+  files.set('foretell.yaml', 'datacenters: { east: { nodes: 3, racks: 3 }, west: { nodes: 1, racks: 1 } }\n')
+  const { help } = await findReported(files, 'client/no-local-replicas')
+  expect(help).toMatch(/^First fix the problem in schema\.cql: .*EAST/)
 })
 
 test('a suppression says that the place is right', async () => {

@@ -16,8 +16,10 @@ const check = async (files: Files): Promise<readonly (ReportedFinding & { fixes:
 const simulate = async (target: string, files: Files): Promise<FailureAdvice> =>
   (await ask(`simulate --lose ${target}`, files)).clusters[0]
 
-const findRow = async (kind: string, files: Files): Promise<FailureAdvice> =>
-  (await ask('resilience', files)).clusters[0].scorecard.find((row: { failure: string }) => row.failure === kind)
+async function findRow(kind: string, files: Files): Promise<Pick<FailureAdvice, 'remedies'>> {
+  const { remedies }: FailureAdvice = (await ask('resilience', files)).clusters[0]
+  return { remedies: remedies.filter(({ failure }) => failure === kind) }
+}
 
 /** Adds a driver file for each entry, which is a datacenter and further settings. */
 function withClients(spec: ClusterSpec, ...clients: readonly (readonly [string, string])[]): Files {
@@ -63,9 +65,26 @@ describe('the loss of the only datacenter with replicas', () => {
     expect(remedies[0]!.change).toMatchObject({ replication: { east: 3, west: 3 }, read: 'LOCAL_QUORUM' })
   })
 
-  test('still asks for the data first where no remedy can be verified', async () => {
+  test('says so if the roles would need nodes in the lost datacenter', async () => {
     const spec = { nodes: { east: ['r1', 'r2'], west: threeRacks }, replication: { east: 2 }, authReplication: 1 }
-    const { remedies, remedyLimits } = await simulate('dc:east', withClients(spec, ['east', quorum]))
+    const [first] = (await simulate('dc:east', withClients(spec, ['east', local]))).remedies
+    expect(first!.change).toEqual({ replication: { east: 2, west: 3 }, failover: ['west'] })
+    expect(first!.cost).toContain('Logins can still fail')
+  })
+
+  test('still asks for the data first where no remedy can be verified', async () => {
+    // No line has the QUORUM that gocql uses by default, so no remedy can change it.
+    const files = writeCluster(onlyEast).set(
+      'web/main.go',
+      `import "github.com/gocql/gocql"
+func main() {
+  cluster := gocql.NewCluster("10.0.0.1", "10.0.0.2")
+  cluster.Keyspace = "shop"
+  cluster.PoolConfig.HostSelectionPolicy = gocql.DCAwareRoundRobinPolicy("east")
+}
+`,
+    )
+    const { remedies, remedyLimits } = await simulate('dc:east', files)
     expect(remedies).toEqual([])
     expect(remedyLimits[0]!.says).toMatch(/needs the data first.*change QUORUM to a local.*Give shop RF 3 in west/)
   })
@@ -75,6 +94,13 @@ test('an application that only lacks a second site gets a sentence, and no chang
   const { remedies, remedyLimits } = await simulate('dc:east', withClients(twoSites, ['east', local]))
   expect(remedies).toEqual([])
   expect(remedyLimits).toEqual([{ keyspace: 'shop', says: expect.stringContaining('another datacenter too') }])
+})
+
+test('a datacenter for analytics gets neither the replicas nor the application', async () => {
+  const files = writeCluster(onlyEast)
+  files.set('foretell.yaml', `${files.get('foretell.yaml')}datacenters: { west: { role: analytics } }\n`)
+  const { remedies } = await simulate('dc:east', files)
+  expect(remedies.map(({ change }) => change.replication)).toEqual([{ east: 3, dc3: 3 }])
 })
 
 test('two applications at QUORUM get the same remedy as one', async () => {

@@ -31,6 +31,14 @@ test('an assumed level beside a client that was read is unknown, and the line sa
 })
 
 test.each([
+  ['bound values', '%s', /^UNKNOWN /],
+  ['fixed rows', '1', /^FAIL /],
+])('a client that only inserts %s', async (_, value, verdict) => {
+  const writer = { 'load/rows.py': `${connect}session.execute('INSERT INTO carts (id) VALUES (${value})')\n` }
+  expect(await print('simulate --lose east-1', 2, writer)).toMatch(verdict)
+})
+
+test.each([
   ['no client was read', 2, unread, ''],
   ['the client that was read fails too', 1, { ...reader, ...unread }, ''],
   ['the question names the level', 2, { ...reader, ...unread }, ' --level LOCAL_QUORUM'],

@@ -19,9 +19,10 @@ import { runKeyspaceRules } from '../workspace/check-subjects.ts'
 import { type BlockingFinding, findBlocker } from './blockers.ts'
 import { listFactorChanges } from './change-facts.ts'
 import type { Remedy } from './describe-remedy.ts'
-import { combineGoals, createAssertionGoal, createFindingGoal, type Goal, isAboutLevels } from './goals.ts'
+import { combineGoals, createAssertionGoal, createFindingGoal, type Goal, isAboutLevels, omitRoles } from './goals.ts'
 import { adviseOnSecondSite, explainWhyNoRfWorks } from './obstacles.ts'
 import { applyChange, isRoutedByDriver, listLevelChanges, type RemedyChange } from './remedy-change.ts'
+import { findRoleKeyspace } from './role-candidates.ts'
 import {
   canReachWithout,
   changesLostDatacenter,
@@ -58,7 +59,11 @@ export function findRemedies(goal: Goal, isHypothetical = false): RemedySearch {
   const superuser = (!remedies[0] || countMachines(remedies[0]) > 0) && findSuperuserRead(goal)
   if (superuser) return { remedies: [], firstStep: adviseOnDependency(superuser) }
   const secondSite = remedies.length === 0 && adviseOnSecondSite(goal)
-  if (secondSite) return { remedies, obstacle: secondSite }
+  // The roles may lack only nodes in the datacenter that is lost, which is no reason to leave the data there.
+  if (secondSite) {
+    const withoutRoles = findRoleKeyspace(goal.keyspace.cluster!) ? searchRemedies(omitRoles(goal)).remedies : []
+    return withoutRoles.length > 0 ? { remedies: withoutRoles } : { remedies, obstacle: secondSite }
+  }
 
   const isRfEnough = remedies[0] && Object.keys(remedies[0].change).every(key => keysWithoutObstacle.includes(key))
   const limit = goal.kinds.length > 0 && !isRfEnough && explainWhyNoRfWorks(goal, remedies.length > 0)

@@ -48,6 +48,8 @@ export interface Goal extends ChangeTarget {
   readonly isOptional?: boolean
   /** Checks whether the roles miss the goal too, which no RF of the keyspace changes. */
   readonly lacksRoles?: () => boolean
+  /** Logins do not count, so a remedy says that they may still fail. */
+  readonly omitsRoles?: true
   /** The other keyspaces for which the same assertion fails. */
   readonly alsoFailing?: readonly string[]
   /** Takes the keyspace of the changed cluster. */
@@ -238,6 +240,14 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
     survivesAlone: changed => passesAlone(listKeyspaceRequests(changed).filter(isMeant)),
   }
 }
+
+/** The same goal for the replicas of the keyspace alone. */
+export const omitRoles = (goal: Goal): Goal => ({
+  ...goal,
+  key: `${goal.key} without roles`,
+  omitsRoles: true,
+  isReached: goal.survivesAlone,
+})
 
 /** The goal of reaching all of these, which belong to one keyspace. */
 export function combineGoals(goals: readonly Goal[]): Goal {

@@ -7,9 +7,10 @@ import { hasTransientReplicas } from '../analysis/ring/cluster-topology.ts'
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import { canGrow } from '../model/cluster/added-nodes.ts'
-import type { Datacenter } from '../model/cluster/cluster.ts'
+import type { Datacenter, Keyspace } from '../model/cluster/cluster.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import { getPreparation } from '../model/cluster/prepared-cluster.ts'
+import { mayStoreIn } from '../model/keyspace/residency.ts'
 import { chooseFirstRf } from '../rules/shared/factor-plan.ts'
 import { canAddRacks, canNameLocations, chooseRacks, inventNames, listRange } from '../rules/shared/new-nodes.ts'
 import { listKeyspacesKeptOut } from '../rules/shared/replication-maps.ts'
@@ -76,6 +77,13 @@ function isSetAside(datacenter: Datacenter): boolean {
   )
   return keptOut.length > 0 && !hasClients
 }
+
+/** Finds a datacenter that has no replicas of a keyspace, and may get some. */
+export const findSpareDatacenter = (keyspace: Keyspace): Datacenter | undefined =>
+  keyspace.cluster!.datacenters.find(
+    datacenter =>
+      !findFactors(keyspace)?.has(datacenter.name) && !isSetAside(datacenter) && mayStoreIn(keyspace, datacenter.name),
+  )
 
 function listOnPresentNodes(datacenter: Datacenter, current: number, highest: number): readonly Layout[] {
   const { length } = datacenter.nodes

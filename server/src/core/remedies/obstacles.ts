@@ -5,9 +5,9 @@ import { unique } from '../collections/lists.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { renderText } from '../format/text.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
-import { adviseOnFurtherDatacenter } from '../rules/shared/replica-advice.ts'
+import { adviseOnFirstReplicas } from '../rules/shared/replica-advice.ts'
 import type { Goal } from './goals.ts'
-import { canChangeReplicas, commonRfs } from './layout-candidates.ts'
+import { canChangeReplicas, commonRfs, findSpareDatacenter } from './layout-candidates.ts'
 import { findFactors } from './remedy-change.ts'
 import { canReachWith } from './search-remedies.ts'
 
@@ -47,13 +47,14 @@ export function explainWhyNoRfWorks(goal: Goal, hasRemedy: boolean): string | un
 export function adviseOnSecondSite({ keyspace, requests, kinds, lostDatacenters }: Goal): string | undefined {
   const [only, second] = findFactors(keyspace)?.keys() ?? []
   if (kinds.join() !== 'datacenter' || !only || second || lostDatacenters?.includes(only) === false) return undefined
-  if (keyspace.cluster!.datacenters.length < 2 || !canChangeReplicas({ keyspace })) return undefined
+  const spare = findSpareDatacenter(keyspace)
+  if (!spare || !canChangeReplicas({ keyspace })) return undefined
 
   const global = unique(requests.map(({ level }) => level)).filter(level => !isLocalLevel(level))
   return joinSentences(
     msg`Keyspace ${keyspace} has replicas only in ${only}, so another datacenter needs the data first, and then the application.`,
     global.length > 0 && msg`Before that, change ${global} to a local consistency level, such as LOCAL_QUORUM.`,
-    `${renderText(adviseOnFurtherDatacenter(keyspace))}.`,
+    `${renderText(adviseOnFirstReplicas(keyspace, [spare.name]))}.`,
   )
 }
 

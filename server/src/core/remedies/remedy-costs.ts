@@ -72,6 +72,7 @@ export function listCautions(
       'failover',
       failover && usesLocalLevel(goal, change) && 'After a failover, reads may miss the latest local writes',
     ],
+    [undefined, goal.omitsRoles && 'Logins can still fail, until system_auth has replicas in every datacenter too'],
     [undefined, warning && `One warning remains afterward. ${warning.headline}`],
   ]
   return cautions.flatMap(([step, text]) => (text ? { step, text } : []))

@@ -1,5 +1,6 @@
 /** Remedies as programs get them, in the JSON of `check`, `simulate` and `resilience`. */
 
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { lazy } from '../cache/memoize.ts'
 import { sanitizeMessage } from '../findings/sanitize-message.ts'
 import { describePlanOffer, listPlanArguments } from '../format/plan-link.ts'
@@ -25,8 +26,15 @@ export const reportRemedy = ({ title, change, plan, ...remedy }: Remedy): Report
   ...(plan && { plan: [...listPlanArguments(plan), ...(plan.cluster ? ['--cluster', plan.cluster] : [])] }),
 })
 
-export interface FailureRemedy extends ReportedRemedy {
+interface Subject {
   readonly keyspace: string
+  /** The row of the scorecard that it is for. */
+  readonly failure?: FailureKind
+}
+
+type Search = KeyspaceRemedies & { readonly kind?: FailureKind }
+
+export interface FailureRemedy extends ReportedRemedy, Subject {
   /** The commands of all its plans, in order. Words in capitals are placeholders. */
   readonly commands: readonly string[]
 }
@@ -36,14 +44,11 @@ export interface FailureAdvice {
   /** For each keyspace, the recommended remedy comes first. */
   readonly remedies: readonly FailureRemedy[]
   /** For the keyspaces without a remedy: what to correct first, or why there is none. */
-  readonly remedyLimits: readonly { readonly keyspace: string; readonly says: string }[]
+  readonly remedyLimits: readonly (Subject & { readonly says: string })[]
 }
 
 /** The search takes time, so it waits until a program reads one of the added fields. */
-export function addFailureAdvice<R extends object>(
-  report: R,
-  search: () => readonly KeyspaceRemedies[],
-): R & FailureAdvice {
+export function addFailureAdvice<R extends object>(report: R, search: () => readonly Search[]): R & FailureAdvice {
   const getAdvice = lazy(() => reportAdvice(search()))
   return Object.defineProperties(report, {
     remedies: { enumerable: true, get: () => getAdvice().remedies },
@@ -51,13 +56,16 @@ export function addFailureAdvice<R extends object>(
   }) as R & FailureAdvice
 }
 
-const reportAdvice = (searches: readonly KeyspaceRemedies[]): FailureAdvice => ({
-  remedies: searches.flatMap(({ keyspace, remedies }) =>
-    remedies.map(remedy => ({ keyspace, ...reportRemedy(remedy), commands: listCommands(remedy) })),
+const toSubject = ({ keyspace, kind }: Search): Subject => ({ ...(kind && { failure: kind }), keyspace })
+
+const reportAdvice = (searches: readonly Search[]): FailureAdvice => ({
+  remedies: searches.flatMap(search =>
+    search.remedies.map(remedy => ({ ...toSubject(search), ...reportRemedy(remedy), commands: listCommands(remedy) })),
   ),
-  remedyLimits: searches.flatMap(({ keyspace, remedies, firstStep, obstacle }) => {
+  remedyLimits: searches.flatMap(search => {
+    const { remedies, firstStep, obstacle } = search
     const says = firstStep ? `${firstStep}.` : remedies.length === 0 && obstacle
-    return says ? { keyspace, says: sanitizeMessage(says) } : []
+    return says ? { ...toSubject(search), says: sanitizeMessage(says) } : []
   }),
 })
 

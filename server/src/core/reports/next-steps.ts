@@ -16,7 +16,7 @@ import { parseFailure } from '../simulation/scenario/failure-targets.ts'
 import { type AssessedCluster, type Assessment, assessFailure } from '../simulation/verdict/assess-failure.ts'
 import { findDoubtCause } from '../simulation/verdict/doubt-causes.ts'
 import { losesOnlyOwnDatacenter } from '../simulation/verdict/lost-datacenters.ts'
-import type { Scorecard, ScorecardRow } from '../simulation/verdict/scorecard.ts'
+import type { Scorecard } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
 import { selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { ReportBlock, ReportStep } from './document.ts'
@@ -59,19 +59,26 @@ function omitRepeats<S extends KeyspaceRemedies>(groups: readonly (readonly S[])
   return [...byAction.values()].map(([first]) => first!)
 }
 
-/** A row whose traffic only has to move needs no remedy. */
-export const searchRow = (subject: AssessedCluster, row: ScorecardRow, verbose = false): readonly KeyspaceRemedies[] =>
-  row.result === 'fails' && !row.trafficMovesTo
-    ? searchHeadline(subject, row.assessment, row.kind, verbose ? 10 : undefined)
-    : []
+/** Searches for the failing rows. One whose traffic only has to move needs no remedy. */
+export const searchScorecard = (
+  subject: AssessedCluster,
+  { rows }: Scorecard,
+  verbose = false,
+): readonly (KeyspaceRemedies & { readonly kind: FailureKind })[] =>
+  rows
+    .filter(({ result, trafficMovesTo }) => result === 'fails' && !trafficMovesTo)
+    .flatMap(({ kind, assessment }) =>
+      searchHeadline(subject, assessment, kind, verbose ? 10 : undefined).map(search => ({ ...search, kind })),
+    )
 
 /** Lists the steps for the failing rows. */
 export function listScorecardSteps(
   subject: AssessedCluster,
-  { rows }: Scorecard,
+  scorecard: Scorecard,
   verbose: boolean,
 ): readonly ReportStep[] {
-  const searches = rows.flatMap(row => searchRow(subject, row, verbose).map(search => ({ ...search, kind: row.kind })))
+  const { rows } = scorecard
+  const searches = searchScorecard(subject, scorecard, verbose)
 
   const groups = verbose ? groupBySteps(searches) : omitRepeats(groupBySteps(searches))
   const steps = groups.map((group, index) => {

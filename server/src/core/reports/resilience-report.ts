@@ -34,7 +34,7 @@ import { canOverturn } from '../simulation/verdict/doubts.ts'
 import type { UnstatedFact } from '../simulation/verdict/missing-facts.ts'
 import type { MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
 import { type ClusterRestartPlan, getRestartPlan } from '../simulation/verdict/restart-plan.ts'
-import { computeScorecard, type Scorecard, type ScorecardRow } from '../simulation/verdict/scorecard.ts'
+import { computeScorecard, type Scorecard } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
 import { listVerdictAssumptions, type VerdictAssumption } from '../simulation/wording/verdict-assumptions.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
@@ -43,7 +43,7 @@ import type { FactRequest } from './fact-request.ts'
 import { requestAllFacts, requestFacts } from './fact-request.ts'
 import { buildMeshResilience, type MeshResilience } from './mesh/mesh-resilience-report.ts'
 import { selectMeshes } from './mesh/select-meshes.ts'
-import { searchRow } from './next-steps.ts'
+import { searchScorecard } from './next-steps.ts'
 import { type FaultsField, type ReportedFault, reportClusterFaults } from './reported-faults.ts'
 import { type ReportedSavedState, reportNodeSource } from './scenario-lines.ts'
 import {
@@ -60,7 +60,7 @@ export interface ResilienceRowWithLatency extends ResilienceRow {
   readonly latencyFloor?: Estimate
 }
 
-export interface ScorecardEntry extends MovedTraffic, FailureAdvice {
+export interface ScorecardEntry extends MovedTraffic {
   readonly failure: FailureKind
   /** The worst `result` of `simulate` over all single failures of this kind. */
   readonly result: Verdict
@@ -68,7 +68,7 @@ export interface ScorecardEntry extends MovedTraffic, FailureAdvice {
   readonly example: readonly string[] | null
 }
 
-export interface ClusterResilience extends FaultsField, AnswerAssumptions {
+export interface ClusterResilience extends FaultsField, AnswerAssumptions, FailureAdvice {
   readonly cluster: string
   /** One row for each kind of single failure that the cluster has. */
   readonly scorecard: readonly ScorecardEntry[]
@@ -144,7 +144,7 @@ export function* buildResilienceReportTask(
       ...(yield* analyzeCluster(selected, request)),
       missing: requestFacts(snapshot, selected.original, selected),
     })
-  const clusters = pages.map(reportCluster)
+  const clusters = pages.map(page => addFailureAdvice(reportCluster(page), () => searchScorecard(page, page.scorecard)))
   const meshes = selectMeshes(snapshot, request).map(mesh => buildMeshResilience(mesh, snapshot))
   return ok({
     report: {
@@ -160,7 +160,7 @@ export function* buildResilienceReportTask(
   })
 }
 
-function reportCluster(page: ResilienceTextReportData): ClusterResilience {
+function reportCluster(page: ResilienceTextReportData): Omit<ClusterResilience, keyof FailureAdvice> {
   const { scenario, selection, scorecard, rows, representatives, workloads, restartPlan, assuming, missing } = page
   const { ignoredKeyspaces } = selection
 
@@ -173,7 +173,12 @@ function reportCluster(page: ResilienceTextReportData): ClusterResilience {
 
   return {
     cluster: scenario.cluster.name,
-    scorecard: scorecard.rows.map(row => reportRow(page, row)),
+    scorecard: scorecard.rows.map(({ kind, result, unit, assessment, trafficMovesTo }) => ({
+      failure: kind,
+      result,
+      ...(trafficMovesTo && { trafficMovesTo }),
+      example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
+    })),
     decidingAssumptions: listVerdictAssumptions(page, [
       scorecard.current,
       ...scorecard.rows.map(row => row.assessment),
@@ -194,17 +199,6 @@ function reportCluster(page: ResilienceTextReportData): ClusterResilience {
     ...(restartErrors && { restartErrors }),
     assuming,
   }
-}
-
-function reportRow(subject: AssessedCluster, row: ScorecardRow): ScorecardEntry {
-  const { kind, result, unit, assessment, trafficMovesTo } = row
-  const entry = {
-    failure: kind,
-    result,
-    ...(trafficMovesTo && { trafficMovesTo }),
-    example: assessment.result === 'fails' && unit ? [formatFailureTarget(unit)] : null,
-  }
-  return addFailureAdvice(entry, () => searchRow(subject, row))
 }
 
 /** Returns the report. A cluster with more than `maxRows` rows keeps those of one keyspace of each replication. */

@@ -52,10 +52,12 @@ function mayHideLevel({ statements = [], profiles }: Client): boolean {
 }
 
 /** Beside real hosts, a client on localhost may be for a developer's machine, and so may its settings anywhere. */
+export const mayBeLocal = (cluster: Cluster, client: Client): boolean =>
+  isGuessed(client) && isDevelopmentClient(client) && (!client.codeFile || hasShownNodes(cluster))
+
 function isCertainlyDeployed(cluster: Cluster, client: Client): boolean {
-  const mayBeLocal = isGuessed(client) && isDevelopmentClient(client) && (!client.codeFile || hasShownNodes(cluster))
   // With a second deployment, the client is tried in both. It is still all that is known to use either.
   const isInEach = client.triedIn === 'cluster' && !cluster.isOnlyCluster
   const hasOneKeyspace = !client.hasAssumedKeyspace || listUserKeyspaceNames(cluster).length === 1
-  return (!client.triedIn || (isInEach && hasOneKeyspace)) && !mayBeLocal
+  return (!client.triedIn || (isInEach && hasOneKeyspace)) && !mayBeLocal(cluster, client)
 }

@@ -28,7 +28,10 @@ const isOnSystemTable = (code: CodeStatement): boolean =>
 export const isProbe = ({ codeFile, statements = [], showsEveryRequest }: Client): boolean =>
   codeFile !== undefined && showsEveryRequest === true && statements.length > 0 && statements.every(isOnSystemTable)
 
-/** Checks whether a client reads or changes the rows of a keyspace. By default, inserting some is not enough. */
+/**
+ * Checks whether a client reads or changes the rows of a keyspace, beyond inserting some. With `countsInserts`, it is
+ * enough to insert rows that are not written out in the code.
+ */
 export function usesTables(cluster: Cluster, client: Client, keyspace: string, countsInserts = false): boolean {
   const { codeFile, isSetupJob } = client
   if (!codeFile) return !isSetupJob
@@ -40,7 +43,7 @@ export function usesTables(cluster: Cluster, client: Client, keyspace: string, c
       (statement.keyspace ?? keyspace) === keyspace &&
       !isInHelper(statement.code.span) &&
       !/migration|schema_?version|changelog/.test(statement.table ?? '') &&
-      (countsInserts || !isInsert(statement)),
+      (!isInsert(statement) || (countsInserts && hasBoundValues(statement))),
   )
 }
 
@@ -60,6 +63,9 @@ function isSessionModule({ codeFile, statements = [], showsEveryRequest }: Clien
     schemaStatements.length + namedFiles.length === 0
   )
 }
+
+const hasBoundValues = ({ code }: ClientStatement): boolean =>
+  listQueries(code).some(({ values }) => values.some(({ kind }) => kind === 'marker' || kind === 'placeholder'))
 
 function isInsert({ code }: ClientStatement): boolean {
   const queries = listQueries(code)

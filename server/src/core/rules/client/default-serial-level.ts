@@ -127,9 +127,13 @@ const checkSettings = (cluster: Cluster): Iterable<Violation> =>
     }
   })
 
-/** Lists the datacenters that the files give as the place of some requests. */
+/** Lists the datacenters that the files give as the place of some requests. Round robin gives none. */
 const listSenders = (requests: readonly KeyspaceRequest[]): readonly string[] =>
-  unique(requests.flatMap(({ client, isLocationAssumed }) => (isLocationAssumed ? [] : client)))
+  unique(
+    requests.flatMap(({ client, isLocationAssumed, loadBalancing }) =>
+      isLocationAssumed || (loadBalancing && usesEveryDatacenter(loadBalancing)) ? [] : client,
+    ),
+  )
 
 /** A client whose datacenter is missing or misspelled has no place among the requests, and may be anywhere. */
 function mayRunElsewhere({ cluster, name }: Keyspace, { loadBalancing }: ExecutionProfile): boolean {

@@ -1,10 +1,13 @@
 /** The expected requests that perhaps nobody sends. An answer counts them, but does not say FAIL for their sake. */
 
+import { memoize } from '../../cache/memoize.ts'
 import { isTransaction, listClientStatements } from '../../model/client/client-statements.ts'
-import { hasUnreadClients } from '../../model/client/known-clients.ts'
+import { listProfileKeyspaces, toWorkloadConfig } from '../../model/client/client-workloads.ts'
+import { hasUnreadClients, mayBeLocal } from '../../model/client/known-clients.ts'
 import { usesTables } from '../../model/client/table-clients.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { type ExpectedRequest, listKeyspaceRequests } from './workload-requests.ts'
+import { getClientSource } from '../../model/cluster/prepared-cluster.ts'
+import type { ExpectedRequest } from './workload-requests.ts'
 
 export const isUnseenRequest = (request: ExpectedRequest): boolean =>
   request.source === 'default' ? hasPartlyReadClients(request.workload!.keyspace) : isUnseenTransaction(request)
@@ -22,10 +25,16 @@ export function isUnseenTransaction({ operation, workload, statements, keyspace 
 }
 
 /** LOCAL_QUORUM then only stands in for the other clients. A running cluster is expected to have such clients. */
-function hasPartlyReadClients(keyspace: Keyspace): boolean {
-  const cluster = keyspace.cluster!
-  const applications = listKeyspaceRequests(keyspace)
-    .flatMap(({ workload }) => workload.config?.levelsFrom?.client ?? [])
-    .filter(client => usesTables(cluster, client, keyspace.name, true))
+const hasPartlyReadClients = memoize(({ cluster: copy, name }: Keyspace): boolean => {
+  const cluster = getClientSource(copy!)
+  const applications = cluster.clients
+    .filter(client =>
+      client.profiles.some(
+        profile =>
+          listProfileKeyspaces(cluster, { client, profile }).includes(name) &&
+          toWorkloadConfig(cluster, { client, profile }, name),
+      ),
+    )
+    .filter(client => usesTables(cluster, client, name, true) && !mayBeLocal(cluster, client))
   return !cluster.observed && applications.some(({ statements }) => statements || hasUnreadClients(cluster))
-}
+})

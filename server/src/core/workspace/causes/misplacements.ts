@@ -31,8 +31,8 @@ import type { Span } from '../../source/span.ts'
 const layoutPlans = ['add-node', 'add-datacenter', 'change-factor', 'change-strategy']
 
 /** Checks whether the help changes replicas, nodes or consistency levels. */
-const advisesOnDesign = ({ goal, plan }: RawFinding): boolean =>
-  goal !== undefined || layoutPlans.includes(plan?.procedure ?? '')
+const advisesOnDesign = ({ goal, plan, delayedPlan }: RawFinding): boolean =>
+  goal !== undefined || layoutPlans.includes((plan ?? delayedPlan)?.procedure ?? '')
 
 /** Such a help counts the nodes and racks of a datacenter, and has no plan. */
 const advisesOnRacks = ({ entities, fixes }: Finding): boolean =>
@@ -71,16 +71,18 @@ export function waitForMisplacements(findings: readonly Finding[], names: Entity
 const findKeyspaceName = (finding: RawFinding): string | undefined =>
   (finding.goal?.keyspace ?? listEntities(finding).find(entity => entity.kind === 'keyspace'))?.name
 
-const withdrawAdvice = (finding: Finding, mistake: Misplacement): Finding => ({
-  ...reviseFinding(finding, occurrence => ({
-    ...withHelp(occurrence, sanitizeMessage(describeFirstStep(mistake))),
-    // A consequence has the fixes of its cause.
-    ...(finding.causedBy === undefined && mapFixes(occurrence, () => [])),
+function withdrawAdvice(finding: Finding, mistake: Misplacement): Finding {
+  const help = sanitizeMessage(describeFirstStep(mistake))
+  const waiting = reviseFinding(finding, occurrence => ({
+    ...withHelp(occurrence, help),
     goal: undefined,
     listAdviceHarms: () => [],
-  })),
-  listUntriedFixes: () => [],
-})
+  }))
+
+  // A consequence has the fixes of its cause. Two mistakes in one replication map can be fixed in any order.
+  if (finding.causedBy !== undefined || mistake.keyspaces !== 'all') return waiting
+  return { ...reviseFinding(waiting, occurrence => mapFixes(occurrence, () => [])), listUntriedFixes: () => [] }
+}
 
 /** Returns undefined if the finding misplaces nothing. */
 function listMisplacedKeyspaces(
