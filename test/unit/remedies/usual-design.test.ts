@@ -73,16 +73,9 @@ describe('the loss of the only datacenter with replicas', () => {
   })
 
   test('still asks for the data first where no remedy can be verified', async () => {
-    // No line has the QUORUM that gocql uses by default, so no remedy can change it.
-    const files = writeCluster(onlyEast).set(
-      'web/main.go',
-      `import "github.com/gocql/gocql"
-func main() {
-  cluster := gocql.NewCluster("10.0.0.1", "10.0.0.2")
-  cluster.Keyspace = "shop"
-  cluster.PoolConfig.HostSelectionPolicy = gocql.DCAwareRoundRobinPolicy("east")
-}
-`,
+    // Without the files of west, nothing shows that it has room for the replicas.
+    const files = new Map(
+      [...withClients(onlyEast, ['east', quorum])].filter(([path]) => !/^west\/west-[23]/.test(path)),
     )
     const { remedies, remedyLimits } = await simulate('dc:east', files)
     expect(remedies).toEqual([])
@@ -123,6 +116,13 @@ test('QUORUM on two racks gets a third rack and a local level, and no third data
   const { change } = (await findRow('link', writeCluster(spec))).remedies[0]!
   expect(change.read).toBe('LOCAL_QUORUM')
   expect(change.addNodes).toEqual([0, 1].map(() => ({ datacenter: 'east', rack: 'r3' })))
+})
+
+test('one remedy can add a rack to one datacenter, and nodes to the other', async () => {
+  const spec = { nodes: { east: ['r1', 'r2', 'r1'], west: ['r1'] }, replication: { east: 3 } }
+  const { change } = (await findRow('link', withClients(spec, ['east', quorum], ['west', quorum]))).remedies[0]!
+  expect(change).toMatchObject({ replication: { east: 3, west: 3 }, read: 'LOCAL_QUORUM' })
+  expect(change.addNodes!.map(({ datacenter }) => datacenter)).toEqual(['east', 'east', 'west', 'west'])
 })
 
 test('only an assertion gets RF 5', async () => {

@@ -65,6 +65,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
     ...(violation.query && { query: violation.query }),
     ...omitUndefined({
       plan,
+      delayedPlan: plan ? undefined : findPlanLink(violation.help, true),
       planParts: plan && listPlanParts(violation.help),
       newName: violation.newName,
       trialEdits: violation.trialEdits,

@@ -79,20 +79,23 @@ export const offerPlans = (offer: PlanOffer): Text => ({ [parts]: [{ kind: 'offe
 
 export type PlanPart = Extract<TextPart, { readonly kind: 'plan' | 'offer' }>
 
-/** Lists the parts that give the command of a plan. An offer that must wait gives none. */
-export function listPlanParts(wording: Wording): readonly PlanPart[] {
+/** Lists the parts that give the command of a plan. An offer that must wait gives none, unless `withDelayed`. */
+export function listPlanParts(wording: Wording, withDelayed = false): readonly PlanPart[] {
   if (typeof wording === 'string') return []
   return wording[parts].flatMap<PlanPart>(part => {
     if (typeof part === 'string') return []
-    if (part.kind === 'if-deployed') return listPlanParts(part.text)
-    return part.kind === 'plan' || (part.kind === 'offer' && part.offer.delays.length === 0) ? part : []
+    if (part.kind === 'if-deployed') return listPlanParts(part.text, withDelayed)
+    return part.kind === 'plan' || (part.kind === 'offer' && (withDelayed || part.offer.delays.length === 0))
+      ? part
+      : []
   })
 }
 
 export const listPlanLinks = (part: PlanPart): readonly PlanLink[] =>
   part.kind === 'plan' ? [part.link] : part.offer.links
 
-export const findPlanLink = (wording: Wording): PlanLink | undefined => listPlanParts(wording).flatMap(listPlanLinks)[0]
+export const findPlanLink = (wording: Wording, withDelayed = false): PlanLink | undefined =>
+  listPlanParts(wording, withDelayed).flatMap(listPlanLinks)[0]
 
 export const renderPlanPart = (part: PlanPart): string => renderText({ [parts]: [part] })
 

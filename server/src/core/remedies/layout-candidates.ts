@@ -208,8 +208,8 @@ function listWithMoreNodes(datacenter: Datacenter, current: number, highest: num
 
 /** A rack stores a whole replica, so a new one is as large as the largest. */
 function listWithMoreRacks(datacenter: Datacenter, current: number, highest: number): readonly Layout[] {
-  if (current === 0 || !canGrow(datacenter) || !canAddRacks(datacenter))
-    return listOnPresentNodes(datacenter, current, highest)
+  if (current === 0) return listWithMoreNodes(datacenter, current, highest)
+  if (!canGrow(datacenter) || !canAddRacks(datacenter)) return listOnPresentNodes(datacenter, current, highest)
   const { racks, nodes } = datacenter
   const size = Math.max(...racks.map(rack => rack.nodes.length))
   return listRfsFrom(current)

@@ -26,7 +26,7 @@ export const reportRemedy = ({ title, change, plan, ...remedy }: Remedy): Report
   ...(plan && { plan: [...listPlanArguments(plan), ...(plan.cluster ? ['--cluster', plan.cluster] : [])] }),
 })
 
-interface Subject {
+export interface Subject {
   readonly keyspace: string
   /** The row of the scorecard that it is for. */
   readonly failure?: FailureKind

@@ -77,10 +77,11 @@ export function listStrategyDatacenters(cluster: Cluster | undefined): readonly 
 /** The usual RF is chosen at once, because a weaker one would be reported next, if any datacenter has room for it. */
 export function chooseStrategyRf({ cluster, replication }: Keyspace): number | undefined {
   const rf = replication.kind === 'simple' ? knownValue(replication.rf)?.total : undefined
-  const hasRoom = cluster!.datacenters.some(
-    ({ name }) => (countAllNodes(cluster, name) ?? recommendedRf) >= recommendedRf,
-  )
-  return rf && hasRoom ? Math.max(rf, recommendedRf) : rf
+  const sizes = cluster!.datacenters.map(({ name }) => countAllNodes(cluster, name) ?? recommendedRf)
+  const room = Math.min(recommendedRf, sizes.length > 0 ? Math.max(...sizes) : recommendedRf)
+
+  // Two nodes alone keep their RF. Among several datacenters, each node is worth a local copy.
+  return rf && (room === recommendedRf || sizes.length > 1) ? Math.max(rf, room) : rf
 }
 
 export const adviseOnStrategy = (keyspace: Keyspace): Wording =>
