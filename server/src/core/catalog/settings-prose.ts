@@ -131,9 +131,9 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
   authenticator: [
     'Selects the class that authenticates clients, by password or by certificate.',
     '`AllowAllAuthenticator` lets anyone connect without logging in.',
-    'Require logins before you make a node reachable from outside your network.',
+    'Require logins before you open a node to other networks.',
     'To enable logins, first replicate keyspace `system_auth` to every datacenter, and run `nodetool repair -full system_auth` on every node.',
-    'Next, configure credentials in all clients. Only after that, switch to `PasswordAuthenticator`.',
+    'Next, give all clients credentials. Only then switch to `PasswordAuthenticator`.',
   ],
   authorizer: [
     'Selects the class that checks the permissions of roles.',

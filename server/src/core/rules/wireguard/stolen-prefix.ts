@@ -74,11 +74,13 @@ PersistentKeepalive = 25
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
 Address = 10.20.1.11/24
 
+# db2
 [Peer]
 PublicKey = kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8=
 AllowedIPs = 10.20.1.12/24
 #            ^^^^^^^^^^^^^ 💡 error[wireguard/stolen-prefix]
 
+# db3
 [Peer]
 PublicKey = 3sfEzNh60T7smAGHBfZCZ2in/L/rCgo3XfmbrjWZSRI=
 AllowedIPs = 10.20.1.13/24
