@@ -31,17 +31,19 @@ seed_provider:
     - class_name: org.apache.cassandra.locator.SimpleSeedProvider
       parameters: [{ seeds: '10.0.0.9' }]
 `
+// Hosts with one address are copies, whose cluster is not checked against its keyspaces until they are finished.
+const ofHost = (host: number) => `${yaml.replace('10.0.0.1', `10.0.0.${host}`)}nothing: 1\n`
 const formatCreateKeyspace = (name: string) =>
   `CREATE KEYSPACE "${name}" WITH replication = {'class': 'NetworkTopologyStrategy', '${name}': 3};\n`
 const files = new Map([
   ['db1/cassandra.yaml', yaml],
   ['db1/cassandra-rackdc.properties', 'dc=dc1\nrack=r1\n'],
   ['schema.cql', maliciousNames.map(formatCreateKeyspace).join('')],
-  ['x\n::error file=x::pwned/cassandra.yaml', `${yaml}nothing: 1\n`],
+  ['x\n::error file=x::pwned/cassandra.yaml', ofHost(2)],
   ['x\n::error file=x::pwned/cassandra-rackdc.properties', 'dc=##[error]dc\nrack=::error::r1\n'],
-  ['\u001b]0;title\u0007/cassandra.yaml', `${yaml}nothing: 1\n`],
-  ['a#b?c/cassandra.yaml', `${yaml}nothing: 1\n`],
-  ['tick`@octocat`/cassandra.yaml', `${yaml}nothing: 1\n`],
+  ['\u001b]0;title\u0007/cassandra.yaml', ofHost(3)],
+  ['a#b?c/cassandra.yaml', ofHost(4)],
+  ['tick`@octocat`/cassandra.yaml', ofHost(5)],
 ])
 /**
  * Returns the lines that the GitHub Actions runner would treat as commands. The runner ignores whitespace before `::`

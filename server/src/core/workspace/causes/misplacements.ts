@@ -25,7 +25,7 @@ import { describeFirstStep, findMisplacement, type Misplacement } from '../../mo
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import type { Fact } from '../../source/fact.ts'
-import { listOriginFiles } from '../../source/rendered-file.ts'
+import { isDeploymentDefault, listOriginFiles } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
 
 const layoutPlans = ['add-node', 'add-datacenter', 'change-factor', 'change-strategy']
@@ -156,7 +156,8 @@ const indexPlaces = memoize((cluster: Cluster): ReadonlyMap<string, readonly Pla
   const { nodes, clients, keyspaces } = cluster
   const toPlace = (fact: Fact<unknown>, client?: Client): Place | [] => {
     const span = findFactSpan(fact)
-    return span ? { span, ...(client && { client }) } : []
+    // The default of an image has no line of its own, and would make any finding on its container one about a name.
+    return span && !isDeploymentDefault(span) ? { span, ...(client && { client }) } : []
   }
 
   const ofNodes = nodes.flatMap(({ location }) => [toPlace(location.datacenter), toPlace(location.rack)].flat())

@@ -93,8 +93,8 @@ function adviseOnMove(harm: HarmOf<'moves-replicas'>): Wording {
   ].join('. ')
   if (!harm.hasPlan) return advice
 
-  const { isOnlyCluster, name } = harm.change.cluster!
-  const link = { ...linkMovePlan(harm), ...(!isOnlyCluster && { cluster: name }) }
+  const { cluster } = harm.change
+  const link = { ...linkMovePlan(harm), ...(cluster && !cluster.isOnlyCluster && { cluster: cluster.name }) }
   return text`${advice}. ${offerPlans({ links: [link], delays: [] })}`
 }
 
