@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { git } from '../repository.ts'
 import type { Stage } from './stage-types.ts'
 
 export function write(folder: string): void {
@@ -18,7 +19,21 @@ export function write(folder: string): void {
   spoil('wg0.conf', /^(?:#.*\n)*MTU = .*/m, 'MTU = 1500')
 }
 
-export async function run({ editor, step, status }: Stage): Promise<void> {
+/** Commits one running node of another cluster, and then changes its rack. */
+function editOtherCluster(folder: string): void {
+  const host = join(folder, 'archive/old1')
+  const yaml = readFileSync(join(folder, 'hosts/db1/cassandra.yaml'), 'utf8')
+    .replace(/^cluster_name: .*/m, 'cluster_name: archive')
+    .replace(/(?<=seeds: ).*|(?<=^(?:listen|rpc)_address: ).*/gm, '10.77.0.1')
+  mkdirSync(host, { recursive: true })
+  writeFileSync(join(host, 'cassandra.yaml'), yaml)
+  writeFileSync(join(host, 'cassandra-rackdc.properties'), 'dc=cellar\nrack=r1\n')
+  git(folder, 'add', 'archive')
+  git(folder, 'commit', '--quiet', '--no-gpg-sign', '--message=Add the archive')
+  writeFileSync(join(host, 'cassandra-rackdc.properties'), 'dc=cellar\nrack=r2\n')
+}
+
+export async function run({ editor, folder, step, status, whatIf }: Stage): Promise<void> {
   const { page, openFile, runCommand } = editor
   const problems = page.locator('.markers-panel .monaco-list-row:has(.codicon-error, .codicon-warning)')
   const dialog = page.locator('.monaco-dialog-box')
@@ -89,5 +104,26 @@ export async function run({ editor, step, status }: Stage): Promise<void> {
     await page.keyboard.press('Enter')
     await dialog.getByRole('button', { name: 'It Has Never Run' }).click()
     await status('Comparing with HEAD')
+  })
+
+  await step('the map is green while the answer holds, and offers the question once it is withdrawn', async () => {
+    const badge = (hasText: RegExp) => whatIf.locator('main[aria-busy="false"] .verdict .badge', { hasText }).waitFor()
+    await editor.showMap()
+    await badge(/^OK$/)
+    await answer.click()
+    await badge(/AT RISK/)
+    assert.equal(await whatIf.locator('.node.faulty').count(), 2)
+
+    await whatIf.getByRole('button', { name: 'This cluster has never run…' }).click()
+    await dialog.getByRole('button', { name: 'It Has Never Run' }).click()
+    await badge(/^OK$/)
+  })
+
+  await step('another cluster keeps the errors of the comparison', async () => {
+    editOtherCluster(folder)
+    await status('7 nodes')
+    await runCommand('File: Save All Files')
+    await status('Rejected at the next start: 1 edit')
+    await answer.waitFor()
   })
 }
