@@ -125,6 +125,21 @@ test('one remedy can add a rack to one datacenter, and nodes to the other', asyn
   expect(change.addNodes!.map(({ datacenter }) => datacenter)).toEqual(['east', 'east', 'west', 'west'])
 })
 
+test('a failover is no remedy for EACH_QUORUM, even if a weaker rack then hides the finding', async () => {
+  const spec = { nodes: { ...twoSites.nodes, north: ['r1', 'r2', 'r1'] }, replication: twoSites.replication }
+  const each = 'consistency = EACH_QUORUM'
+  const findings = await check(withClients(spec, ['east', each], ['west', each]))
+  const { remedies } = findings.find(({ rule }) => rule === 'failure/lost-with-one-datacenter')!
+  expect(remedies!.map(({ change }) => change)).toEqual([{ read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM' }])
+})
+
+test('new nodes come with RF 3', async () => {
+  const spec = { nodes: { east: ['r1'], west: ['r1', 'r2'] }, replication: { east: 1, west: 2 } }
+  const { change } = (await findRow('node', withClients(spec, ['east', quorum]))).remedies[0]!
+  expect(change.addNodes).toBeDefined()
+  for (const { datacenter } of change.addNodes!) expect(change.replication![datacenter]).toBe(3)
+})
+
 test('only an assertion gets RF 5', async () => {
   const spec = { nodes: { east: [...threeRacks, 'r4', 'r5'] }, replication: { east: 3 } }
   expect((await simulate('east-1,east-2,east-3', writeCluster(spec))).remedies).toEqual([])

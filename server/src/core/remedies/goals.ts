@@ -24,6 +24,7 @@ import { type KeyspaceRequest, listKeyspaceRequests } from '../simulation/reques
 import { asGiven, prepareCluster } from '../simulation/scenario/prepare-cluster.ts'
 import { computeTolerance } from '../simulation/tolerance/compute-tolerance.ts'
 import type { ToleranceOptions } from '../simulation/tolerance/tolerance.ts'
+import type { Span } from '../source/span.ts'
 import { runKeyspaceRule } from '../workspace/check-subjects.ts'
 import type { LayoutMove } from './layout-candidates.ts'
 import type { ChangeTarget } from './remedy-change.ts'
@@ -190,6 +191,10 @@ const meansByRule: Readonly<Record<string, Means>> = {
 /** The help of a rule about levels states a condition that no remedy has, so it is never replaced. */
 export const isAboutLevels = ({ kinds, moves }: Goal): boolean => kinds.length === 0 && !moves.includes('raise')
 
+/** A failover makes the workload of a client an entry of foretell.yaml, so only the client's place stays the same. */
+const locateWorkload = (workload: Workload | undefined): Span | undefined =>
+  workload?.config?.levelsFrom?.client.span ?? workload?.config?.span
+
 /** Returns undefined if no remedy can resolve findings of this kind. */
 export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' | 'goal'>): Goal | undefined {
   const { rule, severity, goal } = finding
@@ -206,7 +211,7 @@ export function createFindingGoal(finding: Pick<RawFinding, 'rule' | 'severity' 
     !use || !other || other.kinds.some(kind => use.kinds.includes(kind))
   const isMeant = (other: Pick<MissedGoal, 'workload' | 'use'>): boolean =>
     !workload ||
-    (other.workload?.config?.span === workload.config?.span &&
+    (locateWorkload(other.workload) === locateWorkload(workload) &&
       other.workload?.config?.levelsFrom?.profile.name === workload.config?.levelsFrom?.profile.name &&
       sharesOperation(other.use))
 

@@ -17,7 +17,7 @@ import { applyChange, type RemedyChange } from './remedy-change.ts'
 import { describeAction } from './remedy-steps.ts'
 import { listRoleCandidates } from './role-candidates.ts'
 import { checkConsistency, checkSideEffects } from './side-effects.ts'
-import { isUnusual, justifiesUnusual } from './usual-design.ts'
+import { isUnusual, justifiesUnusual, stopsHalfway } from './usual-design.ts'
 
 export interface SearchResult {
   /** At most three, the recommended one first. */
@@ -70,12 +70,13 @@ function search(goal: Goal): SearchResult {
     rejection !== undefined && !checkConsistency(goal, change, changed).ok
 
   // All usual designs are tried first, so that an unusual one never makes one of them needless.
-  const rounds = (justifiesUnusual(goal) ? [true, false] : [true]).flatMap(isUsual =>
-    listKinds(goal).map(kind => ({ kind, isUsual })),
-  )
+  const isJustified = justifiesUnusual(goal)
+  const rounds = [true, false].flatMap(isUsual => listKinds(goal).map(kind => ({ kind, isUsual })))
   for (const { kind, isUsual } of rounds) {
+    if (!isUsual && !isJustified && found.some(other => other.isUsual)) break
     if (found.some(other => makesNeedless(other, kind))) continue
-    const isTried = (change: RemedyChange): boolean => isUnusual(goal, change) !== isUsual
+    const isTried = (change: RemedyChange): boolean =>
+      isUnusual(goal, change) ? !isUsual && isJustified : stopsHalfway(goal, change) !== isUsual
     for (const [change, changed] of listReachingChanges(goal, kind, isTried, isFutile)) {
       const effects = checkSideEffects(goal, change, changed)
       if (!effects.ok) {

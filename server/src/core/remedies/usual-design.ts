@@ -40,3 +40,15 @@ export function isUnusual(goal: Goal, change: RemedyChange): boolean {
       (sites > 2 || (!hasDatacenter(cluster, datacenter) && findSpareDatacenter(keyspace) !== undefined)),
   )
 }
+
+/** Checks whether the next finding would ask for the rest of the usual design. Such a change is a last resort. */
+export function stopsHalfway(goal: Goal, { replication, addNodes = [], read, write }: RemedyChange): boolean {
+  if (isAboutLevels(goal) || justifiesUnusual(goal)) return false
+  const before = findFactors(goal.keyspace)
+  const after = replication ? new Map(Object.entries(replication)) : before
+  if (addNodes.some(({ datacenter }) => (after?.get(datacenter) ?? recommendedRf) < recommendedRf)) return true
+
+  // After SimpleStrategy, QUORUM across two datacenters needs both of them.
+  const keepsQuorum = !read && !write && goal.requests.some(({ level }) => level === 'QUORUM')
+  return !before && after?.size === 2 && keepsQuorum
+}
