@@ -48,6 +48,9 @@ const groupBySteps = <S extends KeyspaceRemedies>(searches: readonly S[]): reado
   ).values(),
 ]
 
+const needsFailover = (group: readonly KeyspaceRemedies[]): boolean =>
+  group[0]!.remedies[0]?.change.failover !== undefined
+
 /** A new datacenter has a plan for each keyspace, but is added only once. So the first keyspace stands for the rest. */
 function omitRepeats<S extends KeyspaceRemedies>(groups: readonly (readonly S[])[]): readonly (readonly S[])[] {
   const byAction = groupBy(groups, group => {
@@ -80,7 +83,9 @@ export function listScorecardSteps(
   const { rows } = scorecard
   const searches = searchScorecard(subject, scorecard, verbose)
 
-  const groups = verbose ? groupBySteps(searches) : omitRepeats(groupBySteps(searches))
+  // A failover adds to what the other rows need, so it comes last and can refer to their steps.
+  const ordered = groupBySteps(searches).toSorted((a, b) => Number(needsFailover(a)) - Number(needsFailover(b)))
+  const groups = verbose ? ordered : omitRepeats(ordered)
   const steps = groups.map((group, index) => {
     const failure = `the loss of ${formatAlternatives(unique(group.map(({ kind }) => `a ${kind}`)))}`
     const keyspaces = listKeyspaces(group)
