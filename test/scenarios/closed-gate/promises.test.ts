@@ -91,6 +91,12 @@ test('saved output excuses the nodes that keep running, and not the one that res
   expect(open(fixture).resilience().clusters[0]!.unsafeToRestart).toEqual(['db3'])
 })
 
+test('in a mesh, a running node is reached at its saved address, whatever its file says now', () => {
+  const fixture = meshed + patch('db3', 'broadcast_address: 10.20.1.13\nlisten_address: 127.0.0.1')
+  expect(listOpenGates(fixture + savedOutput)).toEqual(['db1', 'db2'])
+  expect(listOpenGates(fixture)).toEqual([])
+})
+
 test('a file that pairs with no saved member counts for the members without files', () => {
   const fixture = healthy + patch('db3', 'listen_address: 10.20.1.99\nnum_tokns: 4') + savedOutput
   expect(listOpenGates(fixture, ['10.20.1.11', '10.20.1.12', '10.20.1.13'])).toEqual(['10.20.1.11', '10.20.1.12'])

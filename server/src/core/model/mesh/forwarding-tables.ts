@@ -37,8 +37,14 @@ export interface ForwardingTables {
 }
 
 /** Returns the forwarding tables of a cluster's mesh for the addresses of its nodes. */
-export const getForwardingTables: (cluster: Cluster) => ForwardingTables = memoize(({ mesh, nodes }) => {
-  const nodeAddresses = nodes.map(findInternodeAddress)
+export const getForwardingTables: (cluster: Cluster) => ForwardingTables = memoize(({ mesh, nodes }) =>
+  computeForwardingTables(mesh, nodes.map(findInternodeAddress)),
+)
+
+export function computeForwardingTables(
+  mesh: Mesh | undefined,
+  nodeAddresses: readonly (IpAddress | undefined)[],
+): ForwardingTables {
   const addresses = createAddressIndex(nodeAddresses)
   const tunneled = new Uint8Array(addresses.size)
   const keys = mesh ? getMeshAddressKeys(mesh) : new Set()
@@ -52,7 +58,7 @@ export const getForwardingTables: (cluster: Cluster) => ForwardingTables = memoi
     hosts.map(host => [host, computeNextHops(mesh!, host, { addresses, tunneled, sourcePeers })]),
   )
   return { addresses, peers, nextHops, sourcePeers, hostsByAddress: indexHostsByAddress(hosts, addresses) }
-})
+}
 
 /** Returns the address at which other nodes connect to a node. */
 export function findInternodeAddress(node: Node): IpAddress | undefined {

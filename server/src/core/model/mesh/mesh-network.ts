@@ -10,14 +10,20 @@ import { type GatewayChain, getTunnelId, type NetworkModel, routeCodes } from '.
 import { isolateNodes, type NodeRouteTable } from '../../analysis/network/route-table.ts'
 import { lazy } from '../../cache/memoize.ts'
 import { addToGroup } from '../../collections/group-by.ts'
+import type { IpAddress } from '../../ip/ip-network.ts'
 import { isGuessed } from '../../source/basis.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { findDuplicateNodeAddresses } from '../cluster/duplicate-endpoints.ts'
 import type { Node } from '../node/node.ts'
 import { assumeUnprovenRoutes, cutUnprovenRoutes, explainBrokenRoutes, type NodeGroup } from './broken-routes.ts'
-import { type ForwardingTables, findInternodeAddress, getForwardingTables } from './forwarding-tables.ts'
+import {
+  computeForwardingTables,
+  type ForwardingTables,
+  findInternodeAddress,
+  getForwardingTables,
+} from './forwarding-tables.ts'
 import { isExternalHost } from './host-graph.ts'
-import type { Mesh, MeshHost } from './mesh.ts'
+import type { MeshHost } from './mesh.ts'
 import { getNodeInterfaces } from './mesh-queries.ts'
 import { createNetworkNoteCollector, type NetworkNote, type NetworkNoteCollector } from './network-notes.ts'
 import {
@@ -43,8 +49,14 @@ export interface MeshNetwork {
 /**
  * Builds the network of a cluster. Returns undefined if there are no WireGuard files, in which case every node reaches
  * every other.
+ *
+ * `running` has the addresses at which saved output shows nodes as up. Those in their files count only after a restart.
  */
-export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): MeshNetwork | undefined {
+export function buildMeshNetwork(
+  cluster: Cluster,
+  nodes: readonly Node[],
+  running: ReadonlyMap<Node, IpAddress>,
+): MeshNetwork | undefined {
   const { mesh } = cluster
   if (!mesh) return undefined
 
@@ -54,18 +66,20 @@ export function buildMeshNetwork(cluster: Cluster, nodes: readonly Node[]): Mesh
   const otherHosts = mesh.hosts.filter(({ node }) => !node || !nodeSet.has(node))
   const hosts = [...nodes.map(node => hostByNode.get(node)), ...otherHosts]
 
-  const tables = getForwardingTables(cluster)
+  const findAddress = (node: Node) => running.get(node) ?? findInternodeAddress(node)
+  const tables =
+    running.size > 0 ? computeForwardingTables(mesh, cluster.nodes.map(findAddress)) : getForwardingTables(cluster)
   const sites = locateSiteGateways(mesh, cluster.nodes, cluster.formerGateways)
   const attachments = nodes.map((node, i): NodeNetworkAttachment => {
     const [host, site] = [hosts[i], sites.get(node)]
     const gateway = host ? undefined : findGateway(node, site, notes)
-    return { host, gateway, site, addressIndex: tables.addresses.indexOf(findInternodeAddress(node)) }
+    return { host, gateway, site, addressIndex: tables.addresses.indexOf(findAddress(node)) }
   })
 
   const chains: GatewayChain[] = []
   const context = { mesh, tables, attachments, hosts, chains, notes }
   const traced = traceRoutes(groupEquivalentNodes(attachments, tables), createRouteFinder(context))
-  const faultyNodes = findFaultyNodes(cluster, mesh, nodes, notes)
+  const faultyNodes = findFaultyNodes(cluster, nodes, running, notes)
 
   const groups = traced.groups.map(
     (group): NodeGroup => ({
@@ -139,16 +153,19 @@ function groupEquivalentNodes(
 /** Returns the indexes of the nodes that their own configuration makes unreachable, whatever the routes are. */
 function findFaultyNodes(
   cluster: Cluster,
-  mesh: Mesh,
   nodes: readonly Node[],
+  running: ReadonlyMap<Node, IpAddress>,
   notes: NetworkNoteCollector,
 ): readonly number[] {
+  const mesh = cluster.mesh!
   const duplicates = new Set(findDuplicateNodeAddresses(cluster).map(({ node }) => node))
   const faulty: number[] = []
   for (const [index, node] of nodes.entries()) {
     const interfaces = getNodeInterfaces(mesh, node)
     if (interfaces.some(iface => isInterfaceRejected(mesh, iface))) notes.add('refused-files', node.name)
     if (interfaces.some(iface => findBlockedStoragePort(mesh, iface))) notes.add('blocked-ports', node.name)
+    if (running.has(node)) continue
+
     const fault =
       (duplicates.has(node) && 'shared-addresses') ||
       (findUnbindableAddresses(mesh, node).length > 0 && 'unbound-addresses') ||

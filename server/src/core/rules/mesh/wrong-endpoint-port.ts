@@ -182,6 +182,7 @@ function createViolation(
   return {
     span: portSpan,
     effect: isDown && matchedBy === 'key' ? 'never-works' : 'breaks-later',
+    warnsOfOutage: isDown,
     headline:
       port === 0
         ? joinTexts(

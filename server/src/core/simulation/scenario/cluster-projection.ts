@@ -22,11 +22,13 @@ import { isDeepEqual } from '../../collections/deep-equal.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { msg } from '../../format/message-template.ts'
+import { parseIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { copyCluster } from '../../model/cluster/copy-cluster.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
+import { findInternodeAddress } from '../../model/mesh/forwarding-tables.ts'
 import { buildMeshNetwork, type MeshNetwork } from '../../model/mesh/mesh-network.ts'
 import { isNetworkFullyKnown } from '../../model/mesh/network-notes.ts'
 import type { RouteFault } from '../../model/mesh/route-faults.ts'
@@ -103,7 +105,12 @@ const getMeshNetwork = memoizeWithKey((cluster: Cluster): MeshNetwork | undefine
   const meshCluster = cluster.observed
     ? copyCluster(cluster, { nodes: cluster.nodes.map(toDeclared), datacenters: cluster.datacenters })
     : cluster
-  return buildMeshNetwork(meshCluster, [...mapNodesToDatacenters(cluster).keys()].map(toDeclared))
+  const running = cluster.nodes.flatMap(({ declared, observed }) => {
+    const hasRoutes = declared && observed?.state === 'up' && findInternodeAddress(declared) !== undefined
+    const address = hasRoutes && parseIpAddress(observed.address ?? '')
+    return address ? [[declared, address] as const] : []
+  })
+  return buildMeshNetwork(meshCluster, [...mapNodesToDatacenters(cluster).keys()].map(toDeclared), new Map(running))
 }, getNetworkKey)
 
 /** Lists the causes of the broken routes in the network that is simulated. */
