@@ -53,7 +53,7 @@ export async function mendWithButtons(stage: Stage, checkAccessibility: () => Pr
 async function applyFixes({ editor, folder, step, picture, verdict, whatIf }: Stage): Promise<void> {
   const { page } = editor
   const first = whatIf.locator('main[aria-busy="false"] .step.fault')
-  const place = first.locator('.place-list')
+  const place = first.locator('.place-list.quiet')
 
   await step('Open goes to the line, and Undo takes a fix back', async () => {
     await first.getByRole('button', { name: 'Open' }).click()
@@ -68,6 +68,11 @@ async function applyFixes({ editor, folder, step, picture, verdict, whatIf }: St
   })
 
   await step('five fixes give a green OK, and no file is saved', async () => {
+    // Otherwise, the comparison with HEAD would mark the corrected names as edits of running nodes.
+    await first.getByRole('button', { name: 'This cluster has never run…' }).click()
+    await page.locator('.monaco-dialog-box').getByRole('button', { name: 'It Has Never Run' }).click()
+    await first.getByRole('button', { name: 'This cluster has never run…' }).waitFor({ state: 'detached' })
+
     for (let left = 5; left > 0; left--) {
       const fixed = await place.innerText()
       await first.getByRole('button', { name: 'Apply fix' }).click()

@@ -176,7 +176,7 @@ test.each([undefined, 'QUORUM'])(
 )
 
 test('the hover does not repeat the headlines that the editor shows', () => {
-  const snapshot = open('2x3', "'dc1': 2, 'helsinki': 3")
+  const snapshot = open('2x3', "'dc1': 2")
   const findings = snapshot.findings.filter(({ span }) => span.file.path === 'schema.cql')
   expect(findings.length).toBeGreaterThan(1)
   const markdown = getHover(snapshot, 'schema.cql', nameOffset, { findings })!.markdown.replaceAll('\\', '')

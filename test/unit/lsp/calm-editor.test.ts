@@ -105,7 +105,7 @@ test('the hover of a typo has the help with its condition, and links to the reci
     { message: expect.stringMatching(/^Consequence: .* \(and \d more\)$/) },
   ])
   expect(await hover(rackdc, 'ols')).toMatch(
-    /^\*\*Help:\*\* Did you mean oslo\? Make that change only if [^.]*\n\n\[Details and \d consequences…\]/,
+    /^\*\*Help:\*\* Did you mean oslo\? Make that change only if [^.]* {2}\n\[Details and \d consequences…\]/,
   )
   expect(await hover(rackdc, 'ols', { isWhole: true })).toMatch(/nodetool decommission.*- Consequence/s)
 })

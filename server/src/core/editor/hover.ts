@@ -90,14 +90,18 @@ export function getHover(
 
   // Without findings, the whole hover is shown. With findings, their advice comes first and the hover is shortened. It
   // stays whole on request, and while only its own file is known.
-  const paragraphs = [
-    ...(findings.length === 0
+  const isShortened = !isWhole && known !== 'file'
+  const paragraphs =
+    findings.length === 0
       ? [markdown, background, ...advice]
-      : [advice.join(isWhole ? '\n\n' : '  \n'), ...(isWhole || known === 'file' ? [markdown, background] : brief)]),
-    renderLink && [...links, ...more].map(({ title, command }) => renderLink(title, command)).join(' · '),
-  ]
-  return { span, markdown: redactMessage(paragraphs.filter(Boolean).join('\n\n')) }
+      : [advice.join(isWhole ? '\n\n' : '  \n'), ...(isShortened ? brief : [markdown, background])]
+  const footer = renderLink && [...links, ...more].map(({ title, command }) => renderLink(title, command)).join(' · ')
+  return { span, markdown: redactMessage(joinHover(paragraphs, footer, isShortened && advice.length > 0)) }
 }
+
+/** Advice can fill the height that VS Code gives a hover. The links then get no paragraph of their own. */
+const joinHover = (paragraphs: readonly (string | undefined)[], links: string | undefined, isFull: boolean): string =>
+  [paragraphs.filter(Boolean).join('\n\n'), links].filter(Boolean).join(isFull ? '  \n' : '\n\n')
 
 /** Keeps what is about the user's own data beside a finding. Where no link leads to the table of a quorum, it stays. */
 function shortenHover(
