@@ -243,3 +243,11 @@ describe('the statement', () => {
     expect(mcpTools[0]!.toArgv({ notDeployed: true })).toContain('--not-deployed')
   })
 })
+
+test('advice on the design waits for a node in the wrong place here too', async () => {
+  const simple: Flaw = ['schema', replication, "{'class': 'SimpleStrategy', 'replication_factor': 3}"]
+  const { findings } = await report(spoil([typo, simple]))
+  const getHelp = (rule: string) => findings.find(finding => finding.rule === rule)!.help
+  expect(getHelp('topology/names-nearly-equal')).toBe('Replace Graz with graz')
+  expect(getHelp('replication/simple-strategy')).toMatch(/^First fix the problem in /)
+})

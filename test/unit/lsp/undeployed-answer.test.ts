@@ -97,3 +97,17 @@ test('the answer follows a cluster that gets another name, and covers no cluster
     status = await lsp.open(path, text.replace('Trams', 'Metro').replace('Buses', 'Trams'))
   expect(status.undeployed).toMatchObject({ state: 'holds', cluster: 'Metro' })
 })
+
+test('a remedy of the panel is only its edit while the answer holds', async () => {
+  const weak = spoil([['schema', "'graz': 3", "'graz': 2"]])
+  const readRemedy = async () => {
+    const question = { cluster: 'Trams', lose: ['node:graz1'] }
+    return (await lsp.request<WhatIfEditorResponse>(whatIfRequest, question)).answer!.remedies![0]!
+  }
+  await start(weak, weak)
+  expect(await readRemedy()).toMatchObject({ condition: expect.stringContaining('nodetool repair'), plan: {} })
+
+  await answer()
+  const remedy = await readRemedy()
+  expect([remedy.title, remedy.condition, remedy.plan]).toEqual([expect.stringContaining('RF 3'), undefined, undefined])
+})

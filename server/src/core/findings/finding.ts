@@ -85,7 +85,7 @@ export interface RawFinding {
   readonly assumptions?: readonly Assumption[]
   /** The plan that the help names. */
   readonly plan?: PlanLink | undefined
-  /** The plan that the help names, if it cannot be made yet, as without saved output. */
+  /** The plan that the help names, if it is not offered: without saved output, or for a cluster that has never run. */
   readonly delayedPlan?: PlanLink
   /** Where the help gives the commands of plans, so that an editor can show links instead. */
   readonly planParts?: readonly PlanPart[]

@@ -108,6 +108,8 @@ export interface Snapshot {
   countQueries(isCounted: (path: string) => boolean): QueryCount
   /** The findings that can keep requests from succeeding, also those that a baseline hides. */
   readonly faults: WorkspaceFaults
+  /** The cluster that the user says has never run, as long as the files agree. */
+  readonly undeployed: Cluster | undefined
   /** Rules that threw. Their findings are missing. */
   readonly failedRules: readonly string[]
   /** Rules whose fixes have thrown so far. Fixes are computed on demand. */

@@ -299,6 +299,9 @@ function takeSnapshot(
     },
     countQueries: isCounted =>
       countQueries([...getChecked().subjects.values()].filter(({ parsed }) => isCounted(parsed.file.path))),
+    get undeployed() {
+      return getChecked().undeployed?.cluster
+    },
     get faults() {
       return getChecked().getFaults()
     },

@@ -46,6 +46,13 @@ export function createOffer(remedies: readonly Remedy[], keyspaces?: readonly st
   return { shown, fullTitle: collect(({ title }) => title).join('. '), remedies }
 }
 
+/** A cluster that has never run has no data to protect, and needs no plan. */
+export const reduceToEdit = ({ remedies, shown }: Offer): Offer =>
+  createOffer(
+    remedies.map(remedy => ({ ...remedy, conditions: [], plan: undefined, plans: undefined })),
+    shown.keyspaces,
+  )
+
 /** Says what must happen before a plan can be opened. */
 const describeDelay = ({ plans }: Remedy): string | readonly string[] =>
   plans?.delays.length ? `${formatPlanOffer(plans)}.` : []

@@ -20,7 +20,7 @@ import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { FailureTextReportData } from '../failure-report.ts'
 import { buildFailureReportTask } from '../failure-report.ts'
-import { createOffer, type Offer } from './offered-remedies.ts'
+import { createOffer, type Offer, reduceToEdit } from './offered-remedies.ts'
 import type { TriedCluster } from './tried-values.ts'
 import type { WhatIfAnswer } from './what-if-answer.ts'
 import type { TriedRemedy } from './what-if-question.ts'
@@ -61,7 +61,10 @@ export function addAdvice(answer: WhatIfAnswer, { snapshot, page, scorecard, foc
     }
   })
 
-  const remedies = dropRepeats([...shared, ...listOffers(all)]).map(({ shown }) => shown)
+  const isUndeployed = snapshot.undeployed?.name === answer.cluster
+  const remedies = dropRepeats([...shared, ...listOffers(all)]).map(
+    offer => (isUndeployed ? reduceToEdit(offer) : offer).shown,
+  )
   return { ...answer, ...advice, remedies, services }
 }
 

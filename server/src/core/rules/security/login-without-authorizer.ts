@@ -1,5 +1,5 @@
 import { joinSentences } from '../../format/message-template.ts'
-import { namePlan, text } from '../../format/text.ts'
+import { ifDeployed, namePlan, text } from '../../format/text.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -44,7 +44,10 @@ authenticator: PasswordAuthenticator
     yield {
       span: findFactSpan(getClassSetting(nodes[0], 'authenticator')) ?? nodes[0].span,
       headline: 'Every role may read, change and drop all data, because no authorizer is set',
-      help: text`Enable CassandraAuthorizer with ${namePlan('login')}`,
+      help: ifDeployed(
+        text`Enable CassandraAuthorizer with ${namePlan('login')}`,
+        'Set `authorizer: CassandraAuthorizer` on every node',
+      ),
       entities: [cluster],
       relatedEntities: nodes.slice(0, 100),
     }

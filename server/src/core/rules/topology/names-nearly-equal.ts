@@ -6,7 +6,7 @@
 
 import { groupBy } from '../../collections/group-by.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
+import { ifDeployed, text } from '../../format/text.ts'
 import type { Cluster, Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -121,7 +121,7 @@ function reportVariant(
     span: span ?? node.span,
     headline: text`Node ${node} is in ${kind} "${name}", but other nodes are in "${expected}"`,
     detail: `Cassandra treats these as two different ${kind}s.`,
-    help: msg`Replace the name with ${expected}`,
+    help: ifDeployed(msg`Replace the name with ${expected}`, `Replace ${name} with ${expected}`),
     changesStored: [{ nodes: [node], property: kind, value: expected }],
     related: referenceSpan ? [{ span: referenceSpan, message: msg`spelled "${expected}" here` }] : [],
     entities: [node],

@@ -41,7 +41,15 @@ export function reduceHelpToEdit(
 
   const altersRoles = cluster && finding.entities.includes(keyspaceEntity(cluster, authKeyspaceName))
   const help = altersRoles ? `${edit}. ${adviseOnRoleSetup('the ALTER KEYSPACE')}` : edit
-  return { ...finding, ...withHelp(finding, help), planParts: [], isUndeployed: true }
+  // The plan still shows that this is advice on the design, which waits for a node in the wrong place.
+  const delayedPlan = plan ?? finding.delayedPlan
+  return {
+    ...finding,
+    ...withHelp(finding, help),
+    ...(delayedPlan && { delayedPlan }),
+    planParts: [],
+    isUndeployed: true,
+  }
 }
 
 /** The first node stores the role `cassandra` before the ALTER, so even a new cluster has data to repair. */
