@@ -45,6 +45,18 @@ describe('the name of a datacenter', () => {
     expectLeft({ ...spoil([simpleStrategy]), ...neighbor }, reason),
   )
 
+  test('is bound beside a client that names it, although the shipped snitch leaves it without nodes', async () => {
+    const driver = `datastax-java-driver.basic {
+  contact-points = ["10.44.1.1:9042", "10.44.1.2:9042"]
+  session-keyspace = routes
+  load-balancing-policy.local-datacenter = porto
+}
+`
+    const meant = { ...healthy, 'app/application.conf': driver }
+    const { files } = await mend(spoil([['cassandra.yaml', 'GossipingPropertyFileSnitch', 'SimpleSnitch']], meant))
+    expect(files).toEqual(meant)
+  })
+
   test.each(neighbors)('is still respelled: %s', async (_reason, neighbor) => {
     const meant = { ...healthy, ...neighbor }
     expect((await mend(spoil([['schema', 'graz', 'gratz']], meant))).files).toEqual(meant)

@@ -2,9 +2,11 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
+import type { Client } from '../../model/client/client.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isLabCluster, isSingleNodeCluster } from '../../model/cluster/single-node.ts'
-import { isAboutClients } from '../../source/not-analyzed.ts'
+import { isAboutClients, type NotAnalyzed } from '../../source/not-analyzed.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import { isBuildFile } from '../../syntax/client-mentions.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import { mentionsTestNode } from '../../syntax/test-nodes.ts'
@@ -25,4 +27,13 @@ export const hasTestContainer = memoize(({ parsed }: Snapshot): boolean =>
   ),
 )
 
-export const hasUnreadClient = ({ coverage }: Snapshot): boolean => coverage.notAnalyzed.some(isAboutClients)
+/** A client that names a datacenter is not simulated while no node is there, but nothing about its place is hidden. */
+export function hasUnreadClient({ coverage, clients }: Snapshot): boolean {
+  const namesDatacenter = ({ profiles }: Client): boolean =>
+    profiles.every(({ loadBalancing }) => loadBalancing.localDatacenter.kind === 'known')
+  const isPlaced = ({ file }: NotAnalyzed): boolean => {
+    const own = clients.filter(({ span }) => getOriginPath(span) === file)
+    return own.length > 0 && own.every(namesDatacenter)
+  }
+  return coverage.notAnalyzed.some(entry => isAboutClients(entry) && !isPlaced(entry))
+}
