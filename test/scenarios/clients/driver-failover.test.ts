@@ -144,8 +144,8 @@ describe('a builder beside application.conf', () => {
     ['turns the failover off', driver4(LQ, max, allow) + code(loader(withMax('0'))), 'ok fails fails'],
     ['replaces the level', driver4(LQ, max) + code(loader(level)), 'ok ok ok'],
     ['names the keyspace too', driver4(LQ) + code(`.withKeyspace("shop")${failover}`), 'ok ok ok'],
-    // The two nodes fail for the clients that are then assumed in dc1.
-    ['moves the client', driver4(LQ) + code('.withLocalDatacenter("dc2")'), 'ok fails ok'],
+    // The two nodes would fail clients in dc1, which are then only assumed.
+    ['moves the client', driver4(LQ) + code('.withLocalDatacenter("dc2")'), 'ok unknown ok'],
     ['computes an option', driver4(LQ, allow) + code(loader(withMax('limit()'))), 'ok unknown unknown'],
     ['loads another file', driver4(LQ, max, allow) + code('.withConfigLoader(load())'), 'ok unknown unknown'],
     ['sets a named profile', driver4('TWO') + code(loader('.startProfile("a")', withMax('2'))), 'ok ok unknown'],
