@@ -31,7 +31,7 @@ import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import { findUnconfirmed } from '../simulation/verdict/doubts.ts'
 import { ordinaryRoleAssumption } from '../simulation/wording/dependency-messages.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
-import { locateFault, offerSuppression } from '../simulation/wording/fault-messages.ts'
+import { blameFault, locateFault, offerSuppression } from '../simulation/wording/fault-messages.ts'
 import { toFailureUnit } from '../simulation/wording/unit-names.ts'
 import { listGapsAffecting } from '../source/not-analyzed.ts'
 import { listAssertedRequests, toRequestSelection } from './asserted-requests.ts'
@@ -87,7 +87,7 @@ export function settleAssertion(
   const fault = result.kind === 'holds' && findCoveredFault(cluster, assertion, workspace)
   if (!fault) return result
   return createUndecidedResult(
-    `${locateFault(fault)} has a problem that can make requests fail${fault.isBaselined ? ', which your baseline hides' : ''}`,
+    `${blameFault(fault)}${fault.isBaselined ? ', which your baseline hides' : ''}`,
     `Fix the problem in ${locateFault(fault)} first. ${offerSuppression(fault)}`,
   )
 }

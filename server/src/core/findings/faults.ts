@@ -150,7 +150,10 @@ function createFaults(
 
 const stopsNodes = ({ effect, preventsStart }: RawFinding): boolean => preventsStart === true || effect === 'refuses'
 
-const listEntities = ({ entities, relatedEntities }: RawFinding): readonly Entity[] => [...entities, ...relatedEntities]
+export const listEntities = ({ entities, relatedEntities }: RawFinding): readonly Entity[] => [
+  ...entities,
+  ...relatedEntities,
+]
 
 function listReaches(finding: RawFinding, context: FaultContext): readonly Pick<Fault, 'cluster' | 'reach'>[] {
   const { rule, span, effect, clients } = finding

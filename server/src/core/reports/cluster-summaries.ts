@@ -15,7 +15,7 @@ import {
 import { losesOnlyOwnDatacenter, rankByDatacenter } from '../simulation/verdict/lost-datacenters.ts'
 import { lacksOnlyLogins } from '../simulation/verdict/unknown-logins.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
-import { locateFault } from '../simulation/wording/fault-messages.ts'
+import { blameFault } from '../simulation/wording/fault-messages.ts'
 import { describeTrafficMove, getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import { isOtherwiseCertain, selectWorstResults } from '../simulation/wording/verdict-messages.ts'
 import type { ReportBlock, ReportStatusLine } from './document.ts'
@@ -54,7 +54,7 @@ export function summarizeCluster({
     cluster: name,
     lose: targets,
     status: fault ? 'WARN' : getVerdictStatus(assessment),
-    text: fault ? `${locateFault(fault)} has a problem that can make requests fail` : text,
+    text: fault ? blameFault(fault) : text,
     clients: unique(clients),
   }
 }

@@ -9,7 +9,7 @@ import { assumedKeyspaceName } from '../simulation/scenario/scenario.ts'
 import { type ClusterFault, listUnstartableHosts } from '../simulation/verdict/cluster-faults.ts'
 import type { ClusterRestartPlan, InterruptedWorkload } from '../simulation/verdict/restart-plan.ts'
 import { nameViews } from '../simulation/wording/dependency-messages.ts'
-import { describeFaults, locateFault, offerSuppression } from '../simulation/wording/fault-messages.ts'
+import { blameFault, describeFaults, offerSuppression } from '../simulation/wording/fault-messages.ts'
 import { nameKeyspaces } from '../simulation/wording/request-names.ts'
 import { buildReportListBlock, type ReportBlock } from './document.ts'
 
@@ -23,10 +23,7 @@ export const noFailoverNote = 'A restart does not count on a failover to another
 export function buildFaultBlocks(faults: readonly ClusterFault[]): readonly ReportBlock[] {
   const nodes = listUnstartableHosts(faults)
   const first = describeFaults(faults)[0]!.first
-  const reason =
-    nodes.length > 0
-      ? msg`[node|nodes] ${nodes} will not come back`
-      : `${locateFault(first)} has a problem that can make requests fail`
+  const reason = nodes.length > 0 ? msg`[node|nodes] ${nodes} will not come back` : blameFault(first)
   return buildReportListBlock('Rolling restart', [
     `Do not begin a rolling restart, because ${reason}.`,
     `Fix what \`foretell check\` reports, and run this command again to get the order. ${offerSuppression(first)}.`,

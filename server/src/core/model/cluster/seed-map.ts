@@ -241,7 +241,7 @@ export function isNewcomer(cluster: Cluster, node: Node): boolean {
   return node.config.state !== undefined && cluster.nodes.some(({ config }) => config.state === undefined)
 }
 
-const replacementProperties = ['cassandra.replace_address', 'cassandra.replace_address_first_boot']
+export const replacementProperties = ['cassandra.replace_address', 'cassandra.replace_address_first_boot']
 
 /**
  * Lists the nodes that could become seeds of a datacenter, best first: the first node of each rack, in path order, with

@@ -8,6 +8,8 @@ import { type ClusterFault, listUnstartableHosts } from '../verdict/cluster-faul
 
 export const locateFault = ({ span }: Fault): string => `${span.file.path}:${toOneBasedRange(span).start.line}`
 
+export const blameFault = (fault: Fault): string => `${locateFault(fault)} has a problem that can make requests fail`
+
 export const offerSuppression = ({ rule }: Fault): string => `If the finding is wrong, suppress ${rule}`
 
 export interface FaultText {

@@ -9,7 +9,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
-import { isFault } from '../../findings/faults.ts'
+import { isFault, listEntities } from '../../findings/faults.ts'
 import { type Finding, isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
 import { toSourceSpan } from '../../findings/map-to-source.ts'
 import { isAboutCopy } from '../../findings/replaced-findings.ts'
@@ -19,7 +19,6 @@ import type { Client } from '../../model/client/client.ts'
 import { listShownKeyspaces } from '../../model/client/described-clients.ts'
 import { hasDatacenter } from '../../model/cluster/added-nodes.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import type { Entity } from '../../model/entity.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { describeFirstStep, findMisplacement, type Misplacement } from '../../model/misplacement.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -37,8 +36,6 @@ const advisesOnDesign = ({ goal, plan, delayedPlan }: RawFinding): boolean =>
 /** Such a help counts the nodes and racks of a datacenter, and has no plan. */
 const advisesOnRacks = ({ entities, fixes }: Finding): boolean =>
   entities.some(({ kind }) => kind === 'datacenter') && fixes().length === 0
-
-const listEntities = ({ entities, relatedEntities }: RawFinding): readonly Entity[] => [...entities, ...relatedEntities]
 
 /** Marks the findings that misplace something, and withdraws the advice that was computed from that place. */
 export function waitForMisplacements(findings: readonly Finding[], names: EntityResolver): readonly Finding[] {

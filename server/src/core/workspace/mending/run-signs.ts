@@ -1,6 +1,7 @@
 /** Finds what shows that a cluster has run. Beside such a sign, nobody can say that it is not deployed. */
 
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { replacementProperties } from '../../model/cluster/seed-map.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
@@ -24,8 +25,6 @@ export function findRunSign(cluster: Cluster): RunSign | undefined {
 
 const findSavedOutput = ({ observed, schemas }: Cluster): Span | undefined =>
   observed?.outputs[0]?.span ?? schemas.find(({ isSchemaDump }) => isSchemaDump)?.statements[0]?.span
-
-const replacementProperties = ['cassandra.replace_address', 'cassandra.replace_address_first_boot']
 
 function findReplacement({ nodes, templates }: Cluster): Span | undefined {
   const flags = [...nodes, ...templates].flatMap(node =>
