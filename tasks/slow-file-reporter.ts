@@ -1,6 +1,6 @@
 /** Ends `npm test` by naming the files that have become slow. It fails nothing, because times depend on the machine. */
-import { relative } from 'node:path'
-import type { Reporter, TestModule } from 'vitest/node'
+import type { Reporter } from 'vitest/node'
+import { getTestName } from './test-files.ts'
 
 /** A file is slow if it takes this share of the whole run, which holds on any machine. */
 const slowShare = 0.03
@@ -23,11 +23,10 @@ export function describeSlowFiles(millisByName: ReadonlyMap<string, number>): st
 }
 
 export function createSlowFileReporter(root: string): Reporter {
-  const getName = ({ moduleId }: TestModule): string =>
-    relative(`${root}/test`, moduleId).replaceAll('\\', '/').replace('.test.ts', '')
   return {
     onTestRunEnd(modules) {
-      const text = describeSlowFiles(new Map(modules.map(module => [getName(module), module.diagnostic().duration])))
+      const times = modules.map(module => [getTestName(root, module.moduleId), module.diagnostic().duration] as const)
+      const text = describeSlowFiles(new Map(times))
       if (text) console.log(text)
     },
   }
