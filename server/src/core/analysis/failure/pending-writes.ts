@@ -123,11 +123,23 @@ function findShortage({ cluster, request }: PendingQuery, countRange: CountRange
   return undefined
 }
 
-/** Returns 1 for each node that the coordinators reach as a pending replica. A live replacement is down for reads. */
-function findPendingReach({ cluster, failure, request }: PendingQuery, group: CoordinatorClass): Uint8Array {
-  if (!failure.replacements?.some(({ isUp }) => isUp)) return group.reaches
-  const groups = getLiveCoordinators(cluster, startReplacements(failure), request.datacenter)
-  return groups.find(({ coordinators }) => coordinators.includes(group.coordinators[0]!))!.reaches
+interface PendingReach {
+  readonly group: CoordinatorClass
+  /** 1 for each node that some coordinators of the group reach as a pending replica. */
+  readonly reaches: Uint8Array
+}
+
+/** A live replacement is down for reads, so the coordinators of one group can differ in whether they reach it. */
+function listPendingReaches({ cluster, failure, request }: PendingQuery): readonly PendingReach[] {
+  const groups = getLiveCoordinators(cluster, failure, request.datacenter)
+  if (!failure.replacements?.some(({ isUp }) => isUp)) return groups.map(group => ({ group, reaches: group.reaches }))
+
+  const started = getLiveCoordinators(cluster, startReplacements(failure), request.datacenter)
+  return groups.flatMap(group => {
+    const members = new Set(group.coordinators)
+    const parts = started.filter(({ coordinators }) => coordinators.some(node => members.has(node)))
+    return parts.map(({ reaches }) => ({ group, reaches }))
+  })
 }
 
 const startReplacements = memoize((failure: Failure): Failure => {
@@ -140,17 +152,16 @@ function evaluateRanges(
   ranges: readonly PendingRange[],
   { ring }: WriteOutcome,
 ): (Shortage & Verdict) | undefined {
-  const { cluster, failure, request } = query
+  const { cluster, request } = query
   const { topology } = cluster
-  const groups = getLiveCoordinators(cluster, failure, request.datacenter)
-  const reaches = groups.map(group => findPendingReach(query, group))
+  const senders = listPendingReaches(query)
 
   let first: Shortage | undefined
   let lostShare = 0
 
   for (const range of ranges) {
-    if (range.pending.length === 1 && reaches.every(row => row[range.pending[0]!] === 1)) continue
-    const shortages = groups.flatMap((group, index) => {
+    if (range.pending.length === 1 && senders.every(({ reaches }) => reaches[range.pending[0]!] === 1)) continue
+    const shortages = senders.flatMap(({ group, reaches }) => {
       const view = createRangeCoordinatorView(topology, range, group)
       if (evaluateRequirements(request.requirements, view).kind !== 'ok') return []
       return findShortage(query, (datacenter, requirement) => {
@@ -161,7 +172,7 @@ function evaluateRanges(
           placed: view.placed(datacenter),
           alive: countRespondingReplicas(requirement, view, datacenter),
           pending: pending.length,
-          lost: sumBy(pending, node => 1 - reaches[index]![node]!),
+          lost: sumBy(pending, node => 1 - reaches[node]!),
         }
       })
     })
@@ -185,7 +196,9 @@ function boundShortage(query: PendingQuery, changes: readonly TopologyChange[]):
   const { cluster, failure, request } = query
   const groups = getLiveCoordinators(cluster, failure, request.datacenter)
   const views = getViewsByGroup(cluster.topology, request.replication, groups)
-  const cases = groups.flatMap((group, index) => views[index]!.map(view => ({ group, view })))
+  const cases = listPendingReaches(query).flatMap(sender =>
+    views[groups.indexOf(sender.group)]!.map(view => ({ ...sender, view })),
+  )
   const certain = changes
     .filter(({ kind }) => kind === 'joining' || kind === 'replacing')
     .map(change => ({ change, shortages: cases.map(one => findShortage(query, countOwnRange(query, change, one))) }))
@@ -199,14 +212,13 @@ function boundShortage(query: PendingQuery, changes: readonly TopologyChange[]):
   return possible && { ...possible, verdict: 'unknown', ring: unknownShare }
 }
 
-interface RangeCase {
-  readonly group: CoordinatorClass
+interface RangeCase extends PendingReach {
   readonly view: CoordinatorView
 }
 
 /** Counts a range that a node is a pending replica of. If it replaces a node, that one is a replica, and is dead. */
-function countOwnRange(query: PendingQuery, change: TopologyChange, { group, view }: RangeCase): CountRange {
-  const isLost = findPendingReach(query, group)[change.node] === 0
+function countOwnRange(query: PendingQuery, change: TopologyChange, { reaches, view }: RangeCase): CountRange {
+  const isLost = reaches[change.node] === 0
   return datacenter => {
     const lost = Number(isLost && affects(query.cluster.topology, query.request.replication, change, datacenter))
     const placed = view.placed(datacenter)
@@ -219,11 +231,10 @@ function countOwnRange(query: PendingQuery, change: TopologyChange, { group, vie
 function countWorstRange(
   query: PendingQuery,
   changes: readonly TopologyChange[],
-  { group, view }: RangeCase,
+  { group, reaches, view }: RangeCase,
 ): CountRange {
   const { topology } = query.cluster
   const { replication } = query.request
-  const reaches = findPendingReach(query, group)
   const listDownOwners = (scope: string | null): readonly number[] =>
     topology.ownersByDatacenter
       .flatMap((owners, index) => (scope === null || topology.datacenters[index] === scope ? owners : []))
