@@ -49,6 +49,9 @@ Object.assign(globalThis, { __stryker__: state })
 /** Stryker's main process loads this plugin too, and needs no sources. */
 const importTestRunner = () => import('./run-test-file.ts')
 
+/** The limit for a mutant is in CPU time, so that a busy machine does not let more of them survive. */
+const getCpuSeconds = (): number => process.cpuUsage().user / 1e6
+
 /** Runs a file without a mutant. */
 async function recordTests(file: string): Promise<readonly TestRecord[]> {
   const { runTestFile } = await importTestRunner()
@@ -81,7 +84,7 @@ async function findFailure(tests: readonly TestRecord[], deadline: number): Prom
   let failed: TestRecord | undefined
 
   const isLoaded = await runTestFile(tests[0]!.file, {
-    onStart: number => !failed && testsByNumber.has(number) && performance.now() < deadline,
+    onStart: number => !failed && testsByNumber.has(number) && getCpuSeconds() < deadline,
     onEnd(number, { result }) {
       if (result?.state === 'fail') failed = testsByNumber.get(number)
     },
@@ -132,9 +135,9 @@ function createRunner({ tests: files, chosen, secondsPerMutant }: RunnerOptions)
     if (!chosen.includes(getMutantKey(run.activeMutant))) return { status: 'survived', nrOfTests: 0 }
 
     const batches = planBatches(run)
-    const deadline = performance.now() + (secondsPerMutant * 1000 || Number.POSITIVE_INFINITY)
+    const deadline = getCpuSeconds() + (secondsPerMutant || Number.POSITIVE_INFINITY)
     for (const batch of batches) {
-      if (performance.now() > deadline) break
+      if (getCpuSeconds() > deadline) break
       Object.assign(state, { activeMutant: id, hitCount: 0, hitLimit: run.hitLimit })
       const failed = await findFailure(batch, deadline)
       state.activeMutant = undefined
