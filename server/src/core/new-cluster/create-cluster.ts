@@ -73,7 +73,7 @@ export function createCluster(
   if (reason !== undefined) return err(`Cannot create a cluster in ${folder}: ${reason}.`)
 
   const closing = joinSentences(
-    `Wrote ${pluralize(files.length, 'file')} to ${folder}.`,
+    `Wrote ${pluralize(files.length, 'file')} to ${folder === '.' ? 'this folder' : folder}.`,
     design.network !== request.network &&
       'This design has nothing for a tunnel to connect, so it has no WireGuard files.',
     keys.length > 0 && 'The private keys are in the wg0.key files, which Git ignores.',

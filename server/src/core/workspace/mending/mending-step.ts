@@ -107,7 +107,13 @@ type Word = RegExpExecArray
 
 function getRange(words: readonly Word[]): readonly [start: number, end: number] {
   const last = words.at(-1)
-  return last ? [words[0]!.index, last.index + last[0].length] : [0, 0]
+  if (!last) return [0, 0]
+
+  // A whole statement ends with its replication map, which would look cut off without its brace.
+  const [start, end] = [words[0]!.index, last.index + last[0].length]
+  const text = last.input.slice(start, end)
+  const endsInMap = text.lastIndexOf('{') > text.lastIndexOf('}') && last.input[end] === '}'
+  return [start, endsInMap ? end + 1 : end]
 }
 
 /** Checks whether an excerpt would mask a part of the span. */
