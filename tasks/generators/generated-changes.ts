@@ -59,11 +59,8 @@ brings an error or has an unmet precondition. Steps are simulated with all nodes
 precondition, unless the plan replaces or removes it.
 
 In a step, ✗ marks an unmet precondition, and ☐ one to check on the running cluster. Values that only you know are
-placeholders such as \`\${DB7_PUBLIC_KEY}\`. The nodes of one restart batch can be down together. To go back, follow the
+placeholders such as \`\${DB7_PUBLIC_KEY}\`. To go back, follow the
 Undo of each step in reverse.
-
-Stopping a node while it joins can make writes fail for minutes, and the node may still join before it exits. Retry and Undo
-say which writes are at risk, and how to check that the node has not joined before you empty its directories.
 
 ### Plans for each kind of deployment
 

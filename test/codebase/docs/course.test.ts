@@ -1,36 +1,62 @@
 /**
- * Tests the tutorials: docs/getting-started.md and the lessons in samples/course. Each shows the CLI's current output
- * (`UPDATE=1` rewrites it), and the change that it suggests fixes its mistake.
+ * Tests the tutorials: docs/getting-started.md, docs/first-start.md and the lessons in samples/course. Each shows the
+ * CLI's current output (`npm run generate` renews it), and the change that it suggests fixes its mistake.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { posix } from 'node:path'
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
+import { createCluster, type NewFile } from '../../../server/src/core/new-cluster/create-cluster.ts'
+import { createHosts } from '../../support/copied-hosts.ts'
+import { parseEditTable, parseFileBlock, selectParagraphs, splitPage } from '../../support/page-steps.ts'
 import { readFolder } from '../../support/read-corpus.ts'
-import { captureTranscript, runCommand } from '../../unit/cli/run-command.ts'
+import { runCommand } from '../../unit/cli/run-command.ts'
 
 const lessons = readdirSync('samples/course').filter(name => /^\d/.test(name))
 const readFiles = (folder: string) => new Map(readFolder(folder).map(({ path, text }) => [path, text]))
 
+/** Carries out a part of a page that changes files: a file's code block, a loop that copies a folder, or a table of edits. */
+function editFiles(part: string, files: Map<string, string>): void {
+  const block = parseFileBlock(part)
+  if (block) files.set(block.path, `${files.get(block.path) ?? ''}${block.text}`)
+
+  const [, names, source, parent] = /^for host in ([\w ]+); do cp -r (\S+) (\S+)\$host; done$/m.exec(part) ?? []
+  for (const name of names?.split(' ') ?? [])
+    for (const [path, text] of [...files])
+      if (path.startsWith(`${source}/`)) files.set(path.replace(source!, `${parent}${name}`), text)
+
+  for (const { host, line, value } of parseEditTable(part))
+    for (const [path, text] of files) if (path.includes(`/${host}/`)) files.set(path, text.replace(line, value))
+}
+
 /**
- * Follows a page as a reader would, and returns it with the current output. A `cd` changes the folder, and a block
- * that starts with a file name in a comment is appended to that file. The commands in its prose must succeed.
+ * Follows a page as a reader would, and returns it with the current output. A `cd` changes the folder, and each step
+ * works on the files that the earlier ones left. A comment such as `<!-- paragraphs 1 4 -->` shortens the output below it.
+ * The commands in its prose must succeed.
  */
 async function followPage(page: string, startFolder?: string): Promise<string> {
   let folder = startFolder ?? '.'
   let files = startFolder === undefined ? new Map<string, string>() : readFiles(folder)
   let updatedPage = ''
-  for (const part of page.split(/(^```\w+\n[\s\S]*?^```$)/m)) {
+  for (const part of splitPage(page)) {
     const [, command] = /^```console\n\$ foretell (.*)/.exec(part) ?? []
     const [, nextFolder] = /^```sh\ncd (.*)/.exec(part) ?? []
-    const [, path, text] = /^```\w+\n(?:#|--) (\S+\.\w+)\n([\s\S]*)```$/.exec(part) ?? []
     if (nextFolder) {
       folder = posix.join(folder, nextFolder)
       files = readFiles(folder)
     }
-    if (path) files.set(path, `${files.get(path) ?? ''}${text}`)
-    updatedPage += command ? `\`\`\`console\n${await captureTranscript(command, files)}\`\`\`` : part
-    // Quoted output wraps its commands and has placeholders in them.
-    for (const [, mentioned] of command ? [] : part.matchAll(/`foretell ([^`]+)`/g))
+    editFiles(part, files)
+
+    if (command) {
+      const { output, errorOutput, status, files: edited } = await runCommand(command.split(' '), files)
+      const ranges = /<!-- paragraphs (.+) -->\n$/.exec(updatedPage)?.[1]
+      const shown = ranges ? selectParagraphs(output + errorOutput, ranges) : output + errorOutput
+      updatedPage += `\`\`\`console\n$ foretell ${command}\n${shown}${status ? `(exit status ${status})\n` : ''}\`\`\``
+      files = new Map(edited)
+      continue
+    }
+
+    updatedPage += part
+    for (const [, mentioned] of part.matchAll(/`foretell ([^`]+)`/g))
       expect(await runCommand(mentioned!.split(' '), files), mentioned).toMatchObject({ status: 0, errorOutput: '' })
   }
   return updatedPage
@@ -40,6 +66,7 @@ test('the course has thirteen lessons', () => expect(lessons).toHaveLength(13))
 
 test.each<[string, string?]>([
   ['docs/getting-started.md'],
+  ['docs/first-start.md'],
   ...lessons.map((lesson): [string, string] => [`samples/course/${lesson}/README.md`, `samples/course/${lesson}`]),
 ])('%s shows the current output, and mentions only commands that succeed', async (path, folder) => {
   const page = readFileSync(path, 'utf8')
@@ -52,6 +79,47 @@ test('in docs/getting-started.md, the assertion fails, and the cluster ends with
   const page = readFileSync('docs/getting-started.md', 'utf8')
   const checks = [...page.matchAll(/^\$ foretell check --(?:select assertions|fail-on warning)[\s\S]*?^```$/gm)]
   expect(checks.map(([transcript]) => transcript.includes('(exit status 1)'))).toEqual([true, false])
+})
+
+describe('docs/first-start.md', () => {
+  const page = readFileSync('docs/first-start.md', 'utf8')
+
+  test('shows the copy, the error of the first start, its fix and the order of the start', () => {
+    const transcripts = splitPage(page).filter(part => part.startsWith('```console'))
+    expect(transcripts).toEqual([
+      expect.stringMatching(/^error identity\/unfinished-copy[\s\S]*exit status 1/m),
+      expect.stringMatching(/^error replication\/system-keyspace[\s\S]*exit status 1/m),
+      expect.stringMatching(/Finish the files of db6[\s\S]*^1 warning remains\.\n\n…\n```/m),
+      expect.stringMatching(/^Your files cannot show[\s\S]*in this order: .*\n```/m),
+    ])
+  })
+
+  test('generates the hosts of its table, which need no fix before their first start', async () => {
+    const [, datacenters] = /^foretell new \. --datacenters (\S+)$/m.exec(page)!
+    const keys = [...createHosts([...'abcdef'])]
+    const files = new Map<string, string>()
+    const writeFolder = (_: string, written: readonly NewFile[]) => {
+      // The command line does not read the keys, which Git ignores.
+      for (const { path, text, isSecret } of written) if (!isSecret) files.set(path, text)
+      return undefined
+    }
+    const report = createCluster(
+      { datacenters: datacenters!, network: 'mesh' },
+      '.',
+      { createKeyPair: () => keys.pop()!, writeFolder },
+      '2026-06-01',
+    )
+
+    expect(JSON.stringify(report)).toContain('files to this folder.')
+
+    const edited = new Map(files)
+    editFiles(page.slice(page.indexOf('## 3.')), edited)
+    expect(edited).toEqual(files)
+
+    const result = await runCommand(['check', '--not-deployed', '--fix', '--fail-on', 'warning'], files)
+    expect(result).toMatchObject({ status: 0, files })
+    expect(result.output + result.errorOutput).toContain(page.match(/^Start the nodes .*/m)![0])
+  })
 })
 
 test.each<[string, (text: string, path: string) => string]>([
