@@ -1,12 +1,13 @@
 /**
  * Tests the npm package after packing it and installing it in an empty folder: its CLI, library, type declarations and
- * size.
+ * size. Also tests the pages in the extension's package.
  */
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 
 const root = join(import.meta.dirname, '../../..')
 let folder = ''
@@ -75,4 +76,45 @@ test('contains only the files that package.json lists', () => {
   const topLevelEntries = readdirSync(getInstallPath()).sort()
   const declaredEntries = files.map(file => file.split('/')[0]!)
   expect(topLevelEntries).toEqual([...new Set([...declaredEntries, 'LICENSE', 'README.md', 'package.json'])].sort())
+})
+
+describe("the extension's package", () => {
+  const { readZip } = createRequire(import.meta.url)('@vscode/vsce/out/zip.js') as {
+    readZip(path: string, filter: (name: string) => boolean): Promise<Map<string, Buffer>>
+  }
+  const packageWith = (...options: readonly string[]) =>
+    run(root, process.execPath, 'tasks/package.mjs', join(folder, 'foretell.vsix'), ...options)
+
+  async function readPages(...options: readonly string[]) {
+    expect(packageWith(...options)).toMatchObject({ status: 0 })
+    const pages = await readZip(join(folder, 'foretell.vsix'), name => name.endsWith('.md'))
+    const read = (name: string) => pages.get(`extension/${name}`)!.toString()
+    return { page: read('readme.md'), changelog: read('changelog.md') }
+  }
+
+  const source = readFileSync(join(root, 'client/README.md'), 'utf8')
+  const listLinks = (text: string) => [...text.matchAll(/\]\(([^)#]+)/g)].map(([, link]) => link!)
+
+  test('has no pictures and no dead links without a repository, and keeps every other line of its page', async () => {
+    const { page, changelog } = await readPages()
+    const listLines = (text: string) => text.split('\n').filter(Boolean)
+
+    expect(listLines(page)).toEqual(listLines(source).filter(line => !line.startsWith('![')))
+    expect(listLinks(changelog).filter(link => !link.startsWith('https://'))).toEqual([])
+    expect(changelog).toContain('Check before you upgrade')
+  })
+
+  test('takes its pictures and links from the repository that the command is given', async () => {
+    const { page, changelog } = await readPages('--repository', 'https://example.org/team/foretell.git')
+    const pictures = listLinks(source).map(link => link.replace('..', 'https://example.org/team/foretell/raw/HEAD'))
+
+    expect(pictures).toHaveLength(4)
+    expect(listLinks(page)).toEqual(pictures)
+    expect(listLinks(changelog)).toContain('https://example.org/team/foretell/blob/HEAD/docs/gate.md')
+  })
+
+  test('is refused for an address from which a marketplace shows no pictures', () => {
+    const refusal = { status: 1, stderr: expect.stringContaining('https://') }
+    expect(packageWith('--repository', 'foretell')).toMatchObject(refusal)
+  })
 })

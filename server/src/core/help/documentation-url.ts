@@ -6,8 +6,9 @@
 /** The `repository` of package.json as a string. The build defines it, because the core cannot read files. */
 declare const PACKAGE_REPOSITORY: string | undefined
 
-/** Returns the web address of the repository, or undefined if package.json names none. */
-export function getRepositoryUrl(): string | undefined {
+/** Returns the web address of the repository, or undefined if package.json names none and none is `given`. */
+export function getRepositoryUrl(given?: string): string | undefined {
+  if (given !== undefined) return toWebUrl(given)
   return typeof PACKAGE_REPOSITORY === 'string' ? toWebUrl(PACKAGE_REPOSITORY) : undefined
 }
 
