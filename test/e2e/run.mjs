@@ -202,6 +202,7 @@ const scenarios = {
   'schema-missing': { write: writeTable, run: nothingToSimulate },
   typo: { write: writeTypoWorkspace, run: typo },
   'first-draft': { ...(await loadSources('test/e2e/scenarios/first-draft.ts')) },
+  'first-start': { ...(await loadSources('test/e2e/scenarios/first-start.ts')) },
   'copied-hosts': { ...(await loadSources('test/e2e/scenarios/copied-hosts.ts')) },
   'typo-six-mistakes': { ...(await loadSources('test/e2e/scenarios/mistakes.ts')) },
   'six-mistakes-light': { ...(await loadSources('test/e2e/scenarios/mistakes.ts')), settings: inLight },

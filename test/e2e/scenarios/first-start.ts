@@ -1,0 +1,86 @@
+/** Follows docs/first-start.md in an empty folder, with the files and the table of edits that the page has. */
+
+import assert from 'node:assert/strict'
+import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { dirname, join } from 'node:path'
+import { parseEditTable, parseFileBlock, splitPage } from '../../support/page-steps.ts'
+import type { Stage } from './stage-types.ts'
+
+const parts = splitPage(readFileSync('docs/first-start.md', 'utf8'))
+const edits = parts.flatMap(parseEditTable)
+
+export const write = (): void => undefined
+
+export async function run({ editor, folder, step, status, picture, verdict }: Stage): Promise<void> {
+  const { page, openFile, runCommand } = editor
+  const problems = page.locator('.markers-panel .monaco-list-row:has(.codicon-error, .codicon-warning)')
+  const answer = page.locator('.statusbar-item', { hasText: 'has never run' })
+  const choose = (name: string) => page.locator('.quick-input-list .monaco-list-row', { hasText: name }).click()
+
+  const saveAll = async (): Promise<void> => {
+    await page.locator('.tab.dirty').first().waitFor()
+    await runCommand('File: Save All Files')
+    await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
+  }
+
+  await step('the first host is one node', async () => {
+    for (const { path, text } of parts.flatMap(part => parseFileBlock(part) ?? [])) {
+      mkdirSync(dirname(join(folder, path)), { recursive: true })
+      writeFileSync(join(folder, path), text)
+    }
+    await openFile('hosts/db1/cassandra.yaml')
+    await status('1 node')
+    await runCommand('View: Toggle Problems')
+    await picture('first-host')
+  })
+
+  await step('each copy has one error', async () => {
+    for (const host of new Set(edits.map(({ host }) => host)))
+      cpSync(join(folder, 'hosts/db1'), join(folder, 'hosts', host), { recursive: true })
+    await status('6 nodes')
+    await problems.filter({ hasText: 'Host db2 is still a copy of db1' }).waitFor()
+    await picture('copied')
+    assert.match((await page.locator('#status\\.problems').getAttribute('aria-label'))!, /Errors: 5/)
+  })
+
+  await step('with its own address, a copy has a quick fix', async () => {
+    for (const { host, line, value } of edits)
+      for (const path of readdirSync(join(folder, 'hosts', host)).map(name => join(folder, 'hosts', host, name)))
+        writeFileSync(path, readFileSync(path, 'utf8').replace(line, value))
+    await status('6 nodes in 2 datacenters')
+
+    await openFile('hosts/db2/cassandra.yaml')
+    await editor.goTo('3:16')
+    await editor.openQuickFix('Finish the files of db2')
+    await picture('quick-fix')
+    await page.keyboard.press('Escape')
+  })
+
+  await step('the status bar asks, and Problems then has the error of the first start', async () => {
+    await page.locator('.statusbar-item', { hasText: '6 nodes' }).click()
+    await picture('menu')
+    await choose('This cluster has never run…')
+    await page.locator('.monaco-dialog-box').getByRole('button', { name: 'It Has Never Run' }).click()
+    await answer.waitFor()
+    await problems.filter({ hasText: 'Logins will fail with all nodes up' }).waitFor()
+    await picture('never-run')
+  })
+
+  await step('the fixes are shown as a diff, and leave no error', async () => {
+    await runCommand('Foretell: Fix a Cluster That Has Never Run')
+    await page.locator('.multiDiffEditor .view-line', { hasText: 'seeds' }).first().waitFor()
+    await picture('diff')
+    await choose('Apply the fixes')
+    await saveAll()
+    await problems.first().waitFor({ state: 'detached' })
+    await picture('fixed')
+  })
+
+  await step('one click withdraws the answer, and the cluster is healthy', async () => {
+    await answer.click()
+    await answer.waitFor({ state: 'detached' })
+    await editor.showMap()
+    await verdict('ok')
+    await picture('healthy')
+  })
+}
