@@ -81,8 +81,6 @@ export function describeFirstStart(
 export const describeStartOrder = (names: readonly string[]): string =>
   `Start the nodes one at a time, in this order: ${names.join(', ')}.`
 
-const listAll = (items: readonly string[]): string => formatList(items, items.length)
-
 /** Names some hosts, or says `every host` if they are all. */
 function nameHosts(names: readonly string[], all: readonly unknown[], noun: string): string {
   const distinct = unique(names)
@@ -154,7 +152,7 @@ function describeStores(cluster: Cluster): readonly Line[] {
   const describeFiles = (some: readonly Node[]): string => {
     const paths = listPaths(some[0]!)
     const names = some.map(({ name }) => name)
-    return `${listAll(paths)} ${paths.length === 1 ? 'exists' : 'exist'} on ${nameHosts(names, nodes, 'node')}.`
+    return `${formatList(paths, paths.length)} ${paths.length === 1 ? 'exists' : 'exist'} on ${nameHosts(names, nodes, 'node')}.`
   }
 
   const verifies = nodes.some(node => listStores(node).some(({ truststore }) => truststore))
@@ -246,5 +244,8 @@ function describeMissingStatements(cluster: Cluster): readonly Line[] {
     needsRole && 'CREATE ROLE with LOGIN and a password',
     needsGrant && 'GRANT for the permissions of each role',
   ].flatMap(action => action || [])
-  return [actions.length > 0 && `Your scripts lack what the clients need, so also run ${listAll(actions)}.`]
+  return [
+    actions.length > 0 &&
+      `Your scripts lack what the clients need, so also run ${formatList(actions, actions.length)}.`,
+  ]
 }

@@ -20,7 +20,7 @@ import { buildFailureReport } from './failure-report.ts'
 import { type FailureTarget, listClusterFailureTargets } from './failure-target-list.ts'
 import { buildMeshFailureReport } from './mesh/mesh-failure-report.ts'
 import { listMeshFailureTargets } from './mesh/mesh-map.ts'
-import { findMeshFaults } from './what-if/find-faults.ts'
+import { markMeshFaults } from './what-if/find-faults.ts'
 import type { Standing } from './what-if/scorecard-answer.ts'
 import { buildClusterAnswer, buildMeshAnswer, buildRestartField, type WhatIfAnswer } from './what-if/what-if-answer.ts'
 
@@ -64,7 +64,7 @@ export function* precomputeSimulations(
   }
 
   for (const mesh of listStandaloneMeshes(snapshot)) {
-    const faults = findMeshFaults(snapshot, mesh)
+    const faults = markMeshFaults(snapshot, mesh)
     const simulate = (lose: readonly string[], target?: FailureTarget): SingleFailure => {
       const failure = buildMeshFailureReport(mesh, resolveMeshFailure(mesh, lose), snapshot)
       answers.push(buildMeshAnswer(mesh, failure, lose, faults))

@@ -19,7 +19,7 @@ import { selectMeshes } from '../mesh/select-meshes.ts'
 import { selectScenarios } from '../select-scenarios.ts'
 import { applyTrial } from './apply-trial.ts'
 import { listFixEdits } from './fault-answers.ts'
-import { findMeshFaults } from './find-faults.ts'
+import { markMeshFaults } from './find-faults.ts'
 import { addAdvice } from './remedy-answers.ts'
 import { buildRingAnswer } from './ring-answer.ts'
 import { getStanding } from './scorecard-answer.ts'
@@ -106,7 +106,7 @@ function* answerForMesh(
   const [mesh] = selectMeshes(snapshot, { cluster: report.mesh })
   if (!mesh) return {}
   yield* snapshot.check()
-  const faults = findMeshFaults(snapshot, mesh)
+  const faults = markMeshFaults(snapshot, mesh)
   return { answer: buildMeshAnswer(mesh, report, lose, faults), fixEdits: listFixEdits(faults) }
 }
 

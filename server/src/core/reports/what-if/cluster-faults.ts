@@ -22,7 +22,7 @@ import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
 import { shareLine } from '../../source/line-index.ts'
 import { getSpanKey } from '../../source/span.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { findChangeFaults, findClusterFaults, type MarkedFault } from './find-faults.ts'
+import { type MarkedFault, markChangeFaults, markClusterFaults } from './find-faults.ts'
 
 export interface FaultStanding {
   /** The one that the verdict is about comes first, and then the errors. */
@@ -57,14 +57,14 @@ export function assessFaults(
   // The search for remedies knows which finding must be fixed first.
   const blockers = failing.length > 0 ? findFailureBlockers(subject, current) : []
   const blockingRules = blockers.flatMap(({ finding }) => finding?.rule ?? [])
-  const ofFiles = findClusterFaults(snapshot, cluster, subject.listFaults(), {
+  const ofFiles = markClusterFaults(snapshot, cluster, subject.listFaults(), {
     failingKeyspaces,
     splitNodes,
     blockingRules,
   })
 
   // As in Problems, a line that has a mistake of its own gets no second entry for its edit.
-  const changes = findChangeFaults(cluster, changeErrors)
+  const changes = markChangeFaults(cluster, changeErrors)
   const isOnMarkedLine = ({ finding }: MarkedFault): boolean =>
     ofFiles.some(other => other.finding.occurrences.some(({ span }) => shareLine(span, finding.span)))
   const all = [...ofFiles, ...changes.filter(change => !isOnMarkedLine(change))]

@@ -69,17 +69,17 @@ const listCauses = memoize(({ findings }: Snapshot) =>
 )
 
 /** `cluster` is the running one, whose nodes have the names of the map. The errors come first. */
-export function findClusterFaults(
+export function markClusterFaults(
   snapshot: Snapshot,
   cluster: Cluster,
   faults: readonly Fault[],
   symptoms: Symptoms,
 ): readonly MarkedFault[] {
-  return findFaults(snapshot, createClusterScope(cluster, faults, symptoms))
+  return markFaults(snapshot, createClusterScope(cluster, faults, symptoms))
 }
 
 /** Marks the errors of a comparison that are in the files of this cluster, or about its keyspaces. */
-export function findChangeFaults(cluster: Cluster, errors: readonly Finding[]): readonly MarkedFault[] {
+export function markChangeFaults(cluster: Cluster, errors: readonly Finding[]): readonly MarkedFault[] {
   const scope = createClusterScope(cluster, [], noSymptoms)
   return errors.flatMap(finding => {
     const { occurrences } = finding
@@ -108,8 +108,8 @@ function createClusterScope(cluster: Cluster, faults: readonly Fault[], symptoms
   }
 }
 
-export function findMeshFaults(snapshot: Snapshot, mesh: StandaloneMesh): readonly MarkedFault[] {
-  return findFaults(snapshot, {
+export function markMeshFaults(snapshot: Snapshot, mesh: StandaloneMesh): readonly MarkedFault[] {
+  return markFaults(snapshot, {
     ...noSymptoms,
     faults: listMeshFaults(mesh, snapshot.faults.standing),
     brokenTunnels: listBrokenMeshTunnels(mesh, snapshot.meshes),
@@ -138,7 +138,7 @@ function indexOwners(hosts: readonly (readonly [name: string, paths: readonly st
   return path => (byPath.get(path) ?? []).map(({ name }) => name)
 }
 
-function findFaults(snapshot: Snapshot, scope: Scope): readonly MarkedFault[] {
+function markFaults(snapshot: Snapshot, scope: Scope): readonly MarkedFault[] {
   const byPlace = groupBy(scope.faults, ({ rule, span }) => `${rule} ${getSpanKey(span)}`)
   const listOwn = ({ rule, occurrences }: Finding) =>
     occurrences.flatMap(({ span }) => byPlace.get(`${rule} ${getSpanKey(span)}`) ?? [])

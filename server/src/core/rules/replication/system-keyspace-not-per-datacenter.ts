@@ -136,7 +136,7 @@ ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy
     const [violation] = checkRoles(cluster)
     if (!violation || isDeploymentDefault(violation.span)) return
     const logins = findLoginWorkload(cluster)!
-    const keyspace = findRoleKeyspace(cluster)
+    const keyspace = findAcceptedAuthKeyspace(cluster)
     const replication = keyspace ? getRingReplication(keyspace)! : getDefaultReplication(logins)
     if (!failsWithAllUp(cluster, replication, logins)) return
 
@@ -151,12 +151,12 @@ ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy
 
 function* checkRoles(cluster: Cluster): Generator<Violation> {
   const logins = findLoginWorkload(cluster)
-  const keyspace = findRoleKeyspace(cluster)
+  const keyspace = findAcceptedAuthKeyspace(cluster)
   const violation = logins && (keyspace ? checkExplicit(cluster, keyspace, logins) : checkDefault(cluster, logins))
   if (violation) yield { ...violation, entities: [keyspaceEntity(cluster, authKeyspaceName)] }
 }
 
-const findRoleKeyspace = ({ keyspaces }: Cluster): Keyspace | undefined =>
+const findAcceptedAuthKeyspace = ({ keyspaces }: Cluster): Keyspace | undefined =>
   keyspaces.find(keyspace => keyspace.name === authKeyspaceName && isReplicationStatementAccepted(keyspace))
 
 const getDefaultReplication = ({ defaultRf }: LoginWorkload): RingReplication => ({

@@ -13,8 +13,6 @@ import type { Fix, FormerFinding, RelatedLocation, Violation } from '../../rule.
 import { lacksAddress, listDistinctLines, replaceInSource, type StaleLine, type UnfinishedCopy } from './find-copies.ts'
 import type { StaleLocation } from './places.ts'
 
-const listAll = (items: readonly string[]): string => formatList(items, items.length)
-
 export const createFix = (title: string, edits: readonly TextEdit[]): Fix => ({
   title,
   safe: false,
@@ -96,10 +94,10 @@ function listSteps(copy: UnfinishedCopy, suspects: readonly StaleLocation[]): re
 
   return [
     toType.length > 0 && capitalize(toType.join(', and ')),
-    followers.length > 0 && `A quick fix can then change ${listAll(followers)} to match`,
+    followers.length > 0 && `A quick fix can then change ${formatList(followers, followers.length)} to match`,
     changes.length > 0 && capitalize(`${toType.length > 0 ? 'also ' : ''}${joinClauses(changes)}`),
     peer?.unknownKeys.length &&
-      `No file has the ${listAll(peer.unknownKeys)} of ${original.node.name}, so you must fill that in`,
+      `No file has the ${formatList(peer.unknownKeys, peer.unknownKeys.length)} of ${original.node.name}, so you must fill that in`,
     lines.some(({ key }) => key === 'PrivateKey') &&
       `Give ${node.name} a PrivateKey of its own. \`wg genkey\` prints a new one, and \`wg pubkey\` turns that into the PublicKey for its peers`,
     isPlaceOpen && 'Check its datacenter and rack too',
@@ -114,7 +112,7 @@ const joinClauses = (clauses: readonly string[]): string =>
 const describeChange = (lines: readonly StaleLine[], value: string): string =>
   isRendered(lines[0]!.span.file)
     ? `replace ${lines[0]!.value} with ${value}`
-    : `set ${listAll(unique(lines.map(({ key }) => key)))} to ${value}`
+    : `set ${formatList(unique(lines.map(({ key }) => key)), lines.length)} to ${value}`
 
 const hasSameRack = (a: Node, b: Node): boolean =>
   a.location.source === 'rackdc' && knownValue(a.location.rack) === knownValue(b.location.rack)
