@@ -99,6 +99,15 @@ describe('the README', () => {
     for (const key of new Set(keys)) expect(section).toContain(`\`${key}\``)
   })
 
+  test.each([
+    ['4.1', false],
+    ['5.0', true],
+  ])('of Cassandra %s names what the files leave out, and only a file that is shipped', (cassandra, isShipped) => {
+    const readme = generateFiles({ cassandra }).get('README.md')!
+    expect(readme).toMatch(/MAX_HEAP_SIZE.*swapoff.*Start the nodes.*nodetool snapshot/s)
+    expect(readme.includes('cassandra_latest.yaml')).toBe(isShipped)
+  })
+
   test('creates the keyspace only after the roles have a repaired replica in each datacenter', () => {
     expect(mesh.get('README.md')).toMatch(/-f system-keyspaces\.cql.*repair -full system_auth.*-f schema\.cql/s)
     expect(mesh.get('system-keyspaces.cql')).not.toContain('CREATE')

@@ -70,7 +70,7 @@ function formatHostTable({ datacenters, tunnelHosts }: ClusterDesign): string {
   return renderMarkdownTable(columns, rows)
 }
 
-function listReplacements({ network, tunnelHosts }: ClusterDesign): readonly (string | false)[] {
+function listReplacements({ network, tunnelHosts, series }: ClusterDesign): readonly (string | false)[] {
   const examples = tunnelHosts.filter(host => host.isEndpointExample).map(({ name }) => name)
   return [
     examples.length > 0 &&
@@ -97,6 +97,15 @@ function listReplacements({ network, tunnelHosts }: ClusterDesign): readonly (st
     network !== 'none' &&
       'If the network between the hosts has an MTU below 1500, lower each `MTU` by the difference, and set `underlayMtu` in foretell.yaml.',
     `The data goes to ${code(dataFolder)}.`,
+    joinSentences(
+      "These files set no heap size, so Cassandra derives one from the host's memory.",
+      'If other programs share the host, set `MAX_HEAP_SIZE` in `cassandra-env.sh`, as the comments in that file describe.',
+    ),
+    isSince(series, '5.0') &&
+      joinSentences(
+        'For new clusters, Apache also ships `cassandra_latest.yaml`, which enables newer features, such as trie memtables.',
+        'To use them, copy their settings into every `cassandra.yaml`. Do not replace the whole file, because that would drop your addresses and seeds.',
+      ),
   ]
 }
 
@@ -116,6 +125,7 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
 
   return [
     'Synchronize the clocks of all nodes and clients, for example with chrony. The write with the latest timestamp wins.',
+    'Turn off swap on every node: run `swapoff -a`, and remove the swap entries from `/etc/fstab`. A node that swaps seems to be up, but answers slowly.',
     network !== 'none' &&
       joinSentences(
         `On each ${network === 'mesh' ? 'node' : 'gateway'}, copy its \`wg0.conf\` and \`wg0.key\` to \`/etc/wireguard\`, with mode 0600.`,
@@ -178,6 +188,11 @@ function listNextSteps({ network, datacenters }: ClusterDesign): readonly (strin
       `A client must be a peer of the mesh. For its host, follow ${describePlan(addSiteProcedure, '--dc DATACENTER --new NAME=ADDRESS,,ENDPOINT')}.`,
     `To grow the cluster, follow ${describePlan(addNodeProcedure, `--dc DATACENTER --new NAME=ADDRESS,RACK${network === 'mesh' ? ',ENDPOINT' : ''}`)}.`,
     'Schedule `nodetool repair -full -pr` on every node once a week, at different times. Without repairs, deleted rows can come back after 10 days.',
+    joinSentences(
+      'Schedule backups, because a wrong DELETE or DROP reaches every replica.',
+      'Run `nodetool snapshot -t NAME` on every node, copy the snapshots to another machine, and then free their space with `nodetool clearsnapshot -t NAME`.',
+      'Try a restore before you need one.',
+    ),
     joinSentences(
       {
         mesh: 'Only WireGuard encrypts the traffic.',
