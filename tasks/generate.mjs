@@ -1,6 +1,6 @@
 /**
  * `npm run generate`: writes the files that are made from the code and from the list of releases (docs/rules, the
- * schema of foretell.yaml, the catalogue's lists, the manifest).
+ * schema of foretell.yaml, the catalogue's lists, the manifest), and renews everything that quotes the output.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -12,7 +12,6 @@ function write(files) {
   for (const [path, text] of files) {
     mkdirSync(dirname(join(root, path)), { recursive: true })
     writeFileSync(join(root, path), text)
-    console.log(`${path} ${text.length} characters`)
   }
 }
 
@@ -22,3 +21,6 @@ const { generatedFolders, generateFiles } = await loadSources('tasks/generators/
 const files = generateFiles()
 for (const folder of generatedFolders) rmSync(join(root, folder), { recursive: true, force: true })
 write(files)
+
+const { renewQuotedOutput } = await loadSources('tasks/generators/quoted-output.ts')
+if (!renewQuotedOutput()) process.exitCode = 1

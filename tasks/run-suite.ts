@@ -38,7 +38,7 @@ export const suitesByScript: Readonly<Record<string, Suites>> = {
     simulation: ['test/model-check/run.mjs'],
   },
   corpus: { diff: ['tasks/corpus-diff.mjs'], download: [loader, 'tasks/download-corpus.ts'] },
-  catalogue: { patches: ['tasks/catalogue/patch-settings.ts'], settings: ['tasks/catalogue/make.mjs'] },
+  catalogue: { patches: [loader, 'tasks/catalogue/patch-settings.ts'], settings: ['tasks/catalogue/make.mjs'] },
 }
 
 export function main([script = '', name = '', ...options]: readonly string[]): void {

@@ -1,15 +1,11 @@
 /**
- * `npm run catalogue -- patches`: lists the fields of the class `Config` in the jar of every patch release, and writes
- * which release first had each setting. Needs `mvn` and `javap`, and downloads about 500 MB into .cache/.
+ * `npm run catalogue -- patches`: writes which patch release first had each setting, from the fields of the class
+ * `Config` in its jar. Needs `mvn` and `javap`. It downloads the first and the newest jar of each series into .cache/,
+ * and those between them only to date a setting that the table lacks.
  */
 import { execFileSync } from 'node:child_process'
-import { existsSync, writeFileSync } from 'node:fs'
-import {
-  allVersionSeries,
-  latestVersionBySeries,
-  previewSeries,
-  type VersionSeries,
-} from '../../server/src/core/catalog/versions/version-series.ts'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { listedVersions } from '../generators/generated-versions.ts'
 
 const cache = '.cache/catalogue/patches'
 const output = 'server/src/core/catalog/versions/first-patches.json'
@@ -25,13 +21,23 @@ function listSettings(version: string): readonly string[] {
   return Array.from(names, ([, field, formerName]) => field ?? formerName!)
 }
 
-function findFirstPatches(series: VersionSeries): Record<string, number> {
-  const latestPatch = Number(latestVersionBySeries[series].split('.')[2])
-  const releases = Array.from({ length: latestPatch + 1 }, (_, patch) => listSettings(`${series}.${patch}`))
-  const added = releases.at(-1)!.filter(name => !releases[0]!.includes(name))
-  return Object.fromEntries(added.sort().map(name => [name, releases.findIndex(names => names.includes(name))]))
+type FirstPatches = Readonly<Record<string, number>>
+
+function findFirstPatches(series: string, latest: string, recorded: FirstPatches = {}): FirstPatches {
+  const original = listSettings(`${series}.0`)
+  const added = listSettings(latest).filter(name => !original.includes(name))
+
+  // A setting that the table lacks is usually from the newest patch, so the search starts there.
+  const findFirstPatch = (name: string): number => {
+    let patch = Number(latest.split('.')[2])
+    while (listSettings(`${series}.${patch - 1}`).includes(name)) patch--
+    return patch
+  }
+  return Object.fromEntries(added.sort().map(name => [name, recorded[name] ?? findFirstPatch(name)]))
 }
 
-const released = allVersionSeries.filter(series => !previewSeries.includes(series))
-const table = Object.fromEntries(released.map(series => [series, findFirstPatches(series)]))
-writeFileSync(output, `${JSON.stringify(table, undefined, 2)}\n`)
+const recorded: Readonly<Record<string, FirstPatches>> = JSON.parse(readFileSync(output, 'utf8'))
+const rows = listedVersions
+  .filter(({ isPreview }) => !isPreview)
+  .map(({ series, version }) => [series, findFirstPatches(series, version, recorded[series])])
+writeFileSync(output, `${JSON.stringify(Object.fromEntries(rows), undefined, 2)}\n`)

@@ -14,7 +14,7 @@ interface ListedVersion {
   readonly isPreview: boolean
 }
 
-const listedVersions: readonly ListedVersion[] = readFileSync(
+export const listedVersions: readonly ListedVersion[] = readFileSync(
   join(repositoryRoot, 'tasks/catalogue/releases.tsv'),
   'utf8',
 )

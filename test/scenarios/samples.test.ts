@@ -2,8 +2,7 @@
  * Snapshot tests for the samples. Each expected.txt is a transcript of commands (`$ foretell …`) and their terminal
  * output at 80 columns.
  *
- * After an intended change, `UPDATE=1 npx vitest run test/scenarios/samples.test.ts` rewrites the transcripts. Review the
- * diff as a change in behavior.
+ * After an intended change, `npm run generate` rewrites the transcripts. Review the diff as a change in behavior.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
@@ -35,7 +34,7 @@ describe.each(sampleNames)('samples/%s', sample => {
   const expected = readFileSync(path, 'utf8')
   const commands = [...expected.matchAll(/^\$ foretell (.+)$/gm)].map(match => match[1]!)
 
-  test('matches expected.txt (UPDATE=1 rewrites it)', async () => {
+  test('matches expected.txt (npm run generate)', async () => {
     expect(commands.length).toBeGreaterThan(0)
     const actual = await recordSampleTranscript(sample, commands)
     if (process.env.UPDATE === '1') writeFileSync(path, actual)

@@ -1,6 +1,6 @@
 /**
- * Tests that the examples in the manual show Foretell's real output. `UPDATE=1 npx vitest run test/codebase/docs/examples`
- * rewrites them. Afterward, check that the text around a changed example is still true.
+ * Tests that the examples in the manual show Foretell's real output. `npm run generate` rewrites them. Afterward, check
+ * that the text around a changed example is still true.
  *
  * An example is a `console` block with one command, below a comment such as
  * `<!-- example in samples/failover, paragraphs 1-2 4 -->`. Both parts after "example" are optional. The command runs
@@ -80,7 +80,7 @@ async function renderExamples(page: string): Promise<string> {
 
 const pages = listSourceFiles('docs', /\.md$/).filter(path => /^<!-- (?:example|hover)/m.test(readSource(path)))
 
-test.each(pages)('the examples in %s show the real output (UPDATE=1 rewrites them)', async path => {
+test.each(pages)('the examples in %s show the real output (npm run generate)', async path => {
   const page = readSource(path)
   const actual = await renderExamples(page)
   if (process.env.UPDATE === '1') writeFileSync(join(repositoryRoot, path), actual)

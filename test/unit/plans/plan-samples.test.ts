@@ -1,8 +1,6 @@
 /**
  * Tests the samples whose folders are the successive commits of a procedure. The first folder is the input, and the
- * plan generates the others.
- *
- * `UPDATE=1 npx vitest run test/unit/plans/plan-samples.test.ts` regenerates them.
+ * plan generates the others. `npm run generate` rewrites them.
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -42,7 +40,7 @@ const samples: readonly PlanSample[] = [
 const indexByPath = (files: readonly SourceFile[]) => Object.fromEntries(files.map(({ path, text }) => [path, text]))
 
 test.each(samples)(
-  'samples/$sample matches the output of its plan',
+  'samples/$sample matches the output of its plan (npm run generate)',
   ({ sample, initialFolder, name, request, stepByFolder }) => {
     const files = readSampleFiles(sample)
     const readSubfolder = (folder: string) =>
