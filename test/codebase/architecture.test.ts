@@ -1,6 +1,6 @@
 /**
- * Structural checks that the compiler and the linter cannot express: the module boundaries in ARCHITECTURE.md, version
- * comparisons, and the size and names of files.
+ * Structural checks that the compiler and the linter cannot express: the module boundaries in docs/internals.md,
+ * version comparisons, and the size and names of files.
  */
 import { posix } from 'node:path'
 import { expect, test } from 'vitest'
@@ -30,7 +30,7 @@ const dataFile =
   /\/catalog\/(?:.*\/)?(?:versions|prose|data|tables)\/|-(?:table|data|prose)\.ts$|\/rules\/all-rules\.ts$|\.data\.ts$/
 
 function parseTable(header: string): readonly (readonly string[])[] {
-  const page = readSource('ARCHITECTURE.md')
+  const page = readSource('docs/internals.md')
   const lines = page.slice(page.indexOf(header)).split('\n')
   return lines.slice(2, lines.indexOf('')).map(line => line.slice(1, -1).split('|'))
 }

@@ -1,6 +1,6 @@
 /**
- * The imports in `model/` that go against the order of its folders in ARCHITECTURE.md, by the importing file. Do not add
- * one: move the shared code down, or the importing code up.
+ * The imports in `model/` that go against the order of its folders in docs/internals.md, by the importing file. Do not
+ * add one: move the shared code down, or the importing code up.
  */
 export const upwardImports: Readonly<Record<string, readonly string[]>> = {
   'node/create-node': ['mesh/mesh-interfaces', 'mesh/wireguard-addresses', 'observed/observed-nodes'],

@@ -1,6 +1,6 @@
 /**
  * The basis of a join. A join decides what a piece of input belongs to, such as a file to the program that reads it,
- * and its basis says how sure that is. See ARCHITECTURE.md.
+ * and its basis says how sure that is. See docs/internals.md.
  */
 
 /** The best of several readings. */

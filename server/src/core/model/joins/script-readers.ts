@@ -1,4 +1,4 @@
-/** Joins each CQL script to the database that reads it, by the ranks of evidence in ARCHITECTURE.md. */
+/** Joins each CQL script to the database that reads it, by the ranks of evidence in docs/internals.md. */
 
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { addToGroup, groupBy } from '../../collections/group-by.ts'
