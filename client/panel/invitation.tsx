@@ -25,6 +25,15 @@ export function Invitation(): JSX.Element {
           This is my cluster
         </Button>
       )}
+      {isEditor && state.sketch !== undefined && (
+        <Button
+          look="primary"
+          tip="Writes the configuration files of this design"
+          onClick={() => host.send({ kind: 'write-sketch' })}
+        >
+          Write the files…
+        </Button>
+      )}
       {isTrying(state) && canTry && (
         <Button look="link" onClick={() => ask(endTrial(getQuestion()))}>
           End trial

@@ -47,7 +47,7 @@ const textQuestions: readonly TextQuestion[] = [
   },
 ]
 
-/** The argument that the buttons of the what-if panel pass. */
+/** The argument that the buttons of the what-if panel pass. The walkthrough passes only `write`. */
 export interface ShownSketch extends Pick<NewClusterParams, 'replication' | 'trial'> {
   readonly sketch?: string
   readonly write?: boolean
@@ -59,23 +59,23 @@ export async function runNewClusterCommand(
   storage: vscode.Memento,
   shown: ShownSketch | undefined,
 ): Promise<void> {
-  const value = shown?.sketch ?? defaultSketch
-  if (shown?.write) {
-    const params = await askForDesign(client, {
-      datacenters: value,
-      replication: shown.replication,
-      trial: shown.trial,
-    })
-    return params && writeNewCluster(client, whatIf, storage, params)
-  }
-  const sketch = await vscode.window.showInputBox({
+  const { sketch, write, replication, trial } = shown ?? {}
+  const datacenters = write && sketch ? sketch : await askForDatacenters(client, sketch ?? defaultSketch)
+  if (datacenters === undefined) return
+  if (!write) return whatIf.show({ sketch: datacenters, lose: [] })
+
+  const params = await askForDesign(client, { datacenters, replication, trial })
+  if (params) await writeNewCluster(client, whatIf, storage, params)
+}
+
+function askForDatacenters(client: BaseLanguageClient, value: string): Thenable<string | undefined> {
+  return vscode.window.showInputBox({
     title,
     prompt: 'Enter the name of each datacenter and its number of nodes.',
     value,
     ignoreFocusOut: true,
     validateInput: async text => (await requestClusterMaps(client, { sketch: text })).problem,
   })
-  if (sketch !== undefined) whatIf.show({ sketch, lose: [] })
 }
 
 /** Returns undefined if the user cancels. */

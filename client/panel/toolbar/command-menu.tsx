@@ -26,7 +26,6 @@ function listCommands({ map, state, answer, isEditor }: PanelView): readonly (re
       ['Open as text', { kind: 'text' }, !!answer],
     ],
     [
-      ['Write the files…', { kind: 'write-sketch' }, isSketch],
       ['Change datacenters…', { kind: 'edit-sketch' }, isSketch],
       ['Complete foretell.yaml…', { kind: 'state', subject: 'missing' }, !isSketch && !!answer?.missing],
       ['Paste nodetool status', { kind: 'paste' }, !isSketch && !map.isMesh],

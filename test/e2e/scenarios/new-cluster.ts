@@ -15,10 +15,7 @@ export async function run({ editor, folder, step, picture, status, whatIf, verdi
     await page.keyboard.press('Enter')
   }
   const sketchNotice = whatIf.locator('.verdict', { hasText: 'This is a sketch' })
-  const runFromMenu = async (name: string) => {
-    await whatIf.getByRole('button', { name: 'More commands' }).click()
-    await whatIf.getByRole('button', { name }).click()
-  }
+  const writeButton = whatIf.getByRole('button', { name: 'Write the files…' })
   await step('an empty folder offers a new cluster, and a mistake in its sites is explained', async () => {
     await findIcon(page).click()
     await page.getByRole('button', { name: 'New Cluster…' }).click()
@@ -33,7 +30,8 @@ export async function run({ editor, folder, step, picture, status, whatIf, verdi
     await whatIf.getByRole('button', { name: /^node db4/ }).click()
     await verdict('fail', 'db4')
     await picture('sketch')
-    await runFromMenu('Change datacenters…')
+    await whatIf.getByRole('button', { name: 'More commands' }).click()
+    await whatIf.getByRole('button', { name: 'Change datacenters…' }).click()
     await answer('its number of nodes', 'east:3,west:3')
     await whatIf.getByRole('button', { name: /^node db6/ }).click()
     await verdict('ok', 'db6')
@@ -52,7 +50,7 @@ export async function run({ editor, folder, step, picture, status, whatIf, verdi
     await whatIf.getByRole('button', { name: lastNode }).waitFor()
   }
   await step('the wizard offers subnets and endpoints, and explains a mistake in them', async () => {
-    await runFromMenu('Write the files…')
+    await writeButton.click()
     await pick('WireGuard gateways')
     await pick('5.0')
     await expectDefault('subnet of each datacenter', 'east=10.1.0.0/24, west=10.2.0.0/24')
@@ -89,7 +87,7 @@ export async function run({ editor, folder, step, picture, status, whatIf, verdi
     await whatIf.getByRole('textbox', { name: 'RF in north' }).fill('5')
     await whatIf.getByRole('textbox', { name: 'RF in north' }).press('Enter')
     await whatIf.locator('.verdict .trial[data-tip*="RF north: 5"]').waitFor()
-    await runFromMenu('Write the files…')
+    await writeButton.click()
     await quickInput.getByText('RF north: 5').waitFor()
     await pick('No WireGuard')
     await pick('5.0')

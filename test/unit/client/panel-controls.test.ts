@@ -44,6 +44,18 @@ test('confirming three assumed nodes decides an UNKNOWN, with two of them still 
   expect(read('.invitation button')).toEqual(['This is my cluster', 'End trial', 'Reset'])
 })
 
+test.each([400, 1024])('only a sketch has a button that writes its files, at a width of %i', async width => {
+  const { read, click, post, sent } = await openPage(twoSites, {}, width)
+  expect(read('button')).not.toContain('Write the files…')
+
+  await post({ sketch: 'oslo:3,riga:3' })
+  await click('Write the files…')
+  expect(sent.at(-1)).toEqual({ kind: 'write-sketch' })
+
+  await click('More commands')
+  expect(read('.popup button')).not.toContain('Write the files…')
+})
+
 test('an RF changes in one datacenter only, and the failed node stays in its own', async () => {
   const { read, readDots, set } = await openPage(schema("'oslo': 2, 'riga': 2"), { lose: ['node:db3'] })
   await set('RF in oslo', 3)
