@@ -16,6 +16,7 @@ import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { getCodeLenses } from '../../support/code-lenses.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { selectParagraphs } from '../../support/page-steps.ts'
 import { listSourceFiles, readSource, repositoryRoot } from '../../support/source-files.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 
@@ -26,16 +27,6 @@ function readSample(folder: string | undefined): [string, string][] {
   if (folder === undefined) return []
   const paths = listSourceFiles(folder, /./).filter(path => !path.endsWith('/expected.txt'))
   return paths.map(path => [path.slice(folder.length + 1), readSource(path)])
-}
-
-/** Keeps the paragraphs in ranges such as `1-2 4`, and puts one `…` for each run of the others. */
-function selectParagraphs(output: string, ranges: string): string {
-  const paragraphs = output.trimEnd().split('\n\n')
-  const bounds = ranges.split(' ').map(range => range.split('-').map(Number))
-  if (bounds.flat().some(number => number > paragraphs.length)) throw new Error(`No paragraphs ${ranges} in\n${output}`)
-  const isKept = (index: number) => bounds.some(([first, last = first]) => index + 1 >= first! && index + 1 <= last!)
-  const shown = paragraphs.map((text, index) => (isKept(index) ? text : '…'))
-  return `${shown.filter((text, index) => text !== '…' || shown[index - 1] !== '…').join('\n\n')}\n`
 }
 
 async function runExample(prompt: string, options: string, files: readonly [string, string][]): Promise<string> {
