@@ -1,6 +1,8 @@
 /** Every `foretell` command in the help of a finding, in a remedy or in `explain` runs as printed. */
+
 import { describe, expect, test } from 'vitest'
 import { formatPlanCommand } from '../../server/src/core/format/plan-link.ts'
+import { renderText } from '../../server/src/core/format/text.ts'
 import { knownErrors } from '../../server/src/core/help/errors/tables/all-errors.ts'
 import { renderRulePage } from '../../server/src/core/help/rule-page.ts'
 import type { Cluster } from '../../server/src/core/model/cluster/cluster.ts'
@@ -112,8 +114,9 @@ describe('in texts that know no cluster', () => {
   const isUsageError = (message: string): boolean => /needs --|Unknown|Invalid/.test(message)
 
   test('the pages of the rules and the causes of errors', { timeout: 120_000 }, async () => {
+    const steps = knownErrors.flatMap(({ causes }) => causes.map(({ next }) => renderText(next)))
     const commands = listCommands(
-      [...allRules.map(rule => renderRulePage(rule)), JSON.stringify(knownErrors)].join('\n'),
+      [...allRules.map(rule => renderRulePage(rule)), JSON.stringify(knownErrors), ...steps].join('\n'),
     )
     // Without options, the text names a command instead of giving one.
     const rejected = await listRejected(

@@ -4,6 +4,7 @@
 
 import { memoizeByText } from '../../server/src/core/cache/lru-cache.ts'
 import { expandOccurrences } from '../../server/src/core/findings/finding.ts'
+import { renderText } from '../../server/src/core/format/text.ts'
 import { parseProse } from '../../server/src/core/help/page-blocks.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { type AnyRule, severityByEffect } from '../../server/src/core/rules/rule.ts'
@@ -86,8 +87,10 @@ function checkMetadata({ id, title, description, rationale, remedy, sources, eff
   expectThat(/^[a-z]+(?:-[a-z]+)*\/[a-z0-9]+(?:-[a-z0-9]+)*$/.test(id), `id: ${id} is not group/pattern`)
   expectThat(/^\S.{5,}[^.]$/.test(title), 'title: a phrase without a full stop')
   expectThat(rationale.length > 30, 'rationale: more than 30 characters')
-  expectThat(remedy.length > 10, 'remedy: more than 10 characters')
-  const paragraphs = [description, rationale, remedy].flatMap(parseProse).filter(block => block.kind === 'text')
+  expectThat(renderText(remedy).length > 10, 'remedy: more than 10 characters')
+  const paragraphs = [description, rationale, renderText(remedy)]
+    .flatMap(parseProse)
+    .filter(block => block.kind === 'text')
   expectThat(!paragraphs.some(({ text }) => text.includes('\n')), 'text: lists are arguments of joinParagraphs')
   expectThat(sources.length > 0, 'sources: at least one')
   expectThat(new Set(effects).size === effects.length, 'effects: each once')

@@ -1,5 +1,7 @@
 /** Advice for a repair, a rebuild or a cleanup names the command and its nodes, and asks for none that does nothing. */
+
 import { expect, test } from 'vitest'
+import { renderText } from '../../server/src/core/format/text.ts'
 import { knownErrors } from '../../server/src/core/help/errors/tables/all-errors.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { runCommand } from '../unit/cli/run-command.ts'
@@ -20,7 +22,7 @@ const vagueAdvice =
 
 test('no page of a rule and no explanation of an error leaves out the command or the nodes', () => {
   const steps = knownErrors.flatMap(({ causes }) => causes.map(({ next }) => next))
-  const texts = [...allRules.map(({ remedy }) => remedy), ...steps]
+  const texts = [...allRules.map(({ remedy }) => remedy), ...steps].map(wording => renderText(wording))
   expect(texts.filter(text => vagueAdvice.test(text))).toEqual([])
 })
 

@@ -8,7 +8,9 @@ import type { TerminalLayout } from './terminal-text.ts'
 
 /** Prints the lines that end a text report, after an empty line. Returns an empty string for complete coverage. */
 export function printCoverage(coverage: Coverage, layout: TerminalLayout, listAllCommand?: string): string {
-  return coverage.complete ? '' : `\n${renderTerminalDocument(buildCoverageBlocks(coverage, listAllCommand), layout)}`
+  return coverage.complete
+    ? ''
+    : `\n${renderTerminalDocument(buildCoverageBlocks(coverage, 'terminal', listAllCommand), layout)}`
 }
 
 /** Reports what was not analyzed on standard error, for formats that have no place for it. */

@@ -10,6 +10,7 @@ import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding, RawFinding } from '../core/findings/finding.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { joinSentences, msg } from '../core/format/message-template.ts'
+import { renderText } from '../core/format/text.ts'
 import { formatList, pluralize } from '../core/format/text-format.ts'
 import { parseProse } from '../core/help/page-blocks.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
@@ -141,7 +142,7 @@ function printFinding(finding: Finding, explain: boolean, report: PrettyReport, 
     ...printHeadline(finding, layout),
     `  ${paint.faint(formatLocation(span, report) + formatOtherOccurrences(finding))}`,
     ...(hasExcerpt ? printSourceExcerpt(subject, width, paint, getSeverityColor(severity, paint)) : []),
-    ...printNote('note', report.verbose ? detail : obstacle, layout),
+    ...printNote('note', report.verbose ? detail : renderText(obstacle), layout),
     ...printConsequences(finding, layout),
     ...printNote('help', help, layout),
     ...printCost(recommended),
@@ -163,7 +164,7 @@ function printNotes(finding: Finding, explain: boolean, report: PrettyReport, la
   const rule = explain ? findRuleById(finding.rule) : undefined
   if (rule) {
     addProse('Why', rule.rationale)
-    addProse('Solution', rule.remedy)
+    addProse('Solution', renderText(rule.remedy))
   }
   for (const { span, message } of finding.related.slice(0, maxListedLocations))
     addNote('Related', `${formatLocation(span, report)} ${message}`)

@@ -6,6 +6,7 @@ import { createCauseLookup } from '../core/findings/consequences.ts'
 import { expandOccurrences, type Finding } from '../core/findings/finding.ts'
 import type { SuppressedFinding } from '../core/findings/suppressions.ts'
 import { encodePathAsUri, stringifyCiSafeJson } from '../core/format/escape.ts'
+import { renderText } from '../core/format/text.ts'
 import { formatExplainCommand, getOnlineUrl, getRuleDocsUrl } from '../core/help/documentation-url.ts'
 import { findRuleById, getDefaultSeverity, renderRulePage } from '../core/help/rule-page.ts'
 import { formatSavedOutputNotes, notAnalyzedHeading } from '../core/reports/coverage-text.ts'
@@ -147,7 +148,12 @@ function toSarifRule(id: string): ReportingDescriptor {
 }
 
 function toSarifHelp(rule: AnyRule): MultiformatMessageString {
-  const paragraphs = [rule.description, rule.rationale, rule.remedy, `Details: ${formatExplainCommand(rule.id)}`]
+  const paragraphs = [
+    rule.description,
+    rule.rationale,
+    renderText(rule.remedy),
+    `Details: ${formatExplainCommand(rule.id)}`,
+  ]
   return { text: paragraphs.filter(Boolean).join('\n\n'), markdown: renderRulePage(rule) }
 }
 

@@ -16,6 +16,7 @@ import type { Task } from '../core/control-flow/task.ts'
 import { listCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
+import { renderMessage } from '../core/format/compose-message.ts'
 import { joinSentences } from '../core/format/message-template.ts'
 import { withLineEndsOf } from '../core/source/line-ends.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
@@ -178,7 +179,7 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
     listLensLines(snapshot, file.path).filter(line => line === offsetToPosition(file, start).line).length
 
   return {
-    markdown: renderChangeMarkdown(report, path => path),
+    markdown: renderChangeMarkdown(report, path => path, 'editor'),
     verdict: summarizeChangeReport(report),
     files: listChangeDiagnostics(session, changes),
     groups: groups.map(({ kind, title, rows }) => ({
@@ -188,7 +189,7 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
         const location = findLocation(span)
         return {
           headline: finding?.headline ?? text.replaceAll('`', ''),
-          text: joinSentences(finding?.message ?? text, note, ...steps),
+          text: joinSentences(finding ? renderMessage('editor', finding) : text, note, ...steps),
           ...(location ? { at: location } : {}),
         }
       }),

@@ -107,7 +107,7 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
     restartPlanRequest,
     (): RestartPlanResponse =>
       withWorkspace('restart plan', undefined, { markdown: '' }, session => ({
-        markdown: renderRestartPlans(getAnalysis(session)),
+        markdown: renderRestartPlans(getAnalysis(session), 'editor'),
       })),
   )
 
@@ -117,7 +117,7 @@ export function registerCustomHandlers(connection: Connection, runner: LspReques
 
   connection.onRequest(explainRuleRequest, (params: unknown): ExplainRuleResponse => {
     const rule = findRuleById(findJsonStringProperty(params, 'rule') ?? '')
-    return { markdown: rule ? renderRulePage(rule) : '', rules: listRuleTitles() }
+    return { markdown: rule ? renderRulePage(rule, { surface: 'editor' }) : '', rules: listRuleTitles() }
   })
 
   connection.onRequest(
@@ -167,7 +167,7 @@ function registerWhatIfHandlers(connection: Connection, runner: LspRequestRunner
     })
 
   connection.onRequest(simulateRequest, (params: unknown, token: CancellationToken) =>
-    simulate(params, token, (snapshot, base) => handleSimulate(snapshot, parseSimulateParams(params), base)),
+    simulate(params, token, (snapshot, base) => handleSimulate(snapshot, parseSimulateParams(params), 'editor', base)),
   )
   connection.onRequest(whatIfRequest, (params: unknown, token: CancellationToken) =>
     simulate(params, token, function* (snapshot, base, session) {

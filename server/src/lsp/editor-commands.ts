@@ -42,7 +42,7 @@ type PageRenderer = (session: LanguageServerSession, argument: unknown) => PageR
 const pageRenderers: Readonly<Record<string, PageRenderer>> = {
   'foretell.simulate': renderSimulationPage,
   'foretell.showKeyspace': renderSimulationPage,
-  'foretell.planRollingRestart': session => ({ markdown: renderRestartPlans(getAnalysis(session)) }),
+  'foretell.planRollingRestart': session => ({ markdown: renderRestartPlans(getAnalysis(session), 'terminal') }),
   'foretell.openPlan': renderLinkedPlan,
   'foretell.explainRule': (_, argument) => {
     const rule = findRuleById(typeof argument === 'string' ? argument : '')
@@ -56,7 +56,9 @@ export const reportPageCommands: readonly string[] = Object.keys(pageRenderers)
 
 function renderSimulationPage(session: LanguageServerSession, argument: unknown): PageResult {
   const analysis = getAnalysis(session)
-  const { problem, markdown } = runToCompletion(handleSimulate(analysis.snapshot, parseSimulateParams(argument)))
+  const { problem, markdown } = runToCompletion(
+    handleSimulate(analysis.snapshot, parseSimulateParams(argument), 'terminal'),
+  )
   return withStaleNotice(analysis, { markdown, ...(problem === undefined ? {} : { problem }) })
 }
 
@@ -68,7 +70,7 @@ function renderLinkedPlan(session: LanguageServerSession, argument: unknown): Pa
     options: listPlanArguments(link).slice(1).join(' '),
     ...(cluster && { cluster }),
   }
-  const { markdown, problem } = renderPlanPage(getAnalysis(session), params)
+  const { markdown, problem } = renderPlanPage(getAnalysis(session), params, 'terminal')
   return { markdown, ...(problem && { problem: `${problem} Start from \`${formatPlanCommand(link)}\`.` }) }
 }
 

@@ -4,6 +4,7 @@
  */
 import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import { renderMessage } from '../core/format/compose-message.ts'
 import { computeVersionMigration, renderMigrationReport } from '../core/refactorings/version-migration.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -46,7 +47,8 @@ export function handleMigrate(
       first: migration.remaining
         .slice(0, 3)
         .map(
-          ({ span, message }) => `${span.file.path}:${offsetToPosition(span.file, span.start).line + 1}: ${message}`,
+          finding =>
+            `${finding.span.file.path}:${offsetToPosition(finding.span.file, finding.span.start).line + 1}: ${renderMessage('editor', finding)}`,
         ),
     },
     markdown: renderMigrationReport(migration),

@@ -3,7 +3,6 @@
  * diagnoses an error message, whether that is alone or beside such output.
  */
 
-import { nameEditorCommands } from '../core/help/editor-equivalents.ts'
 import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import { selectScenarios } from '../core/reports/select-scenarios.ts'
@@ -65,5 +64,5 @@ function diagnose(
     isEditor: true,
     errorsOnly: hasOutput,
   })
-  return document && withStaleNotice(analysis, { markdown: nameEditorCommands(renderMarkdown(document)) }).markdown
+  return document && withStaleNotice(analysis, { markdown: renderMarkdown(document) }).markdown
 }

@@ -4,7 +4,7 @@ import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vs
 import { LruCache } from '../core/cache/lru-cache.ts'
 import { keepBest } from '../core/collections/lists.ts'
 import { escapeControlCharacters, renderMarkdownText } from '../core/format/escape.ts'
-import { nameEditorCommands } from '../core/help/editor-equivalents.ts'
+import type { Surface } from '../core/format/text.ts'
 import { type Cluster, hasKnownNodes } from '../core/model/cluster/cluster.ts'
 import { canSimulate } from '../core/model/cluster/complete-cluster.ts'
 import { getKnowledge } from '../core/model/cluster/knowledge.ts'
@@ -61,7 +61,14 @@ function findStepEdit(
 /** Generates a plan, and the edit of the first step that has one. Without a name, only lists the procedures. */
 export function handlePlanRequest(
   analysis: Analysis,
-  { name, options = '', answers, step, cluster: clusterName }: PlanParams,
+  {
+    name,
+    options = '',
+    answers,
+    step,
+    cluster: clusterName,
+    surface = 'editor',
+  }: PlanParams & { readonly surface?: Surface },
   toUri: UriResolver,
   recentPlans: RecentPlans,
 ): PlanResponse {
@@ -91,7 +98,7 @@ export function handlePlanRequest(
   // Without the wizard's answers, the options come in the syntax of the command line.
   if (!answers) {
     const request = parsePlanRequest(options)
-    const result = request.ok ? generatePlan(procedure, request.value, { snapshot, cluster }) : request
+    const result = request.ok ? generatePlan(procedure, request.value, { snapshot, cluster }, surface) : request
     if (!result.ok) return { ...listing, problem: describePlanError(result.error, 'flags') }
     return { ...listing, ...describePlan(result.value, snapshot, toUri) }
   }
@@ -101,7 +108,7 @@ export function handlePlanRequest(
   if (!state.ok) return { ...listing, problem: state.error }
   if ('question' in state.value) return { ...listing, question: state.value.question }
 
-  const result = generatePlan(procedure, state.value.request, { snapshot, cluster })
+  const result = generatePlan(procedure, state.value.request, { snapshot, cluster }, surface)
   if (result.ok && step === undefined)
     recentPlans.set(
       key,
@@ -113,22 +120,22 @@ export function handlePlanRequest(
   const question = findDataLossQuestion(result.error)
   return {
     ...listing,
-    problem: nameEditorCommands(describePlanError(result.error, 'answers')),
+    problem: describePlanError(result.error, 'answers'),
     ...(question ? { question } : {}),
   }
 }
 
 /** Generates a plan as a page, for a client that applies no edits. */
-export function renderPlanPage(analysis: Analysis, params: PlanParams): PlanResponse {
-  return handlePlanRequest(analysis, params, () => undefined, new LruCache(1))
+export function renderPlanPage(analysis: Analysis, params: PlanParams, surface: Surface): PlanResponse {
+  return handlePlanRequest(analysis, { ...params, surface }, () => undefined, new LruCache(1))
 }
 
 /** Renders the plan that restarts all nodes, for each cluster. */
-export function renderRestartPlans(analysis: Analysis): string {
+export function renderRestartPlans(analysis: Analysis, surface: Surface): string {
   const { clusters } = analysis.snapshot
   const requests = clusters.length > 0 ? clusters.map(({ name }) => ({ cluster: name })) : [{}]
   return requests
-    .map(request => renderPlanPage(analysis, { ...request, name: 'rolling-restart' }))
+    .map(request => renderPlanPage(analysis, { ...request, name: 'rolling-restart' }, surface))
     .map(({ markdown, problem }) => (problem === undefined ? markdown : renderMarkdownText(problem)))
     .join('\n\n')
 }
@@ -169,13 +176,13 @@ function describePlan(
     ...step,
     lines: step.lines.map(line => ({
       ...line,
-      text: escapeControlCharacters(nameEditorCommands(line.text)),
+      text: escapeControlCharacters(line.text),
       ...(line.diff && { diff: line.diff.map(({ kind, text }) => ({ kind, text: escapeControlCharacters(text) })) }),
     })),
   }))
   return {
-    markdown: renderPlanMarkdown(buildPlanPage(plan)) + renderCoverageMarkdown(coverage),
-    page: { ...page, notes: page.notes.map(note => nameEditorCommands(note)), steps, editableSteps, coverage },
+    markdown: renderPlanMarkdown(buildPlanPage(plan)) + renderCoverageMarkdown(coverage, plan.surface),
+    page: { ...page, steps, editableSteps, coverage },
     ...(next && edit ? { next: { number, title: next.title, files: next.files.length, edit } } : {}),
   }
 }

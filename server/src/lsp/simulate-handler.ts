@@ -5,6 +5,7 @@ import { omitUndefined } from '../core/collections/omit-undefined.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import { escapeMarkdownText } from '../core/format/escape.ts'
+import type { Surface } from '../core/format/text.ts'
 import { type Keyspace, listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { completeKeyspace } from '../core/model/cluster/complete-cluster.ts'
 import { summarizeCluster, summarizeMesh } from '../core/reports/cluster-summaries.ts'
@@ -34,6 +35,7 @@ export function listFailureTargetItems(snapshot: Snapshot): FailureTargetItem[] 
 export function* handleSimulate(
   snapshot: Snapshot,
   params: SimulateParams,
+  surface: Surface = 'editor',
   base?: NamedRevision,
 ): Task<SimulateResponse> {
   const { lose, cluster, keyspace, replication } = params
@@ -43,8 +45,8 @@ export function* handleSimulate(
     snapshot.keyspaces.find(
       candidate => candidate.name === keyspace && (cluster === undefined || candidate.cluster?.name === cluster),
     )
-  if (selectedKeyspace) return { markdown: renderKeyspacePage(snapshot, completeKeyspace(selectedKeyspace)) }
-  const result = yield* buildFailureReportTask(snapshot, params)
+  if (selectedKeyspace) return { markdown: renderKeyspacePage(snapshot, completeKeyspace(selectedKeyspace), surface) }
+  const result = yield* buildFailureReportTask(snapshot, { ...params, surface })
   if (!result.ok) return { problem: result.error, markdown: '' }
   const { report, pages } = result.value
   if (params.summarize) {
@@ -60,13 +62,14 @@ export function* handleSimulate(
   return { markdown, report: { ...report, clusters: [failure] }, advice, compared: note }
 }
 
-function renderKeyspacePage(snapshot: Snapshot, keyspace: Keyspace): string {
+function renderKeyspacePage(snapshot: Snapshot, keyspace: Keyspace, surface: Surface): string {
   const request = { keyspace: keyspace.name, cluster: keyspace.cluster?.name }
   const result = keyspace.cluster && buildResilienceReport(snapshot, request)
   const page = result?.ok ? result.value.pages[0] : undefined
   const title = { kind: 'title', text: 'Failures tolerated in the worst case' } as const
   const tables = page && page.rows.length > 0 ? renderMarkdown([title, ...buildResilienceTables(page, true)]) : ''
-  const remedies = page && renderMarkdown(listScorecardSteps(page, page.scorecard, false).map(toStepBlock)).trim()
+  const remedies =
+    page && renderMarkdown(listScorecardSteps(page, page.scorecard, false, surface).map(toStepBlock)).trim()
   return [`# Keyspace ${escapeMarkdownText(keyspace.name)}`, renderKeyspaceDetails(keyspace), remedies, tables]
     .filter(Boolean)
     .join('\n\n')

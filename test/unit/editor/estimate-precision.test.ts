@@ -72,10 +72,10 @@ async function renderOutputs(text: string): Promise<ReadonlyMap<string, string>>
   for (const target of ['dc:dc2', 'node:db2'])
     for (const forSeconds of [undefined, 7200, 50_000]) {
       const request = { lose: [target], ...(forSeconds === undefined ? {} : { forSeconds }) }
-      const { report, pages } = unwrap(buildFailureReport(snapshot, request))
+      const result = unwrap(buildFailureReport(snapshot, request))
       outputs.set(
         `${target} for ${forSeconds}`,
-        renderMarkdown(buildFailureDocument({ report: report, pages: pages }, { verbose: false, showsTimeline: true })),
+        renderMarkdown(buildFailureDocument(result, { verbose: false, showsTimeline: true })),
       )
     }
   outputs.set('check', (await runCommand(['check', '--format', 'concise'], files)).output)

@@ -76,7 +76,9 @@ test.each([
 })
 
 test('without the panel, the page of a keyspace has the remedy', () => {
-  const { markdown } = runToCompletion(handleSimulate(open(define('shop', 2)), { lose: [], keyspace: 'shop' }))
+  const { markdown } = runToCompletion(
+    handleSimulate(open(define('shop', 2)), { lose: [], keyspace: 'shop' }, 'terminal'),
+  )
   expect(markdown).toContain('foretell plan change-factor')
 })
 

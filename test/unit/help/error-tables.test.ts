@@ -1,5 +1,7 @@
 /** Tests the rows of the tables of error messages, and which row explains a real message. */
+
 import { expect, test } from 'vitest'
+import { renderText } from '../../../server/src/core/format/text.ts'
 import { readError } from '../../../server/src/core/help/errors/recognize-error.ts'
 import { knownErrors } from '../../../server/src/core/help/errors/tables/all-errors.ts'
 import { findRuleById } from '../../../server/src/core/help/rule-page.ts'
@@ -11,9 +13,11 @@ const unavailable = (level: string, required: number, alive: number) =>
 const listTags = (text: string) => readError(text).causes.map(({ tag }) => tag)
 
 test('every cause has a next step, and names existing rules and plans', () => {
-  expect(causes.filter(({ text, next }) => !text.endsWith('.') || !next.endsWith('.'))).toEqual([])
+  expect(causes.filter(({ text, next }) => !text.endsWith('.') || !renderText(next).endsWith('.'))).toEqual([])
   expect(causes.flatMap(({ rules }) => rules).filter(id => !findRuleById(id))).toEqual([])
-  const plans = causes.flatMap(({ next }) => [...next.matchAll(/foretell plan ([\w-]+)/g)].map(match => match[1]))
+  const plans = causes.flatMap(({ next }) =>
+    [...renderText(next).matchAll(/foretell plan ([\w-]+)/g)].map(match => match[1]),
+  )
   expect(plans.filter(plan => !allProcedures.some(({ name }) => name === plan))).toEqual([])
 })
 

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { noFailure } from '../../../server/src/core/analysis/network/reachability.ts'
+import { renderText } from '../../../server/src/core/format/text.ts'
 import type { Cluster } from '../../../server/src/core/model/cluster/cluster.ts'
 import { getRunningCluster } from '../../../server/src/core/model/observed/running-cluster.ts'
 import {
@@ -73,8 +74,8 @@ test.each([
 ])('where the copies are if %s', (_, fixture, down, expected) => {
   const { copies, keyspacesAtRisk, fallback } = advise(fixture, down)
   expect([copies, ...keyspacesAtRisk].join(' ')).toBe(expected)
-  expect(fallback.startsWith('Do not replace or remove')).toBe(copies === 'only-here')
-  expect(fallback.includes('and every keyspace has replicas on live nodes')).toBe(copies === 'unverified')
+  expect(renderText(fallback).startsWith('Do not replace or remove')).toBe(copies === 'only-here')
+  expect(renderText(fallback).includes('and every keyspace has replicas on live nodes')).toBe(copies === 'unverified')
 })
 
 test.each<[number, number[], AdviceOptions, RegExp]>([
@@ -89,7 +90,7 @@ test.each<[number, number[], AdviceOptions, RegExp]>([
     { ...noFailure, hosts: new Set(hosts) },
     options,
   )
-  expect(`${start}. ${fallback}`).toMatch(expected)
+  expect(`${start}. ${renderText(fallback)}`).toMatch(expected)
 })
 
 test('without a cluster, neither the copies nor the time limit are known', () => {

@@ -7,6 +7,7 @@ import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { findSystemKeyspace } from '../catalog/cql-replication.ts'
 import { unique } from '../collections/lists.ts'
+import type { Wording } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { hasAllRacks, isClusterComplete } from '../model/cluster/knowledge.ts'
@@ -29,7 +30,7 @@ export type AssertionResult =
       readonly outage?: string
       /** The reason without the outage, if `outage` names it in full. */
       readonly effect?: string
-      readonly help?: string
+      readonly help?: Wording
       readonly keyspace?: string
       /** Set if the keyspace has enough replicas. */
       readonly dependency?: Dependency['kind']
@@ -37,14 +38,14 @@ export type AssertionResult =
       readonly hasNoRemedy?: true
       readonly datacenters: readonly string[]
     }
-  | { readonly kind: 'undecidable'; readonly missing: string; readonly help?: string }
+  | { readonly kind: 'undecidable'; readonly missing: string; readonly help?: Wording }
   /** No known fact contradicts the assertion, but it cannot be proven either. */
   | { readonly kind: 'unrefuted'; readonly detail: string }
   /** The assertion names an entity that is not in this cluster. */
   | { readonly kind: 'elsewhere' }
 
 export const passedAssertionResult: AssertionResult = { kind: 'holds' }
-export const createUndecidedResult = (missing: string, help?: string): AssertionResult => ({
+export const createUndecidedResult = (missing: string, help?: Wording): AssertionResult => ({
   kind: 'undecidable',
   missing,
   ...(help && { help }),

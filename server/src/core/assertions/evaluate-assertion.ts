@@ -5,8 +5,10 @@
 
 import { resolveFailureUnits } from '../analysis/network/reachability.ts'
 import { memoize } from '../cache/memoize.ts'
+import { nameCommand } from '../format/commands.ts'
 import { formatDuration } from '../format/duration.ts'
 import { code } from '../format/message-template.ts'
+import { bySurface, text } from '../format/text.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import { type Cluster, hasKnownNodes, type Keyspace } from '../model/cluster/cluster.ts'
 import { completeCluster } from '../model/cluster/complete-cluster.ts'
@@ -150,8 +152,10 @@ function settle(cluster: Cluster, assertion: ValidAssertion, workspace: Workspac
   return needsOrdinaryRole(cluster, subject, assertion) ? assumedRoleResult : result
 }
 
-const makeReadable =
-  'Correct what Foretell could not analyze, or describe it in foretell.yaml with the lines from `foretell init`'
+/** Assertions are in foretell.yaml, so the editor has none to create. */
+const fromInit = bySurface(text` with the lines from ${nameCommand('init')}`, '')
+
+const makeReadable = text`Correct what Foretell could not analyze, or describe it in foretell.yaml${fromInit}`
 
 const assumedRoleResult: AssertionResult = { kind: 'holds', assuming: ordinaryRoleAssumption }
 
@@ -185,7 +189,7 @@ function settleLocality({ scenario: { cluster, logins }, doubts, expected }: Ass
 export const assumedNodesResult: AssertionResult = {
   kind: 'undecidable',
   missing: 'no file has the nodes, so they are only assumed',
-  help: 'List the nodes in foretell.yaml with the lines from `foretell init`, or add the output of `nodetool status`',
+  help: text`List the nodes in foretell.yaml${fromInit}, or add the output of \`nodetool status\``,
 }
 
 /** A replication map can refute that an outage is survived. Only real nodes can confirm it, or show settings. */

@@ -10,7 +10,9 @@ import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import type { FailureUnit } from '../analysis/network/reachability.ts'
 import { sumBy } from '../collections/lists.ts'
+import { nameCommand } from '../format/commands.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
+import { text } from '../format/text.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { hasAllUnits } from '../model/cluster/knowledge.ts'
 import type { PreparedCluster } from '../model/cluster/prepared-cluster.ts'
@@ -219,7 +221,8 @@ function createFailedResult(
     ...(fixedHelp && { hasNoRemedy: true }),
     help: dependency
       ? adviseOnDependency(dependency)
-      : (fixedHelp ?? `See what the keyspace tolerates with \`foretell resilience --keyspace ${keyspace}\``),
+      : (fixedHelp ??
+        text`See what the keyspace tolerates with ${nameCommand('resilience', `--keyspace ${keyspace}`)}`),
     keyspace,
     datacenters: [client],
   }

@@ -24,7 +24,7 @@ const optionDescriptions: { readonly [className: string]: Descriptions } = {
       'Selects which connections between nodes are encrypted. ' +
       'The values are `all`, `dc` (between datacenters), `rack` (between racks) and `none`. ' +
       'Use `all` if tunnels or links are shared with others. ' +
-      'On a running cluster, follow the steps from `foretell plan internode-encryption`. ' +
+      'On a running cluster, follow the steps of the internode-encryption plan. ' +
       'If you enable TLS in one step, restarted nodes will not reach the other nodes.',
     enabled:
       'Controls whether clients may connect with TLS. ' +

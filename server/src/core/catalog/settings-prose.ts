@@ -424,7 +424,7 @@ export const settingDocs: { readonly [name: string]: readonly [description: stri
   server_encryption_options: [
     'Configures TLS for connections between nodes.',
     'Use `internode_encryption: all`, even with WireGuard, because other systems may share the tunnel.',
-    'On a running cluster, follow the steps from `foretell plan internode-encryption --to all`.',
+    'On a running cluster, follow the steps of the internode-encryption plan.',
     'If you enable TLS in one step, restarted nodes will not reach the other nodes.',
     'In 4.0 and later, storage_port carries both encrypted and unencrypted connections.',
   ],

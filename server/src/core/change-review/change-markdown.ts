@@ -4,7 +4,9 @@
  * never exceeds the size limit of a comment: the least serious rows lose their details first.
  */
 
+import { nameCommand } from '../format/commands.ts'
 import { escapeMarkdownText, formatCodeSpan, renderMarkdownText } from '../format/escape.ts'
+import { bySurface, renderOn, type Surface, text } from '../format/text.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { formatRuleReference } from '../help/documentation-url.ts'
 import {
@@ -31,24 +33,35 @@ const maxCommentLength = 60_000
 
 const findingTableHeader = '| Severity | Location | Description |\n|---|---|---|'
 
-export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: string) => string): string {
+interface RowOptions {
+  readonly formatPath: (path: string) => string
+  readonly surface: Surface
+}
+
+export function renderChangeMarkdown(
+  report: ChangeReport,
+  formatPath: (path: string) => string,
+  surface: Surface = 'terminal',
+): string {
+  const options = { formatPath, surface }
   const heading = `### Foretell: ${escapeCell(summarizeChangeReport(report))}\n`
   const sections = [
     ...[
-      ...formatUntouchedNotes(report.coverage, report.touched),
+      ...formatUntouchedNotes(report.coverage, report.touched, surface),
       ...formatSavedOutputNotes(report.savedOutputs, formatPath),
     ].map(note => `${escapeCell(note)}\n`),
     ...report.procedures.map(renderProcedure),
     renderToleranceChanges(report),
     renderMovedData(report),
-    renderFixedFindings(report, formatPath),
+    renderFixedFindings(report, options),
   ].filter(text => text !== '')
   const notAnalyzed = renderCoverageMarkdown(
     mapCoveragePaths(report.touched, formatPath),
+    surface,
     listAllEditsCommand,
   ).trimStart()
   const room = maxCommentLength - heading.length - notAnalyzed.length - 300
-  const parts = renderGroups(groupChanges(report), formatPath, room)
+  const parts = renderGroups(groupChanges(report), options, room)
   let remaining = room - parts.join('\n').length
   if (notAnalyzed !== '') parts.push(notAnalyzed)
   for (const text of sections) {
@@ -60,10 +73,10 @@ export function renderChangeMarkdown(report: ChangeReport, formatPath: (path: st
 }
 
 /** Renders a table for each group, in at most `room` characters and two closing notes. */
-function renderGroups(groups: readonly ChangeGroup[], formatPath: (path: string) => string, room: number): string[] {
+function renderGroups(groups: readonly ChangeGroup[], options: RowOptions, room: number): string[] {
   const tables = groups.map(({ title, rows }) => ({
     header: `**${title}**\n\n${findingTableHeader}\n`,
-    rows: rows.map(row => ({ short: renderRow(row, formatPath, false), full: renderRow(row, formatPath, true) })),
+    rows: rows.map(row => ({ short: renderRow(row, options, false), full: renderRow(row, options, true) })),
   }))
   let remaining = room - tables.reduce((sum, { header }) => sum + header.length + 1, 0)
   let roomForDetails =
@@ -84,8 +97,10 @@ function renderGroups(groups: readonly ChangeGroup[], formatPath: (path: string)
     const shown = rows.flatMap(fitRow)
     return shown.length > 0 ? [`${header}${shown.join('\n')}\n`] : []
   })
-  if (omitted > 0) parts.push(`… and ${pluralize(omitted, 'more row')}. Run \`foretell diff\` to see all rows.\n`)
-  if (isShortened) parts.push('Some details are left out. Run `foretell diff --verbose` to see them.\n')
+  const offer = (flag?: string) =>
+    renderOn(options.surface, text`${bySurface('Run', 'Open')} ${nameCommand('diff', flag)}`)
+  if (omitted > 0) parts.push(`… and ${pluralize(omitted, 'more row')}. ${offer()} to see all rows.\n`)
+  if (isShortened) parts.push(`Some details are left out. ${offer('--verbose')} to see them.\n`)
   return parts
 }
 
@@ -93,7 +108,7 @@ const escapeCell = (text: string) => renderMarkdownText(text)
 
 function renderRow(
   { finding, text, note, span, steps = [] }: ChangeReportRow,
-  formatPath: (path: string) => string,
+  { formatPath, surface }: RowOptions,
   withDetail: boolean,
 ): string {
   const occurrenceCount = finding ? finding.occurrences.length : 1
@@ -102,9 +117,9 @@ function renderRow(
   const list = steps.map((step, index) => `<br>${index + 1}. ${escapeCell(step)}`).join('')
   const lines = finding
     ? [
-        renderFindingMarkdown(withDetail ? finding : { ...finding, detail: '' }),
+        renderFindingMarkdown(withDetail ? finding : { ...finding, detailText: '' }, surface),
         note && escapeCell(note),
-        formatRuleReference(finding.rule),
+        surface === 'editor' ? formatCodeSpan(finding.rule) : formatRuleReference(finding.rule),
       ]
     : [escapeCell(text)]
   return `| ${finding?.severity ?? ''} | ${location} | ${lines.filter(Boolean).join('<br>')}${list} |`
@@ -158,12 +173,12 @@ function renderMovedData({ moved }: ChangeReport): string {
 
 const formatPercent = (share: number) => `${Math.round(share * 100)} %`
 
-function renderFixedFindings({ fixed }: ChangeReport, formatPath: (path: string) => string): string {
+function renderFixedFindings({ fixed }: ChangeReport, options: RowOptions): string {
   if (fixed.length === 0) return ''
   const rows = fixed
     .slice(0, 50)
     .map(finding =>
-      renderRow({ finding: { ...finding, help: '' }, text: finding.headline, span: finding.span }, formatPath, false),
+      renderRow({ finding: { ...finding, helpText: '' }, text: finding.headline, span: finding.span }, options, false),
     )
   return renderDetails(`Fixed: ${pluralize(fixed.length, 'finding')}`, `${findingTableHeader}\n${rows.join('\n')}\n`)
 }

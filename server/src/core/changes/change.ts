@@ -71,6 +71,8 @@ export interface RevisionChange {
   /** The nodes in the new revision, or in the old revision if they were removed. */
   readonly nodes: readonly Node[]
   readonly key: string
+  /** For WireGuard, the `key` without its interface and peer: a setting, or `peer` for a whole section. */
+  readonly option?: string
   /** The value for display. Undefined if it is absent, secret or unknown. */
   readonly before: string | undefined
   readonly after: string | undefined

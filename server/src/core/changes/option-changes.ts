@@ -114,6 +114,7 @@ export function listWireGuardChanges(interfaces: BeforeAfter<MeshInterface>): re
     ...difference,
     kind: 'wireguard',
     key: `${node || host.name === interfaceName ? '' : `${host.name} `}${interfaceName} ${difference.key}${suffix}`,
+    option: difference.key,
     nodes: node ? [node] : [],
     takesEffect:
       difference.key === 'peer'

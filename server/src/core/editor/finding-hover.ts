@@ -7,6 +7,7 @@ import { groupBy } from '../collections/group-by.ts'
 import type { Finding } from '../findings/finding.ts'
 import { renderMarkdownText } from '../format/escape.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
+import { joinTexts, text, type Wording } from '../format/text.ts'
 import { findRuleById } from '../help/rule-page.ts'
 import type { Remedy } from '../remedies/describe-remedy.ts'
 import { addRemedies } from '../remedies/finding-remedies.ts'
@@ -46,7 +47,7 @@ export function renderFindingHovers(
     renderLink !== undefined && (findings.length > 1 || findings.some(({ related }) => related.length > 1))
 
   const own = distinct.map(([finding]) => {
-    const { rule, goal, detail, consequences, obstacle = '' } = addRemedies(finding!)
+    const { rule, goal, detail, detailText, consequences, obstacle = '' } = addRemedies(finding!)
     // The detail is left out if the hover's own text explains the same numbers, or if it would not fit.
     const isExplained = hover?.explainsQuorum && (goal !== undefined || rule === 'client/default-serial-level')
     const isLong = isCrowded || consequences !== undefined || (renderLink && hover && detail.length > maxDetailLength)
@@ -62,7 +63,7 @@ export function renderFindingHovers(
         { help: finding!.briefHelp, label, isBrief: isExplained === true },
         renderLink,
       ),
-      [renderFindingText(snapshot, finding!, isExplained || isLong ? obstacle : detail, renderLink), others]
+      [renderFindingText(snapshot, finding!, isExplained || isLong ? obstacle : detailText, renderLink), others]
         .filter(Boolean)
         .join(' '),
     ]
@@ -74,11 +75,16 @@ export function renderFindingHovers(
 
 /** Renders a finding for a page, with all of its help and its consequences. */
 export function renderWholeFinding(snapshot: Snapshot, finding: Finding): string {
-  const { headline, detail, consequences = [], obstacle } = addRemedies(finding)
+  const { headline, detailText, consequences = [], obstacle } = addRemedies(finding)
   return [
     `## ${renderMarkdownText(headline)}`,
     ...renderAdvice(snapshot, finding, { label: '**Help:**', isBrief: false }, nameCommand),
-    renderFindingText(snapshot, finding, joinSentences((finding.unstated ?? { detail }).detail, obstacle), nameCommand),
+    renderFindingText(
+      snapshot,
+      finding,
+      joinTexts((finding.unstated ?? { detailText }).detailText, obstacle),
+      nameCommand,
+    ),
     consequences.map(other => `- Consequence: ${renderMarkdownText(other.headline)}`).join('\n'),
   ]
     .filter(Boolean)
@@ -95,8 +101,8 @@ function renderAdvice(
   {
     label,
     isBrief,
-    help = addRemedies(finding).help,
-  }: { readonly help?: string | undefined; readonly label: string; readonly isBrief: boolean },
+    help = addRemedies(finding).helpText,
+  }: { readonly help?: Wording | undefined; readonly label: string; readonly isBrief: boolean },
   renderLink: LinkRenderer | undefined,
 ): readonly string[] {
   const { recommended, alternatives = [] } = addRemedies(finding)
@@ -105,10 +111,10 @@ function renderAdvice(
     const action = link && actions.find(({ plan }) => plan.link === link)
     return action && renderLink?.(title, { name: 'foretell.openPlan', arguments: [action.plan] })
   }
-  const renderRemedy = ({ title, plan, help, conditions, expenses }: Remedy): string => {
+  const renderRemedy = ({ title, plan, helpText, conditions, expenses }: Remedy): string => {
     const link = linkTo(title, plan)
-    const sentences = [...(link ? conditions : [`${help}.`]), ...(isBrief ? [] : expenses)]
-    return joinSentences(link && `${link}.`, renderMarkdownText(joinSentences(...sentences)))
+    const sentences = [...(link ? conditions : [text`${helpText}.`]), ...(isBrief ? [] : expenses)]
+    return joinSentences(link && `${link}.`, renderFindingText(snapshot, finding, joinTexts(...sentences), renderLink))
   }
   return [
     `${label} ${recommended ? renderRemedy(recommended) : renderFindingText(snapshot, finding, help, renderLink)}`,

@@ -1,11 +1,8 @@
-/**
- * The help of a finding for the extension, which does not install the command line. The commands that the finding's
- * rule and plans give become links.
- */
+/** The texts of a finding as Markdown, with links to the plans and the rule's page that they name. */
 
 import type { Finding } from '../findings/finding.ts'
 import { renderMarkdownText } from '../format/escape.ts'
-import { replaceCommands } from '../help/editor-equivalents.ts'
+import { renderInEditor, renderText, type Wording } from '../format/text.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { EditorCommand } from './editor-types.ts'
 import { findFindingCluster, toPlanToOpen } from './remedy-actions.ts'
@@ -16,18 +13,17 @@ export type LinkRenderer = (title: string, command: EditorCommand) => string
 export function renderFindingText(
   snapshot: Snapshot,
   finding: Finding,
-  text: string,
+  wording: Wording,
   renderLink: LinkRenderer | undefined,
 ): string {
-  if (!renderLink) return renderMarkdownText(text)
+  if (!renderLink) return renderMarkdownText(renderText(wording))
 
   const cluster = findFindingCluster(snapshot, finding)
-  return replaceCommands(text, finding, {
-    text: renderMarkdownText,
-    plan: (title, link) => renderLink(title, { name: 'foretell.openPlan', arguments: [toPlanToOpen(link, cluster)] }),
-    rulePage: title => renderLink(title, { name: 'foretell.explainRule', arguments: [finding.rule] }),
-    command: title => `*${title}*`,
-  })
+  return renderInEditor(wording, renderMarkdownText, link =>
+    'plan' in link
+      ? renderLink(link.title, { name: 'foretell.openPlan', arguments: [toPlanToOpen(link.plan, cluster)] })
+      : renderLink(link.title, { name: 'foretell.explainRule', arguments: [link.rule] }),
+  )
 }
 
 /** A page cannot run commands, so it says where they are. */

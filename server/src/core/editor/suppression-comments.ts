@@ -1,5 +1,6 @@
 /** Completion in suppression comments, and hover for the rule that they name. */
 
+import { renderOn } from '../format/text.ts'
 import { findRuleById, getDefaultSeverity, listRuleTitles } from '../help/rule-page.ts'
 import { getSuppressionComments } from '../project-config/suppression-comment.ts'
 import { getLineText, offsetToPosition } from '../source/line-index.ts'
@@ -14,7 +15,7 @@ export function getSuppressedRuleHover({ file }: ParsedFile, offset: number): Ho
   const rule = comment && findRuleById(comment.rule)
   if (!rule) return undefined
   const heading = `**${rule.id}** · ${getDefaultSeverity(rule)}: ${rule.title}`
-  return { span: comment.ruleSpan, markdown: [heading, rule.rationale, rule.remedy].join('\n\n') }
+  return { span: comment.ruleSpan, markdown: [heading, rule.rationale, renderOn('editor', rule.remedy)].join('\n\n') }
 }
 
 const marker = 'foretell:'

@@ -5,12 +5,12 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
-import { joinSentences } from '../format/message-template.ts'
+import { composeMessage } from '../format/compose-message.ts'
 import { renderText } from '../format/text.ts'
-import { composeMessage } from '../rules/compose-message.ts'
 import { severities } from '../rules/rule.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import type { Finding } from './finding.ts'
+import { addDetail } from './revise-finding.ts'
 
 /** `isClientFile` is true for a finding in source code, client settings or a deployment. */
 export function mergeClientLines(
@@ -38,8 +38,8 @@ function joinParts(parts: readonly Finding[]): Finding {
   const list =
     further.length > 0 &&
     `The same line causes: ${further.slice(0, 12).join('; ')}${further.length > 12 ? '; and more' : ''}.`
-  const detail = joinSentences(first!.detail, list)
-  const wording = { headline, detail, message: renderText(composeMessage({ ...first!, headline, detail })) }
+  const details = addDetail(first!, list)
+  const wording = { headline, ...details, message: renderText(composeMessage({ ...first!, headline, ...details })) }
   const [own, ...elsewhere] = first!.occurrences
   return {
     ...first!,

@@ -1,12 +1,12 @@
 /** Presents a list of findings by cause. A cause that is not in the list folds nothing. */
 
 import { groupBy } from '../collections/group-by.ts'
-import { joinSentences } from '../format/message-template.ts'
 import { formatList, pluralize } from '../format/text-format.ts'
 import { severities } from '../rules/rule.ts'
 import type { Finding } from './finding.ts'
 import { isErrorOrWarning } from './finding.ts'
 import { dropQuietFindings } from './quiet-findings.ts'
+import { addDetail } from './revise-finding.ts'
 import { foldSharedRoots } from './shared-roots.ts'
 
 /** Returns a function that gives the id of a finding's cause, if that is among these findings. */
@@ -63,11 +63,11 @@ export function addConsequences<F extends Finding>(
     (isShared && `, and neither can ${consequences.length} more`) ||
     (since !== undefined && severity !== cause.severity && `. ${label}: ${worst.headline}`)
 
-  const fold = <O extends Pick<Finding, 'headline' | 'detail' | 'related'>>(occurrence: O): O => ({
+  const fold = <O extends Pick<Finding, 'headline' | 'detailText' | 'related'>>(occurrence: O): O => ({
     ...occurrence,
     severity,
     headline: occurrence.headline + (addition || ''),
-    detail: joinSentences(occurrence.detail, summary),
+    ...addDetail(occurrence, summary),
     related: addition && !isShared ? [] : [...effects, ...occurrence.related],
   })
 

@@ -4,11 +4,11 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
-import { findPlanLink, findUndeployedText, listPlanParts, renderText, text, type Wording } from '../format/text.ts'
+import { composeMessage } from '../format/compose-message.ts'
+import { findPlanLink, findUndeployedText, renderText, text, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
 import { isSeedlessExcerpt } from '../model/cluster/merge-by-name.ts'
 import type { Entity } from '../model/entity.ts'
-import { composeMessage } from '../rules/compose-message.ts'
 import { type FixHarm, isCertainHarm } from '../rules/fix-harm.ts'
 import { type AnyRule, type Fix, type FixContext, severityByEffect, type Violation } from '../rules/rule.ts'
 import { containsRedactedKey } from '../source/redact-secrets.ts'
@@ -17,7 +17,7 @@ import { type EntityResolver, generalizeEntityNames } from './entity-names.ts'
 import type { BaselineEntry, Finding, FindingOccurrence, RawFinding } from './finding.ts'
 import type { FindingGroup } from './group-by-cause.ts'
 import { listRuleIds } from './rule-by-id.ts'
-import { sanitizeMessage } from './sanitize-message.ts'
+import { sanitizeMessage, sanitizeText } from './sanitize-message.ts'
 import { weighViolation } from './weigh-findings.ts'
 
 /** The properties of a rule that are copied to its findings. */
@@ -66,7 +66,6 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
     ...omitUndefined({
       plan,
       delayedPlan: plan ? undefined : findPlanLink(violation.help, true),
-      planParts: plan && listPlanParts(violation.help),
       newName: violation.newName,
       trialEdits: violation.trialEdits,
     }),
@@ -77,22 +76,27 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
 
 type FindingText = Pick<
   RawFinding,
-  'headline' | 'detail' | 'help' | 'editHelp' | 'helpParts' | 'message' | 'renderWithout'
+  'headline' | 'detail' | 'detailText' | 'help' | 'helpText' | 'editHelp' | 'helpParts' | 'message' | 'renderWithout'
 >
 
 function renderViolation(violation: Violation): FindingText {
   const render = (wording: Wording, names?: readonly string[]): string =>
     sanitizeMessage(renderText(wording, names, violation.span.file.isSketch))
+  const keep = (wording: Wording): Wording => sanitizeText(wording, violation.span.file.isSketch)
+
   const { helpNote } = violation
   const help = helpNote ? text`${violation.help}. ${helpNote}` : violation.help
   const message = composeMessage({ ...violation, help })
   const editHelp = findUndeployedText(help)
+  const [detailText, helpText] = [keep(violation.detail ?? ''), keep(help)]
   return {
     headline: render(violation.headline),
-    detail: render(violation.detail ?? ''),
-    help: render(help),
-    ...(editHelp && { editHelp: render(editHelp) }),
-    ...(helpNote && { helpParts: [render(violation.help), helpNote] }),
+    detail: renderText(detailText),
+    detailText,
+    help: renderText(helpText),
+    helpText,
+    ...(editHelp && { editHelp: keep(editHelp) }),
+    ...(helpNote && { helpParts: [keep(violation.help), helpNote] }),
     message: render(message),
     renderWithout: names => render(message, names),
   }

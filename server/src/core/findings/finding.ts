@@ -1,7 +1,7 @@
 /** The finding types that all front ends show. A finding is a violation combined with the metadata of its rule. */
 
 import type { PlanLink } from '../format/plan-link.ts'
-import type { PlanPart } from '../format/text.ts'
+import type { Wording } from '../format/text.ts'
 import type { Entity } from '../model/entity.ts'
 import type { Misplacement } from '../model/misplacement.ts'
 import type { FixHarm, StoredValueChange } from '../rules/fix-harm.ts'
@@ -36,12 +36,15 @@ export interface RawFinding {
   readonly detail: string
   /** The next action, without a final period. */
   readonly help: string
+  /** The detail and the help with their commands as parts, which the editor words in its own way. */
+  readonly detailText: Wording
+  readonly helpText: Wording
   /** The help for a cluster that has never run, if the rule words one (`ifDeployed`). */
-  readonly editHelp?: string
+  readonly editHelp?: Wording
   /** The user says that its cluster has never run, so its advice protects no data. */
   readonly isUndeployed?: true
   /** Set if the help ends with notes, which no condition limits. */
-  readonly helpParts?: readonly [action: string, ...notes: string[]] | undefined
+  readonly helpParts?: readonly [action: Wording, ...notes: string[]] | undefined
   readonly helpVersusFix?: Violation['helpVersusFix']
   /** The headline, the detail and the help as one paragraph. */
   readonly message: string
@@ -87,8 +90,6 @@ export interface RawFinding {
   readonly plan?: PlanLink | undefined
   /** The plan that the help names, if it is not offered: without saved output, or for a cluster that has never run. */
   readonly delayedPlan?: PlanLink
-  /** Where the help gives the commands of plans, so that an editor can show links instead. */
-  readonly planParts?: readonly PlanPart[]
 }
 
 export const isErrorOrWarning = ({ severity }: RawFinding): boolean => severity === 'error' || severity === 'warning'
@@ -101,7 +102,7 @@ export interface FindingOccurrence extends RawFinding {
   /** The occurrence before its help and its fixes got their conditions. */
   readonly unstated?: FindingOccurrence
   /** The help with its condition, but without the steps for when that does not hold. */
-  readonly briefHelp?: string | undefined
+  readonly briefHelp?: Wording | undefined
 }
 
 /** The id of a finding without its ordinal. */

@@ -5,6 +5,7 @@
 
 import { escapeControlCharacters } from '../format/escape.ts'
 import { joinSentences } from '../format/message-template.ts'
+import { simplifyText, text } from '../format/text.ts'
 import type { Node } from '../model/node/node.ts'
 import type { RelatedLocation } from '../rules/rule.ts'
 import { redactAroundEmbeddedCql } from '../source/redacted-source.ts'
@@ -48,7 +49,7 @@ function conflictsWithWorkspaceFile({ effect, entities, relatedEntities }: RawFi
 
 /** Adds to the help where a setting can be configured, if no line in the workspace sets it. */
 function addSettingLocationHint(finding: RawFinding): RawFinding {
-  const { span, entities, relatedEntities, help, message } = finding
+  const { span, entities, relatedEntities, help, helpText, message } = finding
   const allEntities = [...entities, ...relatedEntities]
   const node = allEntities.find(entity => entity.kind === 'node' && entity.deployed?.settingsLocation !== undefined)
   if (node?.kind !== 'node') return finding
@@ -57,8 +58,8 @@ function addSettingLocationHint(finding: RawFinding): RawFinding {
     entity.kind === 'setting' && entity.owner.kind !== 'wireguard' ? [entity.name] : [],
   )
   // If there are several settings, prefer the one that is missing.
-  const text = node.deployed?.cassandraYaml?.text ?? ''
-  const isMissing = (name: string) => !text.startsWith(`${name}:`) && !text.includes(`\n${name}:`)
+  const yaml = node.deployed?.cassandraYaml?.text ?? ''
+  const isMissing = (name: string) => !yaml.startsWith(`${name}:`) && !yaml.includes(`\n${name}:`)
   const setting = (settings.length > 1 && settings.find(isMissing)) || settings[0]
   if (setting === undefined) return finding
 
@@ -74,7 +75,8 @@ function addSettingLocationHint(finding: RawFinding): RawFinding {
   return {
     ...finding,
     help: `${help}. ${sentence}`,
-    helpParts: [...(finding.helpParts ?? [help]), sentence],
+    helpText: simplifyText(text`${helpText}. ${sentence}`),
+    helpParts: [...(finding.helpParts ?? [helpText]), sentence],
     message: joinSentences(message, `${sentence}.`),
   }
 }

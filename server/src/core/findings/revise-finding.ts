@@ -1,8 +1,8 @@
 /** Changes a finished finding together with its occurrences and its parts. */
 
 import { lazy } from '../cache/memoize.ts'
-import { renderText } from '../format/text.ts'
-import { composeMessage } from '../rules/compose-message.ts'
+import { composeMessage } from '../format/compose-message.ts'
+import { joinTexts, renderText, simplifyText, text, uncapitalizeText, type Wording } from '../format/text.ts'
 import type { Fix } from '../rules/rule.ts'
 import type { Finding, FindingOccurrence, RawFinding } from './finding.ts'
 
@@ -23,17 +23,29 @@ export const mapFixes = (
 })
 
 /** Puts the other reading of the files, if there is one, before some advice. */
-export const withOtherReading = ({ otherReading }: Pick<RawFinding, 'otherReading'>, help: string): string =>
-  otherReading ? `${otherReading}. Otherwise, ${help.charAt(0).toLowerCase()}${help.slice(1)}` : help
+export const withOtherReading = ({ otherReading }: Pick<RawFinding, 'otherReading'>, help: Wording): Wording =>
+  otherReading ? text`${otherReading}. Otherwise, ${uncapitalizeText(help)}` : help
 
-export const withHelp = (
-  occurrence: RawFinding,
-  help: string,
-): Pick<FindingOccurrence, 'help' | 'briefHelp' | 'helpParts' | 'helpVersusFix' | 'message' | 'plan'> => ({
-  help,
-  briefHelp: undefined,
-  helpParts: undefined,
-  helpVersusFix: undefined,
-  message: renderText(composeMessage({ ...occurrence, help })),
-  plan: undefined,
-})
+export function withHelp(
+  occurrence: Pick<RawFinding, 'headline' | 'detail'>,
+  help: Wording,
+): Pick<FindingOccurrence, 'help' | 'helpText' | 'briefHelp' | 'helpParts' | 'helpVersusFix' | 'message' | 'plan'> {
+  const helpText = simplifyText(help)
+  return {
+    help: renderText(helpText),
+    helpText,
+    briefHelp: undefined,
+    helpParts: undefined,
+    helpVersusFix: undefined,
+    message: renderText(composeMessage({ ...occurrence, help })),
+    plan: undefined,
+  }
+}
+
+export function addDetail(
+  finding: Pick<RawFinding, 'detailText'>,
+  ...sentences: readonly (Wording | false | undefined)[]
+): Pick<RawFinding, 'detail' | 'detailText'> {
+  const detailText = simplifyText(joinTexts(finding.detailText, ...sentences))
+  return { detail: renderText(detailText), detailText }
+}

@@ -8,6 +8,7 @@ import { unique } from '../collections/lists.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { renderText, text } from '../format/text.ts'
 import type { RawFinding } from './finding.ts'
+import { addDetail } from './revise-finding.ts'
 
 export function mergeFindingsOfSharedLines(findings: readonly RawFinding[]): readonly RawFinding[] {
   const groups = groupBy(findings, finding => {
@@ -20,14 +21,14 @@ export function mergeFindingsOfSharedLines(findings: readonly RawFinding[]): rea
     const node = findOnlyNode(first!)
     const others = unique(rest.flatMap(finding => findOnlyNode(finding) ?? [])).filter(other => other !== node)
     if (!node || others.length === 0) return first!
-    const { detail, message, renderWithout } = first!
+    const { message, renderWithout } = first!
     const namesNode = renderWithout([node.name]) !== renderWithout([])
     const note = namesNode && text`The same applies to [node|nodes] ${others}.`
     const addNote = (start: string, names?: readonly string[]): string =>
       joinSentences(start, note && renderText(note, names))
     return {
       ...first!,
-      detail: addNote(detail),
+      ...addDetail(first!, note),
       message: addNote(message),
       renderWithout: names => addNote(renderWithout(names), names),
       relatedEntities: [first!, ...rest].flatMap(({ relatedEntities }) => relatedEntities).concat(others),

@@ -5,11 +5,12 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
-import { joinSentences } from '../format/message-template.ts'
+import { renderText } from '../format/text.ts'
 import { severities } from '../rules/rule.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { getSpanKey } from '../source/span.ts'
 import type { Finding } from './finding.ts'
+import { addDetail } from './revise-finding.ts'
 import { sanitizeMessage } from './sanitize-message.ts'
 
 /** An editor lists each related location in the hover, above the help. */
@@ -36,13 +37,15 @@ function showAtRoot(group: readonly Finding[]): Finding {
   const { span, wording } = lead.root!
   const further = wording ? [] : unique(others.map(({ headline }) => headline)).filter(text => text !== lead.headline)
   const links = [lead, ...others].flatMap(finding => findLocated(finding)?.related ?? [])
+  const helpText = wording ? sanitizeMessage(wording.help) : lead.helpText
 
   const place = {
     span: located?.span ?? resolveOrigin(span),
     headline: wording ? sanitizeMessage(wording.headline) : lead.headline,
-    help: wording ? sanitizeMessage(wording.help) : lead.help,
+    help: renderText(helpText),
+    helpText,
     helpParts: wording ? undefined : lead.helpParts,
-    detail: joinSentences(lead.detail, further.length > 0 && `Also: ${further.join('; ')}.`),
+    ...addDetail(lead, further.length > 0 && `Also: ${further.join('; ')}.`),
     related: [...new Map(links.map(link => [`${getSpanKey(link.span)} ${link.message}`, link])).values()].slice(
       0,
       Math.max(maxRelated, located?.related.length ?? 0),

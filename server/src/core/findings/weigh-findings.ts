@@ -4,12 +4,11 @@
  */
 
 import { unique } from '../collections/lists.ts'
-import { joinSentences } from '../format/message-template.ts'
+import { composeMessage } from '../format/compose-message.ts'
 import { renderText } from '../format/text.ts'
 import { getMembershipBasis } from '../model/joins/cluster-members.ts'
 import { conditionsByAssumption, describeAssumption } from '../model/joins/describe-basis.ts'
 import type { FileJoins } from '../model/joins/file-joins.ts'
-import { composeMessage } from '../rules/compose-message.ts'
 import type { FindingEffect, Fix, Severity, Violation } from '../rules/rule.ts'
 import { severityByEffect } from '../rules/rule.ts'
 import { type Assumption, type Basis, certain, getBasis, isUsable, type Joined } from '../source/basis.ts'
@@ -17,6 +16,7 @@ import { resolveOrigin } from '../source/rendered-file.ts'
 import { isAdvice } from './applicability.ts'
 import type { EntityResolver } from './entity-names.ts'
 import type { RawFinding } from './finding.ts'
+import { addDetail } from './revise-finding.ts'
 import { ruleById } from './rule-by-id.ts'
 import { sanitizeMessage } from './sanitize-message.ts'
 
@@ -114,7 +114,7 @@ export function findAssumedSeverity(finding: RawFinding): Severity | undefined {
 export function stateAssumptions(finding: RawFinding): RawFinding {
   if (!finding.assumptions) return finding
   const sentences = unique(finding.assumptions.map(assumption => sanitizeMessage(describeAssumption(assumption))))
-  const detail = joinSentences(finding.detail, ...sentences)
+  const details = addDetail(finding, ...sentences)
   // The headline of a lowered error would otherwise read as a fact.
   const condition = conditionsByAssumption[finding.assumptions[0]!.kind]
   const headline =
@@ -126,8 +126,8 @@ export function stateAssumptions(finding: RawFinding): RawFinding {
   return {
     ...finding,
     headline,
-    detail,
-    message: renderText(composeMessage({ ...finding, headline, detail })),
+    ...details,
+    message: renderText(composeMessage({ ...finding, headline, ...details })),
     fixes: context => finding.fixes(context).map(fix => doubtFix(fix, needsNoAssumption)),
   }
 }

@@ -1,6 +1,6 @@
 /**
  * A text that keeps its values apart from its words. Findings are written with it, so that those of several nodes can
- * be compared without their node names, and no code has to search a finished sentence.
+ * be compared without their node names, each surface can word a command, and no code has to search a finished sentence.
  *
  *     text`${nameNode(node)} [lists|list] ${seeds} as [a seed|seeds]`
  */
@@ -11,13 +11,19 @@ import { capitalize, formatList } from './text-format.ts'
 
 const parts: unique symbol = Symbol('parts')
 
-/** Only `renderText` turns it into a string. */
+/** Only `renderText` and `renderOn` turn it into a string. */
 export interface Text {
   readonly [parts]: readonly TextPart[]
 }
 
-/** A plain string is enough for a text that names no node, host or file. */
+/** A plain string is enough for a text that names no node, host, file or command. */
 export type Wording = Text | string
+
+/** Where a text is read. `editor` is the extension. Programs and other editors get the words of the terminal. */
+export type Surface = 'terminal' | 'editor'
+
+/** Words with which the editor can open a plan or the page of a rule. */
+export type EditorLink = { readonly title: string } & ({ readonly plan: PlanLink } | { readonly rule: string })
 
 type TextPart =
   | string
@@ -25,8 +31,9 @@ type TextPart =
   | { readonly kind: 'path'; readonly path: string }
   | { readonly kind: 'plan'; readonly link: PlanLink }
   | { readonly kind: 'offer'; readonly offer: PlanOffer }
+  | { readonly kind: 'command'; readonly inTerminal: Wording; readonly inEditor: Wording | EditorLink }
   | { readonly kind: 'if-deployed'; readonly text: Wording; readonly otherwise: Wording }
-  | { readonly kind: 'capitalized'; readonly text: Wording }
+  | { readonly kind: 'cased'; readonly text: Wording; readonly apply: (words: string) => string }
 
 type Named = { readonly name: string }
 type TextValue = Wording | number | Named | { readonly path: string } | readonly (string | Named)[] | false | undefined
@@ -48,12 +55,38 @@ function toParts(value: TextValue): readonly TextPart[] {
 
 /** Joins texts with spaces, skipping those that are falsy. */
 export function joinTexts(...texts: readonly (Wording | false | undefined)[]): Text {
-  return { [parts]: texts.filter(Boolean).flatMap((item, index) => [index > 0 ? ' ' : '', ...toParts(item)]) }
+  return joinTextsWith(' ', texts.filter(Boolean))
 }
 
-export function capitalizeText(wording: Wording): Text {
-  return { [parts]: [{ kind: 'capitalized', text: wording }] }
-}
+export const joinTextsWith = (separator: string, texts: readonly TextValue[]): Text => ({
+  [parts]: texts.flatMap((item, index) => [index > 0 ? separator : '', ...toParts(item)]),
+})
+
+/** Like `joinParagraphs`, `bulletList` and `numberedList`, for the page of a rule that names a command. */
+export const joinTextParagraphs = (...paragraphs: readonly Wording[]): Text => joinTextsWith('\n\n', paragraphs)
+export const bulletTexts = (...items: readonly Wording[]): Text =>
+  joinTextsWith(
+    '\n',
+    items.map(item => text`- ${item}`),
+  )
+export const numberTexts = (...steps: readonly Wording[]): Text =>
+  joinTextsWith(
+    '\n',
+    steps.map((step, index) => text`${index + 1}. ${step}`),
+  )
+
+export const capitalizeText = (wording: Wording): Text => ({
+  [parts]: [{ kind: 'cased', text: wording, apply: capitalize }],
+})
+
+export const uncapitalizeText = (wording: Wording): Text => ({
+  [parts]: [{ kind: 'cased', text: wording, apply: words => words.charAt(0).toLowerCase() + words.slice(1) }],
+})
+
+/** A command, or the words around one. `commands.ts` has the common cases. */
+export const bySurface = (inTerminal: Wording, inEditor: Wording | EditorLink): Text => ({
+  [parts]: [{ kind: 'command', inTerminal, inEditor }],
+})
 
 /** The words of a help that only a cluster with data needs. One that has never run gets `otherwise`. */
 export const ifDeployed = (wording: Wording, otherwise: Wording = ''): Text => ({
@@ -77,33 +110,25 @@ export const namePlanLink = (link: PlanLink): Text => ({ [parts]: [{ kind: 'plan
 /** A sentence of its own about the plans that carry out a help, without its period. */
 export const offerPlans = (offer: PlanOffer): Text => ({ [parts]: [{ kind: 'offer', offer }] })
 
-export type PlanPart = Extract<TextPart, { readonly kind: 'plan' | 'offer' }>
-
-/** Lists the parts that give the command of a plan. An offer that must wait gives none, unless `withDelayed`. */
-export function listPlanParts(wording: Wording, withDelayed = false): readonly PlanPart[] {
-  if (typeof wording === 'string') return []
-  return wording[parts].flatMap<PlanPart>(part => {
+/** Returns the first plan whose command a text gives. An offer that must wait gives none, unless `withDelayed`. */
+export function findPlanLink(wording: Wording, withDelayed = false): PlanLink | undefined {
+  if (typeof wording === 'string') return undefined
+  return wording[parts].flatMap(part => {
     if (typeof part === 'string') return []
-    if (part.kind === 'if-deployed') return listPlanParts(part.text, withDelayed)
-    return part.kind === 'plan' || (part.kind === 'offer' && (withDelayed || part.offer.delays.length === 0))
-      ? part
-      : []
-  })
+    if (part.kind === 'if-deployed') return findPlanLink(part.text, withDelayed) ?? []
+    if (part.kind === 'plan') return part.link
+    return part.kind === 'offer' && (withDelayed || part.offer.delays.length === 0) ? part.offer.links : []
+  })[0]
 }
 
-export const listPlanLinks = (part: PlanPart): readonly PlanLink[] =>
-  part.kind === 'plan' ? [part.link] : part.offer.links
-
-export const findPlanLink = (wording: Wording, withDelayed = false): PlanLink | undefined =>
-  listPlanParts(wording, withDelayed).flatMap(listPlanLinks)[0]
-
-export const renderPlanPart = (part: PlanPart): string => renderText({ [parts]: [part] })
+export const linkPlan = (plan: PlanLink): EditorLink => ({ title: `the ${plan.procedure} plan`, plan })
 
 const placeholder = '·'
 
 /**
- * Renders a text. With `hiddenNames`, every value that is one of these names becomes a placeholder, and so does the
- * path of a file in a folder, because each host has its own. For a sketch, a plan is named without its command.
+ * Renders a text for the terminal. With `hiddenNames`, every value that is one of these names becomes a placeholder,
+ * and so does the path of a file in a folder, because each host has its own. For a sketch, a plan is named without its
+ * command.
  */
 export function renderText(wording: Wording, hiddenNames?: readonly string[], isSketch = false): string {
   if (typeof wording === 'string') return wording
@@ -114,9 +139,57 @@ export function renderText(wording: Wording, hiddenNames?: readonly string[], is
     if (part.kind === 'plan')
       return isSketch ? `the ${part.link.procedure} plan` : `\`${formatPlanCommand(part.link)}\``
     if (part.kind === 'offer') return formatPlanOffer(part.offer, isSketch)
+    if (part.kind === 'command') return renderText(part.inTerminal, hiddenNames, isSketch)
     if (part.kind === 'if-deployed') return renderText(part.text, hiddenNames, isSketch)
-    if (part.kind === 'capitalized') return capitalize(renderText(part.text, hiddenNames, isSketch))
+    if (part.kind === 'cased') return part.apply(renderText(part.text, hiddenNames, isSketch))
     return hiddenNames && part.path.includes('/') ? placeholder : hide(part.path)
   }
   return wording[parts].map(renderPart).join('')
 }
+
+export function renderOn(surface: Surface, wording: Wording): string {
+  return surface === 'editor' ? renderInEditor(wording, String, ({ title }) => title) : renderText(wording)
+}
+
+/** Renders a text for the extension. `renderWords` gets all that is between two links, so a code span stays whole. */
+export function renderInEditor(
+  wording: Wording,
+  renderWords: (words: string) => string,
+  renderLink: (link: EditorLink) => string,
+): string {
+  let [rendered, words] = ['', '']
+  for (const piece of listEditorPieces(wording)) {
+    if (typeof piece === 'string') words += piece
+    else [rendered, words] = [rendered + renderWords(words) + renderLink(piece), '']
+  }
+  return rendered + renderWords(words)
+}
+
+function listEditorPieces(wording: Wording | EditorLink): readonly (string | EditorLink)[] {
+  if (typeof wording === 'string' || 'title' in wording) return [wording]
+  return wording[parts].flatMap(part => {
+    if (typeof part === 'string') return part
+    if (part.kind === 'command') return listEditorPieces(part.inEditor)
+    if (part.kind === 'plan') return linkPlan(part.link)
+    if (part.kind === 'if-deployed') return listEditorPieces(part.text)
+    if (part.kind === 'offer' && part.offer.delays.length === 0)
+      return part.offer.links.flatMap((link, i) => [i === 0 ? 'For the steps, open ' : ', and then ', linkPlan(link)])
+    if (part.kind !== 'cased') return renderText({ [parts]: [part] })
+
+    const [first = '', ...rest] = listEditorPieces(part.text).filter(Boolean)
+    return [typeof first === 'string' ? part.apply(first) : { ...first, title: part.apply(first.title) }, ...rest]
+  })
+}
+
+/** Checks whether the surfaces may word a text differently. */
+export function hasCommand(wording: Wording): boolean {
+  if (typeof wording === 'string') return false
+  return wording[parts].some(
+    part =>
+      typeof part !== 'string' &&
+      ('text' in part ? hasCommand(part.text) : part.kind !== 'values' && part.kind !== 'path'),
+  )
+}
+
+/** For a text that is kept: without a command, a string says the same in less memory. */
+export const simplifyText = (wording: Wording): Wording => (hasCommand(wording) ? wording : renderText(wording))

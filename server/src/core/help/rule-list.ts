@@ -1,5 +1,6 @@
 /** The list of all rules as plain data, printed by `foretell rules` and read by other programs. */
 import { unique } from '../collections/lists.ts'
+import { renderText } from '../format/text.ts'
 import { allRules } from '../rules/all-rules.ts'
 import {
   type FindingEffect,
@@ -35,7 +36,7 @@ export function listRuleEntries(): readonly RuleListEntry[] {
     releases: versions,
     title,
     why: rationale,
-    remedy,
+    remedy: renderText(remedy),
     sources,
   }))
 }

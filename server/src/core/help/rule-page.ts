@@ -2,6 +2,9 @@
  * Builds the documentation of a rule, for the editor's *Explain Rule* command, `foretell explain` and the pages in
  * docs/rules.
  */
+
+import { nameCommand } from '../format/commands.ts'
+import { renderOn, type Surface, text } from '../format/text.ts'
 import { capitalize } from '../format/text-format.ts'
 import { allRules } from '../rules/all-rules.ts'
 import { type AnyRule, type FindingEffect, type RuleCertainty, type Severity, severityByEffect } from '../rules/rule.ts'
@@ -61,6 +64,7 @@ export interface RulePageOptions {
   readonly exampleOutput?: string
   /** The page is one of many in a file. It has lower headings, and leaves suppression to the index of the pages. */
   readonly isEmbedded?: boolean
+  readonly surface?: Surface
 }
 
 export function buildRulePage(rule: AnyRule, options: RulePageOptions = {}): RulePage {
@@ -70,14 +74,15 @@ export function buildRulePage(rule: AnyRule, options: RulePageOptions = {}): Rul
     `Basis: ${certaintyLabels[rule.certainty]}`,
     `Cassandra versions: ${rule.versions === 'all' ? 'all' : rule.versions.join(', ')}`,
   ]
+  const { surface = 'terminal' } = options
   const suppression = options.isEmbedded ? [] : [describeSuppression(rule.id, findCommentSign(rule))]
   return {
     id: rule.id,
     summary: [createTextBlock(capitalize(rule.title)), { kind: 'list', items: facts }],
     sections: [
-      { heading: 'What it checks', blocks: describeCheck(rule) },
+      { heading: 'What it checks', blocks: describeCheck(rule, surface) },
       { heading: 'Why it matters', blocks: parseProse(rule.rationale) },
-      { heading: 'How to fix', blocks: [rule.remedy, ...suppression].flatMap(parseProse) },
+      { heading: 'How to fix', blocks: [renderOn(surface, rule.remedy), ...suppression].flatMap(parseProse) },
       { heading: 'Example', blocks: buildExampleSection(rule, options) },
       { heading: 'Sources', blocks: [{ kind: 'list', items: rule.sources }] },
     ],
@@ -109,10 +114,15 @@ export function describeSuppression(ruleId: string, sign = '#'): string {
   )
 }
 
-function describeCheck({ description, scope, appliesTo, errorMessages = [] }: AnyRule): readonly PageBlock[] {
+function describeCheck(
+  { description, scope, appliesTo, errorMessages = [] }: AnyRule,
+  surface: Surface,
+): readonly PageBlock[] {
   const paragraphs = [
     description,
-    ...(scope === 'change' ? ['This rule runs only when two revisions are compared, as in `foretell diff`.'] : []),
+    ...(scope === 'change'
+      ? [renderOn(surface, text`This rule runs only when two revisions are compared, as in ${nameCommand('diff')}.`)]
+      : []),
     ...exemptionNotes[appliesTo ?? 'all'],
   ]
   const prose = paragraphs.flatMap(parseProse)

@@ -1,7 +1,9 @@
 /** Preconditions that the procedures which move data have in common. */
 
 import { isSince } from '../catalog/cassandra-version.ts'
-import { code, joinSentences, msg } from '../format/message-template.ts'
+import { mentionPlan } from '../format/commands.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
+import { joinTexts, text, type Wording } from '../format/text.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { findLoginWorkload } from '../model/keyspace/logins.ts'
@@ -57,17 +59,17 @@ export function checkRemainingNodes(
   cluster: Cluster,
   leaving: readonly Node[],
   areDead = false,
-): readonly PlanPrecondition[] {
+): readonly PlanPrecondition<Wording>[] {
   // Lowering the RF needs a repair, which fails while a replica is down.
   const remedy = areDead
-    ? `${adviseOnLostNodes(cluster, leaving).fallback}.`
-    : `Lower the RF first with ${code('foretell plan change-factor')}.`
-  return cluster.datacenters.flatMap(({ name, nodes }): readonly PlanPrecondition[] => {
+    ? text`${adviseOnLostNodes(cluster, leaving).fallback}.`
+    : text`Lower the RF first with ${mentionPlan('change-factor')}.`
+  return cluster.datacenters.flatMap(({ name, nodes }): readonly PlanPrecondition<Wording>[] => {
     const remaining = nodes.filter(node => !leaving.includes(node)).length
     if (remaining === nodes.length || remaining === 0) return []
     const maxRf = Math.max(0, ...cluster.keyspaces.map(keyspace => getRfIn(keyspace, name)))
     const isMet = remaining >= maxRf
-    const description = joinSentences(
+    const description = joinTexts(
       isMet
         ? msg`Datacenter ${name} will keep ${remaining} [node|nodes], enough for the highest RF there (${maxRf}).`
         : msg`Datacenter ${name} would have only ${remaining} [node|nodes], but a keyspace has RF ${maxRf} there.`,

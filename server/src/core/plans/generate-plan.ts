@@ -7,6 +7,8 @@
 import { collectNodeLoads, type NodeLoads } from '../changes/disk-facts.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Finding } from '../findings/finding.ts'
+import { renderMessage } from '../format/compose-message.ts'
+import { renderOn, type Surface } from '../format/text.ts'
 import { hasNodesFor } from '../model/cluster/complete-cluster.ts'
 import { getKnowledge } from '../model/cluster/knowledge.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -33,6 +35,7 @@ export function generatePlan(
   procedure: Procedure,
   request: PlanRequest,
   initial: PlanClusterState,
+  surface: Surface = 'terminal',
 ): Result<Plan, PlanError> {
   if (!procedure.acceptsAssumedNodes && ['named', 'counted'].includes(getKnowledge(initial.cluster).hosts))
     return err(
@@ -45,7 +48,7 @@ export function generatePlan(
   // The files that stand in for saved output do not have its loads.
   const loads = collectNodeLoads(initial.cluster)
   const generate = (...input: [PlanRequest, PlanClusterState]) =>
-    generateFromFiles(procedure, ...input, { loads, real: initial })
+    generateFromFiles(procedure, ...input, { loads, real: initial, surface })
   return initial.cluster.observed
     ? generateSavedOutputPlan(procedure.name, request, initial, generate)
     : generate(request, initial)
@@ -55,7 +58,7 @@ function generateFromFiles(
   procedure: Procedure,
   request: PlanRequest,
   initial: PlanClusterState,
-  { loads, real }: { readonly loads: NodeLoads; readonly real: PlanClusterState },
+  { loads, real, surface }: { readonly loads: NodeLoads; readonly real: PlanClusterState; readonly surface: Surface },
 ): Result<Plan, PlanError> {
   const editable = enableOverrides(initial)
   const start = procedure.acceptsAssumedNodes ? assumePlanNodes(editable, request) : editable
@@ -70,7 +73,7 @@ function generateFromFiles(
   const outline = result.value
   const steps: PlannedStep[] = []
   for (const step of outline.steps) {
-    const planned = applyStep(step, steps, start, { hosts: adapted.value.hosts, loads })
+    const planned = applyStep(step, steps, start, { hosts: adapted.value.hosts, loads, surface })
     if (!planned.ok) return planned
     steps.push(planned.value)
   }
@@ -80,9 +83,10 @@ function generateFromFiles(
     name: procedure.name,
     cluster: start.cluster.name,
     title: outline.title,
-    rationale: outline.rationale,
+    rationale: renderOn(surface, outline.rationale),
     isRationaleBackground: outline.isRationaleBackground === true,
     notes: [],
+    surface,
     start,
     steps: pauseRepairsForRestarts(admitFaults(steps, real, start)).map((step, index) => ({
       ...step,
@@ -110,7 +114,11 @@ function applyStep(
   step: PlanStep,
   earlier: readonly PlannedStep[],
   start: PlanClusterState,
-  { hosts, loads }: { readonly hosts: readonly NewHost[]; readonly loads: NodeLoads },
+  {
+    hosts,
+    loads,
+    surface,
+  }: { readonly hosts: readonly NewHost[]; readonly loads: NodeLoads; readonly surface: Surface },
 ): Result<PlannedStep> {
   const before = earlier.at(-1)?.after ?? start
   const applied = applyStepEdit(before, step.edit?.(before) ?? new Map(), hosts)
@@ -135,10 +143,10 @@ function applyStep(
     title: step.title,
     purpose: step.purpose,
     preconditions: [
-      ...(step.preconditions?.(before) ?? []),
+      ...(step.preconditions?.(before) ?? []).map(own => ({ ...own, description: renderOn(surface, own.description) })),
       ...checkDiskSpace(actions, { start: start.cluster, before: before.cluster, after: cluster }, loads),
       ...(step.restartsNodes ? listRestartPreconditions(before) : []),
-      ...blockers.map(({ message }) => ({ description: message, isMet: false })),
+      ...blockers.map(blocker => ({ description: renderMessage(surface, blocker), isMet: false })),
     ],
     files,
     pendingEdits,

@@ -1,7 +1,9 @@
 /** Validates the request for a new datacenter, and decides which keyspaces it gets and where it streams them from. */
 
 import { err, ok, type Result } from '../control-flow/result.ts'
-import { code, joinSentences } from '../format/message-template.ts'
+import { mentionPlan } from '../format/commands.ts'
+import { code } from '../format/message-template.ts'
+import { joinTexts, text, type Wording } from '../format/text.ts'
 import { createUnknownNameError } from '../help/unknown-name.ts'
 import type { Cluster, Datacenter } from '../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
@@ -97,7 +99,7 @@ function validateHosts(
   state: PlanClusterState,
   { datacenter = '', hosts }: PlanRequest,
   reference: Node,
-): string | undefined {
+): Wording | undefined {
   if (hosts.length === 0) return undefined
   const { cluster } = state
   const conflicting = hosts.find(({ name, address }) =>
@@ -109,9 +111,9 @@ function validateHosts(
     !findJoiningNodes(cluster).datacenters.has(datacenter) &&
     cluster.keyspaces.some(keyspace => getRfIn(keyspace, datacenter) > 0)
   if (hasData)
-    return joinSentences(
+    return joinTexts(
       `Datacenter ${datacenter} already has data, and its new nodes must stream it.`,
-      `Use ${code('foretell plan add-node')} instead.`,
+      text`Use ${mentionPlan('add-node')} instead.`,
     )
   return validateNodeCopyable(state, reference)
 }

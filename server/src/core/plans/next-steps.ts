@@ -1,6 +1,7 @@
 /** What remains to do after a plan that is part of a remedy: one that changes replication or adds nodes. */
 
-import { unique } from '../collections/lists.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { renderOn } from '../format/text.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { addRemedies } from '../remedies/finding-remedies.ts'
 import type { Plan } from './plan.ts'
@@ -8,7 +9,7 @@ import type { Plan } from './plan.ts'
 const maxNextSteps = 2
 
 /** Lists the findings about the availability of the affected keyspaces that the plan leaves, each with its help. */
-export function listNextSteps({ name, steps }: Plan): readonly string[] {
+export function listNextSteps({ name, steps, surface }: Plan): readonly string[] {
   const addsNodes = name === 'add-node' || name === 'add-datacenter'
   if (!addsNodes && name !== 'change-factor' && name !== 'change-strategy') return []
   const altered = steps.flatMap(({ actions }) =>
@@ -22,7 +23,7 @@ export function listNextSteps({ name, steps }: Plan): readonly string[] {
     return own.name === authKeyspaceName || (hasAdvice && (addsNodes || altered.includes(own.name)))
   })
   const advised = remaining.slice(0, maxNextSteps).map(addRemedies)
-  return unique(advised.map(({ help }) => help)).map(
-    help => `After this plan, a finding remains: ${advised.find(other => other.help === help)!.headline}. ${help}.`,
+  return [...groupBy(advised, ({ help }) => help).values()].map(
+    ([first]) => `After this plan, a finding remains: ${first!.headline}. ${renderOn(surface, first!.helpText)}.`,
   )
 }

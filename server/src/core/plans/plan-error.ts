@@ -2,14 +2,15 @@
 
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatPlanCommand, type PlanLink } from '../format/plan-link.ts'
+import { renderOn, type Wording } from '../format/text.ts'
 
 export type PlanError =
-  | string
+  | Wording
   /** `expected` is a sentence that says which values `--to` takes. */
   | { readonly kind: 'invalid-value'; readonly value: string; readonly expected: string }
   /** The plan is printed once the operator accepts the loss. `afterward` says how to recover from it. */
   | { readonly kind: 'data-loss'; readonly reason: string; readonly afterward: string }
-  | { readonly kind: 'other-node'; readonly reason: string; readonly node: string; readonly alternative: string }
+  | { readonly kind: 'other-node'; readonly reason: string; readonly node: string; readonly alternative: Wording }
   | { readonly kind: 'no-keyspace'; readonly datacenter: string; readonly choices: readonly string[] }
   | {
       readonly kind: 'other-plan'
@@ -27,8 +28,10 @@ export const createValueError = (value: string, expected: string): PlanError => 
 
 /** `input` is how the user gave the options: as flags of `foretell plan`, or as answers to the editor's questions. */
 export function describePlanError(error: PlanError, input: 'flags' | 'answers'): string {
-  if (typeof error === 'string') return error
   const hasFlags = input === 'flags'
+  const render = (wording: Wording): string => renderOn(hasFlags ? 'terminal' : 'editor', wording)
+  if (typeof error === 'string' || !('kind' in error)) return render(error)
+
   switch (error.kind) {
     case 'invalid-value':
       return `Invalid ${hasFlags ? '--to' : 'value'} "${error.value}". ${error.expected}`
@@ -39,7 +42,7 @@ export function describePlanError(error: PlanError, input: 'flags' | 'answers'):
         error.afterward,
       )
     case 'other-node':
-      return `${error.reason} ${hasFlags ? 'Use --node' : 'Select node'} ${error.node}. ${error.alternative}`
+      return `${error.reason} ${hasFlags ? 'Use --node' : 'Select node'} ${error.node}. ${render(error.alternative)}`
     case 'no-keyspace':
       return joinSentences(
         'No keyspace is in every datacenter,',

@@ -6,6 +6,7 @@
 
 import { unique } from '../collections/lists.ts'
 import { code, joinSentences } from '../format/message-template.ts'
+import { renderOn } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { findRecoveryStep, type Plan, type PlannedStep } from './plan.ts'
@@ -165,7 +166,7 @@ function buildResultLines(plan: Plan, index: number): readonly PlanLine[] {
     ...toLines('fails', dataRisks),
     ...toLines('text', isNews ? tolerance.filter(text => !previous.includes(text)) : []),
     ...toLines(guarantee.isMet === false ? 'fails' : 'to check', guarantee.reasons),
-    ...buildFindingLines(plan.steps, index),
+    ...buildFindingLines(plan, index),
   ]
 }
 
@@ -173,7 +174,7 @@ function buildResultLines(plan: Plan, index: number): readonly PlanLine[] {
  * Lists the new findings after a step. A finding that persists is shown once. For findings that a later step resolves,
  * only the rules and the number of that step are shown.
  */
-function buildFindingLines(steps: readonly PlannedStep[], index: number): readonly PlanLine[] {
+function buildFindingLines({ steps, surface }: Plan, index: number): readonly PlanLine[] {
   const findResolvingStep = (id: string) => {
     const laterIndex = steps.findIndex(
       ({ result }, i) => i > index && !result.findings.some(finding => finding.id === id),
@@ -183,10 +184,10 @@ function buildFindingLines(steps: readonly PlannedStep[], index: number): readon
   const lines: PlanLine[] = []
   const headlinesByResolvingStep = new Map<number, Map<string, string>>()
   const previousIds = new Set(steps[index - 1]?.result.findings.map(({ id }) => id))
-  for (const { id, rule, severity, headline, help } of steps[index]!.result.findings) {
+  for (const { id, rule, severity, headline, helpText } of steps[index]!.result.findings) {
     if (previousIds.has(id) && severity !== 'error') continue
     const resolvingStep = severity === 'error' ? undefined : findResolvingStep(id)
-    const text = joinSentences(`${headline}.`, help !== '' && `${help}.`)
+    const text = joinSentences(`${headline}.`, helpText !== '' && `${renderOn(surface, helpText)}.`)
     if (resolvingStep !== undefined)
       headlinesByResolvingStep.set(
         resolvingStep,

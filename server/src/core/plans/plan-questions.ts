@@ -172,7 +172,7 @@ const dataLossId = 'accept-data-loss'
 
 /** Returns the question that lets the user accept a loss of data, if that is why a procedure rejected the request. */
 export function findDataLossQuestion(error: PlanError): PlanQuestion | undefined {
-  if (typeof error === 'string' || error.kind !== 'data-loss') return undefined
+  if (typeof error === 'string' || !('kind' in error) || error.kind !== 'data-loss') return undefined
   const prompt = describePlanError(error, 'answers')
   return { id: dataLossId, prompt, choices: [{ value: 'yes', label: 'Accept Data Loss' }] }
 }

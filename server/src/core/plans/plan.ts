@@ -1,6 +1,7 @@
 /** A generated plan: the steps of a procedure for one cluster, each with its edits, commands and simulated result. */
 
 import type { Finding } from '../findings/finding.ts'
+import type { Surface } from '../format/text.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { TextEdit } from '../source/text-edit.ts'
 import type { PendingEdit } from './deployed/pending-edit.ts'
@@ -16,6 +17,8 @@ export interface Plan {
   readonly isRationaleBackground: boolean
   /** What the operator must know about the deployment to follow the steps, such as how to reach nodetool. */
   readonly notes: readonly string[]
+  /** Whose commands its texts name. */
+  readonly surface: Surface
   readonly start: PlanClusterState
   readonly steps: readonly PlannedStep[]
 }

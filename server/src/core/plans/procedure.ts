@@ -11,6 +11,7 @@
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
 import type { DataOperation } from '../changes/data-operation.ts'
 import type { Result } from '../control-flow/result.ts'
+import type { Wording } from '../format/text.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { MapReplicas } from '../model/keyspace/map-replicas.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -37,9 +38,9 @@ export type FileTextByPath = ReadonlyMap<string, string | undefined>
  */
 export type StepGuarantee = 'as before' | 'any one node'
 
-export interface PlanPrecondition {
+export interface PlanPrecondition<W extends Wording = string> {
   /** A sentence that states what must be true, followed by any details. */
-  readonly description: string
+  readonly description: W
   /** Undefined if the files cannot decide it, so that it must be checked on the running cluster. */
   readonly isMet?: boolean
   /** The command that checks the precondition. */
@@ -101,7 +102,7 @@ export interface PlanStep {
   readonly title: string
   /** The step only maintains the seed lists or the JVM option of a replacement, as an operator does by itself. */
   readonly purpose?: 'seeds' | 'replace-option'
-  readonly preconditions?: (before: PlanClusterState) => readonly PlanPrecondition[]
+  readonly preconditions?: (before: PlanClusterState) => readonly PlanPrecondition<Wording>[]
   readonly edit?: (before: PlanClusterState) => FileTextByPath
   /** Lists the actions to take, in order, once the files of the step are in place. */
   readonly actions?: (after: PlanClusterState) => readonly PlanStepAction[]
@@ -126,7 +127,7 @@ export interface PlanStep {
 export interface PlanOutline {
   readonly title: string
   /** The purpose of the plan and the reasoning behind it. */
-  readonly rationale: string
+  readonly rationale: Wording
   /** The rationale only explains the order, and has no warning. It is then shown on request. */
   readonly isRationaleBackground?: true
   readonly steps: readonly PlanStep[]

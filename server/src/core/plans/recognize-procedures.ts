@@ -10,6 +10,7 @@ import { isOperatorManaged } from '../changes/deployment/match-operators.ts'
 import { listReplicationRisks } from '../changes/replication-risks.ts'
 import { unique } from '../collections/lists.ts'
 import { joinSentences } from '../format/message-template.ts'
+import { renderText } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
@@ -102,7 +103,9 @@ function matchProcedure(
       state,
       files,
       preconditions:
-        state === 'before' ? [] : (step.preconditions?.(newState) ?? []).map(({ description }) => description),
+        state === 'before'
+          ? []
+          : (step.preconditions?.(newState) ?? []).map(({ description }) => renderText(description)),
       // It simulates every keyspace, and the editor does not show it.
       get tolerance() {
         return state === 'done' ? describeClientTolerance(getClientResilienceRows(newState.cluster)) : []

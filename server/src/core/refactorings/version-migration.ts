@@ -8,8 +8,9 @@ import { addToGroup } from '../collections/group-by.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import type { Finding } from '../findings/finding.ts'
 import { collectSafeFixEdits } from '../findings/safe-fixes.ts'
+import { renderMessage } from '../format/compose-message.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
-import { code, joinSentences } from '../format/message-template.ts'
+import { joinSentences } from '../format/message-template.ts'
 import { pluralize } from '../format/text-format.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import type { SourceFile } from '../source/source-file.ts'
@@ -131,7 +132,6 @@ function listFilesWithOtherVersion(snapshot: Snapshot, { series }: CassandraVers
 /** Renders a Markdown report of what was or would be changed, and of the remaining findings. */
 export function renderMigrationReport(migration: VersionMigration): string {
   const { version, remaining, filesWithOtherVersion } = migration
-  const checkCommand = code(`foretell check --cassandra ${version.series}`)
   const lines = [`# Migrate to Cassandra ${version.series}`, '']
   lines.push(describeChanges(migration), '')
   if (filesWithOtherVersion.length > 0)
@@ -143,13 +143,17 @@ export function renderMigrationReport(migration: VersionMigration): string {
       '',
     )
   lines.push(`## Findings to fix manually: ${remaining.length}`, '')
-  if (remaining.length === 0) lines.push(`None. ${checkCommand} reports no problems with the settings.`)
-  for (const { severity, rule, span, message } of remaining.slice(0, maxListedFindings))
+  if (remaining.length === 0) lines.push(`None. The settings have no problems in Cassandra ${version.series}.`)
+  for (const finding of remaining.slice(0, maxListedFindings)) {
+    const { severity, rule, span } = finding
     lines.push(
-      `- ${severity} ${escapeMarkdownText(span.file.path)}:${offsetToPosition(span.file, span.start).line + 1}: ${renderMarkdownText(message)} (${rule})`,
+      `- ${severity} ${escapeMarkdownText(span.file.path)}:${offsetToPosition(span.file, span.start).line + 1}: ${renderMarkdownText(renderMessage('editor', finding))} (${rule})`,
     )
+  }
   if (remaining.length > maxListedFindings)
-    lines.push(`- … and ${remaining.length - maxListedFindings} more. Run ${checkCommand} to see them all.`)
+    lines.push(
+      `- … and ${remaining.length - maxListedFindings} more. The Problems view lists them all after the migration.`,
+    )
   return `${lines.join('\n')}\n`
 }
 

@@ -7,6 +7,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { formatPlanOffer, type PlanLink, type PlanOffer } from '../format/plan-link.ts'
+import { joinTextsWith, offerPlans, renderText, simplifyText, type Wording } from '../format/text.ts'
 import { capitalize } from '../format/text-format.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import { hasDatacenter } from '../model/cluster/added-nodes.ts'
@@ -63,6 +64,7 @@ export interface Remedy extends RemedyFacts, RemedyAdvice {
   readonly conditions: readonly string[]
   /** The title with its conditions and its plans, which is safe to follow alone. */
   readonly help: string
+  readonly helpText: Wording
   /** Sentences on hardware, time and latency. */
   readonly expenses: readonly string[]
   /** The first plan. Undefined if no data moves, and while the plan would refuse to start. */
@@ -92,6 +94,10 @@ export function describeRemedy(
   const weakened = losses.length > 0 ? ` (${losses.map(([words]) => words).join(', ')})` : ''
   const describe = (style: Style): string => capitalize(describeAction(goal, change, { protectsStrong, style }))
   const conditions = steps.flatMap(step => step.conditions)
+  const offer = plans && (isSketch(keyspace.cluster!) ? formatPlanOffer(plans, true) : offerPlans(plans))
+  const helpText = simplifyText(
+    joinTextsWith('. ', [describe('full') + weakened, ...conditions, ...(offer ? [offer] : [])]),
+  )
 
   return {
     ...facts,
@@ -101,11 +107,8 @@ export function describeRemedy(
     briefTitle: describe('brief'),
     loss: joinSentences(...losses.map(([, sentence]) => sentence)) || undefined,
     conditions: conditions.map(condition => `${condition}.`),
-    help: [
-      describe('full') + weakened,
-      ...conditions,
-      ...(plans ? [formatPlanOffer(plans, isSketch(keyspace.cluster!))] : []),
-    ].join('. '),
+    help: renderText(helpText),
+    helpText,
     expenses: listExpenses(goal, change, effects),
     plan: plans?.delays.length === 0 ? plans.links[0] : undefined,
     isWeakening: isWeakening(goal, change),

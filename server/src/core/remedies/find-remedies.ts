@@ -9,6 +9,7 @@ import { memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { resolveSeverity } from '../findings/suppressions.ts'
+import { simplifyText, text, type Wording } from '../format/text.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { describeFirstStep } from '../model/misplacement.ts'
@@ -36,9 +37,9 @@ export interface RemedySearch {
   /** At most three, the recommended one first. */
   readonly remedies: readonly Remedy[]
   /** Sentences that say why no RF reaches the goal, or why nothing is offered. */
-  readonly obstacle?: string
+  readonly obstacle?: Wording
   /** What must be corrected first, as an imperative phrase. Nothing else is offered then. */
-  readonly firstStep?: string
+  readonly firstStep?: Wording
   /** The finding that `firstStep` names. */
   readonly blocker?: BlockingFinding
 }
@@ -95,7 +96,11 @@ function deferTo(finding: RawFinding | undefined, goal: Goal): RemedySearch {
   const firstStep = describeFirstStep(finding)
   // Changing what a node has stored is safe only under the conditions that the finding itself gets.
   if (finding.changesStored) return { remedies: [], firstStep, blocker: finding }
-  return { remedies: [], firstStep: `${firstStep}. ${remedies[0]?.help ?? finding.help}`, blocker: finding }
+  return {
+    remedies: [],
+    firstStep: simplifyText(text`${firstStep}. ${(remedies[0] ?? finding).helpText}`),
+    blocker: finding,
+  }
 }
 
 /** One particular failure gets only the steps that it needs. Any other goal gets the remedy of its keyspace. */

@@ -3,11 +3,10 @@
 import { isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { memoizeWithKey } from '../cache/memoize.ts'
 import type { RawFinding } from '../findings/finding.ts'
-import { withOtherReading } from '../findings/revise-finding.ts'
-import { sanitizeMessage } from '../findings/sanitize-message.ts'
+import { addDetail, withHelp, withOtherReading } from '../findings/revise-finding.ts'
+import { sanitizeMessage, sanitizeText } from '../findings/sanitize-message.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
-import { renderText } from '../format/text.ts'
-import { composeMessage } from '../rules/compose-message.ts'
+import type { Wording } from '../format/text.ts'
 import type { Remedy } from './describe-remedy.ts'
 import { findRemedies } from './find-remedies.ts'
 import { createFindingGoal, isAboutLevels } from './goals.ts'
@@ -24,14 +23,24 @@ export interface FindingRemedies {
   readonly recommended?: FindingRemedy | undefined
   /** The other remedies that are worth a line beside the help. */
   readonly alternatives?: readonly FindingRemedy[]
-  readonly obstacle?: string | undefined
+  readonly obstacle?: Wording | undefined
   /** What must be corrected before any remedy. */
-  readonly firstStep?: string
+  readonly firstStep?: Wording
 }
 
 type Advised = Pick<
   RawFinding,
-  'rule' | 'severity' | 'goal' | 'plan' | 'headline' | 'detail' | 'help' | 'message' | 'otherReading' | 'isUndeployed'
+  | 'rule'
+  | 'severity'
+  | 'goal'
+  | 'plan'
+  | 'headline'
+  | 'detailText'
+  | 'help'
+  | 'helpText'
+  | 'message'
+  | 'otherReading'
+  | 'isUndeployed'
 >
 
 const searchOnce = memoizeWithKey(search, ({ goal, isUndeployed }) => [goal!, isUndeployed])
@@ -42,15 +51,21 @@ export function addRemedies<F extends Advised>(finding: F): F & FindingRemedies 
   if (!goal) return finding
   const result = searchOnce(finding)
   const { recommended, obstacle, firstStep } = result
-  const help = recommended?.help ?? firstStep
+  const help = recommended?.helpText ?? firstStep
   if (!help && !obstacle) return { ...finding, ...result }
-  const text = {
-    headline,
-    detail: joinSentences(finding.detail, obstacle),
-    help: help ? withOtherReading(finding, help) : finding.help,
+
+  const details = addDetail(finding, obstacle)
+  const advice = withHelp({ headline, ...details }, help ? withOtherReading(finding, help) : finding.helpText)
+  const { helpText, message } = advice
+  return {
+    ...finding,
+    ...result,
+    ...details,
+    help: advice.help,
+    helpText,
+    message,
+    plan: help ? undefined : finding.plan,
   }
-  const plan = help ? undefined : finding.plan
-  return { ...finding, ...result, ...text, plan, message: renderText(composeMessage(text)) }
 }
 
 function search(finding: Advised): FindingRemedies {
@@ -63,24 +78,26 @@ function search(finding: Advised): FindingRemedies {
     ...remedy,
     title: sanitizeMessage(remedy.title),
     help: sanitizeMessage(remedy.help),
+    helpText: sanitizeText(remedy.helpText),
     conditions: remedy.conditions.map(condition => sanitizeMessage(condition)),
     expenses: [...remedy.expenses, ...others].map(expense => sanitizeMessage(expense)),
     isPartial: others.length > 0,
     // Without data, the edit is all there is to do.
     ...(finding.isUndeployed && {
       help: sanitizeMessage(remedy.title),
+      helpText: sanitizeMessage(remedy.title),
       conditions: [],
       expenses: others,
       plan: undefined,
     }),
   }))
   if (isAboutLevels(goal)) return { remedies }
-  if (found.firstStep) return { remedies, firstStep: sanitizeMessage(found.firstStep) }
+  if (found.firstStep) return { remedies, firstStep: sanitizeText(found.firstStep) }
 
   // The help of a rule about the mesh offers what no remedy can.
   const recommended = goal.isAssertion || !goal.kinds.some(isMeshKind) ? remedies[0] : undefined
   const alternatives = remedies.filter(remedy => remedy !== recommended)
-  return { remedies, recommended, alternatives, obstacle: found.obstacle && sanitizeMessage(found.obstacle) }
+  return { remedies, recommended, alternatives, obstacle: found.obstacle && sanitizeText(found.obstacle) }
 }
 
 /** For a surface that shows the title of a remedy instead of its help. */

@@ -2,8 +2,8 @@
 
 import { type ConsistencyLevel, isLocalLevel } from '../analysis/requests/consistency-level.ts'
 import { unique } from '../collections/lists.ts'
-import { joinSentences, msg } from '../format/message-template.ts'
-import { renderText } from '../format/text.ts'
+import { msg } from '../format/message-template.ts'
+import { joinTexts, text, type Wording } from '../format/text.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import { adviseOnFirstReplicas } from '../rules/shared/replica-advice.ts'
 import type { Goal } from './goals.ts'
@@ -44,17 +44,17 @@ export function explainWhyNoRfWorks(goal: Goal, hasRemedy: boolean): string | un
  * Says what the loss of the only datacenter with replicas takes, where no remedy was verified, as in a cluster that is
  * partly known. An application that moved first would find no data.
  */
-export function adviseOnSecondSite({ keyspace, requests, kinds, lostDatacenters }: Goal): string | undefined {
+export function adviseOnSecondSite({ keyspace, requests, kinds, lostDatacenters }: Goal): Wording | undefined {
   const [only, second] = findFactors(keyspace)?.keys() ?? []
   if (kinds.join() !== 'datacenter' || !only || second || lostDatacenters?.includes(only) === false) return undefined
   const spare = findSpareDatacenter(keyspace)
   if (!spare || !canChangeReplicas({ keyspace })) return undefined
 
   const global = unique(requests.map(({ level }) => level)).filter(level => !isLocalLevel(level))
-  return joinSentences(
+  return joinTexts(
     msg`Keyspace ${keyspace} has replicas only in ${only}, so another datacenter needs the data first, and then the application.`,
     global.length > 0 && msg`Before that, change ${global} to a local consistency level, such as LOCAL_QUORUM.`,
-    `${renderText(adviseOnFirstReplicas(keyspace, [spare.name]))}.`,
+    text`${adviseOnFirstReplicas(keyspace, [spare.name])}.`,
   )
 }
 

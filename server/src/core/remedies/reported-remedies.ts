@@ -4,6 +4,7 @@ import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { lazy } from '../cache/memoize.ts'
 import { sanitizeMessage } from '../findings/sanitize-message.ts'
 import { describePlanOffer, listPlanArguments } from '../format/plan-link.ts'
+import { renderText, text } from '../format/text.ts'
 import { isSketch } from '../model/cluster/cluster.ts'
 import type { Remedy } from './describe-remedy.ts'
 import type { KeyspaceRemedies } from './failure-remedies.ts'
@@ -64,8 +65,8 @@ const reportAdvice = (searches: readonly Search[]): FailureAdvice => ({
   ),
   remedyLimits: searches.flatMap(search => {
     const { remedies, firstStep, obstacle } = search
-    const says = firstStep ? `${firstStep}.` : remedies.length === 0 && obstacle
-    return says ? { ...toSubject(search), says: sanitizeMessage(says) } : []
+    const says = firstStep ? text`${firstStep}.` : remedies.length === 0 && obstacle
+    return says ? { ...toSubject(search), says: sanitizeMessage(renderText(says)) } : []
   }),
 })
 

@@ -14,6 +14,7 @@ import {
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { joinSentences } from '../format/message-template.ts'
+import { renderOn } from '../format/text.ts'
 import { canFailOver, listLocalDatacenters } from '../model/client/client-routing.ts'
 import { type Cluster, hasKnownNodes, unnamedDatacenter } from '../model/cluster/cluster.ts'
 import { chooseClusterTitle } from '../model/cluster/cluster-name.ts'
@@ -265,7 +266,10 @@ function toSavedStateField(cluster: Cluster): Pick<ClusterMap, 'snapshot'> {
   const unsafeToRestart = down.length > 0 ? getRestartPlan(cluster).blockedNodes : []
   const next = adviseOnSavedState(buildScenario(cluster))
   const advice = next && {
-    startAdvice: joinSentences(`${next.start}.`, next.copies === 'only-here' && `${next.fallback}.`),
+    startAdvice: joinSentences(
+      `${next.start}.`,
+      next.copies === 'only-here' && `${renderOn('editor', next.fallback)}.`,
+    ),
     isReplaceable: next.copies !== 'only-here',
   }
   return { snapshot: { source: describeSavedSource(state), down, unsafeToRestart, isPasted, ...advice } }

@@ -5,7 +5,9 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { sumBy } from '../collections/lists.ts'
-import { msg } from '../format/message-template.ts'
+import { nameCommand } from '../format/commands.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
+import { renderOn, type Surface } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
 import {
   type Aspect,
@@ -77,21 +79,32 @@ const maxGroups = 5
 export const listAllEditsCommand = 'foretell diff --format json'
 
 /** Sums up the gaps of a comparison that its edit did not touch. */
-export function formatUntouchedNotes(coverage: Coverage, touched: Coverage): readonly string[] {
+export function formatUntouchedNotes(
+  coverage: Coverage,
+  touched: Coverage,
+  surface: Surface = 'terminal',
+): readonly string[] {
   const files = countFiles(coverage.notAnalyzed) - countFiles(touched.notAnalyzed)
   return files > 0
-    ? [msg`As before, ${files} unedited [file was|files were] not fully analyzed. See \`foretell nodes\`.`]
+    ? [
+        msg`As before, ${files} unedited [file was|files were] not fully analyzed. See ${renderOn(surface, nameCommand('nodes'))}.`,
+      ]
     : []
 }
 
 /** Formats one line per reason, for the first few reasons. `listAllCommand` is the command that prints the rest. */
-export function summarizeNotAnalyzed({ notAnalyzed }: Coverage, listAllCommand = 'foretell nodes'): readonly string[] {
+export function summarizeNotAnalyzed(
+  { notAnalyzed }: Coverage,
+  surface: Surface = 'terminal',
+  listAllCommand = 'foretell nodes',
+): readonly string[] {
   const groups = [...groupBy(notAnalyzed, ({ reason }) => reason)]
   const lines = groups
     .slice(0, maxGroups)
     .map(([reason, entries]) => `${formatList(entries.map(formatNotAnalyzedLocation))}: ${reason}`)
   const omitted = sumBy(groups.slice(maxGroups), ([, entries]) => entries.length)
-  return omitted > 0 ? [...lines, `${omitted} more. Run \`${listAllCommand}\` to list all.`] : lines
+  const offer = surface === 'terminal' && `Run \`${listAllCommand}\` to list all.`
+  return omitted > 0 ? [...lines, joinSentences(`${omitted} more.`, offer)] : lines
 }
 
 /** Formats one line per reason, with all its locations. */
@@ -102,19 +115,23 @@ export function listNotAnalyzed({ notAnalyzed }: Coverage): readonly string[] {
 }
 
 /** Builds the block that ends a report, or no block if the coverage is complete. */
-export function buildCoverageBlocks(coverage: Coverage, listAllCommand?: string): readonly ReportBlock[] {
-  return buildReportListBlock(notAnalyzedHeading, summarizeNotAnalyzed(coverage, listAllCommand))
+export function buildCoverageBlocks(
+  coverage: Coverage,
+  surface?: Surface,
+  listAllCommand?: string,
+): readonly ReportBlock[] {
+  return buildReportListBlock(notAnalyzedHeading, summarizeNotAnalyzed(coverage, surface, listAllCommand))
 }
 
 /**
  * Renders the section that ends a Markdown page, after an empty line. Returns an empty string for complete coverage.
  */
-export function renderCoverageMarkdown(coverage: Coverage, listAllCommand?: string): string {
-  return coverage.complete ? '' : `\n${renderMarkdown(buildCoverageBlocks(coverage, listAllCommand))}`
+export function renderCoverageMarkdown(coverage: Coverage, surface?: Surface, listAllCommand?: string): string {
+  return coverage.complete ? '' : `\n${renderMarkdown(buildCoverageBlocks(coverage, surface, listAllCommand))}`
 }
 
 /** Explains that there is no cluster, and names what was not analyzed, because that is the likely cause. */
-export function describeMissingCluster(coverage: Coverage): string {
-  if (coverage.complete) return noClusterText
-  return ['No Cassandra cluster could be analyzed.', ...summarizeNotAnalyzed(coverage)].join(' ')
+export function describeMissingCluster(coverage: Coverage, surface: Surface = 'terminal'): string {
+  if (coverage.complete) return renderOn(surface, noClusterText)
+  return ['No Cassandra cluster could be analyzed.', ...summarizeNotAnalyzed(coverage, surface)].join(' ')
 }

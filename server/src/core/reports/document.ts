@@ -3,8 +3,10 @@
  * command or a setting; everything else is plain text that may come from the user's files.
  */
 
+import { nameCommand } from '../format/commands.ts'
 import { escapeMarkdownText, renderMarkdownText } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
+import { bySurface, joinTexts, text } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
 import { type ReportStatus, summaryLineStatuses } from '../simulation/wording/summary-lines.ts'
 
@@ -110,7 +112,13 @@ export const verboseOffer = 'Add `--verbose` for more detail.'
 export const emptyWorkspaceHelp =
   'To try a design, run `foretell resilience --sketch east:3,west:3`. To write its files, run `foretell new orders --datacenters east:3,west:3`.'
 
-export const noClusterText = `No Cassandra cluster was found, and no keyspace with a known replication. Run \`foretell nodes\` to see which files were read. ${emptyWorkspaceHelp}`
+export const noClusterText = joinTexts(
+  'No Cassandra cluster was found, and no keyspace with a known replication.',
+  bySurface(
+    text`Run ${nameCommand('nodes')} to see which files were read. ${emptyWorkspaceHelp}`,
+    text`To design one, run ${nameCommand('new')}.`,
+  ),
+)
 
 export function renderMarkdown(blocks: readonly ReportBlock[]): string {
   return `${blocks.map(renderBlock).join('\n\n')}\n`

@@ -1,8 +1,10 @@
 /** The one block that asks for missing facts: lines for foretell.yaml, with a placeholder for each unknown value. */
 
 import { unique } from '../collections/lists.ts'
+import { nameCommand } from '../format/commands.ts'
 import { escapeControlCharacters } from '../format/escape.ts'
 import { msg } from '../format/message-template.ts'
+import { bySurface, renderOn, type Surface, text } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { hasKnownNodes } from '../model/cluster/cluster.ts'
@@ -182,13 +184,13 @@ const factNouns: { readonly [F in UnstatedFact['fact']]: string } = {
 }
 
 /** Returns the sentence that leads from a decided answer to the block. `init --write` keeps an existing file. */
-export function pointToFacts(requests: readonly FactRequest[], hasConfig: boolean): string | false {
+export function pointToFacts(requests: readonly FactRequest[], hasConfig: boolean, surface: Surface): string | false {
   const settling = requests.filter(({ settlesNothing }) => !settlesNothing)
   const nouns = unique(aboutOutages(settling).flatMap(({ facts }) => facts.map(({ fact }) => factNouns[fact])))
   const action = hasConfig
-    ? 'add the lines that `foretell init` prints to foretell.yaml'
-    : 'run `foretell init --write` and edit foretell.yaml'
-  return nouns.length > 0 && `To give your real ${formatList(nouns, nouns.length)}, ${action}.`
+    ? bySurface(text`add the lines that ${nameCommand('init')} prints to foretell.yaml`, 'add them to foretell.yaml')
+    : text`run ${nameCommand('init', '--write')} and edit ${bySurface('foretell.yaml', 'that file')}`
+  return nouns.length > 0 && `To give your real ${formatList(nouns, nouns.length)}, ${renderOn(surface, action)}.`
 }
 
 /** Returns a plain scalar if YAML reads it back as the same string, otherwise a quoted scalar. */

@@ -9,6 +9,7 @@ import { unique } from '../collections/lists.ts'
 import { formatDuration } from '../format/duration.ts'
 import { formatEstimate } from '../format/estimate.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
+import { renderOn, type Surface } from '../format/text.ts'
 import { needsAssumedRole } from '../simulation/assessment/assess-request.ts'
 import { adviseOnSavedState, hasOnlySingleReplicas } from '../simulation/recovery/down-node-advice.ts'
 import { summarizeRecovery } from '../simulation/recovery/recovery-advice.ts'
@@ -19,7 +20,7 @@ import { losesOnlyOwnDatacenter, rankByDatacenter } from '../simulation/verdict/
 import { isSplitDoubt } from '../simulation/verdict/network-doubts.ts'
 import { awaitsLogin } from '../simulation/verdict/unknown-logins.ts'
 import { describeUnknownRoles } from '../simulation/wording/dependency-messages.ts'
-import { listStatedDoubts } from '../simulation/wording/doubt-messages.ts'
+import { formatEditorDoubt, listStatedDoubts } from '../simulation/wording/doubt-messages.ts'
 import {
   describeHealthyResult,
   getVerdictStatus,
@@ -48,7 +49,7 @@ import {
 } from './document.ts'
 import { buildFailingStatementBlocks, listShownStatements } from './failing-statements.ts'
 import type { ClusterFailureReport, FailureReportResult, FailureTextReportData } from './failure-report.ts'
-import { selectShownLines } from './failure-summary.ts'
+import { selectShownLines, withEditorHelp } from './failure-summary.ts'
 import { buildOutageGateBlocks, type OutageGate } from './gate-report.ts'
 import { buildMeshFailureBlocks } from './mesh/mesh-failure-report.ts'
 import { listFailureSteps, toStepBlock } from './next-steps.ts'
@@ -78,12 +79,12 @@ export interface FailureDocumentOptions {
 const maxLinesPerStatus = 3
 
 export function buildFailureDocument(
-  { report, pages }: FailureReportResult,
+  { report, pages, surface }: FailureReportResult,
   options: FailureDocumentOptions,
 ): readonly ReportBlock[] {
   const gate = report.gate ? buildOutageGateBlocks(report.gate) : []
   const count = pages.length + report.meshes.length
-  if (count === 0) return [...gate, { kind: 'footnote', text: noClusterText }]
+  if (count === 0) return [...gate, { kind: 'footnote', text: renderOn(surface, noClusterText) }]
   const rank = ({ assessment }: FailureTextReportData): number =>
     summaryLineStatuses.indexOf(getVerdictStatus(assessment))
   const sorted = sortLargestClusterFirst(pages, ({ subject }) => subject.scenario).toSorted((a, b) => rank(a) - rank(b))
@@ -96,7 +97,7 @@ export function buildFailureDocument(
     isUnknown: page.assessment.result === 'unknown',
     assumptions: getFailure(page).decidingAssumptions,
   }))
-  const replacement = !report.gate && describeReplacement(answers)
+  const replacement = !report.gate && describeReplacement(answers, surface)
   return [
     ...gate,
     ...(count > 1 ? [buildSummaryBlock(summaries)] : []),
@@ -104,7 +105,7 @@ export function buildFailureDocument(
       ...(count > 1 ? [{ kind: 'title', text: describeCluster(page.subject.scenario.cluster) } as const] : []),
       ...buildClusterBlocks(getFailure(page), page, options, { gate: report.gate, replacement }),
     ]),
-    ...buildFooterBlocks(answers, listFooterOptions(pages, options), report.gate !== undefined),
+    ...buildFooterBlocks(answers, listFooterOptions(pages, options, surface), report.gate !== undefined, surface),
     ...report.meshes.flatMap(mesh => buildMeshFailureBlocks(mesh, options.verbose)),
   ]
 }
@@ -112,6 +113,7 @@ export function buildFailureDocument(
 function listFooterOptions(
   pages: readonly FailureTextReportData[],
   { verbose, showsTimeline }: FailureDocumentOptions,
+  surface: Surface,
 ): readonly (string | false)[] {
   const scenarios = pages.map(({ subject }) => subject.scenario)
   const isBrief = !verbose && pages.length > 0
@@ -119,9 +121,13 @@ function listFooterOptions(
     ...(isBrief
       ? unique(scenarios.flatMap(({ savedState }) => (savedState ? listSavedStateNotices(savedState) : [])))
       : []),
-    offerCheck(pages.flatMap(({ assessment }) => assessment.doubts)),
+    offerCheck(
+      pages.flatMap(({ assessment }) => assessment.doubts),
+      surface,
+    ),
     scenarios.some(({ assumedKeyspaces }) => assumedKeyspaces.size > 0) && schemaOffer,
     isBrief &&
+      surface === 'terminal' &&
       (!showsTimeline && pages.some(({ timeline }) => timeline.length > 0)
         ? 'Add `--for 6h` for a timeline of hints and repairs, or `--verbose` for more detail.'
         : verboseOffer),
@@ -131,7 +137,7 @@ function listFooterOptions(
 /** Renders the report for an editor, with the timeline and what was not analyzed. */
 export function renderFailureMarkdown(result: FailureReportResult, isTrial = false): string {
   const blocks = buildFailureDocument(result, { verbose: false, showsTimeline: true, isTrial })
-  return renderMarkdown(blocks) + renderCoverageMarkdown(getUnquotedCoverage(result))
+  return renderMarkdown(blocks) + renderCoverageMarkdown(getUnquotedCoverage(result), result.surface)
 }
 
 /** Returns what is left to list below the document. Only its first doubts are certain to be shown. */
@@ -147,17 +153,18 @@ function buildClusterBlocks(
   { verbose, showsTimeline, isTrial, formatPath }: FailureDocumentOptions,
   { gate, replacement }: { readonly gate: OutageGate | undefined; readonly replacement: string | false },
 ): readonly ReportBlock[] {
-  const { subject, assessment, targets } = page
+  const { subject, assessment } = page
   // Whoever reads only the first line must not take an OK for an all-clear.
   const above = canWork(assessment) ? page.lines.filter(({ fault }) => fault) : []
-  const below = { ...page, lines: page.lines.filter(line => !above.includes(line)) }
+  const others = page.lines.filter(line => !above.includes(line))
+  const below = { ...page, lines: page.surface === 'editor' ? others.map(withEditorHelp) : others }
   const lines = [
     ...above.flatMap(({ status, says, isInGate }) => (gate && isInGate ? [] : { status, text: says })),
     buildVerdictLine(failure, page, gate, verbose),
     ...listFurtherLines(below, verbose, gate !== undefined),
   ]
   // A gate is asked whether to go on now, and a remedy takes days.
-  const steps = gate || isTrial ? [] : listFailureSteps(subject, assessment, targets, verbose)
+  const steps = gate || isTrial ? [] : listFailureSteps(page, verbose)
 
   const isLong = verbose || showsTimeline
   const closing = joinSentences(
@@ -193,7 +200,9 @@ function buildVerdictLine(
   gate: OutageGate | undefined,
   verbose: boolean,
 ): ReportStatusLine {
-  const { headline, reason, doubt, conditions } = failure
+  const { headline, reason, conditions } = failure
+  const doubt =
+    failure.doubt && ((page.surface === 'editor' && formatEditorDoubt(page.assessment.doubts)) || failure.doubt)
   const details = listVerdictDetails({
     headline,
     ...(reason && { reason }),

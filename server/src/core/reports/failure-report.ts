@@ -11,6 +11,7 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
+import type { Surface } from '../format/text.ts'
 import { addFailureAdvice, type FailureAdvice } from '../remedies/reported-remedies.ts'
 import type { Verdict } from '../simulation/assessment/assess-request.ts'
 import { addDownNodes } from '../simulation/assessment/down-node-impact.ts'
@@ -73,6 +74,8 @@ export interface FailureRequest extends ScenarioRequest {
   /** The failure targets: `node:db1`, or `db1` if the name is unique. They add to the nodes already down. */
   readonly lose: readonly string[]
   readonly forSeconds?: number | undefined
+  /** Whose commands the pages and errors name. The JSON is the same for both. */
+  readonly surface?: Surface
   /** Adds `gate` to the report. */
   readonly failOnOutage?: boolean | undefined
   /** The gate also fails on input that was not analyzed and cannot affect an outage. */
@@ -130,6 +133,7 @@ export interface FailureTextReportData extends GatedFailure {
   /** The failure targets that exist in this cluster, in their full form: `node:db1`. */
   readonly targets: readonly string[]
   readonly forSeconds: number | undefined
+  readonly surface: Surface
   /** Some nodes are up but cannot reach each other. */
   readonly isPartitioned: boolean
   readonly lines: readonly SimulationSummaryLine[]
@@ -158,6 +162,7 @@ export interface FailureReport {
 export interface FailureReportResult {
   readonly report: FailureReport
   readonly pages: readonly FailureTextReportData[]
+  readonly surface: Surface
 }
 
 export function buildFailureReport(snapshot: Snapshot, request: FailureRequest): Result<FailureReportResult> {
@@ -169,6 +174,7 @@ export function* buildFailureReportTask(
   snapshot: Snapshot,
   request: FailureRequest,
 ): Task<Result<FailureReportResult>> {
+  const { surface = 'terminal' } = request
   const question: ScenarioRequest = request.failOnOutage ? { ...request, strict: 'gate' } : request
   const selection = selectScenarios(snapshot, question)
   if (!selection.ok) return selection
@@ -190,7 +196,7 @@ export function* buildFailureReportTask(
   if (selected.length === 0 && unmatched !== undefined)
     return selectedMeshes.length > 0
       ? err(describeUnknownMeshTarget(unmatched, selectedMeshes))
-      : refuseSimulation(snapshot)
+      : refuseSimulation(snapshot, surface)
   const nonMemberError = describeNonMemberTarget(snapshot, lose)
   if (nonMemberError) return err(nonMemberError)
 
@@ -205,10 +211,8 @@ export function* buildFailureReportTask(
     const projection = getClusterAnalysisInput(scenario.cluster)
     const { named: namedFailure, unknownTargets } = parseFailure([...targets, ...down], projection)
     const clusterTargets = targets.filter(target => !unknownTargets.includes(target))
-    const asked = {
-      forSeconds: request.forSeconds,
-      missing: requestFacts(snapshot, subject.original, subject, !request.failOnOutage),
-    }
+    const facts = requestFacts(snapshot, subject.original, subject, !request.failOnOutage)
+    const asked = { forSeconds: request.forSeconds, surface, missing: facts }
     const failure = addDownNodes(scenario, parseFailure(targets, projection).named.failure)
     return { subject, namedFailure: { ...namedFailure, failure }, targets: clusterTargets, ...asked }
   })
@@ -248,7 +252,7 @@ export function* buildFailureReportTask(
   const isIncomplete = request.requireComplete === true && !coverage.complete
   const gate = request.failOnOutage ? { gate: buildOutageGate(pages, toScenarioOptions(request), isIncomplete) } : {}
   const unsimulated = omitSimulatedClients(snapshot, selected, request.requireComplete)
-  return ok({ report: { version: 1, clusters, meshes, coverage: unsimulated, ...gate }, pages })
+  return ok({ report: { version: 1, clusters, meshes, coverage: unsimulated, ...gate }, pages, surface })
 }
 
 /** Returns the full form of each target. One that only a mesh without Cassandra has is left out. */
@@ -272,7 +276,8 @@ function resolveTargets(
 const listKnownTargets = (selected: readonly AssessedCluster[]): readonly string[] =>
   selected.flatMap(({ scenario }) => listFailureTargetNames(getClusterAnalysisInput(scenario.cluster)))
 
-interface ClusterRequest extends Pick<FailureTextReportData, 'subject' | 'targets' | 'forSeconds' | 'missing'> {
+interface ClusterRequest
+  extends Pick<FailureTextReportData, 'subject' | 'targets' | 'forSeconds' | 'missing' | 'surface'> {
   readonly namedFailure: FailureWithNames
 }
 
@@ -346,7 +351,7 @@ function* simulateCluster(
   }
 
   // The text needs more than the stable JSON has.
-  const advice = adviseRecovery(subject, failure, forSeconds)
+  const advice = adviseRecovery(subject, failure, forSeconds, request.surface === 'editor')
   const page = { ...request, failure, isPartitioned, lines, assessment, advice, outcomes, representatives }
   const wayBack = describeWayBack(scenario, failure, assessment.results)
   const fullTimeline = [...timeline, ...later].sort((a, b) => a.after - b.after)

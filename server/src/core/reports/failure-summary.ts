@@ -17,7 +17,7 @@ import {
 } from '../simulation/verdict/assess-failure.ts'
 import { selectBlockingFaults } from '../simulation/verdict/cluster-faults.ts'
 import { describeFailingDefaults, describeReplacedRequests } from '../simulation/wording/default-level-messages.ts'
-import { describeDoubts, formatDoubt } from '../simulation/wording/doubt-messages.ts'
+import { describeDoubts, formatDoubt, formatEditorDoubt } from '../simulation/wording/doubt-messages.ts'
 import { describeFaults } from '../simulation/wording/fault-messages.ts'
 import { describeBlockedMigrations } from '../simulation/wording/migration-messages.ts'
 import { describeOversizedTunnels } from '../simulation/wording/network-messages.ts'
@@ -124,4 +124,9 @@ function describePossibleLogins({ replication, isAssumed }: LoginScenario): stri
 /** Leaves out the lines about logins in a datacenter that is down. */
 export function selectShownLines(lines: readonly SimulationSummaryLine[]): readonly SimulationSummaryLine[] {
   return lines.filter(({ results }) => results.length === 0 || results.some(countsForVerdict))
+}
+
+export function withEditorHelp(line: SimulationSummaryLine): SimulationSummaryLine {
+  const says = line.doubt && formatEditorDoubt([line.doubt])
+  return says ? { ...line, says } : line
 }

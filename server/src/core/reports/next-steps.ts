@@ -3,8 +3,10 @@
 import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
+import { nameCommand } from '../format/commands.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
-import { describePlanOffer } from '../format/plan-link.ts'
+import { describePlanOffer, type PlanOffer } from '../format/plan-link.ts'
+import { offerPlans, renderOn, renderText, type Surface, text } from '../format/text.ts'
 import { capitalize, formatAlternatives } from '../format/text-format.ts'
 import { isSketch } from '../model/cluster/cluster.ts'
 import { describeFirstStep } from '../model/misplacement.ts'
@@ -42,9 +44,8 @@ function searchHeadline(
 
 /** Rows and keyspaces with the same steps share them. */
 const groupBySteps = <S extends KeyspaceRemedies>(searches: readonly S[]): readonly (readonly S[])[] => [
-  ...groupBy(
-    searches,
-    ({ remedies: [first], obstacle, firstStep }) => firstStep ?? (first ? identifySteps(first) : obstacle),
+  ...groupBy(searches, ({ remedies: [first], obstacle = '', firstStep }) =>
+    renderText(firstStep ?? (first ? identifySteps(first) : obstacle)),
   ).values(),
 ]
 
@@ -79,6 +80,7 @@ export function listScorecardSteps(
   subject: AssessedCluster,
   scorecard: Scorecard,
   verbose: boolean,
+  surface: Surface = 'terminal',
 ): readonly ReportStep[] {
   const { rows } = scorecard
   const searches = searchScorecard(subject, scorecard, verbose)
@@ -91,7 +93,7 @@ export function listScorecardSteps(
     const keyspaces = listKeyspaces(group)
     const isForAll = keyspaces.length === listKeyspaces(searches).length
     const purpose = isForAll ? `To survive ${failure}` : msg`To let ${keyspaces} survive ${failure}`
-    return toStep(group, purpose, verbose, groups[index - 1])
+    return toStep(group, purpose, { verbose, surface }, groups[index - 1])
   })
 
   const isUnknown = steps.length === 0 && rows.some(({ result }) => result === 'unknown')
@@ -123,21 +125,27 @@ export function searchFailure(
   return searches.filter(search => isStranded || search.remedies[0] || search.firstStep)
 }
 
+interface AskedFailure {
+  readonly subject: AssessedCluster
+  readonly assessment: Assessment
+  readonly targets: readonly string[]
+  readonly surface: Surface
+}
+
 export function listFailureSteps(
-  subject: AssessedCluster,
-  assessment: Assessment,
-  targets: readonly string[],
+  { subject, assessment, targets, surface }: AskedFailure,
   verbose: boolean,
 ): readonly ReportStep[] {
   if (assessment.result === 'unknown') return listDoubtSteps(subject)
-  const restore = assessment.result === 'fails' && !assessment.trafficMovesTo && findReturnStep(subject, targets)
+  const restore =
+    assessment.result === 'fails' && !assessment.trafficMovesTo && findReturnStep(subject, targets, surface)
   if (restore) return [restore]
 
   const named = listHeadlineKeyspaces(assessment)
   return groupBySteps(searchFailure(subject, assessment, targets, verbose)).map(group => {
     const keyspaces = listKeyspaces(group)
     const isForHeadline = keyspaces.length === named.length && named.every(name => keyspaces.includes(name))
-    return toStep(group, msg`To prevent this${!isForHeadline && msg` for ${keyspaces}`}`, verbose)
+    return toStep(group, msg`To prevent this${!isForHeadline && msg` for ${keyspaces}`}`, { verbose, surface })
   })
 }
 
@@ -147,7 +155,11 @@ function listDoubtSteps(subject: AssessedCluster): readonly ReportStep[] {
 }
 
 /** If the failure is harmless without the nodes that saved output shows as down, their return is all that it takes. */
-function findReturnStep(subject: AssessedCluster, targets: readonly string[]): ReportStep | undefined {
+function findReturnStep(
+  subject: AssessedCluster,
+  targets: readonly string[],
+  surface: Surface,
+): ReportStep | undefined {
   const { scenario } = subject
   const advice = targets.length > 0 ? adviseOnSavedState(scenario) : undefined
   if (!advice) return undefined
@@ -156,7 +168,12 @@ function findReturnStep(subject: AssessedCluster, targets: readonly string[]): R
   if (assessFailure(subject, failure).result === 'fails') return undefined
 
   const { action, conditions } = advice.restore
-  return { action: toParagraph(`To prevent this, first ${action}`, conditions) }
+  return {
+    action: toParagraph(
+      `To prevent this, first ${action}`,
+      conditions.map(condition => renderOn(surface, condition)),
+    ),
+  }
 }
 
 const listKeyspaces = (searches: readonly KeyspaceRemedies[]): readonly string[] =>
@@ -181,27 +198,26 @@ function omitPrevious(advice: RemedyAdvice, previous: readonly KeyspaceRemedies[
 function toStep(
   group: readonly KeyspaceRemedies[],
   purpose: string,
-  verbose: boolean,
+  { verbose, surface }: { readonly verbose: boolean; readonly surface: Surface },
   previous?: readonly KeyspaceRemedies[],
 ): ReportStep {
   const { remedies, obstacle, firstStep, otherReading } = group.at(-1)!
-  if (firstStep) return { action: `${firstStep}.` }
+  if (firstStep) return { action: `${renderOn(surface, firstStep)}.` }
   const [recommended, ...others] = remedies
-  if (!recommended) return { action: obstacle! }
+  if (!recommended) return { action: renderOn(surface, obstacle!) }
 
   // An alternative is verified only for its own row and keyspace.
   const alternatives = group.length > 1 ? [] : others
   const notes = [
-    ...(obstacle ? [obstacle] : []),
+    ...(obstacle ? [renderOn(surface, obstacle)] : []),
     ...unique(group.flatMap(search => search.remedies[0]!.expenses)),
     ...alternatives.map(({ help, expenses }) => joinSentences(`Or: ${help}.`, ...expenses)),
   ]
 
   const whole = adviseGroup(group)
   const { steps, plans } = omitPrevious(whole, previous)
-  const offer = plans && describePlanOffer(plans, isSketch(recommended.target.keyspace.cluster!))
   const ending = {
-    ...(offer && { lead: offer.sentence + (offer.commands.length > 0 ? ':' : '.'), commands: offer.commands }),
+    ...(plans && offerSteps(plans, isSketch(recommended.target.keyspace.cluster!), surface)),
     notes: verbose ? notes : [],
   }
 
@@ -218,6 +234,13 @@ function toStep(
     joinSentences(toParagraph(capitalize(action), conditions), index === steps.length - 1 && loss),
   )
   return { action: `${opening}:`, items, ...ending }
+}
+
+function offerSteps(plans: PlanOffer, isSketch: boolean, surface: Surface): Pick<ReportStep, 'lead' | 'commands'> {
+  const { sentence, commands } = describePlanOffer(plans, isSketch)
+  if (commands.length === 0) return { lead: `${sentence}.`, commands }
+  if (surface === 'terminal') return { lead: `${sentence}:`, commands }
+  return { lead: renderOn(surface, text`${offerPlans(plans)} with ${nameCommand('plan')}.`) }
 }
 
 const describeTrafficStep = (target: string): ReportStep => ({

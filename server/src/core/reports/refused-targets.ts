@@ -3,6 +3,7 @@
 import type { Err } from '../control-flow/result.ts'
 import { err } from '../control-flow/result.ts'
 import { getShownName, joinSentences } from '../format/message-template.ts'
+import type { Surface } from '../format/text.ts'
 import { formatAlternatives } from '../format/text-format.ts'
 import { isForDevelopment } from '../model/assembly/assumed-production.ts'
 import { isOnlyListed } from '../model/node/node-draft.ts'
@@ -21,10 +22,10 @@ const refuse = (problem: string, block: FactBlock | undefined): Err => ({
   ...(block && { details: ['', block.text, '', ...block.lines.map(line => `  ${line}`)] }),
 })
 
-export function refuseSimulation(snapshot: Snapshot): Err {
+export function refuseSimulation(snapshot: Snapshot, surface: Surface): Err {
   const { clusters, coverage } = snapshot
   return refuse(
-    clusters.length > 0 && coverage.complete ? unknownReplicationText : describeMissingCluster(coverage),
+    clusters.length > 0 && coverage.complete ? unknownReplicationText : describeMissingCluster(coverage, surface),
     askAboutWorkspace(snapshot, true),
   )
 }

@@ -3,6 +3,7 @@
 import type { ResilienceRow } from '../analysis/cut-sets/resilience-rows.ts'
 import { sumBy } from '../collections/lists.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
+import { renderText } from '../format/text.ts'
 import { isForDevelopment } from '../model/assembly/assumed-production.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
@@ -54,7 +55,7 @@ export function buildResilienceDocument(
   if (pages.length === 0) {
     const block = snapshot && askAboutWorkspace(snapshot)
     return [
-      { kind: 'footnote', text: snapshot?.clusters.length ? unknownReplicationText : noClusterText },
+      { kind: 'footnote', text: snapshot?.clusters.length ? unknownReplicationText : renderText(noClusterText) },
       ...(block ? [{ kind: 'yaml', ...block } as const] : []),
     ]
   }

@@ -1,7 +1,9 @@
 /** The lines of a report that describe its scenario: its cluster, its saved output and its assumptions. */
 
 import { groupBy } from '../collections/group-by.ts'
+import { nameCommand } from '../format/commands.ts'
 import { joinSentences } from '../format/message-template.ts'
+import { bySurface, renderOn, type Surface, text } from '../format/text.ts'
 import { capitalize } from '../format/text-format.ts'
 import { type Cluster, isSketch } from '../model/cluster/cluster.ts'
 import {
@@ -80,9 +82,10 @@ export function buildVerdictAssumptionBlocks(
   return assumptions.length > 0 ? [{ kind: 'paragraph', text: joinSentences(lead, closing) }] : []
 }
 
-/** Only a report names the command. The editor shows the same doubts, and has the findings beside them. */
-export const offerCheck = (doubts: readonly Doubt[]): string | false =>
-  doubts.some(hasFinding) && 'Run `foretell check` to see what to change.'
+/** Only a report says this. The panel shows the same doubts, and has the findings beside them. */
+export const offerCheck = (doubts: readonly Doubt[], surface: Surface = 'terminal'): string | false =>
+  doubts.some(hasFinding) &&
+  renderOn(surface, text`${bySurface('Run', 'Open')} ${nameCommand('check')} to see what to change.`)
 
 export const schemaOffer =
   'To simulate your own keyspaces, save the output of `DESCRIBE SCHEMA` in a .cql file here, or add `--replication`.'
@@ -91,11 +94,14 @@ const findFactBlock = (answers: readonly AnsweredCluster[]): FactBlock | undefin
   askForFacts(answers.flatMap(({ missing, isUnknown }) => (isUnknown ? missing : [])))
 
 /** Only the assumptions of a sole cluster say how to replace them. For several, the footer says it once. */
-export function describeReplacement(answers: readonly AnsweredCluster[]): string | false {
+export function describeReplacement(
+  answers: readonly AnsweredCluster[],
+  surface: Surface = 'terminal',
+): string | false {
   const [first, ...others] = answers
   if (!first || others.length > 0 || findFactBlock(answers)) return false
   if (describeAssumptions(first.assumptions).lead === '') return false
-  return pointToFacts([first.missing], hasConfig(answers))
+  return pointToFacts([first.missing], hasConfig(answers), surface)
 }
 
 const hasConfig = (answers: readonly AnsweredCluster[]): boolean =>
@@ -109,6 +115,7 @@ export function buildFooterBlocks(
   answers: readonly AnsweredCluster[],
   options: readonly (string | false)[],
   hasGate = false,
+  surface: Surface = 'terminal',
 ): readonly ReportBlock[] {
   const block = findFactBlock(answers)
 
@@ -120,7 +127,7 @@ export function buildFooterBlocks(
   })
 
   const requests = block || describeReplacement(answers) ? [] : asked.map(({ missing }) => missing)
-  const text = joinSentences(...counts, pointToFacts(requests, hasConfig(answers)), ...options)
+  const text = joinSentences(...counts, pointToFacts(requests, hasConfig(answers), surface), ...options)
   return [
     ...(block ? [{ kind: 'yaml', ...block } as const] : []),
     ...(text === '' ? [] : [{ kind: 'footnote', text } as const]),

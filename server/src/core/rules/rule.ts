@@ -270,7 +270,7 @@ export interface Rule<S extends RuleScope> {
   /** Explains why the problem matters. */
   readonly rationale: string
   /** Explains how to fix the problem. */
-  readonly remedy: string
+  readonly remedy: Wording
   /**
    * Literal text that Cassandra, Java or WireGuard prints for the problem, so that a search for it finds the rule. `…`
    * stands for a variable part.

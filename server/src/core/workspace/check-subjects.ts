@@ -169,7 +169,7 @@ function checkEachReplication(
     return check(subject).map(({ goal, plan, ...finding }) => ({
       ...finding,
       restsOn,
-      ...((goal || plan) && help && { help }),
+      ...((goal || plan) && help && { help, helpText: help }),
     }))
   })
   const byPlace = groupBy([...check(keyspace), ...possible], ({ rule, span }) => `${rule} ${getSpanKey(span)}`)

@@ -2,8 +2,8 @@
 
 import type { ClusterEdit, ModelComparison } from '../changes/comparison.ts'
 import type { Finding, FindingOccurrence } from '../findings/finding.ts'
-import { reviseFinding, withHelp } from '../findings/revise-finding.ts'
-import { joinSentences } from '../format/message-template.ts'
+import { addDetail, reviseFinding, withHelp } from '../findings/revise-finding.ts'
+import { text } from '../format/text.ts'
 import { listScriptedOperations } from '../model/keyspace/scripted-operations.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
@@ -37,7 +37,7 @@ function listOldStatements(edits: readonly ClusterEdit[]): readonly Span[] {
 
 function limitToNewClusters(occurrence: FindingOccurrence): Partial<Finding> {
   const headline = `${occurrence.headline}, so this statement fails on a new cluster`
-  const detail = joinSentences(occurrence.detail, 'A script that runs it again can fail too, even with IF NOT EXISTS.')
-  const help = `${occurrence.help}. That does not change the schema of a running cluster`
-  return { headline, detail, ...withHelp({ ...occurrence, headline, detail }, help) }
+  const details = addDetail(occurrence, 'A script that runs it again can fail too, even with IF NOT EXISTS.')
+  const help = text`${occurrence.helpText}. That does not change the schema of a running cluster`
+  return { headline, ...details, ...withHelp({ headline, ...details }, help) }
 }

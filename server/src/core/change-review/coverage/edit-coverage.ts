@@ -179,7 +179,7 @@ function listUncheckedTunnelChanges(comparison: ModelComparison): readonly NotAn
     'No Cassandra cluster uses this mesh, so Foretell did not check whether this change interrupts a tunnel.'
   return listChangedStandaloneInterfaces(comparison)
     .flatMap(listWireGuardChanges)
-    .filter(({ key, side }) => !(side === 'after' && / (?:PersistentKeepalive of|peer) /.test(key)))
+    .filter(({ option, side }) => !(side === 'after' && (option === 'peer' || option === 'PersistentKeepalive')))
     .map(({ span, side }) => {
       const entry = notAnalyzedAt(span, reason, ['network'])
       return side === 'after' ? entry : withAspects({ file: entry.file, reason }, entry.affects)

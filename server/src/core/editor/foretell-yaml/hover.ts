@@ -6,6 +6,7 @@
 import { evaluateAssertion, settleAssertion } from '../../assertions/evaluate-assertion.ts'
 import { escapeMarkdownText, formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
+import { renderOn } from '../../format/text.ts'
 import { capitalize, pluralize } from '../../format/text-format.ts'
 import { findRuleById } from '../../help/rule-page.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -95,7 +96,7 @@ function describeLinkRequests(clusters: readonly Cluster[], offset: number): str
 
 function getRuleHover({ text, span }: NameInProjectConfig): Hover | undefined {
   const rule = findRuleById(text)
-  return rule && { span, markdown: `**${rule.title}**\n\n${rule.rationale}\n\n${rule.remedy}` }
+  return rule && { span, markdown: `**${rule.title}**\n\n${rule.rationale}\n\n${renderOn('editor', rule.remedy)}` }
 }
 
 export function getProjectConfigKeyHover({ file }: ParsedForetellYaml, offset: number): Hover | undefined {

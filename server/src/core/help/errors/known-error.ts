@@ -2,6 +2,7 @@
 
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
+import { text, type Wording } from '../../format/text.ts'
 import type { Mesh } from '../../model/mesh/mesh.ts'
 import { describeReload } from '../../rules/shared/tunnel-reload.ts'
 import type { ErrorFacts } from './error-facts.ts'
@@ -74,7 +75,7 @@ export type CauseTag =
 export interface KnownCause {
   readonly text: string
   /** How to confirm or remove the cause. If a step can lose data, it says so. */
-  readonly next: string
+  readonly next: Wording
   /** Replaces `next` in the versions before this one. */
   readonly before?: readonly [series: VersionSeries, next: string]
   /** Adds to `next` how to reload a tunnel, which depends on where the files have its key. */
@@ -119,18 +120,20 @@ export interface KnownError {
   readonly causes: readonly KnownCause[]
 }
 
-export const cause = (text: string, next: string, ...rules: readonly string[]): KnownCause => ({ text, next, rules })
+export const cause = (text: string, next: Wording, ...rules: readonly string[]): KnownCause => ({ text, next, rules })
 
 /** Says how to confirm or remove a cause. `meshes` and `versions` are those of the workspace, if there is one. */
 export function describeCauseStep(
   { next, before, reloadsTunnel }: KnownCause,
   meshes: readonly Mesh[] = [],
   versions: readonly VersionSeries[] = allVersionSeries,
-): string {
+): Wording {
   const older = before ? versions.filter(series => !isSince(series, before[0])).length : 0
   if (before && older > 0)
-    return older === versions.length ? before[1] : `From Cassandra ${before[0]} on: ${next} Before that: ${before[1]}`
-  return reloadsTunnel ? `${next} ${describeReload(meshes.flatMap(({ interfaces }) => interfaces))}` : next
+    return older === versions.length
+      ? before[1]
+      : text`From Cassandra ${before[0]} on: ${next} Before that: ${before[1]}`
+  return reloadsTunnel ? text`${next} ${describeReload(meshes.flatMap(({ interfaces }) => interfaces))}` : next
 }
 
 export const tagged = (tag: CauseTag, base: KnownCause): KnownCause => ({ ...base, tag })

@@ -46,7 +46,7 @@ export function adaptRequestToDeployment(
 export const needsAddresses = ({ nodes }: Cluster): boolean =>
   nodes.some(node => !isContainer(node) || node.knownAddresses.length > 0)
 
-export function adaptPlanToDeployment(plan: Plan): Result<Plan> {
+export function adaptPlanToDeployment(plan: Plan): Result<Plan, PlanError> {
   const { cluster } = plan.start
   const hasEdits = plan.steps.some(({ files, pendingEdits }) => files.length + pendingEdits.length > 0)
   const withNotes = { ...plan, notes: listPlatformNotes(cluster, hasEdits, findRecoveryStep(plan)?.deadNodes ?? []) }

@@ -8,7 +8,9 @@
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { isDnsLabel, toDnsLabel, toDnsSubdomain } from '../../deployments/kubernetes/object-names.ts'
 import { readKubernetesListField, readManifestString } from '../../deployments/kubernetes/resource-fields.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { mentionPlan } from '../../format/commands.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { joinTexts, text, type Wording } from '../../format/text.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -18,14 +20,12 @@ import type { NewHost, PlanRequest } from '../procedure.ts'
 import { findKubernetesObject, findOperatorName, getDeclaredName, getPlatform } from './platform.ts'
 
 /** Why a procedure is not possible, by its name. Each text follows the name of the operator. */
-const operatorLimits: Readonly<Record<string, string>> = {
+const operatorLimits: Readonly<Record<string, Wording>> = {
   'change-seeds': 'chooses the seeds itself, and overwrites any seed list in the resource. No change is needed.',
   'change-client-port':
     'publishes port 9042 in its services, so clients could not connect if the nodes used another port. ' +
     'Add a Service that maps your port to 9042 instead.',
-  'remove-node':
-    'recreates every pod up to the size of the datacenter, so a dead node cannot be removed. ' +
-    'Use `foretell plan replace-node`, and then `foretell plan decommission` if you need fewer nodes.',
+  'remove-node': text`recreates every pod up to the size of the datacenter, so a dead node cannot be removed. Use ${mentionPlan('replace-node')}, and then ${mentionPlan('decommission')} if you need fewer nodes.`,
 }
 
 export function adaptRequestToOperator(
@@ -37,7 +37,7 @@ export function adaptRequestToOperator(
   if (platform !== 'k8ssandra' && platform !== 'cass-operator') return ok(request)
   const operator = findOperatorName(cluster)!
   const limit = operatorLimits[procedure]
-  if (limit) return err(`${platform === 'k8ssandra' ? capitalize(operator) : operator} ${limit}`)
+  if (limit) return err(text`${platform === 'k8ssandra' ? capitalize(operator) : operator} ${limit}`)
   const datacenter = findRequestedDatacenter(request, cluster)
   if (procedure === 'decommission') return checkDecommission(request, cluster)
   if (procedure === 'add-node' && datacenter) {
@@ -85,7 +85,7 @@ function checkDecommission(request: PlanRequest, { datacenters }: Cluster): Resu
     kind: 'other-node',
     reason: `The Kubernetes operator chooses the node to remove from datacenter ${name}.`,
     node: last,
-    alternative: `To move node ${request.node} to a new disk instead, use ${code('foretell plan replace-node')}.`,
+    alternative: text`To move node ${request.node} to a new disk instead, use ${mentionPlan('replace-node')}.`,
   })
 }
 
@@ -113,7 +113,7 @@ export function adaptRequestToStatefulSet(
   procedure: string,
   request: PlanRequest,
   cluster: Cluster,
-): Result<PlanRequest> {
+): Result<PlanRequest, PlanError> {
   const listSiblings = (node: Node) =>
     findKubernetesObject(node)?.kind === 'StatefulSet'
       ? cluster.nodes.filter(other => findKubernetesObject(other) === findKubernetesObject(node))
@@ -123,10 +123,10 @@ export function adaptRequestToStatefulSet(
   const last = node && listSiblings(node).find(other => getOrdinal(other) > getOrdinal(node))
   if (node && last && (procedure === 'decommission' || procedure === 'remove-node'))
     return err(
-      joinSentences(
+      joinTexts(
         `StatefulSet ${getDeclaredName(node)} can remove only its pod with the highest number, and would recreate ${node.name}.`,
         procedure === 'decommission' && 'To get fewer nodes, decommission the pod with the highest number.',
-        `To replace node ${node.name}, use ${code('foretell plan replace-node')}.`,
+        text`To replace node ${node.name}, use ${mentionPlan('replace-node')}.`,
       ),
     )
 

@@ -6,14 +6,17 @@
 
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
+import { nameCommand } from '../../format/commands.ts'
 import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
+import { bySurface, joinTexts, text, type Wording } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { describeRebuildCheck } from '../data-commands.ts'
 import { formatNodes } from '../name-lists.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { Plan, PlannedFileChange, PlannedStep } from '../plan.ts'
+import type { PlanError } from '../plan-error.ts'
 import type { PlanStepAction } from '../procedure.ts'
 import {
   buildApplyAction,
@@ -29,7 +32,7 @@ import { type PendingEdit, selectPendingEdits } from './pending-edit.ts'
 import { findOperatorName, formatPodKubectl, getPlatform } from './platform.ts'
 import { findNodes } from './platform-steps.ts'
 
-export function adaptPlanToOperator(plan: Plan): Result<Plan> {
+export function adaptPlanToOperator(plan: Plan): Result<Plan, PlanError> {
   const { cluster } = plan.start
   const problem = findObstacle(plan)
   if (problem !== undefined) return err(problem)
@@ -37,7 +40,7 @@ export function adaptPlanToOperator(plan: Plan): Result<Plan> {
   const merged = mergeSteps(plan.steps.flatMap(dropOperatorWork))
   const steps = merged.map((step, index) => {
     const previous = merged[index - 1]
-    const adapted = adaptKeystoreEdits(adaptTopologyStep(step, previous?.after.cluster ?? cluster))
+    const adapted = adaptKeystoreEdits(adaptTopologyStep(step, previous?.after.cluster ?? cluster, plan.surface))
     const followsCanary = previous !== undefined && isPartialUpgrade(previous)
     const actions = adapted.actions.flatMap(action =>
       action.kind === 'restart' ? adaptRestart(action, step, followsCanary) : adaptCommand(action, step, plan),
@@ -66,7 +69,7 @@ function coversDatacenters(nodes: readonly Node[], cluster: Cluster): boolean {
 }
 
 /** Returns why the operator cannot carry out the plan, or why Foretell cannot tell how it would. */
-function findObstacle({ name, steps, start: { cluster } }: Plan): string | undefined {
+function findObstacle({ name, steps, start: { cluster } }: Plan): Wording | undefined {
   const operator = findOperatorName(cluster)
   const platform = getPlatform(cluster)
   const actions = steps.flatMap(step => step.actions)
@@ -76,10 +79,10 @@ function findObstacle({ name, steps, start: { cluster } }: Plan): string | undef
     const changesNodes =
       steps.some(({ pendingEdits }) => pendingEdits.length > 0) ||
       actions.some(({ kind, data }) => kind === 'restart' || data?.kind === 'replace')
-    const reason = joinSentences(
+    const reason = joinTexts(
       `Foretell cannot plan this change for ${platform === 'mixed' ? 'a cluster with some ' : ''}nodes that ${operator} manages.`,
       'The operator starts, restarts and removes nodes itself. Manual commands can conflict with that.',
-      'Follow the documentation of the operator, and review your edit with `foretell diff`.',
+      text`Follow the documentation of the operator, and review your edit ${bySurface('with', 'in')} ${nameCommand('diff')}.`,
     )
     return changesNodes ? reason : undefined
   }

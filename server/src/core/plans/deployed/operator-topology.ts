@@ -5,8 +5,10 @@
  * `checkDcDeletion` of k8ssandra-operator.
  */
 
+import { mentionPlan } from '../../format/commands.ts'
 import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
+import { renderOn, type Surface, text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import type { PlannedStep } from '../plan.ts'
@@ -19,7 +21,7 @@ import { findNodes } from './platform-steps.ts'
 type StepContent = Pick<PlannedStep, 'actions' | 'outOfOrder'> & { readonly hasCaution?: boolean }
 
 /** Replaces the commands that change the topology by what the operator needs instead. */
-export function adaptTopologyStep(step: PlannedStep, before: Cluster): PlannedStep {
+export function adaptTopologyStep(step: PlannedStep, before: Cluster, surface: Surface): PlannedStep {
   const added = selectPendingEdits(step.pendingEdits, 'add').map(({ node }) => node)
   const removed = selectPendingEdits(step.pendingEdits, 'remove').map(({ node }) => node)
   const replaced = findNodes(
@@ -30,7 +32,8 @@ export function adaptTopologyStep(step: PlannedStep, before: Cluster): PlannedSt
     nodes.some(other => getDatacenterResource(other) === getDatacenterResource(node))
   let content: StepContent
   if (replaced[0]) content = describeReplacement(replaced[0])
-  else if (added[0]) content = isIn(before, added[0]) ? describeScaleUp(added) : describeNewDatacenter(added[0])
+  else if (added[0])
+    content = isIn(before, added[0]) ? describeScaleUp(added, surface) : describeNewDatacenter(added[0], surface)
   else if (removed[0])
     content = isIn(step.after.cluster, removed[0]) ? describeScaleDown(removed) : describeRemoval(removed[0])
   else return step
@@ -71,12 +74,12 @@ function describeReplacement(node: Node): StepContent {
   }
 }
 
-const describeScaleUp = (nodes: readonly Node[]): StepContent => ({
+const describeScaleUp = (nodes: readonly Node[], surface: Surface): StepContent => ({
   actions: [
     buildApplyAction(
       nodes,
       'The Kubernetes operator names the new pods, chooses their racks, and bootstraps them one at a time.',
-      'Wait until the datacenter is ready, and then use `foretell plan decommission`.',
+      renderOn(surface, text`Wait until the datacenter is ready, and then use ${mentionPlan('decommission')}.`),
     ),
   ],
   outOfOrder: 'The Kubernetes operator rejects another size change until the new nodes have joined.',
@@ -94,10 +97,10 @@ const describeScaleDown = (nodes: readonly Node[]): StepContent => ({
   hasCaution: true,
 })
 
-function describeNewDatacenter(node: Node): StepContent {
+function describeNewDatacenter(node: Node, surface: Surface): StepContent {
   const name = getDatacenterResource(node)
   const outOfOrder = `You cannot add datacenter ${name} to a keyspace before its nodes are up.`
-  const undo = 'Use `foretell plan remove-datacenter`.'
+  const undo = renderOn(surface, text`Use ${mentionPlan('remove-datacenter')}.`)
   const verify = `\`nodetool status\` must show every node of datacenter ${name} as UN.`
   if (!isK8ssandra(node))
     return {

@@ -5,8 +5,10 @@
 
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
+import { joinTexts, text, type Wording } from '../../format/text.ts'
 import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
@@ -56,7 +58,7 @@ const getClientAddress = (node: Node | undefined): string =>
  * Builds the precondition that the datacenter has no clients. They leave only for this step, so foretell.yaml cannot
  * show it. It is not met if there are declared clients and no other datacenter.
  */
-function checkNoClients({ cluster }: PlanClusterState, datacenter: string): PlanPrecondition {
+function checkNoClients({ cluster }: PlanClusterState, datacenter: string): PlanPrecondition<Wording> {
   const hasClients = listWorkloadConfigs(cluster).some(({ clients }) => clients.includes(datacenter))
   const description =
     cluster.datacenters.length === 1
@@ -64,9 +66,9 @@ function checkNoClients({ cluster }: PlanClusterState, datacenter: string): Plan
           `The clients of datacenter ${datacenter} must be stopped.`,
           'The cluster has no other datacenter that they could use, so this change needs downtime.',
         )
-      : joinSentences(
+      : joinTexts(
           `You have moved the clients of datacenter ${datacenter} to another one, on its current port.`,
-          'See `foretell plan switch-clients`.',
+          text`See ${mentionPlan('switch-clients')}.`,
         )
   if (cluster.datacenters.length > 1) return { description }
   return { description, topic: 'prediction', ...(hasClients && { isMet: false }) }

@@ -13,7 +13,9 @@ import {
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { text } from '../../format/text.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import { createUnknownNameError, formatUnknownName } from '../../help/unknown-name.ts'
 import { type Cluster, unnamedDatacenter } from '../../model/cluster/cluster.ts'
@@ -219,9 +221,7 @@ function resolveKeyspaceChanges(
     ({ datacenter, from }) => from === 0 && findJoiningNodes(cluster).datacenters.has(datacenter),
   )?.datacenter
   if (joining !== undefined)
-    return err(
-      `Datacenter ${joining} is still joining. Use ${code('foretell plan add-datacenter')} to replicate to it.`,
-    )
+    return err(text`Datacenter ${joining} is still joining. Use ${mentionPlan('add-datacenter')} to replicate to it.`)
 
   const applyEarlier = (count: number): RfByDatacenter =>
     new Map([...factors, ...changes.slice(0, count).map(({ datacenter, rf }) => [datacenter, rf] as const)])

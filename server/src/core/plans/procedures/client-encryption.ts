@@ -5,7 +5,9 @@
 
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { joinSentences } from '../../format/message-template.ts'
+import { joinTexts, text } from '../../format/text.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -34,9 +36,9 @@ export const clientEncryptionProcedure: Procedure = {
     if (problem !== undefined) return err(problem)
     if (state.cluster.nodes.every(node => getTlsState(node) === to))
       return err(
-        joinSentences(
+        joinTexts(
           `The files of every node already ${to === 'on' ? 'require' : 'disable'} TLS for clients.`,
-          'If the nodes have not restarted since that edit, use `foretell plan rolling-restart`.',
+          text`If the nodes have not restarted since that edit, use ${mentionPlan('rolling-restart')}.`,
         ),
       )
     return ok({

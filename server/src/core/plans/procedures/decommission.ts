@@ -5,7 +5,9 @@
 
 import { isSince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { joinTexts, text } from '../../format/text.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -48,9 +50,9 @@ export const decommissionProcedure: Procedure = {
     if (problem !== undefined) return err(problem)
     return ok({
       title: `Decommission node ${name}`,
-      rationale: joinSentences(
+      rationale: joinTexts(
         'The node streams its data to the others before it leaves.',
-        `If it is dead, use ${code('foretell plan remove-node')} instead.`,
+        text`If it is dead, use ${mentionPlan('remove-node')} instead.`,
       ),
       steps: [
         ...listRepairSteps(

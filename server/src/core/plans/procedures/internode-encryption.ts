@@ -6,7 +6,9 @@
 
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { joinSentences } from '../../format/message-template.ts'
+import { joinTexts, text } from '../../format/text.ts'
 import { getInternodeEncryption, type InternodeEncryption, supportsTlsFallback } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getStringSetting } from '../../model/node/setting.ts'
@@ -74,9 +76,9 @@ export const internodeEncryptionProcedure: Procedure = {
       )
     if (nodes.every(node => hasReachedMode(node, mode)))
       return err(
-        joinSentences(
+        joinTexts(
           `The files of every node already have \`internode_encryption: ${mode}\`.`,
-          'If the nodes have not restarted since that edit, use `foretell plan rolling-restart`.',
+          text`If the nodes have not restarted since that edit, use ${mentionPlan('rolling-restart')}.`,
         ),
       )
 

@@ -7,7 +7,9 @@ import { findAbandonedData } from '../../changes/abandoned-data.ts'
 import { findReadSafeguard } from '../../changes/read-safeguard.ts'
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
+import { joinTexts, text } from '../../format/text.ts'
 import { formatUnknownName } from '../../help/unknown-name.ts'
 import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
@@ -120,7 +122,7 @@ function resolveRemoval(
   return problem === undefined ? ok({ start, datacenter, successor, nodes, isDead }) : err(problem)
 }
 
-function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline> {
+function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline, PlanError> {
   const { start, datacenter, successor, nodes } = removal
   const { cluster } = start
 
@@ -128,10 +130,10 @@ function planLiveRemoval(removal: DatacenterRemoval): Result<PlanOutline> {
   const oversized = listOversizedSimpleKeyspaces(cluster, remaining)
   if (oversized.length > 0)
     return err(
-      joinSentences(
+      joinTexts(
         msg`[Keyspace|Keyspaces] ${oversized.map(code)} [uses|use] SimpleStrategy`,
         msg`with more replicas than the ${remaining} [node that remains|nodes that remain].`,
-        `Run ${code('foretell plan change-strategy')} first.`,
+        text`Run ${mentionPlan('change-strategy')} first.`,
       ),
     )
 

@@ -1,7 +1,9 @@
 /** Procedure: removes a dead node without a replacement. The other nodes take over its token ranges. */
 
 import { err, ok } from '../../control-flow/result.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { mentionPlan } from '../../format/commands.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { joinTexts, text } from '../../format/text.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { buildConfirmDeadAction, listRemoveNodeActions } from '../data-commands.ts'
@@ -39,9 +41,9 @@ export const removeNodeProcedure: Procedure = {
     if (problem !== undefined) return err(problem)
     return ok({
       title: `Remove the dead node ${name}`,
-      rationale: joinSentences(
+      rationale: joinTexts(
         'The other nodes take over its token ranges, and stream the data from the surviving replicas.',
-        `If a new node will replace it, use ${code('foretell plan replace-node')} instead.`,
+        text`If a new node will replace it, use ${mentionPlan('replace-node')} instead.`,
       ),
       steps: [...listSeedRemovalSteps(state, [node]), createRemoveStep(node, request), repairAfterRemovalStep],
     })

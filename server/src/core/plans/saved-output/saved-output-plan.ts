@@ -3,7 +3,9 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
+import { nameCommand } from '../../format/commands.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { text } from '../../format/text.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
@@ -53,7 +55,7 @@ export function generateSavedOutputPlan(
   )
   if (!planned)
     return err(
-      'Foretell cannot combine your files and the saved nodetool output into one cluster. For the clusters that it found, see `foretell nodes`.',
+      text`Foretell cannot combine your files and the saved nodetool output into one cluster. For the clusters that it found, see ${nameCommand('nodes')}.`,
     )
 
   const hostIds = new Map(

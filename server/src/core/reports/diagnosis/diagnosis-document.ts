@@ -3,8 +3,8 @@
 import { groupBy } from '../../collections/group-by.ts'
 import type { FindingOccurrence } from '../../findings/finding.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { renderOn, type Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
-import { replaceCommands } from '../../help/editor-equivalents.ts'
 import type { ErrorFacts } from '../../help/errors/error-facts.ts'
 import { describeCauseStep, type ErrorKind } from '../../help/errors/known-error.ts'
 import { type Log, readLog } from '../../help/errors/log-reader.ts'
@@ -35,7 +35,7 @@ export interface DiagnosisOptions {
   readonly toLink?: (span: Span) => string | undefined
   /** Set by a front end that shows the findings of saved output itself. */
   readonly errorsOnly?: boolean
-  /** Leaves out the ids of rules, which serve only as arguments of `foretell explain`. */
+  /** Names the editor's commands, and leaves out the ids of rules, which only `foretell explain` takes. */
   readonly isEditor?: boolean
 }
 
@@ -230,12 +230,11 @@ const getLine = ({ file, start }: Span): number => offsetToPosition(file, start)
 const citeRule = (rule: string | undefined, { isEditor }: DiagnosisOptions): string | false =>
   rule !== undefined && !isEditor && `(${rule})`
 
+const render = (wording: Wording, { isEditor }: DiagnosisOptions): string =>
+  renderOn(isEditor ? 'editor' : 'terminal', wording)
+
 const describeFinding = (finding: FindingOccurrence, options: DiagnosisOptions): string =>
-  joinSentences(
-    `${finding.headline}.`,
-    `${options.isEditor ? replaceCommands(finding.help, finding) : finding.help}.`,
-    citeRule(finding.rule, options),
-  )
+  joinSentences(`${finding.headline}.`, `${render(finding.helpText, options)}.`, citeRule(finding.rule, options))
 
 const toFindingPlaces = (findings: readonly FindingOccurrence[], options: DiagnosisOptions): readonly Place[] =>
   findings.map(finding => ({ span: finding.span, text: describeFinding(finding, options) }))
@@ -305,9 +304,9 @@ function buildCausesBlock(
     // A proven cause needs no confirmation, and its finding has the next step.
     return joinSentences(
       text,
-      !(isProven && shown) && describeCauseStep(cause, snapshot.meshes, versions),
+      !(isProven && shown) && render(describeCauseStep(cause, snapshot.meshes, versions), options),
       !(isProven && shown) && cause === firstToStart && `${adviseOnLostNode(snapshot, error).start}.`,
-      losesNode && `${adviseOnLostNode(snapshot, error).fallback}.`,
+      losesNode && `${render(adviseOnLostNode(snapshot, error).fallback, options)}.`,
       cause.tag === 'stored-mistake' && adviseOnStoredMistake({ snapshot, facts: error.facts }),
       citeRule(rule, options),
     )

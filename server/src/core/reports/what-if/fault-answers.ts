@@ -4,9 +4,8 @@ import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Finding } from '../../findings/finding.ts'
-import { listPlanParts, offerPlans } from '../../format/text.ts'
+import { renderOn } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
-import { replaceCommands } from '../../help/editor-equivalents.ts'
 import { addRemedies } from '../../remedies/finding-remedies.ts'
 import type { Fix } from '../../rules/rule.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -93,10 +92,7 @@ const chooseFix = memoize((finding: Finding): Fix | undefined => {
 function describeHelp(finding: Finding): string {
   // A remedy that waits for another fault would only name that fault, so the finding keeps its own help.
   const { recommended } = addRemedies(finding)
-  if (!recommended) return replaceCommands(finding.help, finding)
-
-  const { help, plans } = recommended
-  return replaceCommands(help, { rule: finding.rule, planParts: plans ? listPlanParts(offerPlans(plans)) : [] })
+  return renderOn('editor', (recommended ?? finding).helpText)
 }
 
 /** The help may need a search for remedies, so only the first fault shows it. */

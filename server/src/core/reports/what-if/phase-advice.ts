@@ -5,6 +5,7 @@
 
 import { joinSentences } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
+import { renderOn } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Node } from '../../model/node/node.ts'
 import { type DownNodeAdvice, describeData } from '../../simulation/recovery/down-node-advice.ts'
@@ -87,7 +88,7 @@ export const adviseOnRestart = ({ nodeAdvice }: PhaseSubject): PhaseAdvice => ({
   label: 'Restart, do not replace',
   tone: 'warning',
   lead: 'Restart with the old data, however long the outage lasts.',
-  advice: [noRepairText, `${nodeAdvice.fallback}.`],
+  advice: [noRepairText, `${renderOn('editor', nodeAdvice.fallback)}.`],
 })
 
 export function adviseOnHints({ outage, cut, crashing }: PhaseSubject): PhaseAdvice {
@@ -169,7 +170,10 @@ function wordLateAction(subject: PhaseSubject, outage: Outage): LateWording {
       return {
         label: 'Restart, do not replace',
         lead: `${subject.isAnyNode ? capitalize(names) : names} may have the only copy of ${describeData(nodeAdvice.keyspacesAtRisk)}.`,
-        advice: [describeRestartWithOldData(outage, nodeAdvice.keyspacesAtRisk), `${nodeAdvice.fallback}.`],
+        advice: [
+          describeRestartWithOldData(outage, nodeAdvice.keyspacesAtRisk),
+          `${renderOn('editor', nodeAdvice.fallback)}.`,
+        ],
       }
     case 'rebuild':
       return {

@@ -4,6 +4,7 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
+import { renderOn } from '../../format/text.ts'
 import type { Entity } from '../../model/entity.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { KeyspaceRemedies } from '../../remedies/failure-remedies.ts'
@@ -134,11 +135,11 @@ const listOffers = (searches: readonly KeyspaceRemedies[]): readonly Offer[] =>
 
 const listLimits = (searches: readonly KeyspaceRemedies[], { faults, scorecard }: WhatIfAnswer): readonly string[] =>
   unique(
-    searches.flatMap(({ remedies, firstStep, blocker, obstacle = [] }) => {
+    searches.flatMap(({ remedies, firstStep, blocker, obstacle }) => {
       // A fault has its own step.
       if (scorecard?.blocked || (blocker && faults)) return []
-      if (firstStep) return `${firstStep}.`
-      return remedies.length > 0 ? [] : obstacle
+      if (firstStep) return `${renderOn('editor', firstStep)}.`
+      return remedies.length === 0 && obstacle ? renderOn('editor', obstacle) : []
     }),
   )
 
@@ -183,7 +184,7 @@ function describeOtherAdvice(
   )
   const limits = unique([
     ...views.map(dependency => `${adviseOnDependency(dependency)}.`),
-    ...findings.map(({ headline, help }) => `${headline}. ${help}.`),
+    ...findings.map(({ headline, helpText }) => `${headline}. ${renderOn('editor', helpText)}.`),
   ])
   return { remedies: [], ...(limits.length > 0 && { remedyLimits: limits }) }
 }

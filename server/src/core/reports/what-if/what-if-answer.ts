@@ -21,12 +21,7 @@ import type { UnstatedFact } from '../../simulation/verdict/missing-facts.ts'
 import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
 import { getRestartPlan } from '../../simulation/verdict/restart-plan.ts'
 import { awaitsLogin, lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
-import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
-import {
-  getVerdictStatus,
-  type ReportStatus,
-  type SimulationSummaryLine,
-} from '../../simulation/wording/summary-lines.ts'
+import { getVerdictStatus, type ReportStatus } from '../../simulation/wording/summary-lines.ts'
 import { describeOwnDatacenterClients, selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { listVerdictDetails, type VerdictText } from '../../simulation/wording/verdict-text.ts'
 import type { FactBlock } from '../fact-request.ts'
@@ -34,6 +29,7 @@ import { askForFacts } from '../fact-request.ts'
 import { type FailingStatement, listShownStatements } from '../failing-statements.ts'
 import { describeUnaffected, listChronicLine, selectFurtherProblems } from '../failure-document.ts'
 import type { ClusterFailureReport, ComparedOutcome, FailureTextReportData } from '../failure-report.ts'
+import { withEditorHelp } from '../failure-summary.ts'
 import { buildMeshBanner, listMeshRemarks, noMeshResult } from '../mesh/mesh-banner.ts'
 import type { MeshFailureReport } from '../mesh/mesh-failure-report.ts'
 import { listOutageAdvice, type OutageAdvice } from '../outage-advice.ts'
@@ -178,11 +174,6 @@ export function buildClusterAnswer(
     ...(faults.faults.length > 0 && { faults: describeFaults(faults.faults) }),
     ...(lacksOnlyLogins(page.assessment) && { doubtsOnlyLogins: true }),
   }
-}
-
-function withEditorHelp(line: SimulationSummaryLine): SimulationSummaryLine {
-  const [text] = line.doubt ? describeDoubts([line.doubt]) : []
-  return text?.editorHelp ? { ...line, says: formatDoubt({ ...text, help: text.editorHelp }) } : line
 }
 
 /** Checks whether the verdict, a fault's step or the question about logins already says what a line would. */

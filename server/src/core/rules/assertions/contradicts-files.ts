@@ -1,3 +1,4 @@
+import { nameCommand } from '../../format/commands.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
@@ -112,7 +113,7 @@ function describeConflict(
       return {
         ...about('node', conflict.node),
         headline: `Node ${conflict.node} matches no entry of datacenter ${conflict.datacenter}`,
-        help: 'List it in its rack, by the name or address that `foretell nodes` shows',
+        help: text`List it in its rack, by the name or address that ${nameCommand('nodes')} shows`,
       }
     case 'snitch':
       return {
@@ -123,7 +124,7 @@ function describeConflict(
       return {
         ...about('node', conflict.node),
         headline: `The cluster has no node ${conflict.node}, so this entry is ignored`,
-        help: 'Remove the entry, or use a name that `foretell nodes` lists',
+        help: text`Remove the entry, or use a name that ${nameCommand('nodes')} lists`,
       }
     case 'replication':
       return {

@@ -5,7 +5,9 @@ import {
   listAssertedEntities,
 } from '../../assertions/assertion-result.ts'
 import { unique } from '../../collections/lists.ts'
+import { nameCommand } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { listSimulatedClusters } from '../../model/cluster/complete-cluster.ts'
@@ -105,7 +107,7 @@ workloads:
             : undefined,
         help:
           suggestion === undefined
-            ? 'Use a name that `foretell nodes` lists'
+            ? text`Use a name that ${nameCommand('nodes')} lists`
             : `If you mean "${suggestion}", correct the name`,
         effect: isInAssertion ? 'breaks-promise' : 'breaks-later',
         entities: [missingEntity(clusters[0]!, unit === 'datacenter or node' ? 'datacenter' : unit, name)],
@@ -127,7 +129,7 @@ function* checkClusterEntries({ config, clusters }: ProjectSubject): Generator<V
       headline: `There is no cluster "${name}", so its entries are not checked`,
       help:
         suggestion === undefined
-          ? 'Use a name that `foretell nodes` lists'
+          ? text`Use a name that ${nameCommand('nodes')} lists`
           : `If you mean "${suggestion}", correct the name`,
       effect: own.assertions.length > 0 ? 'breaks-promise' : 'breaks-later',
       fixes: () => (suggestion === undefined ? [] : createRenameFixes({ name, span: own.span }, suggestion)),

@@ -8,6 +8,7 @@ import {
 import { assumedNodesResult, settleAssertion } from '../../assertions/evaluate-assertion.ts'
 import { unique } from '../../collections/lists.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import type { Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getWorkloads } from '../../model/client/workload.ts'
 import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
@@ -98,7 +99,7 @@ assertions:
   },
 })
 
-function reportUndecided({ value, span }: Located<string>, entity: Entity, reason: string, help?: string): Violation {
+function reportUndecided({ value, span }: Located<string>, entity: Entity, reason: string, help?: Wording): Violation {
   return {
     span,
     headline: `Assertion "${value}" cannot be checked`,

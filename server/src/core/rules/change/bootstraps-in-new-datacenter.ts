@@ -1,4 +1,5 @@
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
+import { nameRulePage } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatRebuild } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
@@ -82,7 +83,7 @@ seed_provider:
           'but only if all non-system keyspaces in the running cluster use NetworkTopologyStrategy.',
           msg`After the nodes have joined, add ${datacenter} to the keyspaces, and run ${formatRebuild('each new node')}.`,
         ),
-        help: 'To save time, follow the steps in `foretell explain change/bootstraps-in-new-datacenter`',
+        help: text`To save time, follow the steps in ${nameRulePage('change/bootstraps-in-new-datacenter')}`,
         entities: [datacenter],
         relatedEntities: bootstrapping,
         fixes: () => [

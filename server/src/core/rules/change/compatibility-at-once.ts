@@ -9,6 +9,7 @@ import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { getVersionSpan } from '../../changes/version-changes.ts'
+import { nameRulePage } from '../../format/commands.ts'
 import { bulletList, code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -91,7 +92,7 @@ function checkModeChange({ before, after }: BeforeAfter<Node>): Violation | unde
       'When you are sure that you will not downgrade, set `UPGRADING` on every node and do a rolling restart.',
       'Then do the same with `NONE`.',
     ),
-    help: 'Undo this edit before the restart, and follow `foretell explain change/compatibility-at-once`',
+    help: text`Undo this edit before the restart, and follow ${nameRulePage('change/compatibility-at-once')}`,
     fixes: () => [...createModeFixes(span, 'UPGRADING'), ...createSettingRevertFixes(before, after, settingName)],
   }
 }

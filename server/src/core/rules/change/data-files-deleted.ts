@@ -1,5 +1,7 @@
 import { listNewDeletions } from '../../changes/job-changes.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { joinSentences } from '../../format/message-template.ts'
+import { joinTexts, text } from '../../format/text.ts'
 import { listClustersWithNodes } from '../../model/cluster/cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { fileEntity } from '../../model/entity.ts'
@@ -19,8 +21,8 @@ export default defineRule({
     'A node without its files loses its data and its identity.',
     'A task runs on every host of its play, so it can delete all replicas at once.',
   ),
-  remedy: joinSentences(
-    'Remove the task. To empty one node, follow `foretell plan replace-node --node NODE`.',
+  remedy: joinTexts(
+    text`Remove the task. To empty one node, follow ${mentionPlan('replace-node', '--node NODE')}.`,
     'If the task runs only on new hosts, confirm it with the comment `# foretell: ignore change/data-files-deleted REASON`.',
   ),
   sources: ['cassandra.yaml: data_file_directories, commitlog_directory'],

@@ -1,7 +1,9 @@
 import { findStopChange } from '../../changes/deployment/lifecycle-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
+import { nameCommand } from '../../format/commands.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
+import { joinTextParagraphs, numberTexts, text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { datacenterEntity, fileEntity } from '../../model/entity.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -23,9 +25,9 @@ export default defineRule({
     'All its pods stop at once. The nodes stay in the ring and count as replicas that are down.',
     'Local requests there fail, and so can requests at QUORUM, EACH_QUORUM or ALL elsewhere.',
   ),
-  remedy: joinParagraphs(
-    numberedList(
-      'Run `foretell simulate --lose dc:NAME --for DURATION` to see what fails and how to recover.',
+  remedy: joinTextParagraphs(
+    numberTexts(
+      text`Run ${nameCommand('simulate', '--lose dc:NAME --for DURATION')} to see what fails and how to recover.`,
       'Move the clients to another datacenter.',
       'Stop the datacenter, and start it again before gc_grace_seconds have passed.',
       `If it was down for longer than max_hint_window, run ${formatRepair({ on: 'each of its nodes' })}, before the clients return.`,

@@ -3,6 +3,7 @@ import { listOverriddenNodes } from '../../changes/deployment/operator-changes.t
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
+import { nameRulePage } from '../../format/commands.ts'
 import { bulletList, joinParagraphs } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { claimedDatacenterEntity, nodeSettingEntity } from '../../model/entity.ts'
@@ -75,7 +76,7 @@ function* checkRegisteredState(pair: BeforeAfter<Node>) {
       headline: text`${describeNodeCapitalized(pair.after)} will keep the ${savedText} that it registered, and ignore the new value ${configured}`,
       detail:
         'A node registers this value when it joins. To change it, decommission the node and add it again as a new node.',
-      help: 'Revert the edit, or see `foretell explain change/ignored-edit` for how to apply it',
+      help: text`Revert the edit, or see ${nameRulePage('change/ignored-edit')} for how to apply it`,
       entities: [nodeSettingEntity(pair.after, fact)],
       relatedEntities: [pair.after, claimedDatacenterEntity(pair.after)],
     }

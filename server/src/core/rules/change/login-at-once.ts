@@ -1,3 +1,4 @@
+import { nameRulePage } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
@@ -55,7 +56,7 @@ authenticator: PasswordAuthenticator
           'Second, enable authentication on one node that no client uses, and create the roles there.',
           'Third, give all clients their credentials.',
         ),
-        help: 'Before you deploy this edit, follow the steps in `foretell explain change/login-at-once`',
+        help: text`Before you deploy this edit, follow the steps in ${nameRulePage('change/login-at-once')}`,
         entities: [nodeSettingEntity(after, 'authenticator')],
         relatedEntities: [after],
         fixes: () => createSettingRevertFixes(before, after, 'authenticator'),

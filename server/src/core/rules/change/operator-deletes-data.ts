@@ -3,8 +3,10 @@
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import { deleteClaimsAnnotation } from '../../changes/deployment/lifecycle-changes.ts'
 import { listOperatorChanges, type OperatorChange } from '../../changes/deployment/operator-changes.ts'
+import { nameRulePage } from '../../format/commands.ts'
 import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
+import { text } from '../../format/text.ts'
 import { defineEditRule, type Violation, type ViolationText } from '../rule.ts'
 import { locateOperatorChange } from './locate-operator-change.ts'
 
@@ -129,6 +131,6 @@ function describeRemoval(edit: ClusterEdit, change: OperatorChange, resource: st
       !before.annotations.has(decommissionAnnotation) &&
         `Also apply the annotation ${code(decommissionAnnotation)} before the deletion, or its nodes will stay in the ring as down.`,
     ),
-    help: 'Before you delete the resource, follow the steps in `foretell explain change/operator-deletes-data`',
+    help: text`Before you delete the resource, follow the steps in ${nameRulePage('change/operator-deletes-data')}`,
   }
 }

@@ -15,9 +15,10 @@ import type { ReplicationSafety } from '../../changes/safe-replication.ts'
 import { listSafetyConditions } from '../../changes/safety-conditions.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
 import { sumBy } from '../../collections/lists.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatCleanup, formatRepair } from '../../format/nodetool-phrases.ts'
-import { text, type Wording } from '../../format/text.ts'
+import { bulletTexts, joinTextParagraphs, text, type Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
@@ -50,11 +51,11 @@ export default defineEditRule({
     'Reads may miss existing rows until you run a full repair. The new replicas answer reads immediately, but ' +
     'Cassandra streams no data to them. If the new replicas alone can form a quorum, even quorum reads may miss ' +
     'data. If the keyspace is `system_auth`, logins and requests can fail.',
-  remedy: joinParagraphs(
+  remedy: joinTextParagraphs(
     'The fix depends on the change:',
-    bulletList(
+    bulletTexts(
       `Higher replication factor: raise it by 1 at a time. After each step, run ${formatRepair({ keyspace: 'KEYSPACE' })}.`,
-      'New replication strategy: follow `foretell plan change-strategy`.',
+      text`New replication strategy: follow ${mentionPlan('change-strategy')}.`,
       `New rack name: run ${formatRepair(inDatacenter)}. Only then run ${formatCleanup(inDatacenter)}.`,
     ),
   ),

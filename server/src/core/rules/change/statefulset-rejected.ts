@@ -1,5 +1,7 @@
 import { findStorageChange, listStatefulSetRejections } from '../../changes/deployment/storage-changes.ts'
+import { nameRulePage } from '../../format/commands.ts'
 import { code, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { text } from '../../format/text.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -81,7 +83,7 @@ spec:
             : `If the StatefulSet must change, run ${recreate} and apply the edited file.`,
         ),
         help: isResize
-          ? 'To grow the volumes, edit each PersistentVolumeClaim, then see `foretell explain change/statefulset-rejected`'
+          ? text`To grow the volumes, edit each PersistentVolumeClaim, then see ${nameRulePage('change/statefulset-rejected')}`
           : 'Restore the old value',
         entities: [cluster],
       }

@@ -1,4 +1,5 @@
-import { joinParagraphs, numberedList } from '../../format/message-template.ts'
+import { nameCommand } from '../../format/commands.ts'
+import { joinTextParagraphs, numberTexts, text } from '../../format/text.ts'
 import { defineRule } from '../rule.ts'
 import { referToPlan } from './change-advice.ts'
 
@@ -15,8 +16,8 @@ export default defineRule({
   rationale:
     'Each step of a procedure is safe only after all nodes have finished the previous step. If one edit has several ' +
     'steps, a node applies them all before the other nodes have finished the first.',
-  remedy: joinParagraphs(
-    numberedList('Revert the edit.', 'Run `foretell plan` to get the steps.', 'Make one edit for each step.'),
+  remedy: joinTextParagraphs(
+    numberTexts('Revert the edit.', text`Run ${nameCommand('plan')} to get the steps.`, 'Make one edit for each step.'),
   ),
   sources: ['Foretell: comparison of the edit with the steps of each procedure'],
   supersededBy: [

@@ -3,6 +3,7 @@
  * port.
  */
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
+import { nameRulePage } from '../../format/commands.ts'
 import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -68,7 +69,7 @@ storage_port: 7000
             : 'They may not reach this node. Add the new port to the seed lists.',
           'Stop all nodes, then start them.',
         ),
-        help: 'Do not use a rolling restart: plan an outage, and follow `foretell explain change/storage-port-moved`',
+        help: text`Do not use a rolling restart: plan an outage, and follow ${nameRulePage('change/storage-port-moved')}`,
         entities: [nodeSettingEntity(after, 'storage_port')],
         relatedEntities: [after],
         fixes: () => createSettingRevertFixes(before, after, 'storage_port'),

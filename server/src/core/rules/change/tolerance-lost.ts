@@ -1,7 +1,9 @@
 import { formatKeyspaceReplication } from '../../changes/changed-factors.ts'
 import { listResilienceChanges } from '../../changes/resilience-changes.ts'
 import { unique } from '../../collections/lists.ts'
+import { nameCommand } from '../../format/commands.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { capitalizeText, text } from '../../format/text.ts'
 import { listConfiguredLevels } from '../../model/client/workload.ts'
 import { defineRule } from '../rule.ts'
 
@@ -18,9 +20,7 @@ export default defineRule({
   rationale:
     'A single failure, such as one node down, may now make some or all requests to the keyspace fail. With the old ' +
     'replication, the keyspace could tolerate such a failure.',
-  remedy:
-    'Restore the old replication, unless your clients can accept that a single failure makes this keyspace ' +
-    'unavailable. `foretell resilience` shows which failures each keyspace tolerates.',
+  remedy: text`Restore the old replication, unless your clients can accept that a single failure makes this keyspace unavailable. ${capitalizeText(nameCommand('resilience'))} shows which failures each keyspace tolerates.`,
   errorMessages: ['UnavailableException', 'Cannot achieve consistency level …'],
   sources: ['Foretell: simulation of every failure before and after the edit', 'Cassandra: ConsistencyLevel'],
   // Another new finding about the keyspace names the cause.

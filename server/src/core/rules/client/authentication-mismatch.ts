@@ -1,5 +1,6 @@
+import { mentionPlan } from '../../format/commands.ts'
 import { bulletList, joinParagraphs } from '../../format/message-template.ts'
-import { namePlan, text } from '../../format/text.ts'
+import { joinTextParagraphs, namePlan, text } from '../../format/text.ts'
 import { listUsedNodes } from '../../model/client/client-routing.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
@@ -24,9 +25,9 @@ export default defineRule({
     'With PasswordAuthenticator, a client without credentials cannot connect.',
     'With AllowAllAuthenticator, the cluster is not protected, even if the client has credentials.',
   ),
-  remedy: joinParagraphs(
+  remedy: joinTextParagraphs(
     'Create a separate Cassandra role for the client. Pass its password in an environment variable.',
-    'To enable authentication on the nodes without downtime, follow `foretell plan login`.',
+    text`To enable authentication on the nodes without downtime, follow ${mentionPlan('login')}.`,
   ),
   errorMessages: ['Node … requires authentication (…), but no authenticator configured'],
   sources: ['cassandra.yaml: authenticator', 'Java driver: ProtocolInitHandler'],

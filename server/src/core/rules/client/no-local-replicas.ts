@@ -1,6 +1,7 @@
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
+import { joinTextParagraphs, joinTexts, text } from '../../format/text.ts'
 import { listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
@@ -25,10 +26,10 @@ export default defineRule({
     ),
     'At other consistency levels, every request waits for replicas in another datacenter.',
   ),
-  remedy: joinParagraphs(
+  remedy: joinTextParagraphs(
     "Set the client's `local-datacenter` to a datacenter that has replicas.",
-    joinSentences(
-      'To add local replicas instead, follow `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF`.',
+    joinTexts(
+      text`To add local replicas instead, follow ${mentionPlan('change-factor', '--keyspace KEYSPACE --dc DATACENTER --to RF')}.`,
       'Keep the client out of that datacenter until the plan has filled the new replicas, or its reads will miss data.',
     ),
   ),

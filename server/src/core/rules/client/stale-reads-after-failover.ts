@@ -1,4 +1,5 @@
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
+import { nameRulePage } from '../../format/commands.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
@@ -97,7 +98,7 @@ datastax-java-driver {
           `After an outage, keep the client port of the nodes in ${local} closed until all hints are delivered.`,
           msg`If the outage was longer than the hint window${window}, first run ${formatRepair({ on: 'those nodes' })}.`,
         ),
-        help: 'After an outage, follow the steps in `foretell explain client/stale-reads-after-failover`',
+        help: text`After an outage, follow the steps in ${nameRulePage('client/stale-reads-after-failover')}`,
       }
     }),
 })

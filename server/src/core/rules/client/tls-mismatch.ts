@@ -1,3 +1,4 @@
+import { mentionPlan } from '../../format/commands.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { namePlan, text } from '../../format/text.ts'
 import { listUsedNodes } from '../../model/client/client-routing.ts'
@@ -20,7 +21,7 @@ export default defineRule({
     ),
   ),
   rationale: 'Every connection fails if only one side uses TLS. The driver does not negotiate TLS with the node.',
-  remedy: 'Enable TLS in the client and on the nodes. To avoid downtime, follow `foretell plan client-encryption`.',
+  remedy: text`Enable TLS in the client and on the nodes. To avoid downtime, follow ${mentionPlan('client-encryption')}.`,
   sources: ['cassandra.yaml: client_encryption_options', 'Java driver: reference.conf, advanced.ssl-engine-factory'],
   invalid: `
 #- cluster: 1x3

@@ -1,7 +1,9 @@
 import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
 import { extendedExpirationSince, legacyMaxExpirationSeconds } from '../../catalog/cql-schema-errors.ts'
+import { nameRulePage } from '../../format/commands.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { text } from '../../format/text.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
@@ -107,7 +109,7 @@ CREATE TABLE shop.invoices (id uuid PRIMARY KEY) WITH default_time_to_live = 630
           !isOldVersion &&
             'To lift the limit, change that setting to `UPGRADING` and then to `NONE`, each with a rolling restart.',
         ),
-        help: 'Lower the TTL if the data may expire before 2038, or see `foretell explain cql/ttl-overflow`',
+        help: text`Lower the TTL if the data may expire before 2038, or see ${nameRulePage('cql/ttl-overflow')}`,
       }
     }
   }),

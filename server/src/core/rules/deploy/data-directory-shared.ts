@@ -1,5 +1,6 @@
 import { describeStorage, hasKnownStorage, listStorageLocations } from '../../changes/deployment/storage-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { nameRulePage } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { ifDeployed, text } from '../../format/text.ts'
@@ -85,7 +86,7 @@ services:
           `They share ${describeStorage(location)}.`,
           areReplicas && 'Containers of one Compose service share its volumes.',
         ),
-        help: text`Give each node its own ${areReplicas && 'Compose service and '}volume${ifDeployed('; if they have already run, first follow `foretell explain deploy/data-directory-shared`')}`,
+        help: text`Give each node its own ${areReplicas && 'Compose service and '}volume${ifDeployed(text`; if they have already run, first follow ${nameRulePage('deploy/data-directory-shared')}`)}`,
         entities: [nodes[1]!],
         relatedEntities: nodes,
       }

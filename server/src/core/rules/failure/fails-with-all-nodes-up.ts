@@ -1,6 +1,8 @@
 import { omitNetwork, omitTopologyChanges } from '../../analysis/failure/simulated-cluster.ts'
 import { noFailure } from '../../analysis/network/reachability.ts'
+import { nameCommand } from '../../format/commands.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import { text } from '../../format/text.ts'
 import { datacenterEntity } from '../../model/entity.ts'
 import { countNodesByDatacenter, isReplicationStatementAccepted } from '../../model/keyspace/keyspace-validation.ts'
 import { assessRequest } from '../../simulation/assessment/assess-request.ts'
@@ -80,7 +82,10 @@ CREATE KEYSPACE shop WITH replication =
           shortfall && msg`It needs ${shortfall.needed} [replica|replicas], but finds only ${shortfall.alive}.`,
           workload?.levelsAssumed === true && describeAssumedLevel(workload),
         ),
-        help: replication.kind === 'simple' ? adviseOnStrategy(keyspace) : 'Find the cause with `foretell resilience`',
+        help:
+          replication.kind === 'simple'
+            ? adviseOnStrategy(keyspace)
+            : text`Find the cause with ${nameCommand('resilience')}`,
         entities: [keyspace],
         relatedEntities: [cluster, datacenterEntity(cluster, client)],
       }

@@ -1,8 +1,8 @@
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { formatDuration } from '../../format/duration.ts'
-import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
-import { joinTexts, text } from '../../format/text.ts'
+import { bulletTexts, joinTextParagraphs, joinTexts, text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
@@ -26,10 +26,10 @@ export default defineRule({
     'max_hint_window.',
     'After an outage longer than gc_grace_seconds, it may also return deleted rows.',
   ),
-  remedy: joinParagraphs(
+  remedy: joinTextParagraphs(
     'To prepare for an outage, raise max_hint_window. This needs more disk space on the coordinators.',
     'After an outage:',
-    bulletList(...generalDownNodeAdvice),
+    bulletTexts(...generalDownNodeAdvice),
   ),
   sources: [
     'Cassandra: StorageProxy.shouldHint',

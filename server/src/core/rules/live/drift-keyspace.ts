@@ -1,5 +1,7 @@
 import { formatKeyspaceReplication, listReplicationFactorChanges } from '../../changes/changed-factors.ts'
+import { mentionPlan, nameRulePage } from '../../format/commands.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { joinTextParagraphs, joinTexts, text } from '../../format/text.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -27,10 +29,10 @@ export default defineRule({
     ),
     'Editing a `CREATE KEYSPACE IF NOT EXISTS` statement never changes an existing keyspace.',
   ),
-  remedy: joinParagraphs(
+  remedy: joinTextParagraphs(
     'If the running cluster is right, copy its replication into the CQL file.',
-    joinSentences(
-      'If the CQL file is right, follow the steps of `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF` or `foretell plan change-strategy`.',
+    joinTexts(
+      text`If the CQL file is right, follow the steps of ${mentionPlan('change-factor', '--keyspace KEYSPACE --dc DATACENTER --to RF')} or ${mentionPlan('change-strategy')}.`,
       'Changing the replication is not enough, because new replicas are empty until you repair them.',
     ),
   ),
@@ -127,7 +129,7 @@ function* compareReplication(keyspace: Keyspace, running: Keyspace): Iterable<Vi
       `It has ${code(inCluster || 0)} in the running cluster, but ${code(inFile || 0)} in this file.`,
       "Foretell simulates with the cluster's replication.",
     ),
-    help: 'If the cluster is right, update the file; if not, follow `foretell explain live/drift-keyspace`',
+    help: text`If the cluster is right, update the file; if not, follow ${nameRulePage('live/drift-keyspace')}`,
     related: [{ span: running.statement, message: 'replication in the running cluster' }],
     entities: [keyspace],
     fixes: () => createFixes(keyspace),

@@ -1,7 +1,7 @@
 import { noFailure } from '../../analysis/network/reachability.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
-import { text } from '../../format/text.ts'
+import { text, type Wording } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { compareMemberCounts } from '../../model/observed/cluster-membership.ts'
@@ -102,7 +102,7 @@ DN  172.18.0.3  12 GiB  16      100.0%            ...      rack1
   },
 })
 
-function adviseOnLeftovers(cluster: Cluster, nodes: readonly Node[]): string {
+function adviseOnLeftovers(cluster: Cluster, nodes: readonly Node[]): Wording {
   const scenario = buildScenario(cluster)
   const options = { nodes, removes: true, omitsNames: true }
   return adviseOnDownNodes(scenario, addDownNodes(scenario, noFailure), options).fallback

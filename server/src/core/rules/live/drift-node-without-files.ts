@@ -1,5 +1,6 @@
+import { mentionPlan } from '../../format/commands.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
+import { joinTexts, text } from '../../format/text.ts'
 import { isOnlyObserved, listOnlyObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 
@@ -17,9 +18,9 @@ export default defineRule({
     'Changes that you roll out from your files will miss the node, and Foretell cannot check its settings.',
     'If the node is down, it may be a former member that nobody removed.',
   ),
-  remedy: joinSentences(
+  remedy: joinTexts(
     'Add the configuration files of the node.',
-    'If the node is permanently gone, use `foretell plan remove-node --node NODE`, which checks that live nodes have all its data.',
+    text`If the node is permanently gone, use ${mentionPlan('remove-node', '--node NODE')}, which checks that live nodes have all its data.`,
   ),
   sources: ['Measured: nodetool status lists every member, up or down, 3.11.19 to 6.0-alpha2'],
   invalid: `

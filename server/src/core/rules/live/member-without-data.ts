@@ -1,7 +1,9 @@
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy } from '../../collections/lists.ts'
+import { mentionPlan, nameRulePage } from '../../format/commands.ts'
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
+import { bulletTexts, joinTextParagraphs, text } from '../../format/text.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -38,13 +40,13 @@ export default defineRule({
       'Its datacenter was added to the keyspaces, but not rebuilt.',
     ),
   ),
-  remedy: joinParagraphs(
+  remedy: joinTextParagraphs(
     'Run no `nodetool cleanup` on the other nodes, because they may hold the only copies. Then restore the data:',
-    bulletList(
+    bulletTexts(
       'If a volume is missing, stop the node and mount it.',
       `If the node replaced or lost its own data, run ${formatRepair(onThatNode)}.`,
-      'If it is an additional node, do the same. That cannot restore a keyspace at RF 1: then decommission the node, and add it again with `foretell plan add-node --dc DATACENTER --new NAME=ADDRESS,RACK`.',
-      'If the datacenter is new, finish `foretell plan add-datacenter --dc DATACENTER --new NAME=ADDRESS,RACK`.',
+      text`If it is an additional node, do the same. That cannot restore a keyspace at RF 1: then decommission the node, and add it again with ${mentionPlan('add-node', '--dc DATACENTER --new NAME=ADDRESS,RACK')}.`,
+      text`If the datacenter is new, finish ${mentionPlan('add-datacenter', '--dc DATACENTER --new NAME=ADDRESS,RACK')}.`,
     ),
     generalDecommissionAdvice,
   ),
@@ -103,7 +105,7 @@ UJ  10.20.1.14  70 KiB   16      ?                 ...      r3
               ? 'The datacenter was probably never rebuilt.'
               : 'It probably joined as a seed or with `auto_bootstrap: false`, or lost its data directory.',
           ),
-          help: 'Run no cleanup; restore the data as `foretell explain live/member-without-data` describes',
+          help: text`Run no cleanup; restore the data as ${nameRulePage('live/member-without-data')} describes`,
           entities,
         }
       // More than system tables suggests a datacenter that holds only small keyspaces on purpose.

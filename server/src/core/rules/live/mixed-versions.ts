@@ -1,5 +1,7 @@
 import { groupBy } from '../../collections/group-by.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { capitalizeText, text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { defineRule } from '../rule.ts'
 
@@ -20,7 +22,7 @@ export default defineRule({
     'Repairs, schema changes and topology changes are not safe between major versions.',
     'A cluster should run mixed versions only during a rolling upgrade.',
   ),
-  remedy: 'Finish the upgrade. `foretell plan upgrade --to VERSION` lists the steps.',
+  remedy: text`Finish the upgrade. ${capitalizeText(mentionPlan('upgrade', '--to VERSION'))} lists the steps.`,
   sources: ['Measured: nodetool describecluster with one node of 5.0.9 among nodes of 4.1.10'],
   invalid: `
 #- peers.txt

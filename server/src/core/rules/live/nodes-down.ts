@@ -1,6 +1,7 @@
 import { unique } from '../../collections/lists.ts'
-import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
-import { text } from '../../format/text.ts'
+import { nameCommand } from '../../format/commands.ts'
+import { code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletTexts, joinTextParagraphs, joinTexts, text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
@@ -38,10 +39,10 @@ export default defineRule({
     'When one node is down, restarting another node can make requests fail.',
     'With RF 3, quorum requests fail if two replicas of the same data are down.',
   ),
-  remedy: joinParagraphs(
+  remedy: joinTextParagraphs(
     'Bring the down node back before you restart another node:',
-    bulletList(...generalDownNodeAdvice),
-    'To see which requests fail, run `foretell simulate`. If the node is already up again, save new nodetool output.',
+    bulletTexts(...generalDownNodeAdvice),
+    text`To see which requests fail, run ${nameCommand('simulate')}. If the node is already up again, save new nodetool output.`,
   ),
   sources: ['Measured: reads on clusters of 3.11 to 6.0 with one and two nodes killed'],
   invalid: `
@@ -142,7 +143,7 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
         ? 'never-works'
         : (isHarmless && advice?.copies !== 'only-here' && 'informs') || 'breaks-later',
       headline: describeDownNodes(down, failing),
-      detail: joinSentences(
+      detail: joinTexts(
         failing.length > 0 && `Right now, ${describeRequests(failing)} are failing for some or all data.`,
         uncertain.length > 0 &&
           `Depending on the ${uncertain.every(({ assessment }) => assessment.unmet?.dependency.kind === 'views') ? 'rows' : 'tokens'}, ${describeRequests(uncertain)} may fail now.`,
@@ -150,7 +151,7 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
           `Do not restart ${formatList(critical, 6, 'or')}, because ${describeRequests(atRisk)} could then fail.`,
         derived && `The \`Owns\` column shows ${formatReplication(derived.replication)}.`,
         !isKnown && 'Restarting another node may make data unavailable.',
-        advice && `${advice.fallback}.`,
+        advice && text`${advice.fallback}.`,
       ),
       help: describeNextStep(cluster, down, advice),
       entities: [first.declared!],

@@ -1,3 +1,4 @@
+import { nameRulePage } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -78,7 +79,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         'The clusters have separate data.',
         'A node that enters another ring with its old state gets none of the data that it then owns.',
       ),
-      help: 'Do not join them as they are, even if one is empty; follow `foretell explain live/separate-rings`',
+      help: text`Do not join them as they are, even if one is empty; follow ${nameRulePage('live/separate-rings')}`,
       entities: [cluster],
     }
   },

@@ -1,6 +1,7 @@
-import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { mentionPlan } from '../../format/commands.ts'
+import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
-import { text } from '../../format/text.ts'
+import { numberTexts, text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { findUnansweredView } from '../../model/observed/state-doubts.ts'
 import { defineRule } from '../rule.ts'
@@ -39,10 +40,10 @@ export default defineRule({
       'Local writes still succeed, but neither they nor their hints reach the other side.',
     ),
   ),
-  remedy: numberedList(
+  remedy: numberTexts(
     'Save both outputs again, to rule out a node that was restarting or paused.',
     'Run `ping -M do -s SIZE ADDRESS` between the nodes, with the MTU of the interface minus 28 as SIZE.',
-    'If only smaller packets get through, lower the MTU. For WireGuard, use `foretell plan change-mtu --to MTU`.',
+    text`If only smaller packets get through, lower the MTU. For WireGuard, use ${mentionPlan('change-mtu', '--to MTU')}.`,
     `If the fault lasted longer than max_hint_window, run ${formatRepair()}.`,
   ),
   sources: ['Measured: two sites of 5.0.9 behind a tunnel whose MTU is too large, with ICMP filtered'],

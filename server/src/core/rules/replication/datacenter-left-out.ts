@@ -1,7 +1,8 @@
 import { type AbandonedData, findAbandonedData } from '../../changes/abandoned-data.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatRebuild, formatRepair } from '../../format/nodetool-phrases.ts'
-import { offerPlans, text } from '../../format/text.ts'
+import { joinTextParagraphs, joinTexts, offerPlans, text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { countAllNodes } from '../../model/cluster/exact-counts.ts'
@@ -44,9 +45,9 @@ export default defineRule({
     'LOCAL_QUORUM and LOCAL_ONE requests always fail in a datacenter without replicas.',
     'Its clients have to read and write across the WAN.',
   ),
-  remedy: joinParagraphs(
-    joinSentences(
-      'If the datacenter serves clients, give it replicas with `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF`.',
+  remedy: joinTextParagraphs(
+    joinTexts(
+      text`If the datacenter serves clients, give it replicas with ${mentionPlan('change-factor', '--keyspace KEYSPACE --dc DATACENTER --to RF')}.`,
       'Reads can miss existing data until step 2 has finished.',
     ),
     numberedList(

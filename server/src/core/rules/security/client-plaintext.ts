@@ -1,3 +1,4 @@
+import { nameRulePage } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { joinTexts, namePlan, text } from '../../format/text.ts'
 import { hasSeveralDatacenters } from '../../model/cluster/cluster-extent.ts'
@@ -147,7 +148,7 @@ function describeRemedy(node: Node): Omit<ViolationText, 'headline'> {
         'Remove that setting, and move its clients to the regular port.',
         'Also set `optional: true` in client_encryption_options until all clients use TLS.',
       ),
-      help: 'Follow the steps in `foretell explain security/client-plaintext`',
+      help: text`Follow the steps in ${nameRulePage('security/client-plaintext')}`,
     }
   if (knownValue(getBooleanSetting(node, 'client_encryption_options.enabled')) === true)
     return { help: 'When all clients use TLS, set `optional: false` in client_encryption_options' }

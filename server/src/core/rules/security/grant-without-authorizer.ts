@@ -1,3 +1,4 @@
+import { mentionPlan } from '../../format/commands.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { namePlan, text } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
@@ -21,7 +22,7 @@ export default defineRule({
     'Cassandra rejects the statement, which stops a migration.',
     'Without an authorizer, every role may also read, change and drop everything.',
   ),
-  remedy: 'Follow `foretell plan login`, which enables CassandraAuthorizer without locking out clients.',
+  remedy: text`Follow ${mentionPlan('login')}, which enables CassandraAuthorizer without locking out clients.`,
   errorMessages: ['GRANT operation is not supported by AllowAllAuthorizer'],
   sources: ['Cassandra: AllowAllAuthorizer.grant', 'cassandra.yaml: authorizer'],
   supersededBy: [supersededByMisspelledKey],

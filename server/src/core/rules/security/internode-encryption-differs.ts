@@ -1,3 +1,4 @@
+import { nameRulePage } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -117,7 +118,7 @@ const effectAndRemedy = {
     '(2) Set internode_encryption and `optional: true` in server_encryption_options.',
     '(3) When all nodes match, remove `optional`.',
   ),
-  help: 'Align the nodes with the steps in `foretell explain security/internode-encryption-differs`',
+  help: text`Align the nodes with the steps in ${nameRulePage('security/internode-encryption-differs')}`,
 }
 
 const withFirst = (first: Node, nodes: readonly Node[]): readonly Node[] => [

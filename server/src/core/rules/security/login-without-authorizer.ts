@@ -1,3 +1,4 @@
+import { mentionPlan } from '../../format/commands.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { ifDeployed, namePlan, text } from '../../format/text.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
@@ -18,7 +19,7 @@ export default defineRule({
     'Every role that can log in may read, change and drop all data.',
     'One leaked password of any application is then enough to lose everything.',
   ),
-  remedy: 'Follow `foretell plan login`. It grants the permissions before all nodes check them.',
+  remedy: text`Follow ${mentionPlan('login')}. It grants the permissions before all nodes check them.`,
   sources: ['cassandra.yaml: authorizer', 'Apache Cassandra documentation: Security, authorization'],
   supersededBy: [
     supersededByMisspelledKey,

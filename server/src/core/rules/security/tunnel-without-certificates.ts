@@ -1,5 +1,6 @@
+import { mentionPlan } from '../../format/commands.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { namePlan, text } from '../../format/text.ts'
+import { joinTexts, namePlan, text } from '../../format/text.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -19,8 +20,8 @@ export default defineRule({
     'WireGuard encrypts the traffic, but any host in the mesh or behind a gateway can reach the storage port.',
     'Cassandra asks for no password there, so such a host can act as a node.',
   ),
-  remedy: joinSentences(
-    'If the mesh has hosts that you trust less than the nodes, enable TLS with `foretell plan internode-encryption --to all`.',
+  remedy: joinTexts(
+    text`If the mesh has hosts that you trust less than the nodes, enable TLS with ${mentionPlan('internode-encryption', '--to all')}.`,
     'Then set `require_client_auth: true` in server_encryption_options.',
   ),
   sources: ['cassandra.yaml: server_encryption_options', 'Cassandra: EncryptionOptions.require_client_auth'],

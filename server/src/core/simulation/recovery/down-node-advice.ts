@@ -9,9 +9,11 @@ import { noFailure } from '../../analysis/network/reachability.ts'
 import { getTotalRf, omitDatacenters } from '../../analysis/ring/cluster-topology.ts'
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { formatDuration } from '../../format/duration.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
+import { text, type Wording } from '../../format/text.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
@@ -32,9 +34,9 @@ export interface DownNodeAdvice {
   /** The first thing to do. Like `fallback`, it is one line without a final period. */
   readonly start: string
   /** What to do if the nodes cannot come back. */
-  readonly fallback: string
+  readonly fallback: Wording
   /** The same advice as a step before another outage: a phrase in lower case, and sentences without their periods. */
-  readonly restore: { readonly action: string; readonly conditions: readonly string[] }
+  readonly restore: { readonly action: string; readonly conditions: readonly Wording[] }
 }
 
 export interface AdviceOptions {
@@ -47,9 +49,9 @@ export interface AdviceOptions {
 }
 
 /** The same advice for the page of a rule, which knows no cluster. */
-export const generalDownNodeAdvice: readonly string[] = [
+export const generalDownNodeAdvice: readonly Wording[] = [
   `Start the node again. Hints cover an outage of up to max_hint_window (3 hours by default). After a longer one, run ${formatRepair(onThatNode)}.`,
-  'After gc_grace_seconds, its old data can bring deleted rows back. Then, or if it cannot start, use `foretell plan replace-node --node NODE`, which checks that live nodes have all its data.',
+  text`After gc_grace_seconds, its old data can bring deleted rows back. Then, or if it cannot start, use ${mentionPlan('replace-node', '--node NODE')}, which checks that live nodes have all its data.`,
   'Never replace or remove a node that has the only copy of some data. Start it with its disk, or restore a backup.',
 ]
 
@@ -89,7 +91,7 @@ export function adviseOnDownNodes(
   const limit = grace ? `${formatDuration(grace * 1000, 'rounded')} (gc_grace_seconds)` : 'gc_grace_seconds'
   const command = removes
     ? `remove ${it} with \`nodetool removenode HOST_ID\`, then run ${formatRepair()}`
-    : `use \`foretell plan replace-node --node ${toArgument(named[0]?.name, 'NODE')}\``
+    : text`use ${mentionPlan('replace-node', `--node ${toArgument(named[0]?.name, 'NODE')}`)}`
 
   // No known keyspace is at risk, but one that the files do not show may be.
   const isVerified = scenario !== undefined && knowsEveryReplica(scenario)
@@ -97,13 +99,13 @@ export function adviseOnDownNodes(
     copies: isVerified ? 'elsewhere' : 'unverified',
     keyspacesAtRisk,
     start: `Start ${subject} again, unless ${has} been down for more than ${limit}`,
-    fallback: `If ${subject} cannot come back${isVerified ? '' : ', and every keyspace has replicas on live nodes'}, ${command}`,
+    fallback: text`If ${subject} cannot come back${isVerified ? '' : ', and every keyspace has replicas on live nodes'}, ${command}`,
     restore: {
       action: `start ${subject} and repair ${it}`,
       conditions: [
         repair,
         `If ${has} been down for more than ${limit}, do not start ${it}, because deleted rows can come back`,
-        `Instead, ${command}${isVerified ? '' : ', once you know that every keyspace has replicas on live nodes'}`,
+        text`Instead, ${command}${isVerified ? '' : ', once you know that every keyspace has replicas on live nodes'}`,
       ],
     },
   }

@@ -8,6 +8,7 @@ import { type Failure, isAnythingDown } from '../../analysis/network/reachabilit
 import { formatDuration } from '../../format/duration.ts'
 import { getShownName, joinSentences, msg } from '../../format/message-template.ts'
 import { formatRebuild, formatRepair } from '../../format/nodetool-phrases.ts'
+import { renderText } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/client/workload.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
@@ -76,7 +77,7 @@ export function adviseRecovery(
   if (isClusterDown(outage)) return [joinSentences(clusterDownText, downNodes.length > 1 && describeCrash(downNodes))]
   if (needsNoRepair(outage)) {
     const { fallback } = adviseOnDownNodes(scenario, failure)
-    return [`Restart with the old data, however long the outage lasts. ${noRepairText}`, `${fallback}.`]
+    return [`Restart with the old data, however long the outage lasts. ${noRepairText}`, `${renderText(fallback)}.`]
   }
   const advice = forSeconds === undefined ? adviseAnyDuration(outage) : adviseDuration(outage, forSeconds)
   return [
@@ -277,7 +278,7 @@ function adviseAfterGrace(outage: Outage): readonly string[] {
     case 'keep-apart':
       return [`${lateAdvice.keepApart}, because deleted data can come back.`, lateAdvice.copyOut]
     case 'keep-data':
-      return [describeRestartWithOldData(outage, advice.keyspacesAtRisk), `${advice.fallback}.`]
+      return [describeRestartWithOldData(outage, advice.keyspacesAtRisk), `${renderText(advice.fallback)}.`]
     case 'rebuild':
       return [warning, describeRebuild(outage)]
     case 'replace':

@@ -50,6 +50,12 @@ export function listStatedDoubts({ result, results, doubts }: Assessment): reado
 export const formatDoubt = ({ cause, help, startsWithName }: DoubtText): string =>
   joinSentences(`${startsWithName ? cause : capitalize(cause)}.`, help)
 
+/** Returns undefined if the editor needs no words of its own for the first doubt. */
+export function formatEditorDoubt(doubts: readonly Doubt[]): string | undefined {
+  const [first] = describeDoubts(doubts)
+  return first?.editorHelp && formatDoubt({ ...first, help: first.editorHelp })
+}
+
 /** Names the first split of the network, without its help. Returns undefined if there is none. */
 export function describeSplit(doubts: readonly Doubt[]): DoubtText | undefined {
   const [split] = describeDoubts(doubts.filter(isSplitDoubt).slice(0, 1))

@@ -52,7 +52,7 @@ export function addOtherReading(finding: Finding, otherReading: string | undefin
   if (otherReading === undefined || finding.causedBy) return finding
   return reviseFinding(finding, occurrence => ({
     otherReading,
-    ...withHelp(occurrence, withOtherReading({ otherReading }, occurrence.help)),
+    ...withHelp(occurrence, withOtherReading({ otherReading }, occurrence.helpText)),
     ...mapFixes(occurrence, fixes => fixes.map(fix => ({ ...fix, safe: false, caution: fix.caution ?? 'guess' }))),
     plan: occurrence.plan,
   }))

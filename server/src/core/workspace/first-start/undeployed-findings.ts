@@ -5,6 +5,7 @@ import type { RawFinding } from '../../findings/finding.ts'
 import { withHelp } from '../../findings/revise-finding.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
+import { text } from '../../format/text.ts'
 import { keyspaceEntity } from '../../model/entity.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
@@ -40,14 +41,13 @@ export function reduceHelpToEdit(
     return { ...finding, isUndeployed: true, helpVersusFix: helpVersusFix === 'vaguer' ? 'replaced' : helpVersusFix }
 
   const altersRoles = cluster && finding.entities.includes(keyspaceEntity(cluster, authKeyspaceName))
-  const help = altersRoles ? `${edit}. ${adviseOnRoleSetup('the ALTER KEYSPACE')}` : edit
+  const help = altersRoles ? text`${edit}. ${adviseOnRoleSetup('the ALTER KEYSPACE')}` : edit
   // The plan still shows that this is advice on the design, which waits for a node in the wrong place.
   const delayedPlan = plan ?? finding.delayedPlan
   return {
     ...finding,
     ...withHelp(finding, help),
     ...(delayedPlan && { delayedPlan }),
-    planParts: [],
     isUndeployed: true,
   }
 }

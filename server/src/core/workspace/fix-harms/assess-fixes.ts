@@ -110,8 +110,8 @@ function addHarms(finding: RawFinding, context: HarmContext): RawFinding {
 }
 
 function replaceAction(finding: RawFinding, action: string): Partial<RawFinding> {
-  const helpParts = [action, ...(finding.helpParts?.slice(1) ?? [])] as const
-  return { ...withHelp(finding, helpParts.join('. ')), helpParts }
+  const [, ...notes] = finding.helpParts ?? []
+  return { ...withHelp(finding, [action, ...notes].join('. ')), helpParts: [action, ...notes] }
 }
 
 /** Checks whether a harm that one revision leaves undecided is still possible, given the revision that is deployed. */

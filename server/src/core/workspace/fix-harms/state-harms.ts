@@ -3,9 +3,8 @@
 import { groupBy } from '../../collections/group-by.ts'
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
 import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
-import { sanitizeMessage } from '../../findings/sanitize-message.ts'
-import { joinSentences } from '../../format/message-template.ts'
-import { findPlanLink, listPlanParts, renderText } from '../../format/text.ts'
+import { sanitizeMessage, sanitizeText } from '../../findings/sanitize-message.ts'
+import { findPlanLink, joinTextsWith, renderText, text, type Wording } from '../../format/text.ts'
 import { type FixHarm, isCertainHarm } from '../../rules/fix-harm.ts'
 import type { Fix, FixCaveat } from '../../rules/rule.ts'
 import type { WorkspaceOptions } from '../workspace-options.ts'
@@ -25,7 +24,7 @@ export function stateHarms(finding: Finding, mayOccur: (harm: FixHarm) => boolea
 
   return reviseFinding(finding, occurrence => {
     const unstated = occurrence.unstated ?? occurrence
-    const { help, message, plan } = unstated
+    const { help, helpText, message, plan } = unstated
     const reviseFix = (fix: Fix) =>
       isCertainHarm(fix.harms?.filter(applies)) ? [] : stateConditions(fix, fix.harms?.filter(isPossible) ?? [])
     return {
@@ -33,6 +32,7 @@ export function stateHarms(finding: Finding, mayOccur: (harm: FixHarm) => boolea
       ...mapFixes(unstated, fixes => fixes.flatMap(reviseFix)),
       ...(reviseHelp(unstated, unstated.listAdviceHarms?.().filter(isPossible) ?? []) ?? {
         help,
+        helpText,
         message,
         plan,
         briefHelp: undefined,
@@ -45,19 +45,19 @@ function listWordings(harms: readonly FixHarm[]): readonly HarmWording[] {
   return [...groupBy(harms, ({ kind }) => kind).values()].map(([first, ...rest]) => describeHarms([first!, ...rest]))
 }
 
-function toCaveat(action: string, wordings: readonly HarmWording[]): FixCaveat {
+function toCaveat<A>(action: A, wordings: readonly HarmWording[]): Omit<FixCaveat, 'action'> & { readonly action: A } {
   const effects = wordings.flatMap(({ effect }) => effect ?? [])
   return { action, effects, conditions: wordings.flatMap(({ condition }) => condition ?? []) }
 }
 
 /** A help has room for sentences. */
-function explainCaveat({ action, effects, conditions }: FixCaveat): string {
-  const sentences = [
-    action.endsWith('?') ? action : `${action}.`,
-    effects.length > 0 && `Take care, because that ${effects.join(' and ')}.`,
-    conditions.length > 0 && `Make that change only if ${conditions.join(', and only if ')}.`,
+function explainCaveat({ action, effects, conditions }: ReturnType<typeof toCaveat<Wording>>): Wording {
+  const cautions = [
+    ...(effects.length > 0 ? [`Take care, because that ${effects.join(' and ')}`] : []),
+    ...(conditions.length > 0 ? [`Make that change only if ${conditions.join(', and only if ')}`] : []),
   ]
-  return effects.length + conditions.length === 0 ? action : joinSentences(...sentences).slice(0, -1)
+  if (cautions.length === 0) return action
+  return text`${action}${!renderText(action).endsWith('?') && '.'} ${cautions.join('. ')}`
 }
 
 /** A title has the same words in parentheses. */
@@ -96,7 +96,7 @@ function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Part
 
   // A possible harm adds a condition to the action, followed by what to do if it does not hold. For a certain harm,
   // that advice replaces the action.
-  const [help, ...notes] = finding.helpParts ?? [finding.help]
+  const [help, ...notes] = finding.helpParts ?? [finding.helpText]
   const action = (finding.helpVersusFix === 'vaguer' && finding.fixes()[0]?.title) || help
   const sentences = [
     ...(certain.length > 0 && otherwise
@@ -110,16 +110,15 @@ function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Part
           ),
           ...notes,
         ]),
-    ...(otherwise ? [renderText(otherwise, undefined, finding.span.file.isSketch)] : []),
+    ...(otherwise ? [finding.span.file.isSketch ? renderText(otherwise, undefined, true) : otherwise] : []),
   ]
 
   const plan = findPlanLink(otherwise ?? '')
   const hasRecipe = otherwise && !plan && certain.length === 0 && !wordings[first]!.standsAlone
-  const briefHelp = hasRecipe ? sanitizeMessage(sentences.slice(0, -1).join('. ')) : undefined
+  const join = (all: readonly Wording[]): Wording => sanitizeText(joinTextsWith('. ', all))
   return {
-    ...withHelp(finding, sanitizeMessage(sentences.join('. '))),
+    ...withHelp(finding, join(sentences)),
     plan,
-    planParts: listPlanParts(otherwise ?? ''),
-    briefHelp,
+    briefHelp: hasRecipe ? join(sentences.slice(0, -1)) : undefined,
   }
 }

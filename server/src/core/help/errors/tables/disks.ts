@@ -1,5 +1,8 @@
 /** Disks, permissions, and damaged files. */
+
+import { mentionPlan } from '../../../format/commands.ts'
 import { formatRepair, onThatNode } from '../../../format/nodetool-phrases.ts'
+import { capitalizeText, text } from '../../../format/text.ts'
 import { cause, type KnownError } from '../known-error.ts'
 
 const wrongOwner = cause(
@@ -135,7 +138,7 @@ export const diskErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The data comes from a newer version, or from one that is too old, as after a change of the image tag.',
-        'Start the version that wrote it. `foretell plan upgrade --to VERSION` gives the steps to a newer one.',
+        text`Start the version that wrote it. ${capitalizeText(mentionPlan('upgrade', '--to VERSION'))} gives the steps to a newer one.`,
         'migration/path-not-supported',
       ),
     ],

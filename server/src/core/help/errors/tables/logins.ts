@@ -1,5 +1,8 @@
 /** Logins and permissions. */
+
+import { mentionPlan } from '../../../format/commands.ts'
 import { formatRepair } from '../../../format/nodetool-phrases.ts'
+import { text } from '../../../format/text.ts'
 import { cause, type KnownError, nameOrThe, tagged } from '../known-error.ts'
 import { nodesDown, overloaded } from './shared-causes.ts'
 
@@ -45,7 +48,7 @@ export const loginErrors: readonly KnownError[] = [
       {
         ...cause(
           'Keyspace `system_auth` has too few live replicas here. By default it has one, on any node of any datacenter.',
-          'Look for DN in `nodetool status`. Once all nodes are up, give the keyspace replicas in each datacenter with `foretell plan change-strategy`.',
+          text`Look for DN in \`nodetool status\`. Once all nodes are up, give the keyspace replicas in each datacenter with ${mentionPlan('change-strategy')}.`,
           'replication/system-keyspace-not-per-datacenter',
           'live/nodes-down',
         ),
@@ -121,7 +124,11 @@ export const loginErrors: readonly KnownError[] = [
     precedence: 'notice',
     meaning: 'The client has credentials, and the node did not ask for them.',
     causes: [
-      cause('Authentication is off on the node.', 'To turn it on, use `foretell plan login`.', 'security/open-login'),
+      cause(
+        'Authentication is off on the node.',
+        text`To turn it on, use ${mentionPlan('login')}.`,
+        'security/open-login',
+      ),
     ],
   },
   {
@@ -156,7 +163,7 @@ export const loginErrors: readonly KnownError[] = [
     causes: [
       cause(
         '`authenticator` or `authorizer` still has its default, which allows everything.',
-        'Use `foretell plan login`. If you have set them, check that the node reads that file and was restarted.',
+        text`Use ${mentionPlan('login')}. If you have set them, check that the node reads that file and was restarted.`,
         'deploy/variable-without-effect',
         'security/open-login',
       ),

@@ -1,4 +1,7 @@
 /** JMX, as nodetool and Reaper use it. */
+
+import { nameCommand } from '../../../format/commands.ts'
+import { text } from '../../../format/text.ts'
 import { cause, type KnownError } from '../known-error.ts'
 
 const jmxClient = ['nodetool', 'jmx', '7199', 'RMIServer', 'jmxrmi']
@@ -73,7 +76,7 @@ export const nodetoolErrors: readonly KnownError[] = [
       { ...onlyLocal, when: ({ isLoopback, addresses }) => addresses.length > 0 && !isLoopback },
       cause(
         'Cassandra is still starting, or has stopped.',
-        'Run `foretell explain` on its system.log. If that just ends, look for a kill in `dmesg`.',
+        text`Run ${nameCommand('explain')} on its system.log. If that just ends, look for a kill in \`dmesg\`.`,
         'jvm/heap-beyond-memory',
       ),
       cause('JMX uses another port.', 'Pass the `JMX_PORT` of cassandra-env.sh with `-p`.'),
@@ -101,7 +104,7 @@ export const nodetoolErrors: readonly KnownError[] = [
     messages: ['nodetool: Failed to connect to'],
     meaning: 'nodetool cannot use the JMX port of the node.',
     causes: [
-      cause('Cassandra is still starting, or has stopped.', 'Run `foretell explain` on its system.log.'),
+      cause('Cassandra is still starting, or has stopped.', text`Run ${nameCommand('explain')} on its system.log.`),
       onlyLocal,
     ],
   },

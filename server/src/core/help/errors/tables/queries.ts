@@ -1,4 +1,7 @@
 /** Statements that the coordinator rejects. */
+
+import { nameCommand } from '../../../format/commands.ts'
+import { bySurface, text } from '../../../format/text.ts'
 import { cause, type KnownError } from '../known-error.ts'
 
 const largeBatch = cause(
@@ -156,7 +159,7 @@ export const queryErrors: readonly KnownError[] = [
     causes: [
       cause(
         'It has a typo, a reserved word, SQL that CQL lacks, several statements in one request, or syntax of a newer version.',
-        'Look just before the position in the message. `foretell check` reads .cql files as your version does.',
+        text`Look just before the position in the message. ${bySurface(nameCommand('check'), 'Foretell')} reads .cql files as your version does.`,
         'syntax/cql-unreadable',
         'syntax/cql-consistency-clause',
       ),

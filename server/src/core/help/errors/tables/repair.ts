@@ -1,5 +1,7 @@
 /** The errors of `nodetool repair`, and of the replicas that take part in it. */
 
+import { nameCommand } from '../../../format/commands.ts'
+import { text } from '../../../format/text.ts'
 import { cause, type KnownError } from '../known-error.ts'
 import { largePacketsLost, mixedVersions, nodesDown, overloaded, storagePortBlocked } from './shared-causes.ts'
 
@@ -59,7 +61,7 @@ export const repairErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The replica in the message hit an error, such as a corrupt SSTable or an overlapping repair.',
-        'Run `foretell explain` on its system.log.',
+        text`Run ${nameCommand('explain')} on its system.log.`,
       ),
       overlappingRepairs,
     ],

@@ -1,5 +1,7 @@
 /** Requests that reached a coordinator, and failed because of its replicas. */
 
+import { mentionPlan, nameCommand } from '../../../format/commands.ts'
+import { capitalizeText, text } from '../../../format/text.ts'
 import { pluralize } from '../../../format/text-format.ts'
 import type { ErrorFacts } from '../error-facts.ts'
 import { cause, type KnownCause, type KnownError } from '../known-error.ts'
@@ -105,7 +107,7 @@ const unavailableCauses: readonly KnownCause[] = [
   {
     ...cause(
       'The keyspace uses SimpleStrategy, which may put the replicas in another datacenter.',
-      'Check `DESCRIBE KEYSPACE`, and use `foretell plan change-strategy`.',
+      text`Check \`DESCRIBE KEYSPACE\`, and use ${mentionPlan('change-strategy')}.`,
       'replication/simple-strategy',
     ),
     tag: 'simple-strategy',
@@ -114,7 +116,7 @@ const unavailableCauses: readonly KnownCause[] = [
   {
     ...cause(
       'The keyspace has a single replica, and its node is down.',
-      'Once that node is back, use `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF`.',
+      text`Once that node is back, use ${mentionPlan('change-factor', '--keyspace KEYSPACE --dc DATACENTER --to RF')}.`,
       'replication/single-copy',
     ),
     startsNode: true,
@@ -124,7 +126,7 @@ const unavailableCauses: readonly KnownCause[] = [
   {
     ...cause(
       'The replication factor is too low for this level to survive one failure.',
-      '`foretell resilience` shows the margin.',
+      text`${capitalizeText(nameCommand('resilience'))} shows the margin.`,
       'failure/lost-with-one-node',
       'failure/lost-with-one-rack',
       'failure/lost-with-one-zone',
@@ -329,7 +331,7 @@ export const requestErrors: readonly KnownError[] = [
     causes: [
       cause(
         'Usually a read met too many tombstones, or a write was too large.',
-        'Only the system.log of that replica tells. Run `foretell explain` on it.',
+        text`Only the system.log of that replica tells. Run ${nameCommand('explain')} on it.`,
       ),
     ],
   },

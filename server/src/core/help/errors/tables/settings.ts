@@ -1,4 +1,7 @@
 /** A node does not start, because it rejects its cassandra.yaml. */
+
+import { nameCommand } from '../../../format/commands.ts'
+import { bySurface, capitalizeText, text } from '../../../format/text.ts'
 import { cause, type KnownError } from '../known-error.ts'
 
 const wrongValue = ['settings/wrong-type', 'settings/wrong-unit', 'settings/out-of-range']
@@ -23,14 +26,14 @@ export const settingErrors: readonly KnownError[] = [
     causes: [
       cause(
         'cassandra.yaml was written for another version.',
-        'Remove or rename the listed settings. `foretell check --cassandra VERSION` gives their replacements.',
+        text`Remove or rename the listed settings. ${capitalizeText(nameCommand('check --cassandra', 'VERSION'))} gives their replacements.`,
         'settings/key-from-another-version',
         'migration/version-contradicted',
         'migration/refused-after-upgrade',
       ),
       cause(
         'A setting is misspelled or wrongly indented.',
-        '`foretell check` names the closest setting.',
+        text`${capitalizeText(nameCommand('check'))} names the closest setting.`,
         'settings/unknown-key',
       ),
     ],
@@ -73,7 +76,7 @@ export const settingErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The value has the wrong type, spelling or unit.',
-        '`foretell check` shows the line and what it accepts.',
+        text`${capitalizeText(nameCommand('check'))} shows the line and what it accepts.`,
         ...wrongValue,
       ),
     ],
@@ -94,7 +97,7 @@ export const settingErrors: readonly KnownError[] = [
     causes: [
       cause(
         'A line has the wrong indentation, a tab, or no space after its colon.',
-        'Look at the line in the message and the one before it, or run `foretell check`.',
+        text`Look at the line in the message and the one before it, or ${bySurface('run', 'open')} ${nameCommand('check')}.`,
         'syntax/yaml-unreadable',
         'syntax/merge-conflict',
       ),
@@ -108,7 +111,7 @@ export const settingErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The file has a syntax error or a value of the wrong type.',
-        '`foretell check` shows the line.',
+        text`${capitalizeText(nameCommand('check'))} shows the line.`,
         'syntax/yaml-unreadable',
         ...wrongValue,
       ),
@@ -174,7 +177,7 @@ export const settingErrors: readonly KnownError[] = [
     causes: [
       cause(
         'One of the settings in the message was changed without the other.',
-        '`foretell check` shows both lines.',
+        text`${capitalizeText(nameCommand('check'))} shows both lines.`,
         'settings/startup-conflict',
       ),
     ],

@@ -1,4 +1,7 @@
 /** A node does not start because its configuration does not fit its data, its host or its seeds. */
+
+import { mentionPlan } from '../../../format/commands.ts'
+import { text } from '../../../format/text.ts'
 import { cause, type KnownError, tagged } from '../known-error.ts'
 import { storagePortBlocked } from './shared-causes.ts'
 
@@ -345,7 +348,7 @@ export const startupErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The node runs elsewhere, or the service requires IMDSv2 or is out of reach of containers.',
-        'Allow the access, or use `foretell plan change-snitch --to GossipingPropertyFileSnitch`, which keeps the datacenter and rack.',
+        text`Allow the access, or use ${mentionPlan('change-snitch', '--to GossipingPropertyFileSnitch')}, which keeps the datacenter and rack.`,
       ),
     ],
   },

@@ -1,10 +1,13 @@
 /** TLS, between nodes and for clients. */
+
+import { mentionPlan } from '../../../format/commands.ts'
+import { capitalizeText, text } from '../../../format/text.ts'
 import { cause, type KnownError } from '../known-error.ts'
 import { clientTlsMismatch } from './shared-causes.ts'
 
 const internodeMismatch = cause(
   'The nodes differ in `server_encryption_options`.',
-  'Compare them. `foretell plan internode-encryption --to all` changes them without an outage.',
+  text`Compare them. ${capitalizeText(mentionPlan('internode-encryption', '--to all'))} changes them without an outage.`,
   'security/internode-encryption-differs',
 )
 

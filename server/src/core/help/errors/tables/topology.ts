@@ -1,4 +1,7 @@
 /** Joining, replacing, rebuilding and removing nodes, and the streams that these need. */
+
+import { mentionPlan } from '../../../format/commands.ts'
+import { text } from '../../../format/text.ts'
 import { cause, type KnownError, nameOrThe, tagged } from '../known-error.ts'
 import { largePacketsLost, mixedVersions, nodesDown, schemasDiffer, storagePortBlocked } from './shared-causes.ts'
 
@@ -63,7 +66,7 @@ export const topologyErrors: readonly KnownError[] = [
         'no-source-replicas',
         cause(
           'The keyspace has no replica of the range in the source datacenter, as with SimpleStrategy.',
-          'Check `DESCRIBE KEYSPACE`, and use `foretell plan change-strategy`.',
+          text`Check \`DESCRIBE KEYSPACE\`, and use ${mentionPlan('change-strategy')}.`,
           'replication/simple-strategy',
           'replication/system-keyspace-not-per-datacenter',
         ),
@@ -251,7 +254,7 @@ export const topologyErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The replication factor is too high for the remaining nodes. `system_distributed` has 3 by default.',
-        'Add a node first, or lower it with `foretell plan change-factor --keyspace KEYSPACE --dc DATACENTER --to RF`. `--force` leaves fewer copies of the data.',
+        text`Add a node first, or lower it with ${mentionPlan('change-factor', '--keyspace KEYSPACE --dc DATACENTER --to RF')}. \`--force\` leaves fewer copies of the data.`,
       ),
     ],
   },
@@ -274,7 +277,7 @@ export const topologyErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The node runs, or the host ID is that of another node.',
-        'Check the ID in `nodetool status`. For a live node, use `foretell plan decommission --node NODE`.',
+        text`Check the ID in \`nodetool status\`. For a live node, use ${mentionPlan('decommission', '--node NODE')}.`,
       ),
     ],
   },

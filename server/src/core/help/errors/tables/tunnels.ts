@@ -1,4 +1,7 @@
 /** The errors of a running tunnel: from the kernel module, wireguard-go, and programs that send through it. */
+
+import { mentionPlan } from '../../../format/commands.ts'
+import { capitalizeText, text } from '../../../format/text.ts'
 import { cause, type KnownError } from '../known-error.ts'
 
 const wrongKey = cause(
@@ -113,7 +116,7 @@ export const tunnelErrors: readonly KnownError[] = [
     causes: [
       cause(
         'A tunnel on the path has less room than the packet needs.',
-        'Set the MTU of WireGuard 80 bytes below that of the network, or 60 for IPv4. `foretell plan change-mtu --to MTU` gives the steps.',
+        text`Set the MTU of WireGuard 80 bytes below that of the network, or 60 for IPv4. ${capitalizeText(mentionPlan('change-mtu', '--to MTU'))} gives the steps.`,
         'mtu/above-underlay',
         'mtu/differs',
       ),

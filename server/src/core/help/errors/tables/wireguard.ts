@@ -1,4 +1,7 @@
 /** The errors of wg and wg-quick, and of the commands that wg-quick runs. */
+
+import { nameCommand } from '../../../format/commands.ts'
+import { bySurface, capitalizeText, text } from '../../../format/text.ts'
 import { cause, type KnownError } from '../known-error.ts'
 
 const noModule = cause(
@@ -82,7 +85,7 @@ export const wireGuardErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The value is incomplete or malformed.',
-        '`foretell check` shows the line. Separate ranges by commas, and write an endpoint as `host:port`.',
+        text`${capitalizeText(nameCommand('check'))} shows the line. Separate ranges by commas, and write an endpoint as \`host:port\`.`,
         'wireguard/refused-value',
         'wireguard/refused-line',
         'wireguard/unfilled-values',
@@ -116,7 +119,10 @@ export const wireGuardErrors: readonly KnownError[] = [
     causes: [
       cause(
         'The line before this message has the reason.',
-        'Run `foretell check` on the file.',
+        bySurface(
+          text`Run ${nameCommand('check')} on the file.`,
+          text`Open the file, and see ${nameCommand('check')}.`,
+        ),
         'wireguard/refused-line',
         'wireguard/refused-value',
       ),
