@@ -1,24 +1,9 @@
 /** The values that fixes write, and the text that they must leave alone. */
 import { describe, expect, test } from 'vitest'
 import routeWithoutPeer from '../../../server/src/core/rules/mesh/route-without-peer.ts'
-import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { buildTracedSnapshot, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
-
-/** Returns the first fix of a rule's first finding, with the lines that it writes. */
-function tryFirstFix(rule: string, fixture: string) {
-  const [finding] = getFindings(rule, fixture)
-  expect(finding, `a finding of ${rule}`).toBeDefined()
-  const [fix] = finding!.fixes()
-  if (!fix) return undefined
-  const files = new Map(fix.edits.map(({ span }) => [span.file.path, span.file]))
-  const lines = [...files.values()].flatMap(file =>
-    applyEdits(file, fix.edits)
-      .split('\n')
-      .filter(line => !file.text.split('\n').includes(line)),
-  )
-  return { ...fix, paths: [...files.keys()], lines: [...new Set(lines.map(line => line.trim()))] }
-}
+import { topology, tryFirstFix } from './first-fix.ts'
 
 describe('the MTU', () => {
   const host = (mtu: string) => `#- db1/wg0.conf
@@ -218,7 +203,6 @@ services:
 describe('a replication map', () => {
   const script = (map: string, keyspace = 'CREATE KEYSPACE shop') =>
     `#- schema.cql\n${keyspace} WITH replication = ${map};\n`
-  const topology = "'class': 'NetworkTopologyStrategy'"
   const logins = '#- cluster: 2x3\n#- */*/cassandra.yaml (patch)\nauthenticator: PasswordAuthenticator\n'
 
   test('keeps its comments and its layout when the strategy changes', () => {

@@ -1,0 +1,94 @@
+/** Fixes that edit a line of YAML or CQL, and the text around it that they must respect. */
+import { describe, expect, test } from 'vitest'
+import { getFindings } from '../../support/check.ts'
+import { patchNodes, tryFirstFix } from './first-fix.ts'
+
+describe('a key that no version has', () => {
+  const fix = (lines: string) =>
+    tryFirstFix('settings/unknown-key', `#- cassandra: 4.1\n#- cluster: 1x1\n${patchNodes(lines)}`)
+
+  test.each([
+    ['wan_mode: fast # why', ['# wan_mode: fast # why']],
+    ['read_repair_chance: 0.1', ['# read_repair_chance: 0.1']],
+    ['wan_mode:\n  #why\n\n  links:\n    - a\n  burst: 2', ['# wan_mode:', '# links:', '# - a', '# burst: 2']],
+  ])('is commented out: %j', (lines, written) => {
+    expect(fix(lines)).toMatchObject({ lines: written, safe: false })
+  })
+
+  test.each([
+    ['is about a protection', 'Firewall_Zone: inner'],
+    ['is about logins', 'admin_user: ops'],
+    ['belongs in another file', 'max_heap_size: 8G'],
+    ['belongs in a block', 'roll_cycle: HOURLY'],
+    ['belongs at the top', 'full_query_logging_options:\n  concurrent_reads: 64'],
+    ['nearly exists in another version', 'storage_compatibility_mod: NONE'],
+    ['repeats a setting', 'num_tokenz: 4'],
+    ['is of another product', 'nodesync: { rate_in_kb: 1024 }'],
+    ['shares its line', 'full_query_logging_options: { wan_mode: fast }'],
+    ['is followed by a comma', 'full_query_logging_options: {\n  wan_mode: fast,\n  block: true }'],
+  ])('is removed only as a guess if it %s', (_, lines) => {
+    expect(fix(lines)).toMatchObject({ title: expect.stringMatching(/^Remove /), safe: false, caution: 'guess' })
+  })
+})
+
+describe('a second contact point', () => {
+  const fix = (path: string, text: string) =>
+    tryFirstFix('client/fragile-contact-points', `#- cluster: 1x2\n#- ${path}\n${text}`)?.lines
+  const spring = (points: string) => `spring: { cassandra: { contact-points: ${points}, local-datacenter: dc1 } }`
+  const compose = (environment: string) => `services:\n  app:\n    image: example/app\n    environment: ${environment}`
+  const key = 'SPRING_CASSANDRA_CONTACT_POINTS'
+
+  test.each([
+    ['[ 10.20.1.11 ]', '[ 10.20.1.11,10.20.1.12 ]'],
+    ['[ "10.20.1.11" ]', '[ "10.20.1.11", "10.20.1.12" ]'],
+    ['"10.20.1.11"', '"10.20.1.11,10.20.1.12"'],
+    ['10.20.1.11', '"10.20.1.11,10.20.1.12"'],
+  ])('turns %s into %s', (value, written) => {
+    expect(fix('app/application.yml', spring(value))).toEqual([spring(written)])
+  })
+
+  test.each([
+    [`[${key}=10.20.1.11]`, `environment: ["${key}=10.20.1.11,10.20.1.12"]`],
+    [`\n      ${key}: 10.20.1.11`, `${key}: 10.20.1.11,10.20.1.12`],
+    [`\n      ${key}: \${HOSTS:-10.20.1.11}`, `${key}: \${HOSTS:-10.20.1.11,10.20.1.12}`],
+    [`\n      ${key}_0: 10.20.1.11`, undefined],
+  ])('in the environment %j', (environment, line) => {
+    expect(fix('compose.yaml', compose(environment))?.[0]).toBe(line)
+  })
+
+  test('is an item of its own in HOCON', () => {
+    const file = (points: string) => `datastax-java-driver.basic.contact-points = [${points}]`
+    const local = 'datastax-java-driver.basic.load-balancing-policy.local-datacenter = dc1'
+    expect(fix('app/application.conf', `${file('\n"10.20.1.11:9042"')}\n${local}`)).toEqual([
+      '"10.20.1.11:9042", "10.20.1.12:9042"]',
+    ])
+  })
+})
+
+test.each([
+  ["'dc1: 3", "'dc1': 3"],
+  ["dc1': 3", "'dc1': 3"],
+])('a statement on several lines gets the quote that %s lacks', (written, meant) => {
+  const script = `CREATE KEYSPACE shop\nWITH replication = {\n  'class': 'NetworkTopologyStrategy',\n  ${written}\n};`
+  expect(tryFirstFix('syntax/cql-unreadable', `#- schema.cql\n${script}`)).toMatchObject({
+    title: 'Insert the missing quote',
+    lines: [meant],
+  })
+})
+
+test.each([
+  ['a key that is indented too far', 'num_tokens: 16\n  rpc_address: db1', 'not indented like the other keys'],
+  ['two keys on a line', 'num_tokens: 16 rpc_address: db1', 'colon'],
+  ['a key below a value on a line of its own', 'cdc_raw_directory:\n  /cdc\n  rpc_address: db1', 'colon'],
+  ['a colon in a list', 'data_file_directories:\n  - /data\n    rpc_address: db1', 'colon'],
+  [
+    'a key that is not indented enough',
+    'audit_logging_options:\n  block: true\nenabled: true\n  roll_cycle: DAILY',
+    'indent',
+  ],
+  ['a missing space above the error', 'num_tokens:16\nrpc_address: db1', 'colon followed by a space'],
+  ['a missing quote above the error', 'rpc_address: "db1\nlisten_address: "db1"', 'of a syntax error'],
+])('%s is called that', (_, lines, problem) => {
+  const [finding] = getFindings('syntax/yaml-unreadable', `#- cassandra.yaml\ncluster_name: prod\n${lines}`)
+  expect(finding!.headline).toContain(problem)
+})
