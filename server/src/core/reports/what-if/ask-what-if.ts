@@ -57,7 +57,7 @@ export function* askWhatIf(
   const tried = yield* applyTrial(snapshot, question)
   if (!tried.ok) return { problem: tried.error, markdown: '' }
   const { cluster, steps } = tried.value
-  const result = yield* buildFailureReportTask(tried.value.snapshot, { cluster, lose, replication })
+  const result = yield* buildFailureReportTask(tried.value.snapshot, { cluster, lose, replication, surface: 'editor' })
   if (!result.ok) return { problem: result.error, markdown: '' }
   const isChanged = tried.value.snapshot !== snapshot
   const markdown = renderFailureMarkdown(result.value, isChanged)

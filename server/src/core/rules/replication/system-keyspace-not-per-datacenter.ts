@@ -2,9 +2,10 @@ import type { ReplicaShortage } from '../../analysis/failure/single-points-of-fa
 import { getDatacenterRf, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
+import { nameRulePage } from '../../format/commands.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
-import { ifDeployed, type Wording } from '../../format/text.ts'
+import { ifDeployed, text, type Wording } from '../../format/text.ts'
 import { isStated } from '../../model/client/client.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
@@ -174,7 +175,7 @@ function adviseOnSimpleRoles(cluster: Cluster, from: number, intro = ''): Wordin
   const hasNames = cluster.datacenters.length > 0 && cluster.nodesWithoutDatacenter.length === 0
   return hasNames
     ? adviseOnSpreading({ keyspace: authKeyspaceName, cluster, from }, recommendedRf, intro)
-    : 'Follow the steps in `foretell explain replication/system-keyspace-not-per-datacenter`'
+    : text`Follow the steps in ${nameRulePage('replication/system-keyspace-not-per-datacenter')}`
 }
 
 function checkExplicit(cluster: Cluster, keyspace: Keyspace, logins: LoginWorkload): Violation | undefined {
