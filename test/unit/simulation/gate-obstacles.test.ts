@@ -7,6 +7,7 @@ import { listGateObstacles } from '../../../server/src/core/simulation/verdict/o
 import { createKeyspace } from './simulation-fixtures.ts'
 import {
   client,
+  declare,
   description,
   lose,
   type Options,
@@ -28,6 +29,7 @@ function simulate(fixture: string, down: readonly number[], options = defaults):
 const authenticator = (name: string): string => `#- */*/cassandra.yaml (patch)\nauthenticator: ${name}\n`
 const logins = authenticator('PasswordAuthenticator')
 const locate = (lines: string): string => `${oneSite}#- dc1/db4/cassandra-rackdc.properties\n${lines}\n`
+const stateRf = (name: string): string => declare(`keyspaces: { ${name}: { replication: { dc1: 3 } } }`)
 const movable = client('load-balancing-policy.local-datacenter = ${?DC}')
 const unplaced =
   twoSites +
@@ -40,6 +42,9 @@ test.each<[string, string, number[], string, Options?]>([
   ['a schema alone', shop({ dc1: 3 }), [0], 'assumed-nodes'],
   ['nodes alone', '#- cluster: 1x3\n', [0], 'assumed-replication'],
   ['a replication to try', oneSite, [0], 'replication-option', { replication: '3' }],
+  ['a replication that only foretell.yaml has', oneSite + stateRf('logs'), [0], 'assumed-replication'],
+  ['the same outside the selection', oneSite + stateRf('logs'), [0], '', { keyspaces: ['shop'] }],
+  ['the same for the roles', oneSite + stateRf('system_auth'), [0], 'assumed-replication', { keyspaces: ['shop'] }],
   ['roles with an unknown RF', oneSite + logins, [0], 'assumed-logins'],
   ['the same with nothing down', oneSite + logins, [], ''],
   ['roles with a known RF', oneSite + createKeyspace('system_auth', { dc1: 3 }) + logins, [0], ''],
