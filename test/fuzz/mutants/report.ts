@@ -3,6 +3,9 @@ import { readFileSync } from 'node:fs'
 import { relative } from 'node:path'
 import { getMutantKey, type Mutant } from './draw-mutants.ts'
 
+/** The description of each mutant to test, by its key. Stryker also makes others in the same files. */
+export type ChosenMutants = Readonly<Record<string, string>>
+
 /** Here, lines and columns count from 1. */
 interface MutantResult extends Mutant {
   readonly status: string
@@ -20,7 +23,7 @@ function countFromZero({ fileName, replacement, location: { start, end } }: Muta
   return { fileName, replacement, location: { start: shift(start), end: shift(end) } }
 }
 
-function describeMutant({ fileName, replacement, location: { start, end } }: Mutant): string {
+export function describeMutant({ fileName, replacement, location: { start, end } }: Mutant): string {
   const lines = readFileSync(fileName, 'utf8')
     .split('\n')
     .slice(start.line, end.line + 1)
@@ -39,7 +42,7 @@ export function selectSurvivors(mutants: readonly Mutant[], output: string): rea
   return mutants.filter(mutant => listed.has(describeMutant(mutant)))
 }
 
-function createReporter({ chosen }: { readonly chosen: readonly string[] }) {
+function createReporter({ chosen }: { readonly chosen: ChosenMutants }) {
   const results: MutantResult[] = []
   return {
     onDryRunCompleted({ result }: { result: { tests: readonly { name: string; status: number }[] } }): void {
@@ -50,10 +53,10 @@ function createReporter({ chosen }: { readonly chosen: readonly string[] }) {
         )
     },
     onMutantTested(result: MutantResult): void {
-      const mutant = countFromZero(result)
-      if (!chosen.includes(getMutantKey(mutant))) return
+      const description = chosen[getMutantKey(countFromZero(result))]
+      if (!description) return
       results.push(result)
-      console.log(`${result.status} ${describeMutant(mutant)}`)
+      console.log(`${result.status} ${description}`)
     },
     onMutationTestReportReady(): void {
       const caught = results.filter(({ status }) => caughtStatuses.includes(status))

@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { listSlowTests, listTests } from '../../../tasks/test-files.ts'
 import { drawMutants, getMutantKey, listAddedLines, listRanges, type Mutant, type Range } from './draw-mutants.ts'
-import { selectSurvivors } from './report.ts'
+import { describeMutant, selectSurvivors } from './report.ts'
 import type { RunnerOptions } from './runner.ts'
 import config from './stryker.json' with { type: 'json' }
 
@@ -86,10 +86,11 @@ async function testMutants(args: string[]): Promise<void> {
   console.log(`Testing ${mutants.length} of ${all.length} mutants with ${tests.length} test files.`)
   if (mutants.length === 0) return
 
+  const chosen = Object.fromEntries(mutants.map(mutant => [getMutantKey(mutant), describeMutant(mutant)]))
   const { Stryker } = await importStryker('core')
   await new Stryker({
     ...config,
-    ...({ tests, chosen: mutants.map(getMutantKey), secondsPerMutant: seconds ?? 0 } satisfies RunnerOptions),
+    ...({ tests, chosen, secondsPerMutant: seconds ?? 0 } satisfies RunnerOptions),
     ...(seconds && { timeoutFactor: 0, timeoutMS: config.timeoutMS + seconds * 1000 }),
     ...(concurrency && { concurrency }),
     mutate: listRanges(mutants),

@@ -5,7 +5,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { getMutantKey, type Mutant } from './draw-mutants.ts'
-import { testStatuses } from './report.ts'
+import { type ChosenMutants, testStatuses } from './report.ts'
 
 /** The global state that the mutated sources read and write. */
 interface MutationState {
@@ -26,8 +26,7 @@ interface MutantRun {
 
 export interface RunnerOptions {
   readonly tests: readonly string[]
-  /** The keys of the mutants to test. Stryker also makes others in the same files. */
-  readonly chosen: readonly string[]
+  readonly chosen: ChosenMutants
   readonly secondsPerMutant: number
 }
 
@@ -132,7 +131,7 @@ function createRunner({ tests: files, chosen, secondsPerMutant }: RunnerOptions)
 
   async function mutantRun(run: MutantRun): Promise<object> {
     const { id, fileName } = run.activeMutant
-    if (!chosen.includes(getMutantKey(run.activeMutant))) return { status: 'survived', nrOfTests: 0 }
+    if (!chosen[getMutantKey(run.activeMutant)]) return { status: 'survived', nrOfTests: 0 }
 
     const batches = planBatches(run)
     const deadline = getCpuSeconds() + (secondsPerMutant || Number.POSITIVE_INFINITY)
