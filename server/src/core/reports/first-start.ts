@@ -8,6 +8,7 @@ import { formatAlternatives, formatList } from '../format/text-format.ts'
 import { type Client, type ClientSetting, isStated } from '../model/client/client.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listensOnlyInTunnel } from '../model/cluster/endpoint-seeds.ts'
+import { isContainerNode } from '../model/cluster/single-node.ts'
 import { listStartOrder } from '../model/cluster/start-order.ts'
 import { listSeedsWithoutFiles } from '../model/cluster/unknown-seeds.ts'
 import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
@@ -58,7 +59,7 @@ export function describeFirstStart(
   )
   if (hasError) return undefined
 
-  const order = cluster.nodes.some(({ deployed }) => deployed?.pod)
+  const order = cluster.nodes.some(({ deployed }) => deployed?.pod ?? deployed?.operator)
     ? []
     : listStartOrder(cluster).map(({ name }) => name)
   const checklist = [
@@ -126,7 +127,7 @@ function describePorts(cluster: Cluster): readonly Line[] {
   const seeds = listSeedsWithoutFiles(cluster)
 
   // Containers of one deployment share a network without a firewall.
-  const mayHaveFirewall = cluster.nodes.some(({ deployed }) => !deployed?.container)
+  const mayHaveFirewall = !cluster.nodes.every(isContainerNode)
   return mayHaveFirewall
     ? [
         cluster.nodes.length > 1 &&
@@ -170,7 +171,7 @@ function describeStores(cluster: Cluster): readonly Line[] {
 }
 
 const describeEmptyData = ({ nodes }: Cluster): string =>
-  nodes.every(({ deployed }) => deployed?.container)
+  nodes.every(isContainerNode)
     ? 'The data volumes are empty.'
     : 'The data directories are empty. Some packages start Cassandra when they are installed.'
 

@@ -1,0 +1,219 @@
+/** The list of what the files cannot show has a line exactly where that line applies. */
+import { describe, expect, test } from 'vitest'
+import { analyse } from '../../../server/src/library/analyse.ts'
+import { parseFixture } from '../../support/fixture.ts'
+
+function describeStart(fixture: string, edit = (text: string, _path: string) => text) {
+  const files = parseFixture(fixture).files.map(({ path, text }) => ({ path, text: edit(text, path) }))
+  const { firstStart, findings } = analyse(files, { notDeployed: true }).check
+  expect(findings.filter(({ severity }) => severity === 'error').map(({ headline }) => headline)).toEqual([])
+  return firstStart!
+}
+
+const [one, three] = ['#- cluster: 1x1\n', '#- cluster: 1x3\n']
+const onAll = (lines: string) => `#- dc1/*/cassandra.yaml (patch)\n${lines}\n`
+const script = (...statements: string[]) => `#- schema.cql\n${statements.join('\n')}\n`
+const keyspace = (name: string, verb = 'CREATE') =>
+  `${verb} KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};`
+const driver = (folder: string, lines = '', datacenter = 'basic.load-balancing-policy.local-datacenter = dc1') => `
+#- ${folder}/application.conf
+datastax-java-driver {
+  basic.contact-points = ["10.20.1.11:9042", "10.20.1.12:9042"]
+  basic.session-keyspace = shop
+  ${datacenter}
+  ${lines}
+}
+`
+const python = (name: string) =>
+  `#- app/${name}.py\nfrom cassandra.cluster import Cluster\nsession = Cluster(["10.20.1.11", "10.20.1.12"]).connect("shop")\n`
+
+const internode = 'The nodes can reach each other on TCP port 7000.'
+const native = 'Clients can reach the nodes on TCP port 9042.'
+const emptyData = 'The data directories are empty. Some packages start Cassandra when they are installed.'
+const contactPoints = 'Every client has addresses of these nodes as its contact points.'
+const usual = [internode, native, emptyData, contactPoints]
+const listUnusual = (...input: Parameters<typeof describeStart>) =>
+  describeStart(...input).checklist.filter(line => !usual.includes(line))
+
+test('a plain cluster needs ports, empty directories and an order', () => {
+  expect(describeStart(three)).toEqual({
+    checklist: usual,
+    steps: ['Start the nodes one at a time, in this order: db1, db2, db3.'],
+    order: ['db1', 'db2', 'db3'],
+  })
+})
+
+test('a single node needs no port for other nodes, and no order', () => {
+  expect(describeStart(one)).toEqual({ checklist: [native, emptyData, contactPoints], steps: [], order: ['db1'] })
+})
+
+test('a schema without nodes has no first start', () => {
+  expect(describeStart(script(keyspace('shop')))).toBeUndefined()
+})
+
+test('a port that a template fills in gets no line', () => {
+  const ports = onAll('storage_port: {{ gossip }}\nnative_transport_port: {{ cql }}')
+  expect(describeStart(three + ports).checklist).toEqual([emptyData, contactPoints])
+})
+
+test('a seed without files starts first', () => {
+  expect(listUnusual(three, text => text.replace(/seeds: "/, '$&10.20.1.50,'))).toEqual([
+    'Seed 10.20.1.50, which no file here configures, starts before these nodes.',
+  ])
+})
+
+test('containers need empty volumes, and no open ports', () => {
+  const compose = '#- compose.yaml\nservices:\n  db:\n    image: cassandra:5.0\n'
+  expect(describeStart(compose).checklist).toEqual(['The data volumes are empty.', contactPoints])
+})
+
+test('Kubernetes starts the pods in its own order', () => {
+  const datacenter = `#- dc1.yaml
+apiVersion: cassandra.datastax.com/v1beta1
+kind: CassandraDatacenter
+metadata: { name: dc1 }
+spec: { clusterName: shop, serverType: cassandra, serverVersion: 4.1.8, size: 3 }
+`
+  expect(describeStart(datacenter)).toMatchObject({ steps: [], order: [] })
+  expect(describeStart(datacenter).checklist[0]).toBe('The data volumes are empty.')
+})
+
+describe('tunnels', () => {
+  const mesh = `${three}#- mesh: 3\n`
+  const tunnelsFirst = 'The tunnels are up before Cassandra starts, because it listens on their addresses.'
+  const inDb2 = (pattern: RegExp, replacement: string) => (text: string, path: string) =>
+    path === 'dc1/db2/wg0.conf' ? text.replace(pattern, replacement) : text
+
+  test('need their port, and come up before the nodes', () => {
+    expect(listUnusual(mesh)).toEqual(['UDP port 51820 is open on every host.', tunnelsFirst])
+  })
+
+  test.each([
+    [
+      /PrivateKey.*/,
+      'PostUp = wg set %i private-key /etc/wireguard/key',
+      'The private key on db2 belongs to the PublicKey that its peers list.',
+    ],
+    [/Address.*/, 'Address = {{ address }}', undefined],
+  ])('with %s replaced by "%s"', (pattern, replacement, line) => {
+    expect(listUnusual(mesh, inDb2(pattern, replacement))).toEqual(
+      ['UDP port 51820 is open on every host.', line ?? [], tunnelsFirst].flat(),
+    )
+  })
+})
+
+describe('stores', () => {
+  const stores = 'keystore: /k.p12, keystore_password: a-Secret, truststore: /t.p12, truststore_password: a-Secret'
+  const betweenNodes = (more = '') =>
+    onAll(`server_encryption_options: { internode_encryption: all, ${stores}${more} }`)
+  const forClients = (more = '') => onAll(`client_encryption_options: { enabled: true, ${stores}${more} }`)
+  const opens = 'Cassandra may read those files, and the configured passwords open them.'
+  const trusts = "Each truststore has the authority that signed the other side's certificate."
+  const both = ['/k.p12 and /t.p12 exist on every node.', opens, trusts]
+  const usesTls = "Every client uses TLS, and trusts the nodes' certificates."
+
+  test.each([
+    ['between nodes', betweenNodes(), both],
+    [
+      'between nodes that check names',
+      betweenNodes(', require_endpoint_verification: true'),
+      [...both, "Each node's certificate names its address, because require_endpoint_verification is on."],
+    ],
+    ['for clients', forClients(), ['/k.p12 exists on every node.', opens, usesTls]],
+    [
+      'for clients, beside a check of names that is not in use',
+      forClients() +
+        onAll('server_encryption_options: { internode_encryption: none, require_endpoint_verification: true }'),
+      ['/k.p12 exists on every node.', opens, usesTls],
+    ],
+    [
+      'for clients with certificates',
+      forClients(', require_client_auth: true'),
+      [...both, usesTls, 'Every client has a certificate of its own, because require_client_auth is on.'],
+    ],
+    [
+      'for the clients of one node',
+      forClients(', require_client_auth: true').replace('*', 'db3'),
+      [
+        '/k.p12 and /t.p12 exist on db3.',
+        opens,
+        trusts,
+        usesTls,
+        'Every client has a certificate of its own, because require_client_auth is on.',
+      ],
+    ],
+  ])('with TLS %s', (_, tls, lines) => {
+    expect(listUnusual(three + tls)).toEqual(lines)
+  })
+
+  test('a single node is named', () => {
+    expect(listUnusual(one + forClients())[0]).toBe('/k.p12 exists on db1.')
+  })
+})
+
+describe('clients', () => {
+  const shop = three + script(keyspace('shop'), keyspace('system_auth', 'ALTER'))
+  const passwords = onAll('authenticator: PasswordAuthenticator')
+  const credentials = 'advanced.auth-provider { class = PlainTextAuthProvider, username = app, password = a-Secret }'
+
+  test('one whose files show everything gets no line', () => {
+    expect(describeStart(shop + passwords + driver('app', credentials)).checklist).toEqual([
+      internode,
+      native,
+      emptyData,
+    ])
+  })
+
+  test('the Python driver needs no name of the only datacenter, but a login', () => {
+    expect(listUnusual(shop + passwords + python('web'))).toEqual([
+      'Client web.py logs in with the name and password of a role.',
+    ])
+    expect(listUnusual(shop + passwords + python('web') + python('jobs') + driver('app', credentials))).toEqual([
+      'Each of the clients jobs.py and web.py logs in with the name and password of a role.',
+    ])
+  })
+
+  test('the Java driver needs that name', () => {
+    const fromEnvironment = `basic.load-balancing-policy.local-datacenter = \${DC}`
+    expect(listUnusual(shop + driver('app', '', fromEnvironment) + python('web'))).toEqual([
+      expect.stringMatching(/ sets its local datacenter to dc1\.$/),
+    ])
+  })
+})
+
+describe('steps', () => {
+  const listSteps = (fixture: string) => describeStart(fixture).steps.filter(step => !step.startsWith('Start the'))
+  const lacks = (what: string) => `Your scripts lack what the clients need, so also run ${what}.`
+  const logins = onAll('authenticator: PasswordAuthenticator')
+  const grants = onAll('authenticator: PasswordAuthenticator\nauthorizer: CassandraAuthorizer')
+  const role = "CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'a-Secret';"
+
+  test.each([
+    ['the keyspace of a client', python('web') + script(keyspace('other')), [lacks('CREATE KEYSPACE for shop')]],
+    ['nothing', python('web') + script(keyspace('other'), keyspace('shop')), []],
+    ['a role', logins + script(keyspace('shop')), [lacks('CREATE ROLE with LOGIN and a password')]],
+    ['nothing for logins', logins + script(keyspace('shop'), role), []],
+    ['a grant', grants + script(keyspace('shop'), role), [lacks('GRANT for the permissions of each role')]],
+    ['nothing for permissions', grants + script(keyspace('shop'), role, 'Grant SELECT ON KEYSPACE shop TO app;'), []],
+  ])('the scripts lack %s', (_, files, steps) => {
+    expect(listSteps(three + files)).toEqual(steps)
+  })
+
+  test('the roles get their replicas at the line that says so, unless there is one node', () => {
+    const files = logins + script(role, keyspace('system_auth', 'ALTER'))
+    expect(listSteps(three + files)).toEqual([
+      expect.stringMatching(
+        /ALTER KEYSPACE system_auth at schema\.cql:2\b.*Logins can fail until that repair has finished\.$/,
+      ),
+    ])
+    expect(listSteps(one + files.replace("'dc1': 3", "'dc1': 1"))).toEqual([])
+    expect(listSteps(`#- cluster: 1x2\n${files.replace("'dc1': 3", "'dc1': 2")}`)).toHaveLength(1)
+  })
+
+  test('a keyspace must exist before the node that allocates its tokens for it', () => {
+    const allocates = '#- dc1/db3/cassandra.yaml (patch)\nallocate_tokens_for_keyspace: shop\n'
+    expect(listSteps(three + allocates + script(keyspace('shop')))).toEqual([
+      'Create keyspace `shop` before you start db3, which allocates its tokens for it.',
+    ])
+  })
+})
