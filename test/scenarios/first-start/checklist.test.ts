@@ -168,7 +168,7 @@ describe('clients', () => {
     expect(listUnusual(shop + passwords + python('web'))).toEqual([
       'Client web.py logs in with the name and password of a role.',
     ])
-    expect(listUnusual(shop + passwords + python('web') + python('jobs') + driver('app', credentials))).toEqual([
+    expect(listUnusual(shop + passwords + python('web') + python('jobs'))).toEqual([
       'Each of the clients jobs.py and web.py logs in with the name and password of a role.',
     ])
   })

@@ -87,3 +87,24 @@ test('the outage check does not take the warning for a fault', async () => {
   const command = 'simulate --lose west-1 --client-dc west --fail-on-outage --all-up --no-auth'
   expect(await print(command, moved)).toContain('Outage check passed')
 })
+
+test('a statement without a map, or with an RF of 0 everywhere, does not change where the data is', async () => {
+  const durable = new Map(moved).set('db/V3__step.cql', 'ALTER KEYSPACE shop WITH durable_writes = true;\n')
+  expect(await listWarnedFiles(durable)).toEqual(['db/V2__step.cql'])
+  expect(await print('check', writeHistory("'east': 0", west))).not.toContain('behind in')
+})
+
+test('the plan that brings the data back forbids a cleanup, and no other plan speaks of it', async () => {
+  const warning = 'An earlier ALTER KEYSPACE left the data behind in east, so run no cleanup there.'
+  const command = 'plan change-factor --keyspace shop --dc east --to 3'
+  expect(await print(command, moved)).toContain(warning)
+  expect(await print(command, writeHistory("'east': 2"))).not.toContain('behind')
+})
+
+test('plans that leave the keyspace alone do not wait', async () => {
+  const stock =
+    "CREATE KEYSPACE stock WITH replication = {'class': 'NetworkTopologyStrategy', 'west': 3, 'north': 3};\n"
+  const files = new Map(moved).set('db/V3__stock.cql', stock)
+  for (const command of ['remove-datacenter --dc north', 'change-factor --keyspace stock --dc east --to 3'])
+    expect(await print(`plan ${command}`, files)).toContain('This plan has')
+})

@@ -64,3 +64,15 @@ test.each([
     `New replicas are empty, so after the change, run ${command} on every node, one at a time`,
   )
 })
+
+test('a raise by more than 1 is made in steps', () => {
+  expect(listConditions(twoSites, { east: 1 }, { east: 3 })).toContain(
+    'New replicas are empty, so raise the RF by 1 at a time. After each step, run `nodetool repair -full shop` on every node, one at a time',
+  )
+})
+
+test('a rebuild names its keyspace and its source', () => {
+  expect(listConditions(twoSites, { east: 3 }, { east: 3, west: 3 }).join()).toContain(
+    'run `nodetool rebuild -ks shop -- east` on each node there',
+  )
+})
