@@ -191,9 +191,9 @@ describe('steps', () => {
   test.each([
     ['the keyspace of a client', python('web') + script(keyspace('other')), [lacks('CREATE KEYSPACE for shop')]],
     ['nothing', python('web') + script(keyspace('other'), keyspace('shop')), []],
-    ['a role', logins + script(keyspace('shop')), [lacks('CREATE ROLE with LOGIN and a password')]],
+    ['a role', logins + script(keyspace('shop')), [lacks('CREATE ROLE (with LOGIN and a password)')]],
     ['nothing for logins', logins + script(keyspace('shop'), role), []],
-    ['a grant', grants + script(keyspace('shop'), role), [lacks('GRANT for the permissions of each role')]],
+    ['a grant', grants + script(keyspace('shop'), role), [lacks('GRANT (for the permissions of each role)')]],
     ['nothing for permissions', grants + script(keyspace('shop'), role, 'Grant SELECT ON KEYSPACE shop TO app;'), []],
   ])('the scripts lack %s', (_, files, steps) => {
     expect(listSteps(three + files)).toEqual(steps)

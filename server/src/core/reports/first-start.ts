@@ -242,8 +242,8 @@ function describeMissingStatements(cluster: Cluster): readonly Line[] {
     !statements.some(({ span }) => getSpanText(span).slice(0, 5).toLowerCase() === 'grant')
   const actions = [
     uncreated.length > 0 && msg`CREATE KEYSPACE for ${uncreated}`,
-    needsRole && 'CREATE ROLE with LOGIN and a password',
-    needsGrant && 'GRANT for the permissions of each role',
+    needsRole && 'CREATE ROLE (with LOGIN and a password)',
+    needsGrant && 'GRANT (for the permissions of each role)',
   ].flatMap(action => action || [])
   return [
     actions.length > 0 &&
