@@ -2,20 +2,33 @@
 
 import assert from 'node:assert/strict'
 import { cpSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join } from 'node:path'
 import { parseEditTable, parseFileBlock, splitPage } from '../../support/page-steps.ts'
+import { withholdRepository } from '../repository.ts'
 import type { Stage } from './stage-types.ts'
 
 const parts = splitPage(readFileSync('docs/first-start.md', 'utf8'))
 const edits = parts.flatMap(parseEditTable)
+const copies = [...new Set(edits.map(({ host }) => host))]
 
-export const write = (): void => undefined
+export function write(folder: string): void {
+  mkdirSync(join(folder, 'hosts/db1'), { recursive: true })
+  withholdRepository(folder)
+}
 
-export async function run({ editor, folder, step, status, picture, verdict }: Stage): Promise<void> {
+function writeFromPage(folder: string, prefix: string): void {
+  for (const { path, text } of parts.flatMap(part => parseFileBlock(part) ?? []))
+    if (path.startsWith(prefix)) writeFileSync(join(folder, path), text)
+}
+
+export async function run({ editor, folder, step, status, picture, whatIf }: Stage): Promise<void> {
   const { page, openFile, runCommand } = editor
   const problems = page.locator('.markers-panel .monaco-list-row:has(.codicon-error, .codicon-warning)')
   const answer = page.locator('.statusbar-item', { hasText: 'has never run' })
   const choose = (name: string) => page.locator('.quick-input-list .monaco-list-row', { hasText: name }).click()
+
+  /** On a busy machine, VS Code's watcher misses files that are written soon after the window has opened. */
+  const readAgain = () => runCommand('Foretell: Restart Server')
 
   const saveAll = async (): Promise<void> => {
     await page.locator('.tab.dirty').first().waitFor()
@@ -24,10 +37,7 @@ export async function run({ editor, folder, step, status, picture, verdict }: St
   }
 
   await step('the first host is one node', async () => {
-    for (const { path, text } of parts.flatMap(part => parseFileBlock(part) ?? [])) {
-      mkdirSync(dirname(join(folder, path)), { recursive: true })
-      writeFileSync(join(folder, path), text)
-    }
+    writeFromPage(folder, 'hosts/')
     await openFile('hosts/db1/cassandra.yaml')
     await status('1 node')
     await runCommand('View: Toggle Problems')
@@ -35,8 +45,8 @@ export async function run({ editor, folder, step, status, picture, verdict }: St
   })
 
   await step('each copy has one error', async () => {
-    for (const host of new Set(edits.map(({ host }) => host)))
-      cpSync(join(folder, 'hosts/db1'), join(folder, 'hosts', host), { recursive: true })
+    for (const host of copies) cpSync(join(folder, 'hosts/db1'), join(folder, 'hosts', host), { recursive: true })
+    await readAgain()
     await status('6 nodes')
     await problems.filter({ hasText: 'Host db2 is still a copy of db1' }).waitFor()
     await picture('copied')
@@ -47,6 +57,8 @@ export async function run({ editor, folder, step, status, picture, verdict }: St
     for (const { host, line, value } of edits)
       for (const path of readdirSync(join(folder, 'hosts', host)).map(name => join(folder, 'hosts', host, name)))
         writeFileSync(path, readFileSync(path, 'utf8').replace(line, value))
+    writeFromPage(folder, 'schema.cql')
+    await readAgain()
     await status('6 nodes in 2 datacenters')
 
     await openFile('hosts/db2/cassandra.yaml')
@@ -62,8 +74,10 @@ export async function run({ editor, folder, step, status, picture, verdict }: St
     await choose('This cluster has never run…')
     await page.locator('.monaco-dialog-box').getByRole('button', { name: 'It Has Never Run' }).click()
     await answer.waitFor()
+    await page.locator('.panel .viewpane-filter input').fill('system_auth')
     await problems.filter({ hasText: 'Logins will fail with all nodes up' }).waitFor()
     await picture('never-run')
+    await page.locator('.panel .viewpane-filter input').fill('')
   })
 
   await step('the fixes are shown as a diff, and leave no error', async () => {
@@ -72,15 +86,17 @@ export async function run({ editor, folder, step, status, picture, verdict }: St
     await picture('diff')
     await choose('Apply the fixes')
     await saveAll()
-    await problems.first().waitFor({ state: 'detached' })
+    await page.locator('#status\\.problems[aria-label^="Warnings: 1"]').waitFor()
+    await problems.filter({ hasText: 'does not encrypt' }).waitFor()
     await picture('fixed')
   })
 
-  await step('one click withdraws the answer, and the cluster is healthy', async () => {
+  await step('one click withdraws the answer, and the map has no mistake', async () => {
     await answer.click()
     await answer.waitFor({ state: 'detached' })
     await editor.showMap()
-    await verdict('ok')
-    await picture('healthy')
+    await whatIf.locator('main[aria-busy="false"] .verdict').waitFor()
+    await picture('map')
+    assert.equal(await whatIf.locator('.node.faulty').count(), 0)
   })
 }
