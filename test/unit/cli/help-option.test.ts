@@ -9,3 +9,10 @@ test.each(['check -h', 'check --help', 'simulate --lose db1 -h'])('foretell %s',
   expect(output).toContain(`foretell ${argv[0]} `)
   expect(await runCommand(argv, [])).toMatchObject({ status: 0, output, errorOutput: '' })
 })
+
+test('an unknown command has no help', async () => {
+  expect(await runCommand(['chek', '-h'], [])).toMatchObject({
+    status: 2,
+    errorOutput: expect.stringContaining('Unknown command "chek"'),
+  })
+})

@@ -2,8 +2,9 @@
 
 import { describe, expect, test } from 'vitest'
 import { analyse } from '../../../server/src/library/analyse.ts'
-import type { Files, Flaw } from '../../scenarios/mending/first-draft.ts'
+import { type Files, type Flaw, spoil } from '../../scenarios/mending/first-draft.ts'
 import { addSetting, writeSmallDraft, writeTwoDrafts } from '../../support/small-draft.ts'
+import { createTwoDcFiles } from '../lsp/two-datacenters.ts'
 import { type RunOptions, runCommand } from './run-command.ts'
 
 const run = (command: string, files: Files, options: RunOptions = {}) =>
@@ -117,6 +118,28 @@ test('an error of the first start stands beside the other findings, and only wit
     )
   expect(list(true)).toEqual(['tokens/allocation-refused', 'failure/lost-with-one-node'])
   expect(list(false)).toEqual(['failure/lost-with-one-node'])
+})
+
+test.each<[string, Files, readonly string[]]>([
+  [
+    'replaces the info of its rule',
+    spoil(
+      [['cassandra.yaml', /$/, 'authenticator: PasswordAuthenticator\nallocate_tokens_for_keyspace: shop\n']],
+      createTwoDcFiles(),
+    ),
+    ['error tokens/allocation-refused', 'error replication/system-keyspace-not-per-datacenter'],
+  ],
+  [
+    'is not given twice',
+    writeSmallDraft([['cassandra.yaml', /$/, 'allocate_tokens_for_keyspace: shop\n']], {
+      'foretell.yaml': 'nodes: { db3: { state: new } }\n',
+    }),
+    ['error tokens/allocation-refused'],
+  ],
+])('an error of the first start %s', (_, files, expected) => {
+  const { findings } = open(files, { notDeployed: true }).check
+  const own = findings.filter(({ rule }) => /allocation|system-keyspace/.test(rule))
+  expect(own.map(({ severity, rule }) => `${severity} ${rule}`)).toEqual(expected)
 })
 
 describe('a refusal', () => {
