@@ -54,7 +54,12 @@ rpc_address: 10.20.1.12
         const owner = mesh.interfaces.find(candidate =>
           candidate.addresses.some(assigned => isSameAddress(assigned.address, address)),
         )
-        const ownAddress = iface!.addresses.find(assigned => assigned.address.family === address.family)
+        // An invalid Address line is the likelier mistake, so the setting is then left alone.
+        const ignored = node.wireguard.flatMap(({ managed }) => managed?.ignoredAddress ?? [])[0]
+        const ownAddress = !ignored && iface!.addresses.find(assigned => assigned.address.family === address.family)
+        const otherHelp = ignored
+          ? text`Correct the Address line in ${ignored.file}, which systemd-networkd ignores`
+          : 'Use an address that the node has'
 
         yield {
           span: span ?? node.span,
@@ -64,9 +69,7 @@ rpc_address: 10.20.1.12
             'Cassandra cannot listen on that address.',
             owner && text`It belongs to host ${owner.host}.`,
           ),
-          help: ownAddress
-            ? `Change the address to ${code(formatIpAddress(ownAddress.address))}`
-            : 'Use an address that the node has',
+          help: ownAddress ? `Change the address to ${code(formatIpAddress(ownAddress.address))}` : otherHelp,
           related: iface!.addresses
             .slice(0, 3)
             .map(assigned => ({ span: assigned.span, message: msg`an address of node ${node}` })),

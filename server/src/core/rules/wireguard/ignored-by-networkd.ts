@@ -1,6 +1,7 @@
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
-import type { ManagedIssue } from '../../syntax/wireguard/syntax-tree.ts'
+import { lacksPrivateKey } from '../../model/mesh/interface-doubts.ts'
+import type { ManagedIssue, ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule } from '../rule.ts'
 import { createSuggestionFixes, describeManagedIssue } from './managed-issue-messages.ts'
 
@@ -79,12 +80,26 @@ endpoint=192.0.2.2:51820
         effect: ignores === 'line' || ignores === 'entry' || ignores === 'section' ? 'breaks-later' : 'never-works',
         headline: `systemd-networkd will ${consequence}, because ${cause}`,
         help,
+        warnsOfOutage: isIndispensable(parsed, issue),
         ...(word === '' ? {} : { entities: [settingEntity(parsed, word)] }),
         fixes: () => createSuggestionFixes(issue),
       }
     }
   },
 })
+
+/**
+ * Checks whether the line was the only source of the private key, or of a peer's AllowedIPs. What other lines leave
+ * missing, such as an address or a preshared key, is reported by the rules that compare hosts.
+ */
+function isIndispensable(parsed: ParsedWireGuard, { ignores, span, word, suggestion }: ManagedIssue): boolean {
+  if (['PrivateKey', 'PrivateKeyFile', 'WireGuard'].includes(suggestion ?? word)) return lacksPrivateKey(parsed)
+  if (ignores !== 'entry' || parsed.linesMayBeElsewhere) return false
+  const peer = parsed.peers.find(
+    ({ block }) => block.file === span.file && block.start <= span.start && span.end <= block.end,
+  )
+  return peer?.allowedIps.length === 0 && !peer.allowedIpsUnknown
+}
 
 const consequences: { readonly [K in Exclude<ManagedIssue['ignores'], 'configuration'>]: string } = {
   entry: 'ignore this entry',

@@ -46,6 +46,7 @@ export interface ManagedInterfaceDraft {
   hasUnknownRoutes: boolean
   linesMayBeElsewhere: boolean
   routeInsertion: ManagedInterface['routeInsertion']
+  ignoredAddress?: Span
 }
 
 /** A key and its value, as either format has them. The span of the value excludes quotes. */
@@ -205,6 +206,7 @@ export function finishManagedInterface(draft: ManagedInterfaceDraft, hasNamesake
       routes,
       hasUnknownRoutes,
       routeInsertion: draft.routeInsertion,
+      ignoredAddress: draft.ignoredAddress,
       // What an expression stands for in YAML is only known once the template is rendered.
       issues: tool === 'netplan' && hasTemplateSuffix(files[0]!.path) ? [] : issues,
       notAnalyzed,

@@ -198,10 +198,13 @@ function applyPeerEntry(draft: ManagedInterfaceDraft, peer: PeerBuilder, entry: 
       peer.publicKey = read(() => readPublicKey(entry), 'peer') ?? absent
       peer.publicKeySpan = entry.valueSpan
       break
-    case 'PresharedKey':
+    case 'PresharedKey': {
+      const key = read(() => readSecret(entry), 'line')
+      if (!key) break
       addSetting(peer, 'PresharedKey', entry)
-      peer.presharedKey = read(() => readSecret(entry), 'line') ?? unknown('the key is invalid', entry.valueSpan)
+      peer.presharedKey = key
       break
+    }
     case 'Endpoint': {
       const setting = addSetting(peer, 'Endpoint', entry)
       // An address without a port is accepted, and nothing can be sent to it.

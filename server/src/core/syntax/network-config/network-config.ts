@@ -61,7 +61,10 @@ function assembleFolder(configs: readonly ParsedNetworkConfig[], isolated: boole
   const netplanFiles = files.filter(file => detectNetworkTool(file) === 'netplan')
   const drafts = [...readNetworkdFolder(files, isolated), ...readNetplanFolder(netplanFiles)]
   if (files.length < configs.length)
-    for (const draft of drafts) draft.linesMayBeElsewhere = draft.hasUnknownRoutes = true
+    for (const draft of drafts) {
+      draft.linesMayBeElsewhere = draft.hasUnknownRoutes = true
+      if (draft.ignoredAddress) draft.iface.addressesUnknown = true
+    }
   const byName = groupBy(drafts, ({ name }) => name)
   const interfaces = drafts.map(draft => finishManagedInterface(draft, byName.get(draft.name)!.length > 1))
   const byMainFile = groupBy(interfaces, ({ file }) => file)

@@ -65,11 +65,17 @@ export function applyNetworkFile(draft: ManagedInterfaceDraft, units: readonly U
     else if (/^routes?$/i.test(name))
       draft.issues.push({ kind: 'section', span: header, ignores: 'section', word: name, suggestion: 'Route' })
   }
+  applyDhcp(draft, findUnitEntry(listUnitEntries(units, 'Network'), 'DHCP'))
   applyLinkMtu(draft, findUnitEntry(listUnitEntries(units, 'Link'), 'MTUBytes'))
   // A route in a file that also matches other interfaces would be added to each of them.
   const { file } = units[0]!
   if (findUnitEntry(listUnitEntries(units, 'Match'), 'Name')?.value === draft.name)
     draft.routeInsertion = { span: createSpan(file, file.text.length, file.text.length) }
+}
+
+/** DHCP may supply the address that an invalid line does not. */
+function applyDhcp(draft: ManagedInterfaceDraft, entry: UnitEntry | undefined): void {
+  if (entry && !isFalseInUnit(entry.value) && draft.ignoredAddress) draft.iface.addressesUnknown = true
 }
 
 function applyLinkMtu(draft: ManagedInterfaceDraft, entry: UnitEntry | undefined): void {
@@ -101,10 +107,9 @@ function addAddress(draft: ManagedInterfaceDraft, entry: UnitEntry, routesNetwor
   const { placeholder } = addSetting(iface, 'Address', entry)
   const address = placeholder ? undefined : acceptValue(draft, entry, parsePrefix(entry.value, entry.valueSpan))
   // For the address zero, systemd-networkd picks a free network itself.
-  if (!address || address.bits === 0n) {
-    iface.addressesUnknown = true
-    return
-  }
+  if (placeholder || address?.bits === 0n) iface.addressesUnknown = true
+  else if (!address) draft.ignoredAddress ??= entry.valueSpan
+  if (!address || address.bits === 0n) return
   iface.addresses.push(routesNetwork && address.hasLength ? address : withoutNetwork(address))
   if (routesNetwork && !address.hasLength)
     addUnknownRoutes(draft, entry.valueSpan, 'Without a prefix length, the network depends on the version of systemd.')

@@ -232,6 +232,8 @@ export interface ManagedInterface {
   /** Where routes can be added. For netplan, with the indentation and whether the key `routes` is missing. */
   readonly routeInsertion: { readonly span: Span; readonly indent?: string; readonly needsKey?: boolean } | undefined
   readonly issues: readonly ManagedIssue[]
+  /** The first Address of the .network file that is invalid, and so is not among the addresses. */
+  readonly ignoredAddress: Span | undefined
   readonly notAnalyzed: readonly NotAnalyzed[]
 }
 
