@@ -6,8 +6,9 @@ import { buildChangeReport } from '../../server/src/core/change-review/change-re
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { renderFindingHovers, renderWholeFinding } from '../../server/src/core/editor/finding-hover.ts'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
+import { nameCommand } from '../../server/src/core/format/commands.ts'
 import { renderMessage } from '../../server/src/core/format/compose-message.ts'
-import { renderOn, renderText } from '../../server/src/core/format/text.ts'
+import { adaptToSketch, namePlan, renderOn, renderText, text } from '../../server/src/core/format/text.ts'
 import { knownErrors } from '../../server/src/core/help/errors/tables/all-errors.ts'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
 import { generatePlan } from '../../server/src/core/plans/generate-plan.ts'
@@ -100,6 +101,28 @@ test.each(['decommission', 'remove-node'])('the %s plan names other plans, and n
   const shown = JSON.stringify(plan.ok ? buildPlanPage(plan.value) : describePlanError(plan.error, 'answers'))
   expect(shown).toMatch(/the re\w+-node plan instead/)
   expect(listCommands(shown)).toEqual([])
+})
+
+test('the upgrade plan quotes a finding in the words of the editor', () => {
+  const snapshot = buildSnapshot(
+    parseFixture(
+      '#- cluster: 1x3\n#- foretell.yaml\ncassandra: "4.1"\n#- dc1/db1/cassandra.yaml (patch)\nreplace_address: 10.0.0.9\n',
+    ),
+  )
+  const upgrade = allProcedures.find(({ name }) => name === 'upgrade')!
+  const plan = generatePlan(upgrade, { to: '5.0', hosts: [] }, { snapshot, cluster: snapshot.clusters[0]! }, 'editor')
+  const shown = JSON.stringify(plan.ok ? plan.value.steps[0]!.preconditions : plan.error)
+  expect(shown).toContain('replace a dead node with the replace-node plan')
+})
+
+test('the pages of the rules name no command', () => {
+  expect(listCommands(allRules.map(({ description, rationale }) => [description, rationale]))).toEqual([])
+})
+
+test('a text about a sketch keeps the words of each surface, and gives no command for a plan', () => {
+  const help = adaptToSketch(text`Run ${nameCommand('init')}, and follow ${namePlan('add-node')}`)
+  expect(renderText(help)).toBe('Run `foretell init`, and follow the add-node plan')
+  expect(renderOn('editor', help)).toBe('Run the command "Create foretell.yaml", and follow the add-node plan')
 })
 
 test('without a cluster, a simulation offers the command that designs one', () => {

@@ -46,7 +46,7 @@ export function buildClusterTree(
     ...changeFindings,
   ])
   const clusters = listSimulatedClusters(snapshot).map((cluster): ClusterTreeNode => {
-    const scorecard = buildClusterScorecard(cluster, snapshot)
+    const scorecard = buildClusterScorecard(cluster, snapshot, 'editor')
     const item = buildClusterItem(cluster, snapshot, { toUri, listErrors })
     return { ...item, children: [buildScorecardItem(scorecard, cluster.name), ...item.children] }
   })

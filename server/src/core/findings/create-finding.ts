@@ -5,7 +5,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { composeMessage } from '../format/compose-message.ts'
-import { findPlanLink, findUndeployedText, renderText, text, type Wording } from '../format/text.ts'
+import { adaptToSketch, findPlanLink, findUndeployedText, renderText, text, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
 import { isSeedlessExcerpt } from '../model/cluster/merge-by-name.ts'
 import type { Entity } from '../model/entity.ts'
@@ -80,9 +80,10 @@ type FindingText = Pick<
 >
 
 function renderViolation(violation: Violation): FindingText {
+  const adapt = (wording: Wording): Wording => (violation.span.file.isSketch ? adaptToSketch(wording) : wording)
   const render = (wording: Wording, names?: readonly string[]): string =>
-    sanitizeMessage(renderText(wording, names, violation.span.file.isSketch))
-  const keep = (wording: Wording): Wording => sanitizeText(wording, violation.span.file.isSketch)
+    sanitizeMessage(renderText(adapt(wording), names))
+  const keep = (wording: Wording): Wording => sanitizeText(adapt(wording))
 
   const { helpNote } = violation
   const help = helpNote ? text`${violation.help}. ${helpNote}` : violation.help

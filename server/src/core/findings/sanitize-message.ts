@@ -13,10 +13,10 @@ export function sanitizeMessage(message: string): string {
 }
 
 /** Like `sanitizeMessage`. A text keeps its commands as parts only if it is safe as it is. */
-export function sanitizeText(wording: Wording, isSketch = false): Wording {
-  const plain = renderText(wording, undefined, isSketch)
+export function sanitizeText(wording: Wording): Wording {
+  const plain = renderText(wording)
   const safe = sanitizeMessage(plain)
-  return !isSketch && hasCommand(wording) && safe === plain ? wording : safe
+  return hasCommand(wording) && safe === plain ? wording : safe
 }
 
 function truncateMessage(message: string): string {

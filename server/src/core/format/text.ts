@@ -123,25 +123,36 @@ export function findPlanLink(wording: Wording, withDelayed = false): PlanLink | 
 
 export const linkPlan = (plan: PlanLink): EditorLink => ({ title: `the ${plan.procedure} plan`, plan })
 
+/** No plan can run on the files of a sketch, so a text about one names its plans without a command or a link. */
+export function adaptToSketch(wording: Wording): Wording {
+  if (typeof wording === 'string') return wording
+  const adaptPart = (part: TextPart): TextPart => {
+    if (typeof part === 'string') return part
+    if (part.kind === 'plan') return linkPlan(part.link).title
+    if (part.kind === 'offer') return formatPlanOffer(part.offer, true)
+    if (part.kind === 'command') return { ...part, inTerminal: adaptToSketch(part.inTerminal) }
+    return 'text' in part ? { ...part, text: adaptToSketch(part.text) } : part
+  }
+  return { [parts]: wording[parts].map(adaptPart) }
+}
+
 const placeholder = '·'
 
 /**
  * Renders a text for the terminal. With `hiddenNames`, every value that is one of these names becomes a placeholder,
- * and so does the path of a file in a folder, because each host has its own. For a sketch, a plan is named without its
- * command.
+ * and so does the path of a file in a folder, because each host has its own.
  */
-export function renderText(wording: Wording, hiddenNames?: readonly string[], isSketch = false): string {
+export function renderText(wording: Wording, hiddenNames?: readonly string[]): string {
   if (typeof wording === 'string') return wording
   const hide = (value: string): string => (hiddenNames?.includes(value) ? placeholder : value)
   const renderPart = (part: TextPart): string => {
     if (typeof part === 'string') return part
     if (part.kind === 'values') return formatList(part.values.map(hide))
-    if (part.kind === 'plan')
-      return isSketch ? `the ${part.link.procedure} plan` : `\`${formatPlanCommand(part.link)}\``
-    if (part.kind === 'offer') return formatPlanOffer(part.offer, isSketch)
-    if (part.kind === 'command') return renderText(part.inTerminal, hiddenNames, isSketch)
-    if (part.kind === 'if-deployed') return renderText(part.text, hiddenNames, isSketch)
-    if (part.kind === 'cased') return part.apply(renderText(part.text, hiddenNames, isSketch))
+    if (part.kind === 'plan') return `\`${formatPlanCommand(part.link)}\``
+    if (part.kind === 'offer') return formatPlanOffer(part.offer)
+    if (part.kind === 'command') return renderText(part.inTerminal, hiddenNames)
+    if (part.kind === 'if-deployed') return renderText(part.text, hiddenNames)
+    if (part.kind === 'cased') return part.apply(renderText(part.text, hiddenNames))
     return hiddenNames && part.path.includes('/') ? placeholder : hide(part.path)
   }
   return wording[parts].map(renderPart).join('')

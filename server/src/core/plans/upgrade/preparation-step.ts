@@ -3,11 +3,10 @@
 import { type CassandraVersion, isSeriesBefore } from '../../catalog/cassandra-version.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
-import type { RawFinding } from '../../findings/finding.ts'
-import { composeMessage } from '../../format/compose-message.ts'
+import { composeMessage, renderMessage } from '../../format/compose-message.ts'
 import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
-import { renderText } from '../../format/text.ts'
+import { bySurface, renderText, simplifyText, text, type Wording } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { copyCluster } from '../../model/cluster/copy-cluster.ts'
 import type { VersionMigration } from '../../refactorings/version-migration.ts'
@@ -119,7 +118,7 @@ function listCompatibilityPreconditions(
   cluster: Cluster,
   upgrade: UpgradeRequirements,
   migration: VersionMigration,
-): readonly PlanPrecondition[] {
+): readonly PlanPrecondition<Wording>[] {
   const { java, target, legacySslPortKey } = upgrade
   const upgrading = copyCluster(cluster, { config: { ...cluster.config, upgradeTo: target } })
   const defaults = unique(
@@ -155,19 +154,21 @@ function listBlockers(
   upgrading: Cluster,
   target: CassandraVersion,
   { remaining }: VersionMigration,
-): readonly PlanPrecondition[] {
+): readonly PlanPrecondition<Wording>[] {
   const yamlPaths = new Set(upgrading.nodes.flatMap(({ yaml, deployed }) => (yaml && !deployed ? yaml.file.path : [])))
-  const problems: readonly Pick<RawFinding, 'span' | 'message'>[] = [
-    ...remaining.filter(({ severity, span }) => severity === 'error' && yamlPaths.has(span.file.path)),
+  const problems = [
+    ...remaining
+      .filter(({ severity, span }) => severity === 'error' && yamlPaths.has(span.file.path))
+      .map(finding => ({ span: finding.span, message: bySurface(finding.message, renderMessage('editor', finding)) })),
     ...[...listUpgradeProblems(upgrading)]
       .filter(
         ({ span, effect, allowsUpgrade }) => effect !== 'tidies' && !allowsUpgrade && !yamlPaths.has(span.file.path),
       )
-      .map(problem => ({ span: problem.span, message: renderText(composeMessage(problem)) })),
+      .map(problem => ({ span: problem.span, message: composeMessage(problem) })),
   ]
-  const descriptions = [...groupBy(problems, ({ message }) => message)].map(([message, group]) => {
+  const descriptions = [...groupBy(problems, ({ message }) => renderText(message)).values()].map(group => {
     const paths = unique(group.map(({ span }) => getOriginPath(span)))
-    return msg`Fix ${paths}. ${message}`
+    return simplifyText(text`Fix ${paths}. ${group[0]!.message}`)
   })
   const omitted = descriptions.length - maxListedBlockers
   const rest = joinSentences(

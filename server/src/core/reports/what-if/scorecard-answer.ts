@@ -135,7 +135,7 @@ function warnOfRestart(row: WhatIfScorecardRow, computed: ScorecardRow, nodes: r
 
 /** The state without any further failure is left out, because the headline of the answer gives it. */
 function buildScorecard(subject: AssessedCluster, scorecard: Scorecard, steps: readonly ReportStep[]): WhatIfScorecard {
-  const text = describeScorecard(subject, scorecard)
+  const text = describeScorecard(subject, scorecard, 'editor')
   const { size, assumptions, warning, lines, caveat, weakestPoint, notes } = text
   const rows = scorecard.rows.map((row): WhatIfScorecardRow => {
     const condition = describeCondition(row)

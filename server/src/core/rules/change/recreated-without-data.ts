@@ -22,7 +22,7 @@ export default defineRule({
     'Reports any edit of a pod template or Compose service whose data is not on a persistent volume.',
     joinSentences(
       '`docker compose up` keeps an anonymous volume, such as the one that the official image declares.',
-      'For these, the rule reports only labels, health checks and CPU reservations, which `foretell diff` does not list otherwise.',
+      'For these, the rule reports only labels, health checks and CPU reservations, which a comparison does not list otherwise.',
     ),
   ),
   rationale: joinSentences(

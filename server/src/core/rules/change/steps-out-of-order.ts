@@ -11,7 +11,7 @@ export default defineRule({
   appliesTo: 'multi-node',
   title: 'skipped or combined steps of a procedure, such as adding a datacenter',
   description:
-    'Reports an edit that skips a step of a `foretell plan` procedure, or combines steps that must be rolled out ' +
+    "Reports an edit that skips a step of one of Foretell's plans, or combines steps that must be rolled out " +
     'separately. An example is one edit that adds a datacenter and also replicates a keyspace to it.',
   rationale:
     'Each step of a procedure is safe only after all nodes have finished the previous step. If one edit has several ' +

@@ -28,7 +28,7 @@ export default defineRule({
     ),
     joinSentences(
       'The syntax and the number of values need no schema. The other checks need a script or a string that creates the table.',
-      '`foretell check --verbose` lists the queries that were not checked.',
+      'On the command line, `--verbose` lists the queries that were not checked.',
     ),
   ),
   rationale: 'The application gets an error each time it prepares or sends the query.',

@@ -1,6 +1,7 @@
 import { findConfigClassProperty, getLatestSettingName, rootConfigClass } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import type { Wording } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -174,7 +175,7 @@ const loadErrorReasons: { readonly [K in SettingLoadErrorKind]?: string } = {
   'old-and-new-name': 'both its old and its new name are set',
 }
 
-function describeErrorReason(error: StartupError): string {
+function describeErrorReason(error: StartupError): Wording {
   if (error.kind === 'conflict') return describeStartupConflict(error)
   const problem = error.expected ? `must be ${describeExpectedSetting(error.expected)}` : 'is not accepted'
   return `${error.settings[0]} ${problem}.`

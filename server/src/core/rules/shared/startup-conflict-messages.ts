@@ -1,7 +1,8 @@
 /** Messages for conflicts between settings that prevent startup. `a` and `b` are the settings, named as in the file. */
 
-import { joinSentences, msg } from '../../format/message-template.ts'
-import { namePlan, renderText, text, type Wording } from '../../format/text.ts'
+import { composeMessage } from '../../format/compose-message.ts'
+import { msg } from '../../format/message-template.ts'
+import { namePlan, text, type Wording } from '../../format/text.ts'
 import type { StartupError } from '../../validation/cassandra-yaml/startup/startup-error.ts'
 import { formatSettingValue } from './setting-values.ts'
 
@@ -156,7 +157,7 @@ export function explainStartupConflict(error: StartupError): ConflictText {
 }
 
 /** Describes a conflict and its solution in full sentences. */
-export function describeStartupConflict(error: StartupError): string {
-  const [reason, help, detail] = explainStartupConflict(error)
-  return joinSentences(`${renderText(reason)}.`, detail, `${renderText(help)}.`)
+export function describeStartupConflict(error: StartupError): Wording {
+  const [headline, help, detail] = explainStartupConflict(error)
+  return composeMessage({ headline, detail, help })
 }

@@ -4,7 +4,7 @@ import { isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
-import { renderText } from '../../format/text.ts'
+import { renderText, type Surface } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import type { UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
 import { baseName } from '../../source/source-file.ts'
@@ -50,10 +50,13 @@ export function listStatedDoubts({ result, results, doubts }: Assessment): reado
 export const formatDoubt = ({ cause, help, startsWithName }: DoubtText): string =>
   joinSentences(`${startsWithName ? cause : capitalize(cause)}.`, help)
 
+export const formatDoubtOn = (surface: Surface, text: DoubtText): string =>
+  formatDoubt(surface === 'editor' && text.editorHelp ? { ...text, help: text.editorHelp } : text)
+
 /** Returns undefined if the editor needs no words of its own for the first doubt. */
 export function formatEditorDoubt(doubts: readonly Doubt[]): string | undefined {
   const [first] = describeDoubts(doubts)
-  return first?.editorHelp && formatDoubt({ ...first, help: first.editorHelp })
+  return first?.editorHelp && formatDoubtOn('editor', first)
 }
 
 /** Names the first split of the network, without its help. Returns undefined if there is none. */

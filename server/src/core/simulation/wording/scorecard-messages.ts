@@ -5,6 +5,7 @@ import type { FailureUnit } from '../../analysis/network/reachability.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
+import type { Surface } from '../../format/text.ts'
 import { formatAlternatives } from '../../format/text-format.ts'
 import type { Verdict } from '../assessment/assess-request.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
@@ -19,7 +20,7 @@ import { findWeakestRow } from '../verdict/scorecard.ts'
 import { awaitsLogin, hasOnlyLoginProblems, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
 import { describeFailingDefaults, describeReplacedRequests } from './default-level-messages.ts'
 import { describeUnknownRoles } from './dependency-messages.ts'
-import { type DoubtText, describeDoubts, formatDoubt, listStatedDoubts } from './doubt-messages.ts'
+import { type DoubtText, describeDoubts, formatDoubt, formatDoubtOn, listStatedDoubts } from './doubt-messages.ts'
 import { describeFaults } from './fault-messages.ts'
 import { describeOversizedTunnels } from './network-messages.ts'
 import { describeLoginDoubt, describeRowParts, effectByVerdict, type RowParts } from './row-parts.ts'
@@ -77,7 +78,11 @@ export interface ScorecardText {
   readonly notes: readonly string[]
 }
 
-export function describeScorecard(subject: AssessedCluster, { current, rows }: Scorecard): ScorecardText {
+export function describeScorecard(
+  subject: AssessedCluster,
+  { current, rows }: Scorecard,
+  surface: Surface = 'terminal',
+): ScorecardText {
   const { cluster } = subject.scenario
   const { leftOut } = subject.expected
 
@@ -93,7 +98,7 @@ export function describeScorecard(subject: AssessedCluster, { current, rows }: S
   const lines = describeRows(subject, rows, current, stated)
   const others = doubts.filter(text => text !== split)
   const listDoubts = (isStated: boolean): readonly string[] =>
-    unique(others.filter(({ cause }) => stated.has(cause) === isStated).map(formatDoubt))
+    unique(others.filter(({ cause }) => stated.has(cause) === isStated).map(text => formatDoubtOn(surface, text)))
 
   const results = assessments.flatMap(assessment => assessment.results)
   const keyspaces = unique(leftOut.map(({ keyspace }) => keyspace))

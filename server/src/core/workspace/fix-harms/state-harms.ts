@@ -4,7 +4,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
 import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
 import { sanitizeMessage, sanitizeText } from '../../findings/sanitize-message.ts'
-import { findPlanLink, joinTextsWith, renderText, text, type Wording } from '../../format/text.ts'
+import { adaptToSketch, findPlanLink, joinTextsWith, renderText, text, type Wording } from '../../format/text.ts'
 import { type FixHarm, isCertainHarm } from '../../rules/fix-harm.ts'
 import type { Fix, FixCaveat } from '../../rules/rule.ts'
 import type { WorkspaceOptions } from '../workspace-options.ts'
@@ -110,7 +110,7 @@ function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Part
           ),
           ...notes,
         ]),
-    ...(otherwise ? [finding.span.file.isSketch ? renderText(otherwise, undefined, true) : otherwise] : []),
+    ...(otherwise ? [finding.span.file.isSketch ? adaptToSketch(otherwise) : otherwise] : []),
   ]
 
   const plan = findPlanLink(otherwise ?? '')
