@@ -84,6 +84,13 @@ describe('tunnels', () => {
   const inDb2 = (pattern: RegExp, replacement: string) => (text: string, path: string) =>
     path === 'dc1/db2/wg0.conf' ? text.replace(pattern, replacement) : text
 
+  test('hold the start back while a placeholder is left', () => {
+    expect(describeStart(mesh).steps).toHaveLength(1)
+    expect(describeStart(mesh, inDb2(/Endpoint.*/, 'Endpoint = <address-of-db1>:51820')).steps[0]).toMatch(
+      /^Do not start the cluster yet, because dc1\/db2\/wg0\.conf:\d+ has a problem .* suppress wireguard\/unfilled-values\.$/,
+    )
+  })
+
   test('need their port, and come up before the nodes', () => {
     expect(listUnusual(mesh)).toEqual(['UDP port 51820 is open on every host.', tunnelsFirst])
   })

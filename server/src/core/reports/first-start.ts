@@ -18,6 +18,8 @@ import type { Node } from '../model/node/node.ts'
 import { getBooleanSetting, getClassSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { findStartupConfig } from '../model/node/settings-validation.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
+import { listClusterFaults } from '../simulation/verdict/cluster-faults.ts'
+import { blameFault, offerSuppression } from '../simulation/wording/fault-messages.ts'
 import { knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
@@ -69,7 +71,10 @@ export function describeFirstStart(
     describeEmptyData(cluster),
     ...describeClients(cluster),
   ]
+  // Some faults are only warnings, such as a placeholder that a fix has left for a key.
+  const [fault] = listClusterFaults(cluster, snapshot.faults.standing, () => true)
   const steps = [
+    fault && `Do not start the cluster yet, because ${blameFault(fault)}. ${offerSuppression(fault)}.`,
     describeAllocationKeyspace(cluster),
     describeRoleSetup(cluster, formatPath),
     ...describeMissingStatements(cluster),
