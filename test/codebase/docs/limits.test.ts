@@ -3,11 +3,14 @@ import { expect, test } from 'vitest'
 import { inputLimits } from '../../../server/src/core/source/limits.ts'
 import { readSource } from '../../support/source-files.ts'
 
-test('docs/limits.md shows real limits, and links to the others', () => {
-  const page = readSource('docs/limits.md')
-  const rows = Object.values(inputLimits).map(({ max, counted }) => `| ${max.toLocaleString('en-US')} | ${counted} |`)
-  const shown = page.split('| Limit | Of |\n|---|---|\n')[1]!.split('\n\n')[0]!.split('\n')
+const rows = Object.values(inputLimits).map(({ max, counted }) => `| ${max.toLocaleString('en-US')} | ${counted} |`)
+const readRows = (path: string) =>
+  readSource(path).split('| Limit | Of |\n|---|---|\n')[1]!.split('\n\n')[0]!.split('\n')
 
-  expect(rows).toEqual(expect.arrayContaining(shown))
-  expect(page).toContain('(../server/src/core/source/limits.ts)')
+test('docs/internals.md lists every limit', () => {
+  expect(readRows('docs/internals.md')).toEqual(rows)
+})
+
+test('docs/limits.md shows some of them', () => {
+  expect(rows).toEqual(expect.arrayContaining(readRows('docs/limits.md')))
 })

@@ -1,3 +1,4 @@
+/** Tests which lines and mutants the mutation runner chooses. */
 import { expect, test } from 'vitest'
 import { drawMutants, listAddedLines, listRanges } from './draw-mutants.ts'
 
