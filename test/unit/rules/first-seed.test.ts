@@ -19,10 +19,11 @@ const behindNat = (...lists: readonly string[]) =>
 test.each<[string, readonly string[], string?]>([
   ['lists only its listen address', behindNat('192.168.0.1', '192.168.0.1'), 'db1, 10.8.0.1,'],
   ['lists its listen address and the other node', behindNat('192.168.0.1,10.8.0.2', '10.8.0.1'), 'db1, 10.8.0.1,'],
-  ['lists the other node, beside an empty entry', behindNat('10.8.0.2,', '10.8.0.1'), 'db2, 10.8.0.2,'],
+  ['lists the other node, beside an empty entry', behindNat(',10.8.0.2', '10.8.0.1'), 'db2, 10.8.0.2,'],
   ['lists its broadcast address', behindNat('10.8.0.1', '192.168.0.1')],
   ['lists both of its addresses', behindNat('192.168.0.1,10.8.0.1', '10.8.0.1')],
   ['lists a host without files', behindNat('192.168.0.1,seed.example.net', '10.8.0.1')],
+  ['lists the other node and a host without files', behindNat('10.8.0.2,seed.example.net', '10.8.0.1')],
   ['has a list that is unknown', behindNat('${SEEDS}', '10.8.0.1')],
   [
     'listens on its broadcast address',
@@ -36,8 +37,8 @@ test.each<[string, readonly string[], string?]>([
 })
 
 test.each([
-  ['seeds come first', 'a a a', '3', 'db3 db1 db2'],
-  ['each rack gets a node before one gets a second', 'a a b c', '1,2', 'db1 db3 db4 db2'],
+  ['seeds come first', 'A A A', '3', 'db3 db1 db2'],
+  ['each rack gets a node before one gets a second', 'A A B C', '1,2', 'db1 db3 db4 db2'],
   ['with too few racks, the largest is completed first', 'A B A', '1,2', 'db1 db3 db2'],
   ['with too few racks, a node that allocates tokens is the first of its rack', 'A b B', '1,2', 'db1 db3 db2'],
   ['so it is after the largest rack', 'A A b B', '1,3', 'db1 db2 db4 db3'],
@@ -51,4 +52,11 @@ test.each([
     }),
   )
   expect(check(hosts).firstStart?.order).toEqual(order.split(' '))
+})
+
+test('the seeds of each datacenter start before the other nodes of any', () => {
+  const hosts = ['faro', 'faro', 'lima', 'porto', 'porto'].map((datacenter, index) =>
+    writeHost(`db${index + 1}`, index + 1, { seeds: '10.8.0.2,10.8.0.3,10.8.0.5', place: `${datacenter} r1` }),
+  )
+  expect(check(hosts).firstStart?.order).toEqual(['db2', 'db3', 'db5', 'db1', 'db4'])
 })

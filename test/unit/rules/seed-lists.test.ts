@@ -17,6 +17,7 @@ function writeLists(lists: string, racks = 'abcdef'): string {
 const listAdvice = (rule: string, text: string): readonly string[] =>
   getFindings(rule, text).map(({ help, fixes }) => {
     const [fix] = fixes()
+    expect(fix?.safe).not.toBe(true)
     const lists = listFixedLines(fix).map(line => line.replace(': - seeds: ', '=').replaceAll('"', ''))
     return `${help.split('. ')[0]}: ${lists.join(' ')}${fix?.caution ? ` (${fix.caution})` : ''}`.replaceAll(
       '10.8.0.',
@@ -35,6 +36,10 @@ describe('lists that differ', () => {
   test.each<[string, string, ...string[]]>([
     ['an order, an empty entry and the default port are no difference', writeLists('1,2 2,1, 1:7000,2')],
     ['the order of other hosts is no difference', writeLists('1,a.net,b.net 1,B.net,a.net 1,a.net,b.net')],
+    [
+      'a name and an address of one node are no difference',
+      withNames(writeLists('1,2 db1.example.net:7000,2 1,db2.example.net')),
+    ],
     ['a missing seed is added', writeLists('1,2 1,2 1'), `${likeDb1}: db3=1,2`],
     ['to drop a seed is a guess', writeLists('1,2 1,2 1,2 1,3'), `${likeDb1}: db4=1,2 (guess)`],
     ['to drop an unknown seed is a guess', writeLists('1,2 1,2 1,a.net'), `${likeDb1}: db3=1,2 (guess)`],
@@ -45,6 +50,11 @@ describe('lists that differ', () => {
     [
       'a list of one seed is no model',
       writeLists('1 1 1,2'),
+      'Use only 1 and 2 as seeds on all nodes: db1=1,2 db2=1,2',
+    ],
+    [
+      'a seed is not kept in a second spelling',
+      writeLists('1:7000 1:7000 1,2'),
       'Use only 1 and 2 as seeds on all nodes: db1=1,2 db2=1,2',
     ],
     [
@@ -111,6 +121,12 @@ test.each<[string, string, string, string]>([
     'two seeds in two racks stay',
     'every-node-a-seed',
     writeLists('1,2,3,4 '.repeat(4).trim(), 'aabb'),
+    'Keep only 1 and 3 in every seed list: db1=1,3 db2=1,3 db3=1,3 db4=1,3 (guess)',
+  ],
+  [
+    'a datacenter of two nodes keeps one seed',
+    'every-node-a-seed',
+    writeLists('1,2,3,4 '.repeat(4).trim(), 'abcd').replace(/porto(?=\nrack=[cd])/g, 'faro'),
     'Keep only 1 and 3 in every seed list: db1=1,3 db2=1,3 db3=1,3 db4=1,3 (guess)',
   ],
   [

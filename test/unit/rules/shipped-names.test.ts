@@ -31,6 +31,12 @@ test.each<[string, string, readonly string[], boolean]>([
     false,
   ],
   [
+    'three to one outweigh the only seed',
+    writeNames('Harbor', shipped, shipped, shipped),
+    ['db2', 'db3', 'db4'].map(node => still(node, 'db1')),
+    true,
+  ],
+  [
     'half of the nodes have the shipped name',
     writeNames(shipped, 'Harbor'),
     [differs('db1', 'Test Cluster', 'Harbor')],

@@ -80,6 +80,15 @@ describe('in a mesh', () => {
     ['a peer has its name', [...twins(0), withTunnel('elm', 3, [writePeer(1, { name: 'OAK.example.net' })])], 'oak'],
     ['a peer has the name of the copy', [...twins(0), withTunnel('elm', 3, [1, writePeer(2, { name: 'ash' })])], 'oak'],
     [
+      'a name of two hosts names neither',
+      [
+        withTunnel('ash', 1, [3], 0),
+        withTunnel('oak', 1, [3], 0),
+        withTunnel('old/oak', 3, [writePeer(1, { name: 'oak' })]),
+      ],
+      'ash?',
+    ],
+    [
       'the copy lists itself',
       [withTunnel('ash', 1, [1, 3]), withTunnel('oak', 1, [3]), withTunnel('elm', 3, [1])],
       'oak',
@@ -99,7 +108,7 @@ test.each([
   ['ash', 'oak'],
 ])('in an inventory, %s owns an address that %s has on a later line', (owner, copied) => {
   const template = writeHost('templates', 'listen_address: {{ ip }}\n').replace('.yaml', '.yaml.j2')
-  const inventory = `[cassandra]\n${owner} ip=10.8.0.1\n${copied} ip=10.8.0.1\nelm ip=10.8.0.3\n`
+  const inventory = `[cassandra]\n${owner} ip=10.8.0.1\n${copied} ip=10.8.0.1\nelm ip=10.8.0.3\nfir ip=10.8.0.3\n`
 
   expect(getFindings('identity/duplicate-address', `${template}#- hosts.ini\n${inventory}`)).toMatchObject([
     {
@@ -108,5 +117,6 @@ test.each([
       span: { start: inventory.lastIndexOf('10.8.0.1') },
       related: expect.arrayContaining([expect.objectContaining({ message: `address of node ${owner}` })]),
     },
+    { headline: 'Node fir has the same address as node elm (10.8.0.3)' },
   ])
 })

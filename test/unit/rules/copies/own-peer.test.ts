@@ -39,6 +39,11 @@ describe('the original', () => {
       [],
     ],
     [
+      'is not sought for a section with the key of a third host',
+      { 2: writeTunnel(2, [writePeer(2, { key: 3 }), 3]) },
+      [],
+    ],
+    [
       'is not sought for a section with a network',
       { 2: writeTunnel(2, [writePeer(2).replace('/32', '/32, 10.9.0.0/24'), 3]) },
       [],
@@ -61,6 +66,8 @@ describe('the fix', () => {
     2: writeTunnel(2, [2, 3, 4]),
     4: writeTunnel(4, [writePeer(1, options), 2, 3]),
   })
+  const dual = (tunnel: string) =>
+    tunnel.replace(/(\d)\/24/, '$&, fd00::$1/64').replace(/(\d)\/32/g, '$&, fd00::$1/128')
   const second = (options: Parameters<typeof writePeer>[1]) => writeTunnel(2, [3, writePeer(2, options)])
 
   test.each<[string, Record<number, string>, readonly string[], string?]>([
@@ -94,6 +101,16 @@ describe('the fix', () => {
       [key, allowed, 'Endpoint = 192.168.0.1:51820'],
     ],
     ['keeps the other settings', { 2: `${second({ endpoint: '' })}PersistentKeepalive = 25\n` }, [key, allowed]],
+    [
+      'allows each address of the original',
+      { 1: dual(writeTunnel(1, [2, 3])), 2: dual(writeTunnel(2, [2, 3])) },
+      [key, `${allowed}, fd00::1/128`, endpoint],
+    ],
+    [
+      'takes a section with a further address',
+      { 2: writeTunnel(2, [writePeer(2).replace('/32', '/32, 10.9.0.2/32'), 3]) },
+      [key, allowed, endpoint],
+    ],
     ['renames the host in a comment', { 2: second({ name: 'db2' }) }, ['# db1', key, allowed, endpoint]],
     [
       'uses the name that other files have',

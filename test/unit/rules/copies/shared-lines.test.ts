@@ -3,12 +3,15 @@
 import { describe, expect, test } from 'vitest'
 import { getFindings } from '../../../support/check.ts'
 import { listenOn, listFixedLines, writeHost, writePeer, writeTunnel } from '../../../support/plain-hosts.ts'
+import { printOnFixture } from '../../../support/run-fixture.ts'
 
 const findCopies = (...hosts: readonly string[]) => getFindings('identity/unfinished-copy', hosts.join(''))
 const number = (...all: readonly (string | number)[]) =>
   all.map((lines, index) => writeHost(`db${index + 1}`, lines, { seeds: '10.8.0.1,10.8.0.2' })).join('')
 const shareRpc = (address: string, lines = '') =>
   number(listenOn('10.8.0.1', address), listenOn('10.8.0.2', address) + lines)
+const announceToClients = (lines: string) =>
+  number(...[1, 2].map(n => `${listenOn(`10.8.0.${n}`)}broadcast_rpc_address: 10.8.0.1\n${n > 1 ? lines : ''}`))
 const onlyListen = (address: string) => `listen_address: ${address}\n`
 const rpcOfDb1 = 'Host db2 still has the rpc_address of db1'
 
@@ -36,6 +39,8 @@ test.each<[string, string, readonly string[]]>([
     (address): [string, string, string[]] => [`${address}, which each host has`, shareRpc(address), []],
   ),
   ['a load balancer', number(...[1, 2].map(n => `${listenOn(`10.8.0.${n}`)}broadcast_rpc_address: 10.9.0.1\n`)), []],
+  ['an announced address for clients', announceToClients(''), ['Host db2 still has the broadcast_rpc_address of db1']],
+  ['the same with another client port', announceToClients('native_transport_port: 9043\n'), []],
   ['an address under another key', number(listenOn('10.8.0.1', '0.0.0.0'), listenOn('10.8.0.2', '10.8.0.1')), []],
   ['one announced address, which has its own rule', number(onlyListen('10.8.0.1'), onlyListen('10.8.0.1')), []],
   [
@@ -64,6 +69,12 @@ test.each<[string, string, readonly string[]]>([
     ['Host db2 is still a copy of db1 in 2 places'],
   ],
   ['a line of a template', inventory(listenOn('{{ ip }}', '192.168.0.1'), 'db1 ip=10.8.0.1\ndb2 ip=10.8.0.2\n'), []],
+  ['one variable, which has its own rule', inventory(listenOn('{{ ip }}'), 'db1 ip=10.8.0.1\ndb2 ip=10.8.0.1\n'), []],
+  [
+    'a variable on several copies, beside a line of the template',
+    inventory(listenOn('{{ ip }}', '192.168.0.1'), [1, 2, 3].map(n => `db${n} ip=10.8.0.1\n`).join('')),
+    ['db2', 'db3'].map(name => `Host ${name} still has the address of db1`),
+  ],
   [
     'the name of another service',
     compose('CASSANDRA_BROADCAST_ADDRESS: oak'),
@@ -129,6 +140,24 @@ describe('the help and the fix', () => {
       ['db2: listen_address: 10.8.0.2', 'db2: rpc_address: 10.8.0.2', 'db2: Address = 10.8.0.2/24'],
     ],
     [
+      'follow the edited Address',
+      inMesh(1, writeTunnel(2, [1])),
+      'Set listen_address and rpc_address to 10.8.0.2',
+      ['db2: listen_address: 10.8.0.2', 'db2: rpc_address: 10.8.0.2'],
+    ],
+    [
+      'take no network from a peer',
+      inMesh(1, writeTunnel(1, [1], 2), writePeer(2).replace('/32', '/32, 10.9.0.0/24')),
+      'Set listen_address, rpc_address and Address to 10.8.0.2',
+      expect.arrayContaining(['db2: Address = 10.8.0.2/24']),
+    ],
+    [
+      'take no address of a third host from a peer',
+      inMesh(1, writeTunnel(1, [1], 2), writePeer(3, { key: 2 })) + writeHost('db3', 3),
+      typeAddress.replace('rpc_address', 'rpc_address and Address'),
+      [],
+    ],
+    [
       'prefer an edited line to a peer',
       inMesh(listenOn('10.8.0.4', '10.8.0.1'), writeTunnel(1, [1], 2)),
       'Set rpc_address and Address to 10.8.0.4',
@@ -148,6 +177,12 @@ describe('the help and the fix', () => {
       expect.arrayContaining(['db2: Address = 10.8.0.2/24', 'db2: AllowedIPs = 10.8.0.1/32']),
     ],
     [
+      'keep the quotes of a variable',
+      `${inventory(listenOn('{{ ip }}', '{{ rpc }}'), 'db1 ip=10.8.0.1 rpc=10.8.0.1\ndb2 ip=10.8.0.2\n')}#- host_vars/db2.yml\nrpc: '10.8.0.1'\n`,
+      'Replace 10.8.0.1 with 10.8.0.2',
+      ["host_vars: rpc: '10.8.0.2'"],
+    ],
+    [
       'edit the variable of a deployment',
       inventory(listenOn('{{ ip }}', '{{ rpc }}'), 'db1 ip=10.8.0.1 rpc=10.8.0.1\ndb2 ip=10.8.0.2 rpc="10.8.0.1"\n'),
       'Replace 10.8.0.1 with 10.8.0.2',
@@ -156,6 +191,7 @@ describe('the help and the fix', () => {
   ])('%s', (_, hosts, help, lines) => {
     const [copy] = findCopies(hosts)
     expect([copy!.help, listFixedLines(copy!.fixes()[0])]).toEqual([help, lines])
+    expect(copy!.fixes().map(({ safe }) => safe)).not.toContain(true)
   })
 
   test.each([
@@ -170,6 +206,7 @@ describe('the help and the fix', () => {
     expect(findCopies(inMesh(2, writeTunnel(2, [1], 1)))).toMatchObject([
       { headline: 'Host db2 still has the PrivateKey of db1', detail: reason, related: [] },
     ])
+    expect(findCopies(inMesh(1, writeTunnel(1, [1])))[0]!.detail).toContain('Foretell will check')
     expect(findCopies(inRacks('r2'))).toMatchObject([
       {
         detail: `${reason} Foretell will check the seeds, racks, replicas and tunnels once every host has its own address.`,
@@ -177,4 +214,21 @@ describe('the help and the fix', () => {
       },
     ])
   })
+})
+
+test('the bulk fix finishes a line although a comment stands above it', async () => {
+  const draft = number(1, 'listen_address: 10.8.0.2\n# Clients connect here.\nrpc_address: 10.8.0.1\n')
+  const output = await printOnFixture('check --fix --not-deployed --diff --select identity', draft)
+  expect(output).toContain('-rpc_address: 10.8.0.1 +rpc_address: 10.8.0.2')
+})
+
+test.each([
+  ['db2', 'db1', 0],
+  ['db1', 'db2', 1],
+])('the original %s has a comment that hid a duplicate address, so %s gets %i findings', (original, copy, count) => {
+  // That rule blames the later path.
+  const lines = (comment: string) => `# Written for ${original}.\n${comment}${listenOn('10.8.0.1')}`
+  const seeds = '10.8.0.1,10.8.0.2'
+  const ignored = writeHost(original, lines('# foretell: ignore identity/duplicate-address a spare\n'), { seeds })
+  expect(findCopies(ignored, writeHost(copy, lines(''), { seeds }))).toHaveLength(count)
 })
