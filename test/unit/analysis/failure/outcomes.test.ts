@@ -64,6 +64,24 @@ describe('a simulation', () => {
     expect(outcomes.map(({ ring }) => ring.fraction)).toEqual([1, expect.closeTo(0.6, 9)])
   })
 
+  test.each([false, true])('gives each request the result that it has alone (tokens hidden: %s)', hidesTokens => {
+    const filter = {
+      operations: ['read', 'write', 'counter'],
+      levels: ['ALL'],
+      clientDatacenters: ['a', 'b', 'c'],
+    } as const
+    for (const unrouted of ['a1-b1 c1-b2', 'b1-b2', 'a-b1 a2-b2']) {
+      const setup = { ring: 'a1 b1 b2 a2 b3 c1 b4', rf: { a: 1, b: 2 }, unrouted, hidesTokens }
+      for (const { operation, clientDatacenter: client, ring } of runToCompletion(startSimulation(setup, filter)))
+        expect(ring).toEqual(simulate({ ...setup, client }, `${operation} ALL`).ring)
+    }
+  })
+
+  test('needs every node for TRUNCATE', () => {
+    expect(judge({ ring: 'a1 a2 b1', rf: 1 }, 'truncate ALL')).toBe('survives, 100%, 3/3')
+    expect(judge({ ring: 'a1 a2 b1', rf: 1, down: 'b1' }, 'truncate ALL')).toBe('fails, 0%, 2/3, unavailable')
+  })
+
   test('says what clients without a coordinator would get in the other datacenters', () => {
     const setup = { ring: 'a1 b1 b2 c1 d1', rf: { b: 2, c: 1 }, down: 'a1 d1', empty: 'c' }
     expect(judge(setup, 'batch ALL')).toBe('fails, 0%, 0/3 in a, unavailable')

@@ -129,6 +129,7 @@ describe('more than 64 nodes differ in what they reach', () => {
 
   test('too few replicas time out only if every coordinator sees every node as up', () => {
     expect(errors({ cut: 'a-b1' }, 'read ALL')).toBe('timeout')
+    expect(errors({ down: 'a1 a2 a3' }, 'read ONE')).toBe('unavailable')
     expect(errors({ down: 'b1' }, 'read ALL')).toBe('unavailable')
     expect(errors({ cut: 'a-b1', unrouted: `a1-b1 ${crowd(32).unrouted}` }, 'read ALL')).toBe('unavailable')
   })

@@ -21,7 +21,6 @@ import {
   startSimulation,
 } from './small-clusters.ts'
 
-const levels = ['ONE', 'TWO', 'QUORUM', 'ALL', 'LOCAL_ONE', 'LOCAL_QUORUM', 'SERIAL', 'LOCAL_SERIAL'] as const
 const mean = (values: readonly number[]) => values.reduce((a, b) => a + b) / values.length
 
 test.each<[string, Setup]>([
@@ -40,9 +39,13 @@ test.each<[string, Setup]>([
   ['SimpleStrategy with too few nodes', { ring: 'a1 a2 b1', rf: 5, down: 'a1' }],
   ['transient replicas', { ring: 'a1 a2 a3 a4', rf: { a: '3/1' }, down: 'a1 a2' }],
   ['transient replicas of SimpleStrategy', { ring: 'a1 a2 a3 b1', rf: '3/2', down: 'a1' }],
+  [
+    'coordinators that differ on some rings',
+    { ring: 'a1 a2 b1 b2 b3 b4', rf: { b: 2 }, down: 'b1 b2', unrouted: 'a2-b3' },
+  ],
   ['coordinators that differ', { ring: 'a1 a2 b1 b2 b3', rf: { a: 1, b: 2 }, unrouted: 'a-b1 a2-b2' }],
 ])('%s', (_, setup) => {
-  const run = (one: Setup) => runToCompletion(startSimulation(one, { operations: ['read'], levels }))
+  const run = (one: Setup) => runToCompletion(startSimulation({ ...one, paxos: 'v2' }, { operations: ['read'] }))
   const rings = listRings(setup).map(run)
 
   for (const [index, outcome] of run({ ...setup, hidesTokens: true }).entries()) {
@@ -88,6 +91,13 @@ describe('a proven verdict gives the worst and the best range', () => {
     expect(prove({ ring: 'a1 a2 a3 b1 b2', rf: 3, down: 'a1 b1' }, 'read ONE')).toBe('survives, 1/1 to 3/1')
   })
 
+  test('with no more replicas than the RF, however many racks could hold one', () => {
+    expect(prove({ ring: 'a1:x a2:y a3:z a4:w', rf: { a: 2 }, down: 'a1' }, 'read ONE')).toBe('survives, 1/1 to 2/1')
+    expect(prove({ ring: 'a1:x a2:x a3:x a4:y a5:y', rf: { a: 3 }, down: 'a1' }, 'read ONE')).toBe(
+      'survives, 2/1 to 3/1',
+    )
+  })
+
   test.each([{ a: '3/2' }, '3/2'])('RF %j has one full replica, even if there are only two nodes', rf => {
     expect(prove({ ring: 'a1 a2', rf }, 'read ONE')).toBe('survives, 2/1 to 2/1')
     expect(prove({ ring: 'a1 a2', rf, down: 'a1' }, 'read ONE')).toBe('unproven')
@@ -121,6 +131,7 @@ describe('a proven verdict gives the worst and the best range', () => {
     expect(write({ unrouted: 'b-b', down: 'b1 b2', rf: { b: 2 } }, 'TWO')).toBe('fails, 0/2 to 1/2')
     expect(write({ unrouted: 'b1-b', rf: { b: 4 } }, 'ALL')).toBe('fails, 3/4 to 3/4')
     expect(write({ unrouted: 'b1-b2', rf: 5 }, 'QUORUM')).toBe('survives, 4/3 to 5/3')
+    expect(write({ unrouted: 'b1-b2', rf: 5, down: 'b4' }, 'ONE')).toBe('survives, 3/1 to 4/1')
     expect(write({ unrouted: 'b1-b a1-b4', rf: 5 }, 'ONE')).toBe('survives, 2/1 to 4/1')
     expect(write({ unrouted: 'b-b', rf: 1 }, 'ONE')).toBe('survives, 1/1 to 1/1')
   })
@@ -152,6 +163,14 @@ describe('an estimate', () => {
     expect(judge({ ...setup, partitioner: 'other' }, 'read ONE')).toBe('unknown, unknown 0% to 100%, 0/1')
   })
 
+  test('shows the range with the least slack in any datacenter', () => {
+    const setup = { ring: 'a1 a2 a3 b1 b2 b3 b4 b5 b6', rf: { a: 3, b: 2 }, hidesTokens: true }
+    for (const seed of [1, 2, 3])
+      expect(printCounts(simulate({ ...setup, down: 'b1 b2' }, 'read EACH_QUORUM', { seed }).required)).toBe(
+        '3/2 in a and 0/2 in b',
+      )
+  })
+
   test('uses the tokens that are known', () => {
     const overrides = { a1: { tokens: [0n] }, a2: { tokens: [1n] } }
     const setup = { ring: 'a1 a2 a3 a4', rf: { a: 1 }, hidesTokens: true, overrides }
@@ -172,6 +191,8 @@ describe('an estimate', () => {
     expect(listSteps(sparse(7), { onlyCertain: true })).toEqual(['shop from a'])
 
     expect(simulate(sparse(7), 'read ONE')).toMatchObject({ verdict: 'partial', reason: { ringCount: 20 } })
+    expect(Math.abs(simulate(sparse(7), 'read ONE').ring.fraction! - 0.5)).toBeLessThan(0.2)
+    expect(simulate(sparse(6), 'read ONE').reason).toMatchObject({ ringCount: 200 })
     expect(simulate(sparse(7), 'scan ONE').reason).toMatchObject({ ringCount: 200 })
     expect(simulate({ ...sparse(7), partitioner: 'other' }, 'read ONE').ring.fraction).toBeNull()
     expect(judge({ ...sparse(7), hidesTokens: false }, 'counter ONE')).toBe('partial, 6%, 0/1, unavailable')
@@ -207,6 +228,8 @@ describe('without sampling', () => {
     ['read ALL', { hidesTokens: false }, 'available'],
     ['read ONE', { rf: 3, empty: 'b' }, ''],
     ['read ONE', { ring: 'a1 b1', rf: 2, empty: 'b', down: 'a1' }, 'unavailable'],
+    ['read LOCAL_ONE', { ring: 'a1 b1', rf: 2, down: 'a1' }, 'unavailable'],
+    ['read ONE', { client: 'c' }, 'unavailable'],
     ['read ONE', { empty: 'b' }, 'unavailable'],
     ['read ONE', { rf: { a: 1, b: 1 }, empty: 'b', down: 'b1' }, 'unavailable'],
   ])('%s with %j is certain to be "%s"', (words, change, expected) => {
