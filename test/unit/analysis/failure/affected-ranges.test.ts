@@ -28,6 +28,7 @@ describe('the example of an outcome', () => {
 
   test('is the worst range, with only the replicas that count', () => {
     expect(locate({ down: 'a2 a4' }, 'read ONE')).toEqual({ replicas: 'a2 a3 a4' })
+    expect(locate({ unrouted: 'a2-a4' }, 'read ONE')).toEqual({ replicas: 'a2 a3 a4' })
     const two = { ring: 'a1 a2 b1 b2 b3', rf: { a: 2, b: 2 }, down: 'b2 b3' }
     expect(locate(two, 'read ONE')).toEqual({ replicas: 'a1 a2 b2 b3' })
     expect(locate(two, 'read LOCAL_ONE')).toEqual({ replicas: 'a1 a2' })
@@ -50,6 +51,8 @@ describe('the example of an outcome', () => {
     expect(locate({ rf: { a: 2 }, down: 'a5', unrouted: 'a1-a3', hidesTokens: true }, 'read ALL')!.replicas).toContain(
       'a5',
     )
+    const split = { ring: 'a1 a2 a3 a4 a5 a6 b1', rf: { a: 2 }, unrouted: 'a1-b1', hidesTokens: true }
+    expect(locate({ ...split, down: 'a2 a5' }, 'read ONE')).toEqual({ replicas: 'a2 a5' })
     const unequal = { ring: 'a1:x a1 a2:x a3:y a4:y a4', rf: { a: 1 }, hidesTokens: true }
     for (const down of ['a1', 'a2', 'a3', 'a4'])
       expect(locate({ ...unequal, down }, 'read ONE')).toEqual({ replicas: down })
@@ -64,6 +67,8 @@ describe('the example of an outcome', () => {
 
   test('is missing without a coordinator, with more than 12 kinds of them, or if no range has its counts', () => {
     expect(locate({ ring: 'a1 b1', down: 'a1' }, 'read ONE')).toBeUndefined()
+    const two = { ring: 'a1 b1', rf: { a: 1, b: 1 } }
+    expect(locate(two, 'read EACH_QUORUM', simulate({ ...two, down: 'b1' }, 'read EACH_QUORUM'))).toBeUndefined()
     expect(locate(differing(6), 'read ONE')).toBeDefined()
     expect(locate(differing(7), 'read ONE')).toBeUndefined()
     expect(locate({}, 'read ONE', simulate({ ...five, down: 'a1' }, 'read ONE'))).toBeUndefined()

@@ -46,6 +46,7 @@ describe('NetworkTopologyStrategy', () => {
       'a [y,x] exact, 2 of 3 lost, 1/2, 60%',
     )
     expect(find({ ...racks, partitioner: 'other' }, 'rack', 'QUORUM')).toBe('a [x,y] exact, 2 of 3 lost, 1/2')
+    expect(find({ ring: 'a1 b1:x b2:y', rf: { a: 1, b: 1 } }, 'rack', 'ONE')).toBe('')
     expect(find(racks, 'rack', 'ONE')).toBe('')
     expect(find(racks, 'rack', 'QUORUM', unknownRacks)).toBe('')
     expect(find(racks, 'rack', 'QUORUM', { isComplete: false })).toBe('')
@@ -76,6 +77,9 @@ describe('SimpleStrategy', () => {
   test('with tokens, the worst unit of each datacenter is reported', () => {
     expect(find(mixed, 'rack', 'QUORUM')).toBe('a [x] exact, 2 of 3 lost, 1/2, 40%')
     expect(find(mixed, 'rack', 'ALL')).toBe('a [x,y] exact, 2 of 3 lost, 1/3, 80%')
+    expect(find({ ring: 'a3:y b1:z b2:z a1:x a2:x', rf: 3 }, 'rack', 'ALL')).toBe(
+      'a [y,x] exact, 2 of 3 lost, 1/3, 80%',
+    )
     expect(find(mixed, 'rack', 'QUORUM', unknownRacks)).toBe('')
     expect(find({ ring: 'a1:x a2:x a9:y', rf: 2, ...spare }, 'rack', 'ONE')).toBe('')
     expect(find(mixed, 'datacenter', 'QUORUM', unknownRacks)).toBe('b [b] exact, 2 of 3 lost, 1/2, 40%')
@@ -86,6 +90,7 @@ describe('SimpleStrategy', () => {
 
   test('a local level counts the replicas that happen to be local', () => {
     expect(find(mixed, 'node', 'LOCAL_ONE')).toBe('a [] exact, 1 of 3 lost, 0/1 in a, 20%')
+    expect(find(mixed, 'datacenter', 'QUORUM', { clientDatacenter: undefined })).toMatch(/^a \[a\] .*; b \[b\] /)
     expect(find(mixed, 'node', 'LOCAL_QUORUM')).toBe('')
     expect(find(mixed, 'node', 'LOCAL_ONE', { clientDatacenter: undefined })).toBe('')
     expect(find(mixed, 'rack', 'QUORUM', { clientDatacenter: undefined })).toBe('a [x] exact, 2 of 3 lost, 1/2, 40%')
@@ -96,6 +101,8 @@ describe('SimpleStrategy', () => {
     expect(find(hidden, 'node', 'ALL')).toBe('a [] certain, 1 of 3 lost, 2/3')
     expect(find(mixed, 'node', 'ALL', { isComplete: false })).toBe('a [] certain, 1 of 3 lost, 2/3')
     expect(find(hidden, 'node', 'QUORUM')).toBe('')
+    expect(find({ ...hidden, rf: 1 }, 'node', 'LOCAL_ONE')).toBe('')
+    expect(find({ ring: 'a1 a2', rf: 1 }, 'node', 'LOCAL_ONE', { isComplete: false })).toBe('')
     expect(find(hidden, 'rack', 'ALL')).toBe('')
     expect(find(hidden, 'node', 'LOCAL_QUORUM')).toBe('')
     expect(find({ ...hidden, rf: 6 }, 'node', 'ALL')).toBe('')

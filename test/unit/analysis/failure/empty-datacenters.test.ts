@@ -69,6 +69,7 @@ test('only the ranges whose empty replica is down are certain to return their ro
   const hidden = { ...half, hidesTokens: true }
   expect(judge(hidden, 'read ONE')).toBe('partial, empty, expected 25%, 1/1')
   expect(judge({ ...hidden, down: 'a1 b1' }, 'read ONE')).toMatch(/^partial, empty, expected 1[23]%/)
+  expect(judge({ ...hidden, rf: { a: 1, b: 2 }, down: 'b1 b2' }, 'read ONE')).toBe('partial, empty, expected 17%, 1/1')
   expect(judge({ ...hidden, down: 'a1' }, 'read ONE')).toBe('fails, empty, bounds 0%, 1/1')
 })
 

@@ -141,6 +141,7 @@ describe('a failure', () => {
     [{ down: 'a3 a1' }, 'nodes: a1, a3'],
     [{ down: 'a1 a2' }, 'nodes: rack a/x'],
     [{ down: 'a5 a3 a4 a1' }, 'nodes: rack a/y, a1, a5'],
+    [{ down: 'a1 a2 a3 a4' }, 'nodes: rack a/x, rack a/y'],
     [{ down: 'a6 a7' }, 'nodes: a6, a7'],
     [{ down: 'b1 b2' }, 'datacenter: datacenter b'],
     [{ down: 'a1 b1 b2' }, 'nodes: datacenter b, a1'],

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { listAwaitedChanges } from '../../../../server/src/core/analysis/failure/pending-writes.ts'
-import { buildRequest, judge, type Setup } from './small-clusters.ts'
+import { buildRequest, judge, repeat, type Setup } from './small-clusters.ts'
 
 describe('a node joins', () => {
   // a5 is a pending replica of the last three ranges, which are now on a3 a4 a1, on a4 a1 a2, and on a1 a2 a3.
@@ -72,6 +72,9 @@ describe('a node joins', () => {
     expect(hidden({ down: 'a1 a5' }, 'write QUORUM')).toBe('unknown, bounds 0% to 100%, 2/3 with 1 pending')
     expect(hidden({ down: 'a1' }, 'write QUORUM')).toBe('survives, bounds 100%, 2/2')
 
+    const six = { ring: 'a1 a2 a3 a4 a5 a6 a7', down: 'a1 a2 a5' }
+    expect(hidden(six, 'write QUORUM')).toBe('unknown, expected 80%, 1/2')
+
     const three = { ring: 'a1 a2 a5 b1', down: 'a5' }
     expect(hidden(three, 'write QUORUM')).toBe('fails, bounds 0%, 2/3 with 1 pending, unavailable')
     expect(hidden({ ...three, rf: { a: 2 } }, 'write ALL')).toMatch(/^partial/)
@@ -90,6 +93,7 @@ test('a write waits for the node that replaces a dead one', () => {
 
   const dead = { replaced: { a1: false }, hidesTokens: true }
   expect(write(dead)).toBe('partial, bounds 0% to 100%, 2/3 with 1 pending, unavailable')
+  expect(write({ ...dead, down: 'a2' })).toBe('partial, bounds 0% to 100%, 2/3 with 1 pending, unavailable')
   expect(write({ ...dead, ring: 'a1 a2 a3' })).toBe('fails, bounds 0%, 2/3 with 1 pending, unavailable')
 })
 
@@ -98,6 +102,24 @@ test.each(['a2', 'a3', 'a4'])('a write fails through %s if only that node has no
   expect(judge(setup, 'write QUORUM')).toBe('survives, 100%, 2/3 with 1 pending, unavailable, by coordinator')
   expect(judge({ ...setup, hidesTokens: true }, 'write QUORUM')).toBe('unknown, bounds 0% to 100%, 2/3 with 1 pending')
 })
+
+test('one coordinator may lack a replica, and another the replacement', () => {
+  const setup = { ring: 'a1 a2 a3 a4', rf: { a: 4 }, replaced: { a1: true }, unrouted: 'a2-a3 a1-a4' }
+  expect(judge(setup, 'write TWO')).toBe('survives, 100%, 3/2')
+})
+
+test.each([3, 7, 11])(
+  'no share is left over if a joining node is pending for all ranges of %i tokens a node',
+  tokens => {
+    const setup = {
+      ring: repeat(tokens, () => 'a1 a2 a3 a4'),
+      rf: { a: 4 },
+      changes: { a4: 'joining' },
+      down: 'a4',
+    } as const
+    expect(judge(setup, 'write QUORUM')).toBe('fails, 0%, 3/4 with 1 pending, unavailable')
+  },
+)
 
 test('a node that is down may be the one that takes over from a node that leaves or moves', () => {
   const four = { ring: 'a1 a2 a3 a4', rf: { a: 1 }, down: 'a1' }
@@ -108,6 +130,7 @@ test('a node that is down may be the one that takes over from a node that leaves
     judge({ ...racks, down, changes }, `write ${level}`)
   expect(write('a1 a2', { a3: 'leaving' })).toBe('unknown, bounds 0% to 100%, 2/3 in a with 1 pending')
   expect(write('a1 a2', { a1: 'leaving' })).toMatch(/^unknown/)
+  expect(write('b1', { b1: 'leaving' }, 'EACH_QUORUM')).toMatch(/^survives/)
   // A node that is down is either a replica of a range or takes it over, but not both.
   expect(write('a1 b1', { a3: 'leaving' })).toBe('survives, bounds 100%, 2/2 in a')
   expect(write('a1 a2', { b1: 'leaving' }, 'EACH_QUORUM')).toMatch(/^survives/)

@@ -23,6 +23,8 @@ describe.each([false, true])('every node holds every range (tokens hidden: %s)',
     expect(errors({ cut: 'a-b1 b-b1' }, 'read ALL')).toBe('unavailable')
     expect(errors({ isLinkDown: true }, 'read QUORUM')).toBe('unavailable')
     expect(errors({ cut: 'a1-b1', unrouted: 'a2-b1' }, 'read ALL')).toBe('unavailable')
+    expect(errors({ cut: 'a1-b', paxos: 'v2' }, 'read SERIAL')).toBe('timeout, 100% through a1')
+    expect(errors({ cut: 'a-b1', ring: 'a3 a1 a2 b1 b2 b3' }, 'read ALL')).toBe('timeout, 100% through a1 a2 a3')
     expect(errors({ cut: 'a1-a2' }, 'truncate ALL')).toBe('timeout, 100% through a1 a2')
     expect(errors({ unrouted: 'a1-a2' }, 'truncate ALL')).toBe('unavailable')
   })
@@ -104,6 +106,8 @@ describe('ranges differ', () => {
     const wide = { ring: 'a1 b1 b2 b3 b4', rf: { b: 2 }, hidesTokens: true }
     expect(findErrors({ ...wide, cut: 'a1-b1' }, 'write ONE', true)).toBe('timeout, some through a1')
     expect(findErrors({ ...wide, cut: 'b1-b2' }, 'write TWO', true)).toBe('some through a1')
+    const two = { ...wide, ring: `a2 ${wide.ring}`, cut: 'b1-b2 a1-b3' }
+    expect(findErrors(two, 'write TWO', true)).toBe('timeout, some through a1 a2')
     expect(findErrors({ ...wide, unrouted: 'a1-b1 a1-b2' }, 'read ONE')).toBe('none')
     expect(findErrors({ ...wide, rf: { b: 3 }, cut: 'b1-b2' }, 'write THREE', true)).toBe('some through a1')
     const known = { ...wide, rf: { b: 3 }, cut: 'b1-b2', hidesTokens: false }
@@ -128,6 +132,7 @@ describe('more than 64 nodes differ in what they reach', () => {
   })
 
   test('too few replicas time out only if every coordinator sees every node as up', () => {
+    expect(errors({ cut: 'a1-b1' }, 'read ALL')).toBe('timeout')
     expect(errors({ cut: 'a-b1' }, 'read ALL')).toBe('timeout')
     expect(errors({ down: 'a1 a2 a3' }, 'read ONE')).toBe('unavailable')
     expect(errors({ down: 'b1' }, 'read ALL')).toBe('unavailable')

@@ -156,7 +156,7 @@ export const printCounts = (counts: readonly RequirementCount[]) =>
         `${alive}/${needed}`,
         datacenter && `in ${datacenter}`,
         pending && `with ${pending} pending`,
-        ...Object.keys(flags),
+        ...Object.entries(flags).map(([name, isSet]) => isSet && name),
       ]
         .filter(Boolean)
         .join(' '),

@@ -65,6 +65,8 @@ test.each<[string, Partial<Setup>, string]>([
   ['write QUORUM', { down: 'a1', rf: { a: 3 } }, 'partial'],
   ['write QUORUM', { down: 'a1 b1' }, 'unknown'],
   ['write EACH_QUORUM', { down: 'a1 b1' }, 'partial'],
+  ['write EACH_QUORUM', { down: 'a1' }, 'partial'],
+  ['write LOCAL_QUORUM', { ring: 'a1 a2 a3', rf: 3, down: 'a1' }, 'survives'],
   ['lwt LOCAL_SERIAL ONE', { down: 'a1' }, 'survives'],
   ['lwt SERIAL LOCAL_QUORUM', { down: 'a1' }, 'partial'],
   ['write LOCAL_QUORUM', { cut: 'a1-a2' }, 'unknown'],
@@ -76,6 +78,13 @@ test.each<[string, Partial<Setup>, string]>([
   ['write LOCAL_QUORUM', { ring: 'a1 a2 a3 a4', rf: 3, down: 'a1' }, 'partial'],
 ])('%s to two views with %j: %s', (request, change, expected) => {
   expect(judgeViews({ ...twoDatacenters, ...change }, request, 2)).toBe(expected)
+})
+
+test('without tokens, a view costs only one more replica for each rack that is down and has several nodes', () => {
+  const ring = 'a1:x a2:x a3:x a4:y a5:y a6:z a7:z a8:w'
+  const setup = { ring, rf: { a: 4 }, down: 'a1 a2 a3 a8', hidesTokens: true }
+  expect(judgeViews(setup, 'write ONE')).toBe('survives')
+  expect(judgeViews(setup, 'write TWO')).not.toBe('survives')
 })
 
 test('only a ring of up to 100 ranges is checked in full', () => {
