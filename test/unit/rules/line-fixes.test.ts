@@ -92,3 +92,20 @@ test.each([
   const [finding] = getFindings('syntax/yaml-unreadable', `#- cassandra.yaml\ncluster_name: prod\n${lines}`)
   expect(finding!.headline).toContain(problem)
 })
+
+test.each([
+  ['  rpc_address: db1', 'Correct the indentation'],
+  ['rpc_address:db1', 'Insert the missing space'],
+  ['\u00a0\u00a0- /data', 'Correct the indentation'],
+])('the fix of the line %j is "%s"', (line, title) => {
+  const above = line.endsWith('data') ? 'data_file_directories:\n  - /first' : 'num_tokens: 16'
+  const fixture = `#- cassandra.yaml\n${above}\n${line}\ncluster_name: prod`
+  expect(getFindings('syntax', fixture)[0]!.fixes()[0]!.title).toContain(title)
+})
+
+test('a wrong indentation is reported on its own line, although the parser notices the next', () => {
+  const fixture = '#- cassandra.yaml\n  cluster_name: prod\nnum_tokens: 16\nrpc_address: db1'
+  expect(getFindings('syntax/yaml-unreadable', fixture)).toMatchObject([
+    { headline: 'Cassandra will not start because this line has the wrong indentation', span: { start: 0 } },
+  ])
+})

@@ -125,6 +125,15 @@ describe('before the first start', () => {
     ])
   })
 
+  test('the replication that an operator sets is no error', () => {
+    const resource = `#- cluster.yaml
+apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: shop }
+spec: { cassandra: { serverVersion: 4.1.5, datacenters: [{ metadata: { name: dc1 }, size: 2 }], config: { cassandraYaml: { ${readAt('THREE')} } } } }`
+    expect(list(resource).map(({ severity }) => severity)).toEqual(['warning'])
+  })
+
   test('enough replicas get no finding', () => {
     expect(list(cluster('1x3') + withMap(`${topology}, 'dc1': 3`))).toEqual([])
   })

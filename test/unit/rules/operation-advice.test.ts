@@ -1,6 +1,6 @@
 /** The steps that a help gives for a running cluster depend on the case. */
 import { expect, test } from 'vitest'
-import { createKeyspace, listHelps, topology } from './first-fix.ts'
+import { createKeyspace, listHelps, simple, topology } from './first-fix.ts'
 
 const schema = `#- 001.cql\n${createKeyspace(`${topology}, 'dc1': 3`)}CREATE TABLE shop.orders (id int PRIMARY KEY);\n`
 const resize = (from: number, to: number) =>
@@ -21,4 +21,27 @@ test.each([
   ['hints/outlived-by-outage', 'weeks', expectOutage('14d'), /^Raise gc_grace_seconds above longestOutage/],
 ])('%s for %s', (rule, _, fixture, help) => {
   expect(listHelps(rule, fixture)).toEqual([expect.stringMatching(help)])
+})
+
+test.each([
+  ['{{ rf }}', true],
+  [1, false],
+])('SimpleStrategy with RF %s is repaired before it changes: %s', (rf, isRepaired) => {
+  const [help] = listHelps('replication', `#- cluster: 2x3\n#- schema.cql\n${createKeyspace(simple(rf))}`)
+  expect(help).toMatch(/^Move shop to NetworkTopologyStrategy with RF 3 in each datacenter\. .*New replicas are empty/)
+  expect(help!.includes('Before the change, run `nodetool repair')).toBe(isRepaired)
+})
+
+test('data that an ALTER leaves behind is rebuilt from where it is', () => {
+  const alter = createKeyspace(`${topology}, 'dc2': 3`).replace('CREATE', 'ALTER')
+  expect(listHelps('replication/datacenter-left-out', `#- cluster: 2x3\n${schema}#- 002.cql\n${alter}`)).toEqual([
+    expect.stringMatching(/^If it has not been applied, keep dc1 in the map\..*`nodetool rebuild -ks shop -- dc1`/),
+  ])
+})
+
+test('regular repairs replace read_repair_chance', () => {
+  const fixture = `#- cassandra: 4.1\n${schema.replace('KEY);', 'KEY) WITH read_repair_chance = 0.1;')}`
+  expect(listHelps('repair/removed-table-option', fixture)).toEqual([
+    expect.stringMatching(/^Remove the option, and regularly run `nodetool repair/),
+  ])
 })

@@ -40,6 +40,18 @@ test.each([
   expect(assess(rule, example)).toEqual(['warning', true])
 })
 
+test('a line that two clients share is a fault of both', () => {
+  const compose = `#- compose.yaml
+x-database: &database { SPRING_CASSANDRA_CONTACT_POINTS: "10.20.1.11:7000", SPRING_CASSANDRA_LOCAL_DATACENTER: dc1 }
+services:
+  shop: { image: example/shop, environment: { <<: *database, SPRING_CASSANDRA_KEYSPACE_NAME: shop } }
+  stock: { image: example/stock, environment: { <<: *database, SPRING_CASSANDRA_KEYSPACE_NAME: stock } }`
+  const { standing } = buildSnapshot(parseFixture(`#- cluster: 1x1\n${compose}`)).faults
+  expect(standing.filter(({ rule }) => rule === 'client/wrong-port')).toMatchObject([
+    { reach: { clients: [{ keyspace: { value: 'shop' } }, { keyspace: { value: 'stock' } }] } },
+  ])
+})
+
 describe('a client', () => {
   const client = (points: string, more = '') => `#- schema.cql
 ${createKeyspace(`${topology}, 'dc1': 3`)}#- app/application.conf

@@ -16,6 +16,10 @@ datastax-java-driver.basic {
   ${more}
 }
 `
+const setupJob = `#- compose.yaml
+services:
+  schema: { image: jaegertracing/jaeger-cassandra-schema:1.60, environment: [CQLSH_HOST=10.20.1.11, KEYSPACE=shop] }
+`
 const transaction = 'INSERT INTO users (id) VALUES (1) IF NOT EXISTS'
 const writeCode = (folder: string, policy: string, statement = transaction) => `#- ${folder}/users.py
 from cassandra.cluster import Cluster
@@ -30,6 +34,7 @@ describe('the default serial level', () => {
   test.each([
     ['in the same datacenter', configure('other', 'dc1'), true],
     ['of another keyspace', configure('other', 'dc2', 'stock'), true],
+    ['that only creates a schema', setupJob, true],
     ['in another datacenter', configure('other', 'dc2'), false],
     ['in a misspelled datacenter', configure('other', 'dc9'), false],
     ['in another datacenter, without a keyspace', configure('other', 'dc2', ''), false],
