@@ -34,6 +34,10 @@ describe('with two racks for RF 3', () => {
     ])
   })
 
+  test('a seed without files may be in a third rack', () => {
+    expect(getFindings(rule, `${createRacks('caab')}#- removed: dc1/db1`)).toEqual([])
+  })
+
   test('the finding is on the setting of the new node', () => {
     const { span } = getFindings(rule, createRacks('aba') + markNew('db3'))[0]!
     expect([span.file.path, span.file.text.slice(span.start, span.end)]).toEqual(['dc1/db3/cassandra.yaml', '3'])
@@ -44,7 +48,8 @@ describe('with two racks for RF 3', () => {
     [3, undefined],
   ])('beside a keyspace with RF %i, the fix writes %j', (rf, lines) => {
     const schema = createKeyspace(`${topology}, 'dc1': ${rf}`) + createKeyspace(`${topology}, 'dc1': 2`, 'stock')
-    expect(tryFirstFix(rule, `${createRacks('aab')}#- schema.cql\n${schema}`)?.lines).toEqual(lines)
+    const fix = tryFirstFix(rule, `${createRacks('aab')}#- schema.cql\n${schema}`)
+    expect(fix && [fix.lines, fix.safe]).toEqual(lines && [lines, false])
   })
 
   test.each([

@@ -109,3 +109,10 @@ test('a wrong indentation is reported on its own line, although the parser notic
     { headline: 'Cassandra will not start because this line has the wrong indentation', span: { start: 0 } },
   ])
 })
+
+test('a bracket at the start of a line is no indentation', () => {
+  expect(tryFirstFix('wireguard', '#- wg0.conf\nInterface]\nListenPort = 51820')).toMatchObject({
+    title: expect.stringMatching(/^Insert the missing/),
+    lines: ['[Interface]'],
+  })
+})

@@ -84,6 +84,13 @@ describe('SimpleStrategy', () => {
     expect(tryFirstFix(rule, fixture)).toBeUndefined()
   })
 
+  test('with one copy in small datacenters gets a copy on each node', () => {
+    const workload = '#- foretell.yaml\nworkloads: [{ keyspace: shop, read: LOCAL_QUORUM, clients: [dc1] }]'
+    expect(getFindings('failure/fails-with-all-nodes-up', cluster('2x2', simple(1)) + workload)[0]!.help).toMatch(
+      /^Move shop to NetworkTopologyStrategy with RF 2 in each datacenter/,
+    )
+  })
+
   test('needs no repair in a cluster that has never run', () => {
     expect(listFirstStartFindings(rule, cluster('2x1', simple(2))).map(({ help }) => help)).toEqual([
       'Move shop to NetworkTopologyStrategy with RF 1 in each datacenter',

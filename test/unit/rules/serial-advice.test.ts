@@ -79,7 +79,7 @@ describe('LOCAL_SERIAL in two datacenters', () => {
   })
 
   test('is a warning for stated transactions', () => {
-    const workload = '#- foretell.yaml\nworkloads: [{ keyspace: shop, serial: LOCAL_SERIAL, clients: [dc1, dc2] }]'
+    const workload = '#- foretell.yaml\nworkloads: [{ keyspace: shop, read: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1, dc2] }]'
     expect(getFindings(rule, cluster() + workload)).toMatchObject([
       { severity: 'warning', help: 'Run the transactions in only one datacenter' },
     ])
@@ -102,9 +102,11 @@ describe('QUORUM that fails with a datacenter', () => {
     expect(finding!.fixes()).toHaveLength(Number(isAdvised))
   })
 
-  test('is kept until the keyspace leaves SimpleStrategy', () => {
-    expect(listHelps('consistency/non-local-level', cluster(simple(6)).replace('2x3', '3x2') + workload())).toEqual([
-      'Keep QUORUM until the keyspace uses NetworkTopologyStrategy, and then consider LOCAL_QUORUM',
-    ])
+  test.each([
+    [simple(6), /^Keep QUORUM until the keyspace uses NetworkTopologyStrategy, and then consider LOCAL_QUORUM$/],
+    [`${topology}, 'dc1': 2, 'dc2': 2, 'dc3': 2`, /^If you do not need consistency .*, use LOCAL_QUORUM$/],
+  ])('is kept in three datacenters only with SimpleStrategy: %s', (map, help) => {
+    const fixture = cluster(map).replace('2x3', '3x2') + workload()
+    expect(listHelps('consistency/non-local-level', fixture)).toEqual([expect.stringMatching(help)])
   })
 })
