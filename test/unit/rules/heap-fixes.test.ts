@@ -12,6 +12,7 @@ const fixOptions = (rule: string, flags: string, project = '') =>
 test.each([
   ['G1 keeps a large heap', `-Xmx40G ${g1}`, '-Xmx31G'],
   ['CMS does not', `-Xmx40G ${cms}`, '-Xmx16G'],
+  ['a number of bytes gets a unit of Java', '-Xmx42949672960', '-Xmx16G'],
   ['a smaller initial size stays', '-Xms8G -Xmx40G', '-Xmx16G'],
   ['an equal initial size stays as it is written', '-Xms16384M -Xmx40G', '-Xmx16G'],
   ['a young generation keeps its share', `-Xmx32G -Xmn12G ${cms}`, '-Xmx16G -Xmn6G'],

@@ -1,5 +1,6 @@
 /** Fixes that edit a line of YAML or CQL, and the text around it that they must respect. */
 import { describe, expect, test } from 'vitest'
+import { ruleById } from '../../../server/src/core/findings/rule-by-id.ts'
 import { getFindings } from '../../support/check.ts'
 import { patchNodes, tryFirstFix } from './first-fix.ts'
 
@@ -12,7 +13,7 @@ describe('a key that no version has', () => {
     ['read_repair_chance: 0.1', ['# read_repair_chance: 0.1']],
     ['wan_mode:\n  #why\n\n  links:\n    - a\n  burst: 2', ['# wan_mode:', '# links:', '# - a', '# burst: 2']],
   ])('is commented out: %j', (lines, written) => {
-    expect(fix(lines)).toMatchObject({ lines: written, safe: false })
+    expect(fix(lines)).toMatchObject({ lines: written, safe: false, replacesLeftover: true })
   })
 
   test.each([
@@ -40,6 +41,7 @@ describe('a second contact point', () => {
 
   test.each([
     ['[ 10.20.1.11 ]', '[ 10.20.1.11,10.20.1.12 ]'],
+    ['[10.20.1.11]', '[10.20.1.11,10.20.1.12]'],
     ['[ "10.20.1.11" ]', '[ "10.20.1.11", "10.20.1.12" ]'],
     ['"10.20.1.11"', '"10.20.1.11,10.20.1.12"'],
     ['10.20.1.11', '"10.20.1.11,10.20.1.12"'],
@@ -54,6 +56,11 @@ describe('a second contact point', () => {
     [`\n      ${key}_0: 10.20.1.11`, undefined],
   ])('in the environment %j', (environment, line) => {
     expect(fix('compose.yaml', compose(environment))?.[0]).toBe(line)
+  })
+
+  test('is not added to a value on a line of its own', () => {
+    const file = 'spring.cassandra:\n  local-datacenter: dc1\n  contact-points:\n    10.20.1.11'
+    expect(fix('app/application.yml', file)).toBeUndefined()
   })
 
   test('is an item of its own in HOCON', () => {
@@ -115,4 +122,18 @@ test('a bracket at the start of a line is no indentation', () => {
     title: expect.stringMatching(/^Insert the missing/),
     lines: ['[Interface]'],
   })
+})
+
+test.each([
+  'drift/differs-in-datacenter',
+  'mesh/route-without-peer',
+  'mesh/slow-keepalive',
+  'security/role-without-login',
+])('--fix leaves the fix of %s to a person', rule => {
+  expect(tryFirstFix(rule, ruleById.get(rule)!.invalid)?.safe).toBe(false)
+})
+
+test('a route is given to a peer by the name in its comment', () => {
+  const fixture = ruleById.get('mesh/route-without-peer')!.invalid.replace('[Peer]', '# oslo\n[Peer]')
+  expect(tryFirstFix('mesh/route-without-peer', fixture)?.title).toBe('Route 192.168.20.0/24 to peer oslo')
 })

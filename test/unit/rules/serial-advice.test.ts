@@ -79,7 +79,8 @@ describe('LOCAL_SERIAL in two datacenters', () => {
   })
 
   test('is a warning for stated transactions', () => {
-    const workload = '#- foretell.yaml\nworkloads: [{ keyspace: shop, read: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1, dc2] }]'
+    const workload =
+      '#- foretell.yaml\nworkloads: [{ keyspace: shop, read: LOCAL_QUORUM, serial: LOCAL_SERIAL, clients: [dc1, dc2] }]'
     expect(getFindings(rule, cluster() + workload)).toMatchObject([
       { severity: 'warning', help: 'Run the transactions in only one datacenter' },
     ])
