@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { analyse } from '../../../server/src/library/analyse.ts'
 import { type Files, type Flaw, spoil } from '../../scenarios/mending/first-draft.ts'
+import { createRunningNodes, formatStatus } from '../../support/saved-outputs.ts'
 import { addSetting, writeSmallDraft, writeTwoDrafts } from '../../support/small-draft.ts'
 import { createTwoDcFiles } from '../lsp/two-datacenters.ts'
 import { type RunOptions, runCommand } from './run-command.ts'
@@ -35,7 +36,7 @@ describe('the list before the first start', () => {
 
   test('ends the Markdown report, and is in the JSON', async () => {
     const { output } = await run('check --not-deployed --format markdown', writeSmallDraft())
-    expect(output).toContain(`\n${heading}\n\n- The nodes can reach each other on TCP port 7000.\n`)
+    expect(output).toContain(`|\n\n${heading}\n\n- The nodes can reach each other on TCP port 7000.\n`)
     expect(open(writeSmallDraft(), { notDeployed: true }).check.firstStart!.order).toEqual(['db1', 'db2', 'db3'])
   })
 
@@ -100,6 +101,16 @@ describe('a help', () => {
     expect(findHelp(files, rule)).toEqual([texts])
   })
 
+  test('about the design still waits for a node in the wrong place', () => {
+    const files = writeSmallDraft([
+      ['schema', /'Network.*3/, "'SimpleStrategy', 'replication_factor': 3"],
+      ['db3/', '=r3', '=r3 # new'],
+    ])
+    expect(findHelp(files, 'replication/simple-strategy')).toEqual([
+      [expect.stringMatching(/^First fix the problem in /)],
+    ])
+  })
+
   test('for another cluster keeps the steps that protect data', () => {
     expect(
       findHelp(writeTwoDrafts([twoCopies]), 'failure/lost-with-one-node', { notDeployed: true, cluster: 'prod' }),
@@ -146,6 +157,10 @@ describe('a refusal', () => {
   const twoClusters = 'These files have the clusters "other" and "prod".'
   const hasRun =
     'The option that replaces a dead node in dc1/db2/jvm-server.options:2 shows that this cluster has run. If you copied it from another cluster, remove the option.'
+  const ring = createRunningNodes(['UN', 'UN', 'UN']).map((node, index) => ({
+    ...node,
+    address: `10.20.1.1${index + 1}`,
+  }))
   const table =
     "CREATE TABLE shop.t (a int PRIMARY KEY) WITH comment = ''\nAND ID = 0a1b2c3d-0000-4000-8000-000000000000;\n"
 
@@ -161,6 +176,12 @@ describe('a refusal', () => {
       '',
       replacing,
       `${hasRun} Otherwise, run \`foretell check\` without --not-deployed. Nothing was changed.`,
+    ],
+    [
+      'saved output',
+      '',
+      writeSmallDraft([], { 'status.txt': formatStatus(ring) }),
+      'The saved output in status.txt:1 shows',
     ],
     ['the ID of a table', '', writeSmallDraft([['schema', /$/, table]]), 'The table ID in schema.cql:3 shows'],
     ['a file alone', ' --isolated', {}, 'Option --not-deployed cannot be used with --isolated'],

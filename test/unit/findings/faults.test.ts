@@ -32,6 +32,12 @@ const writeMesh = (overrides: Parameters<typeof exampleHostConfig>[2]): Files =>
 const conflict = (line: string) => `<<<<<<< ours\n${line}\n=======\n${line}\n>>>>>>> theirs\n`
 const typo = addSetting('db2', 'num_tokns: 4')
 const loopback: Flaw = ['db1/', 'listen_address: 10.20.1.11', 'listen_address: localhost']
+const joining = 'nodes: { db3: { state: new } }'
+const hiddenError: readonly Flaw[] = [
+  addSetting('db3', 'allocate_tokens_for_local_replication_factor: 3'),
+  ['db3/', '=r3', '=r1'],
+  ['db2/', '=r2', '=R1'],
+]
 const unstartable = 'settings/unknown-key in db2, preventsStart, isStartupError'
 
 test.each<[string, Files, readonly string[]]>([
@@ -46,6 +52,39 @@ test.each<[string, Files, readonly string[]]>([
     'an error comes before a warning of an outage',
     writeSmallDraft([loopback, typo]),
     [unstartable, 'identity/loopback-in-cluster in db1'],
+  ],
+  [
+    'a port that is taken keeps its node from starting',
+    writeSmallDraft([addSetting('db3', 'native_transport_port: 7000')]),
+    ['identity/port-collision in db3, preventsStart, isStartupError'],
+  ],
+  [
+    'an option that fails with the assumed collector is no proven error',
+    writeSmallDraft([], {
+      'dc1/db2/jvm-server.options': '-Xms8G\n-Xmx8G\n-Xmn800M\n',
+      ...configure('cassandra: "5.0"'),
+    }),
+    ['jvm/startup-refused in db2, preventsStart'],
+  ],
+  [
+    'a wrong storage_port is in the nodes at both ends',
+    writeSmallDraft([addSetting('db3', 'storage_port: 7100')]),
+    ['db1', 'db2'].map(seed => `seeds/port-mismatch in db3 and ${seed}`),
+  ],
+  [
+    'a warning that hides an error takes over its nodes',
+    writeSmallDraft(hiddenError, configure(joining)),
+    ['topology/names-nearly-equal in db3'],
+  ],
+  [
+    'it does not if that rule is off',
+    writeSmallDraft(hiddenError, configure(`${joining}\nrules: { tokens/allocation-refused: off }`)),
+    [],
+  ],
+  [
+    'an unreadable foretell.yaml is in its own cluster',
+    { ...writeTwoDrafts(), 'prod/foretell.yaml': conflict('cassandra: "5.0"') },
+    ['syntax/merge-conflict in all of prod'],
   ],
   [
     'another partitioner is in its node',
@@ -99,7 +138,11 @@ test.each<[string, Files, readonly string[]]>([
   ],
   [
     'an unreadable script is in its own keyspaces',
-    { ...writeTwoDrafts([['prod/schema', /$/, conflict('USE shop;')]]), 'prod/logs.cql': createKeyspace('logs') },
+    {
+      ...writeTwoDrafts([['prod/schema', /$/, conflict('USE shop;')]]),
+      'prod/logs.cql': createKeyspace('logs'),
+      'prod/app/application.conf': writeDriver('logs'),
+    },
     ['syntax/merge-conflict in shop'],
   ],
   [
@@ -148,5 +191,6 @@ test('an excerpt is no fault, but is listed', () => {
     'db1/cassandra.yaml': 'cluster_name: prod\nnum_tokens: 16\nendpoint_snitch: SimpleSnitch\n',
   }).faults
   expect([standing, excerpts.map(({ path }) => path)]).toEqual([[], ['db1/cassandra.yaml']])
+  expect(checkDraft(writeSmallDraft([addSetting('db3', 'native_transport_port: 7000')])).faults.excerpts).toEqual([])
   expect(checkDraft(writeSmallDraft([['db1/', /commitlog_sync:.*\n/, '']])).faults.excerpts).toEqual([])
 })

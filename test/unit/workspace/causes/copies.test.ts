@@ -8,10 +8,12 @@ import {
   addSetting,
   checkDraft,
   createKeyspace,
+  inFolder,
   writeDriver,
   writeSmallDraft,
   writeTwoDrafts,
 } from '../../../support/small-draft.ts'
+import { runCommand } from '../../cli/run-command.ts'
 
 const nameHost = (path: string) => /db\d/.exec(path)?.[0] ?? path
 
@@ -82,6 +84,7 @@ test.each<[string, Files, readonly string[]]>([
 })
 
 describe('in two datacenters', () => {
+  const oneSubnet: Flaw = ['', /10\.20\.2\.1/g, '10.20.1.2']
   const write = (flaws: readonly Flaw[], more: Files = {}): Files =>
     spoil(flaws, {
       ...Object.fromEntries([...healthyCluster(2, 3)].map(([path, text]) => [path.replace(/^dc\d\//, ''), text])),
@@ -95,6 +98,23 @@ describe('in two datacenters', () => {
       'identity/unfinished-copy in db5, inferred',
       'topology/racks-fewer-than-factor in schema.cql because of db5',
     ])
+  })
+
+  test('what the location of a copy causes is folded under the copies', () => {
+    const keepAddress = (node: string): Flaw => [`${node}/`, /listen_address: .*/, 'listen_address: 10.20.1.11']
+    const files = write([keepAddress('db5'), keepAddress('db6'), ['db6/', '=dc2', '=dc1']])
+    expect(listProblems(files).filter(problem => !problem.startsWith('topology/'))).toEqual([
+      'security/internode-plaintext in db1',
+      'identity/unfinished-copy in db5',
+      'identity/unfinished-copy in db6',
+      'replication/factor-exceeds-nodes in schema.cql because of db5',
+    ])
+  })
+
+  test('of two racks without evidence, each datacenter names its own', () => {
+    const { findings } = checkDraft(write([oneSubnet, ['db2/', '=r2', '=r1'], ['db5/', '=r2', '=r1']]))
+    const helps = findings.flatMap(({ rule, help }) => (rule === 'seeds/seeds-share-a-rack' ? help.split(',')[0] : []))
+    expect(helps).toEqual(['If db2 is really in another rack', 'If db5 is really in another rack'])
   })
 
   const fewSeeds: Flaw = ['cassandra.yaml', ',10.20.1.12', '']
@@ -128,10 +148,7 @@ describe('in two datacenters', () => {
     ],
     [
       'a datacenter concerns all counts',
-      write([
-        ['', /10\.20\.2\.1/g, '10.20.1.2'],
-        ['db4/', '=dc2', '=dc1'],
-      ]),
+      write([oneSubnet, ['db4/', '=dc2', '=dc1']]),
       Object.fromEntries(
         [
           'topology/uneven-racks',
@@ -152,4 +169,11 @@ describe('in two datacenters', () => {
       [],
     )
   })
+})
+
+test('in a diff, a copied address does not hide that a running node changes its rack', async () => {
+  const edited = writeSmallDraft([copyAddresses('db3'), ['db3/', '=r3', '=r9']])
+  const files = Object.entries({ ...inFolder('base', writeSmallDraft()), ...inFolder('new', edited) })
+  const { output } = await runCommand(['diff', '--base', 'base', 'new', '--format', 'concise'], files)
+  expect(output.match(/(?<=error )[a-z]+\/[a-z-]+/g)).toEqual(['change/immutable-setting', 'identity/unfinished-copy'])
 })

@@ -20,7 +20,7 @@ const writeWeak = (flaws: readonly Flaw[], more: Files = {}): Files =>
 const withDriver = (...values: Parameters<typeof writeDriver>) => ({ 'app/application.conf': writeDriver(...values) })
 
 /** Maps each waiting keyspace to the file that its help names. */
-function listWaiting(files: Files, rule = 'failure/lost-with-one-node'): readonly string[] {
+function listWaiting(files: Files, rule: string): readonly string[] {
   const advice = checkDraft(files).findings.filter(finding => finding.rule === rule)
   expect(advice).not.toEqual([])
   return advice.flatMap(({ help, entities: [subject], fixes }) => {
@@ -77,5 +77,38 @@ test.each<[string, Files, readonly string[]]>([
     [],
   ],
 ])('the advice waits for %s', (_, files, waiting) => {
-  expect(listWaiting(files)).toEqual(waiting)
+  expect(listWaiting(files, 'failure/lost-with-one-node')).toEqual(waiting)
+})
+
+const comment: Flaw = ['db3/', '=r3', '=r3 # new']
+
+test.each<[string, Files, readonly string[]]>([
+  [
+    'replication/simple-strategy',
+    writeSmallDraft([comment, ['schema', /'Network.*3/, "'SimpleStrategy', 'replication_factor': 3"]]),
+    [`shop for ${rackdc}`],
+  ],
+  ['topology/uneven-racks', writeWeak([comment, ['db2/', '=r2', '=r1']]), [`dc1 for ${rackdc}`]],
+  [
+    'replication/factor-exceeds-nodes',
+    writeWeak([['schema', /: 2/g, ': 5']], withDriver('shop', 'west')),
+    ['shop for app/application.conf, with its fix'],
+  ],
+  ['seeds/too-few', writeSmallDraft([comment, ['cassandra.yaml', ',10.20.1.12', '']]), []],
+  ['disk/failures-ignored', writeSmallDraft([comment]), []],
+])('%s waits only if it is about the design', (rule, files, waiting) => {
+  expect(listWaiting(files, rule)).toEqual(waiting)
+})
+
+test.each<[string, Files, readonly unknown[]]>([
+  ['a capital letter in a datacenter', writeSmallDraft([['db3/', '=dc1', '=Dc1']]), ['all']],
+  ['a capital letter in a rack', writeSmallDraft([['db3/', '=r3', '=R1']]), ['all']],
+  ['an unfinished copy', writeSmallDraft([['db3/', /10\.20\.1\.13/g, '10.20.1.11']]), ['all']],
+  ['a refused replication', writeSmallDraft([['schema', /$/, createKeyspace('logs', "'dc1': 'x'")]]), [['logs']]],
+  ['a client of a keyspace that no script has', writeSmallDraft([], withDriver('gone', 'west')), ['all']],
+  ['another number of tokens', writeSmallDraft([['db3/', 'tokens: 16', 'tokens: 8']]), []],
+  ['too few replicas', writeWeak([]), []],
+])('the other commands are told which keyspaces wait for %s', (_, files, keyspaces) => {
+  const misplacements = checkDraft(files).findings.flatMap(finding => finding.misplacements ?? [])
+  expect(misplacements.map(misplacement => misplacement.keyspaces)).toEqual(keyspaces)
 })
