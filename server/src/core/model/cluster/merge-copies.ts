@@ -60,11 +60,7 @@ export function mergeCopies(grouping: NodeClusteringState): void {
     const originals = [...groupBy(sharing, node => locateHost(node).parent).values()].map(([first]) => first!)
     for (const node of sharing)
       for (const original of originals.slice(0, maxOriginals))
-        if (
-          node !== original &&
-          (areFellows(original, node) || areFellows(node, original)) &&
-          areCopies(original, node)
-        )
+        if ((areFellows(original, node) || areFellows(node, original)) && areCopies(original, node))
           groups.merge(original, node)
   }
 }

@@ -47,7 +47,7 @@ export function findStalePeer(cluster: Cluster, node: Node, known: KnownCopy): S
   const listed = new Set(tunnel.peers.flatMap(listPeerAddresses))
   const isUnlisted = (other: Node): boolean => {
     const own = findOnlyTunnel(other) ? listTunnelAddresses(other) : []
-    return other !== node && own.length > 0 && !own.some(address => listed.has(address))
+    return own.length > 0 && !own.some(address => listed.has(address))
   }
 
   // Without a shared address or key, the original is the missing peer that has the same peers.
