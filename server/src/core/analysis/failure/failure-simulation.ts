@@ -208,8 +208,8 @@ function createNoCoordinatorOutcome(
   const elsewhere = cluster.topology.datacenters.flatMap(datacenter => {
     const groups = getLiveCoordinators(cluster, failure, datacenter)
     if (groups.length === 0) return []
-    const remoteRequest = resolveClientRequest(cluster, request.replication, { ...request, datacenter })
-    if (!remoteRequest) return [{ datacenter, verdict: 'unknown' as const }]
+    // Whether Cassandra rejects a request does not depend on the datacenter.
+    const remoteRequest = resolveClientRequest(cluster, request.replication, { ...request, datacenter })!
     const { verdict, freshness } = evaluate(groups, remoteRequest)
     return [{ datacenter, verdict, ...(freshness && { freshness }) }]
   })

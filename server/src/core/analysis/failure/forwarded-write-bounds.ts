@@ -61,7 +61,6 @@ export function countMinWriteReceivers(
   reachability: CoordinatorReach,
   live: number,
 ): number {
-  if (!reachability.forwarderReach) return live
   const unreachable = ownersByDatacenter.reduce((sum, owners) => {
     const reachableNodes = owners.filter(node => reachability.reaches[node])
     return sum + summarizePartition(reachableNodes, reachability).maxUnreachable
