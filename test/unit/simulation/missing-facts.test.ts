@@ -33,7 +33,7 @@ function formatFact(fact: UnstatedFact): string {
     'datacenters' in fact && fact.datacenters.join(),
     'keys' in fact && fact.keys.join(),
     'hosts' in fact && fact.hosts.length > 0 && `hosts ${fact.hosts}`,
-    'isRest' in fact && 'rest',
+    'isRest' in fact && fact.isRest && 'rest',
     'strategy' in fact && fact.strategy,
   ]
   return words.filter(Boolean).join(' ') + (fact.assumed ? '?' : '')
@@ -103,6 +103,16 @@ test.each<[string, string, string, Question?]>([
   ['the same beside a stated count', east + eastStated, '', unreadNodes],
   ['the same beside saved output', saved, '', unreadNodes],
   ['an unread client', east, '', { gaps: [unread('clients')] }],
+  [
+    'an unknown rack beside a datacenter without nodes',
+    twoMaps + declare('datacenters: { east: { nodes: 3 } }'),
+    'nodes east,west rest',
+  ],
+  [
+    'names without racks in one of two such datacenters',
+    twoMaps + declare('datacenters: { east: { nodes: [a, b, c] }, west: { nodes: 3 } }'),
+    'nodes east,west hosts a,b,c',
+  ],
 ])('the nodes that are asked for with %s', (_, fixture, expected, question) => {
   expect(listFacts('nodes', fixture, question)).toBe(expected)
 })
@@ -148,6 +158,7 @@ test.each<[string, string, string, Question?]>([
   ['logins that are assumed to be off', stated, ''],
   ['the same for the gate', stated, 'replication system_auth east', { strict: 'gate' }],
   ['logins that saved output does not show', saveTokens('UN UN UN', 3) + shop({ dc1: 3 }), ''],
+  ['input that may also hide a tunnel', east, '', { gaps: [unread('replication network')] }],
 ])('the replication that is asked for with %s', (_, fixture, expected, question) => {
   expect(listFacts('replication', fixture, question)).toBe(expected)
 })
@@ -193,6 +204,8 @@ test.each<[string, string, string, Question?]>([
     'levels shop read,write',
     { gaps: [unread('membership clients', { kind: 'start', maySet: ['clients'] })] },
   ],
+  ['an unread script', east + cart, '', { gaps: [unread('replication')] }],
+  ['an unknown RF', `${eastNodes}#- schema.cql\n${withUnknownRf('logs')}`, 'levels logs read,write?'],
 ])('the levels that are asked for with %s', (_, fixture, expected, question) => {
   expect(listFacts('levels', fixture, question)).toBe(expected)
 })

@@ -9,8 +9,16 @@ import {
   addKindDoubts,
   addPlaceDoubt,
   assessFailure,
+  canWork,
+  isAssumedToSwitch,
   listFailingDefaults,
 } from '../../../server/src/core/simulation/verdict/assess-failure.ts'
+import {
+  listDatacentersLeftByDrivers,
+  rankByDatacenter,
+  sortByDatacenter,
+} from '../../../server/src/core/simulation/verdict/lost-datacenters.ts'
+import { isSentBy } from '../../../server/src/core/simulation/verdict/moved-traffic.ts'
 import { lacksOnlyLogins } from '../../../server/src/core/simulation/verdict/unknown-logins.ts'
 import { exampleHostConfig } from '../../support/example-mesh.ts'
 import { createKeyspace } from './simulation-fixtures.ts'
@@ -19,13 +27,16 @@ import {
   cartsTable,
   declare,
   formatDoubts,
+  lose,
   type Options,
   oneHost,
   oneSite,
+  otherCluster,
   passwords,
   prepare,
   program,
   readCart,
+  remoteDriver,
   roles,
   saveShares,
   saveTokens,
@@ -61,10 +72,14 @@ const openLogins = sites({ east: 'abc' }, 'authenticator: "{{ name }}"') + rf3
 const unplacedHost = oneHost('{{ site }}')
 const rivals = (first: number, second: number): string =>
   `${eastNodes}#- a.cql\n${createKeyspace('shop', { east: first })}#- b.cql\n${createKeyspace('shop', { east: second })}`
+const rivalSites = `${bothNodes}#- a.cql\n${createKeyspace('shop', { east: 3 })}#- b.cql\n${createKeyspace('shop', { east: 3, west: 3 })}`
 const image: Options = { gaps: [unread('membership', { kind: 'setup' })] }
 const hub = `${oneSite}#- dc1/db1/wg0.conf\n${exampleHostConfig(1, 2, { peers: { 2: { AllowedIPs: '10.20.1.0/24' } } }).replace('[Peer]', '[Peer]\n# db2')}`
 const twoKeyspaces = east + createKeyspace('logs', { east: 3 })
 const withoutKeyspace = (level: string): string => application('cart', 'east', level, { 'keyspace-name': '${NAME}' })
+const excerpt = (line: string): string =>
+  `${rf3}#- cassandra.yaml\ncluster_name: prod\nnum_tokens: 16\n${line}\n${declare('datacenters: { east: { racks: { a: [east1], b: [east2], c: [east3] } } }')}`
+const stalledJoin = saveTokens('UN UN UN DJ', 3, { shop: 'dc1=3' })
 const serial = application('cart', 'east', 'one', { 'request.serial-consistency': 'local_serial' })
 
 test.each<[string, string, lost: string, result: string, doubts: string, Options?]>([
@@ -202,6 +217,94 @@ test.each<[string, string, lost: string, result: string, doubts: string, Options
     { operations: ['lwt'] },
   ],
   ['the same if other requests fail too', eastNodes + shop({ east: 1 }) + serial, 'node:east1', 'fails', ''],
+  ['nothing while a joining node is down', stalledJoin, '', 'unknown', 'stalled-join 10.1.0.4', noAuth],
+  ['a node that writes then need', stalledJoin, 'node:10.1.0.1', 'fails', '', noAuth],
+  ['a site in which only one of two scripts has replicas', rivalSites, 'dc:west', 'unknown', 'skipped-keyspace'],
+  ['a node there', rivalSites, 'node:west1', 'ok', ''],
+  [
+    'the same if clients there would log in',
+    rivalSites + `#- */cassandra.yaml (patch)\n${passwords}\n#- roles.cql\n${roles({ east: 3, west: 3 })}`,
+    'node:west1',
+    'unknown',
+    'skipped-keyspace',
+  ],
+  ['a node of unknown place and another', unplacedHost + bothRf3, 'node:db1 dc:west', 'unknown', 'unknown-place db1'],
+  ['a node of unknown place in the only datacenter', unplacedHost + rf3, 'node:db1', 'ok', ''],
+  [
+    'a node that a client needs which may use another cluster',
+    east +
+      otherCluster +
+      application('cart', 'east', 'all', { 'contact-points': '${HOSTS}', 'keyspace-name': '${NAME}' }),
+    'node:east1',
+    'unknown',
+    'not-analyzed',
+  ],
+  [
+    'a node if only another has an unknown authenticator',
+    `${east}#- east3/cassandra.yaml (patch)\nauthenticator: "{{ name }}"\n`,
+    'node:east1',
+    'unknown',
+    'unknown-authentication',
+    gate,
+  ],
+  ['a node with an excerpt that has no authenticator', excerpt(''), 'node:east1', 'ok', '', gate],
+  [
+    'the same with an unknown one',
+    excerpt('authenticator: "{{ name }}"'),
+    'node:east1',
+    'unknown',
+    'unknown-authentication',
+    gate,
+  ],
+  [
+    'a node that two scripts spare, beside an unread client',
+    rivalSites,
+    'node:west1',
+    'unknown',
+    'not-analyzed',
+    { gaps: [unread('clients')] },
+  ],
+  [
+    'the same beside a keyspace that fails',
+    `${rivalSites}${createKeyspace('logs', { west: 1 })}`,
+    'node:west1',
+    'fails',
+    '',
+  ],
+  [
+    'the same if all clients of both log in',
+    `${rivals(3, 4).replace(eastNodes, sites({ east: 'abcd' }, passwords))}#- roles.cql\n${roles({ east: 3 })}`,
+    'node:east1',
+    'ok',
+    '',
+  ],
+  [
+    'a node with the roles, beside an unread script of another keyspace',
+    sites({ east: 'abc' }, passwords) + rf3 + roles({ east: 1 }),
+    'node:east1',
+    'fails',
+    '',
+    { gaps: [unread('replication', { keyspaces: ['audit'] })], keyspaces: ['shop'] },
+  ],
+  [
+    'a node that a declared level needs, if the shares may be of system_traces',
+    saveShares('UN UN UN UN', 2, 50, '90 KiB') + useShop('read: ALL'),
+    'node:10.1.0.1',
+    'fails',
+    '',
+    noAuth,
+  ],
+  [
+    'a node that the only client needs, which may use another cluster',
+    eastNodes +
+      shop({ east: 2 }) +
+      cartsTable +
+      otherCluster +
+      program('app/cart.py', 'ALL', readCart).replace('"10.0.0.1"', 'host'),
+    'node:east1',
+    'fails',
+    '',
+  ],
 ])('the verdict on losing %s', (_, fixture, lost, result, doubts, options) => {
   const assessment = assess(fixture, lost, options)
   expect([assessment.result, formatDoubts(assessment.doubts)]).toEqual([result, doubts])
@@ -209,6 +312,7 @@ test.each<[string, string, lost: string, result: string, doubts: string, Options
 
 const withLogins = sites({ east: 'abc', west: 'abc' }, passwords) + bothRf3
 const allRoles = withLogins + roles({ east: 3, west: 3 })
+const lastKnown = `${oneHost('east')}#- hosts/db1/cassandra.yaml (patch)\n${passwords}\n${shop({ east: 1, west: 3 })}${roles({ east: 1, west: 3 })}`
 const movesWest = useShop('read: LOCAL_ONE, clients: [east], failover: [west]')
 
 test.each<[string, string, lost: string, result: string, logins: string, remark?: string]>([
@@ -249,6 +353,28 @@ test.each<[string, string, lost: string, result: string, logins: string, remark?
     'dc:west',
     'ok',
     'east ok',
+  ],
+  [
+    'the only known node of a site whose clients can move',
+    lastKnown + movesWest,
+    'node:db1',
+    'unknown',
+    'east unknown',
+  ],
+  [
+    'the same if only others can',
+    lastKnown + useShop('read: LOCAL_ONE, clients: [east]', 'read: LOCAL_ONE, clients: [west], failover: [east]'),
+    'node:db1',
+    'fails',
+    'east fails, west ok',
+  ],
+  ['a node with an unknown authenticator', openLogins, 'node:east1', 'unknown', '', 'only logins'],
+  [
+    'a node that a request may need too',
+    sites({ east: 'abc' }, passwords) + rivals(2, 3).replace(eastNodes, ''),
+    'node:east1',
+    'unknown',
+    'east unknown',
   ],
 ])('the logins after losing %s', (_, fixture, lost, result, logins, remark) => {
   const assessment = assess(fixture, lost)
@@ -312,8 +438,9 @@ test.each<[string, string, string, string[] | undefined]>([
   ['stands beside an unknown keyspace', both + withUnknownRf('logs') + cart, 'dc:east', undefined],
   ['only lacks replicas', both + inSites('cart', 'local_quorum', 'east', 'west'), 'node:east1 node:east2', undefined],
 ])('where the traffic of an application can move that %s', (_, fixture, lost, targets) => {
-  const { result, trafficMovesTo } = assess(fixture, lost)
-  expect([result, trafficMovesTo?.toSorted()]).toEqual(['fails', targets])
+  const assessment = assess(fixture, lost)
+  expect([assessment.result, assessment.trafficMovesTo?.toSorted()]).toEqual(['fails', targets])
+  expect(canWork(assessment)).toBe(targets !== undefined)
 })
 
 const weakReader = bothNodes + shop({ east: 2, west: 2 }) + cartsTable + program('app/cart.py', '', readCart)
@@ -328,4 +455,54 @@ test.each<[string, string[], Options]>([
 ])('after losing "%s", an unused LOCAL_QUORUM is said to fail in %j with %j', (lost, clients, options) => {
   const { subject, failure } = assess(weakReader, lost, options)
   expect([...new Set(listFailingDefaults(subject, failure).map(({ client }) => client))]).toEqual(clients)
+})
+
+test.each([
+  ['explains it, and the requests fail too', true, 'ALL', 'fails', ''],
+  ['explains it, but the requests work', true, 'ONE', 'unknown', 'saved-error'],
+  ['does not explain it', false, 'ALL', 'fails', 'saved-error'],
+])('the verdict beside an error if the saved state %s', (_, isExplained, level, result, doubts) => {
+  const subject = prepare(east + useShop(`read: ${level}`))
+  const error = { reason: 'saved-error', file: 'saved.txt', level: 'ALL', isExplained } as const
+  const assessment = assessFailure({ ...subject, doubts: [error] }, lose(0))
+  expect([assessment.result, formatDoubts(assessment.doubts)]).toEqual([result, doubts])
+})
+
+test('a doubt marks only the requests that fail as far as the files show', () => {
+  const { results } = assess(east + useShop('read: ONE, write: ALL'), 'node:east1', { gaps: [unread('replication')] })
+  expect(results.map(({ result, isDoubted }) => [result, isDoubted])).toEqual([
+    ['ok', false],
+    ['unknown', true],
+  ])
+})
+
+test('no request has a result if the datacenter of the lost node decides', () => {
+  const { results } = assess(unplacedHost + shop({ east: 3, west: 2 }), 'node:db1')
+  expect(results.map(({ result }) => result)).toEqual(['unknown', 'unknown', 'unknown', 'unknown'])
+})
+
+test('clients that keep their datacenter come first, then those that leave it, then those that are lost with it', () => {
+  const workloads = useShop(
+    'read: ONE, clients: [east]',
+    'read: TWO, clients: [east], failover: [west]',
+    'read: ALL, clients: [west]',
+  )
+  const results = sortByDatacenter(assess(both + workloads, 'dc:east').results)
+  expect(results.map(request => `${request.level} ${rankByDatacenter(request)}`)).toEqual(['ALL 0', 'TWO 1', 'ONE 2'])
+  expect(results.filter(isAssumedToSwitch)).toEqual([])
+})
+
+test.each([
+  ['TWO', 'dc:east', ['east']],
+  ['TWO', 'dc:west', []],
+  ['QUORUM', 'dc:east', []],
+])('at %s without %s, a driver saves the clients of %j', (level, lost, names) => {
+  expect(listDatacentersLeftByDrivers(assess(both + remoteDriver(level), lost).results)).toEqual(names)
+})
+
+test('a request is sent by every profile of its application, and by no other', () => {
+  const { scenario, expected } = prepare(both + cart + application('till', 'east', 'two'))
+  const request = expected.requests.find(({ level, client }) => level === 'LOCAL_ONE' && client === 'west')!
+  const { cluster } = scenario
+  expect(cluster.clients.map(client => isSentBy(cluster, request, client))).toEqual([true, true, false])
 })

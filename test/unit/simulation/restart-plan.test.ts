@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import type { ScenarioOptions } from '../../../server/src/core/simulation/scenario/scenario.ts'
 import { getRestartPlan } from '../../../server/src/core/simulation/verdict/restart-plan.ts'
-import { exampleMesh } from '../../support/example-mesh.ts'
+import { exampleHostConfig, exampleMesh } from '../../support/example-mesh.ts'
 import { load } from '../workspace/fix-harms/assess-edit.ts'
 import { createKeyspace } from './simulation-fixtures.ts'
 import {
@@ -11,6 +11,7 @@ import {
   cartsView,
   declare,
   oneHost,
+  oneSite,
   passwords,
   roles,
   saveShares,
@@ -97,6 +98,24 @@ test.each<[string, string, string, (string | undefined)?, ScenarioOptions?, stri
   ['seeds have no files', oneHost() + shop({ dc1: 3 }), '1', 'the cluster may have more nodes than the files show'],
   ['the nodes are only counted', shop({ east: 3 }) + declare('datacenters: { east: { nodes: 6, racks: 3 } }'), ''],
   ['no file has a node', shop({ east: 3 }), ''],
+  [
+    'a view has partners in other racks',
+    threeRacks + cartsView,
+    singly,
+    'replicas reject a read repair if their partner for materialized view by_total is down',
+  ],
+  [
+    'saved output is cut off',
+    `${saveTokens(sixUp, 3).split('UN  10.1.0.4')[0]}UN  10.1\n${shop({ dc1: 3 })}`,
+    '1 2 3',
+    'the saved nodetool output does not list every node',
+  ],
+  [
+    'a node may be a hub',
+    `${oneSite}#- dc1/db1/wg0.conf\n${exampleHostConfig(1, 2, { peers: { 2: { AllowedIPs: '10.20.1.0/24' } } })}`,
+    '1 2 3 4',
+    'a node may forward the WireGuard traffic of others',
+  ],
 ])('the batches if %s', (_, fixture, batches, reason, options, ignored) => {
   const result = plan(fixture, options, ignored)
   expect([formatBatches(result), result.sequentialReason]).toEqual([batches, reason])
@@ -126,6 +145,13 @@ test.each<[string, boolean, string, string, ScenarioOptions]>([
     true,
     '1 2 3 4',
     saveShares('UN UN UN UN', 1, 50, '90 KiB'),
+    { replication: '3' },
+  ],
+  [
+    'the RF of shares that ignore racks',
+    true,
+    '1 2 3 4',
+    saveShares('UN UN UN UN', 4, 75).replace('75.0%', '120.0%').replace('75.0%', '30.0%'),
     { replication: '3' },
   ],
 ])('whether a replication that is entered for %s counts: %s', (_, isEntered, batches, fixture, options) => {

@@ -67,3 +67,16 @@ test.each<[string, (keyof typeof facts)[], NotAnalyzed, string, Options?]>([
   )
   expect(remains.join()).toBe(expected)
 })
+
+const template = 'templates/cassandra.yaml.j2'
+
+test.each([
+  ['all of it', {}, true],
+  ['one of its lines', { line: 2 }, false],
+  ['another file', { file: 'unread.txt' }, false],
+])('whether stated nodes stand for a template if %s was not analyzed', (_, fields, isAssumed) => {
+  const files = `#- ${template}\ncluster_name: prod\nnum_tokens: 16\nlisten_address: {{ address }}\n`
+  const fixture = shop({ east: 3, west: 3 }) + files + declare(facts.nodes)
+  const { doubts } = prepare(fixture, { gaps: [unread('network', { file: template, ...fields })] })
+  expect(doubts.map(doubt => 'isAssumption' in doubt)).toEqual([isAssumed])
+})

@@ -184,7 +184,7 @@ test.each([
   ['a weak client that may use another cluster', east + guessed('one') + useShop(inEast), 'client ONE'],
   ['a weak client without a keyspace', east + withoutKeyspace('one') + useShop(inEast), 'client ONE'],
   [
-    'the same with two sites',
+    'a client without a keyspace at the level of these reads',
     both + withoutKeyspace('local_quorum') + useShop('read: LOCAL_QUORUM, write: EACH_QUORUM, strong: true'),
     '',
   ],
@@ -197,6 +197,11 @@ test.each([
       application('cart', 'east', 'one', { 'keyspace-name': 'logs', 'local-datacenter': '${DC}' }) +
       useShop(inEast),
     '',
+  ],
+  [
+    'a weak client whose quorum may lack local replicas',
+    both + withoutKeyspace('quorum') + useShop('read: LOCAL_QUORUM, write: EACH_QUORUM, strong: true'),
+    'client QUORUM',
   ],
 ])('what keeps `strong` undecided with %s', (_, fixture, expected) => {
   const gap = findStrongReadGap(getWorkloads(findShop(fixture))[0]!)

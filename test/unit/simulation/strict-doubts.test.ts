@@ -31,6 +31,7 @@ const keyless = (...hosts: readonly number[]): string =>
 const oneTunnel = (overrides: Parameters<typeof exampleHostConfig>[2]): string =>
   `${oneSite}#- dc1/db1/wg0.conf\n${exampleHostConfig(1, 4, overrides)}`
 const staleSeed = twoSites + formatSeeds('db2', '10.20.1.11,10.20.2.99') + declare('datacenters: { dc1: { nodes: 2 } }')
+const statedAlone = `${stateRf('shop', 3)}datacenters: { dc1: { nodes: 3, racks: 3 } }\n`
 const keylessLaptop = `#- laptop/wg0.conf\n${exampleHostConfig(4, 4, noKey)}`
 
 test.each<[string, string, answer: string, gate: string, Options?]>([
@@ -98,6 +99,13 @@ test.each<[string, string, answer: string, gate: string, Options?]>([
     'missing-nodes',
     'missing-nodes',
     { clientDatacenters: ['dc1'] },
+  ],
+  ['a script for developers beside stated nodes', shop(1) + statedAlone, '', 'contradicted'],
+  [
+    'the same beside a keyspace that is asked about',
+    shop({ dc1: 3 }) + createKeyspace('logs', 1) + statedAlone.replace('shop', 'logs'),
+    '',
+    'contradicted',
   ],
 ])('the doubts of an answer and of the gate about %s', (_, fixture, answer, gate, options = {}) => {
   expect(formatDoubts(prepare(fixture, options).doubts)).toBe(answer)

@@ -148,3 +148,12 @@ export const unread = (aspects: string, fields: Partial<NotAnalyzed> = {}): NotA
 /** Returns a line such as `unknown-racks db3, no-request`. */
 export const formatDoubts = (doubts: readonly Doubt[]): string =>
   doubts.map(doubt => [doubt.reason, ...('nodes' in doubt ? doubt.nodes : [])].join(' ')).join(', ')
+
+/** An application in east whose driver also uses remote nodes. */
+export const remoteDriver = (level: string): string => `#- cart/src/main/resources/application.conf
+datastax-java-driver {
+  basic { contact-points = ["10.0.0.1:9042"], session-keyspace = shop, request.consistency = ${level} }
+  basic.load-balancing-policy.local-datacenter = east
+  advanced.load-balancing-policy.dc-failover.max-nodes-per-remote-dc = 3
+}
+`

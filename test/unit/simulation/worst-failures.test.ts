@@ -6,15 +6,20 @@ import { computeScorecard, findWeakestRow } from '../../../server/src/core/simul
 import { describeRowParts } from '../../../server/src/core/simulation/wording/row-parts.ts'
 import { formatUnitName } from '../../../server/src/core/simulation/wording/unit-names.ts'
 import { exampleHostConfig } from '../../support/example-mesh.ts'
+import { formatHosts } from '../workspace/fix-harms/harm-fixtures.ts'
 import { createKeyspace } from './simulation-fixtures.ts'
 import {
   application,
+  cartsTable,
   declare,
   type Options,
   oneHost,
   oneSite,
   passwords,
   prepare,
+  program,
+  readCart,
+  remoteDriver,
   roles,
   saveShares,
   saveTokens,
@@ -32,6 +37,8 @@ function score(fixture: string, options?: Options) {
 const [east, both] = [sites({ east: 'abc' }), sites({ east: 'abc', west: 'abc' })]
 const rf3 = shop({ east: 3, west: 3 })
 const inBoth = application('cart', 'east', 'local_quorum') + application('cart', 'west', 'local_quorum')
+const staleSeed = formatHosts(['a', 'b', 'a', 'b'].map(rack => ({ seeds: [1, 9], rack })))
+const scattered = formatHosts(['a', 'b', 'a', 'b'].map(datacenter => ({ seeds: [1, 2, 9], datacenter }))) + shop(2)
 const quorumIn = (site: string): string => useShop(`read: QUORUM, clients: [${site}]`)
 const localIn = (site: string): string => useShop(`read: LOCAL_QUORUM, clients: [${site}]`)
 
@@ -58,7 +65,7 @@ test.each<[string, string, string, string | undefined, Options?]>([
     'datacenter',
   ],
   [
-    'a quorum that only the own site and the link break',
+    'clients that fail only with their own site',
     both + shop({ east: 1, west: 3 }) + useShop('read: ONE, clients: [east]'),
     'node ok, rack ok, datacenter fails east, link ok',
     'datacenter',
@@ -82,7 +89,7 @@ test.each<[string, string, string, string | undefined, Options?]>([
     undefined,
   ],
   [
-    'the same beside one that a later unit breaks',
+    'one that always fails beside one that a later unit breaks',
     both +
       shop({ east: 3, west: 2 }) +
       useShop('read: LOCAL_QUORUM', 'read: ALL').replace('shop, read: ALL', 'logs, read: THREE') +
@@ -142,6 +149,36 @@ test.each<[string, string, string, string | undefined, Options?]>([
     `${east}${shop({ east: 3 })}#- east3/cassandra-rackdc.properties\ndc=east\nrack={{ rack }}\n`,
     'node ok, rack unknown',
     undefined,
+  ],
+  ['a cluster that may have more racks', staleSeed + shop({ dc1: 3 }), 'node unknown, rack unknown', undefined],
+  [
+    'more racks than can be tried',
+    shop({ east: 1 }) + declare('datacenters: { east: { nodes: 301, racks: 301 } }'),
+    'node unknown, rack unknown',
+    undefined,
+    { levels: ['ANY'] },
+  ],
+  [
+    'a quorum of two scattered replicas, which some node must break',
+    scattered,
+    'node fails, datacenter unknown, link unknown',
+    'node',
+    { levels: ['QUORUM'] },
+  ],
+  ['the same at ONE', scattered, 'node unknown, datacenter unknown, link unknown', undefined, { levels: ['ONE'] }],
+  [
+    'the same quorum beside an unknown keyspace',
+    scattered + withUnknownRf('logs'),
+    'node unknown, datacenter unknown, link unknown',
+    undefined,
+    { levels: ['QUORUM'] },
+  ],
+  [
+    'a down node that breaks one level, and later units another',
+    saveTokens('UN UN UN DN UN UN UN', 1, { shop: 'dc1=3' }) + useShop('read: ALL', 'read: ONE'),
+    'node fails 10.1.0.1',
+    undefined,
+    { noAuth: true },
   ],
 ])('the rows for %s', (_, fixture, expected, weakest, options) => {
   const scorecard = score(fixture, options)
@@ -209,25 +246,55 @@ test.each<[string, string, string, string, Options?]>([
     'any node',
     { noAuth: true },
   ],
+  ['all nodes are in one rack', sites({ east: 'aaa' }) + shop({ east: 2 }), 'node', 'any node'],
+  [
+    'the other site has clients that the same keyspace spares',
+    both + shop({ east: 2, west: 3 }) + useShop('read: LOCAL_QUORUM, write: LOCAL_ONE'),
+    'rack',
+    'any rack in east',
+  ],
+  [
+    'only a later keyspace has RF 2 in both sites',
+    both + rf3 + createKeyspace('tags', { east: 2, west: 2 }),
+    'rack',
+    'any rack',
+  ],
+  [
+    'only the writes fail in both sites',
+    both + shop({ east: 2, west: 2 }) + useShop('read: LOCAL_ONE, write: LOCAL_QUORUM'),
+    'rack',
+    'any rack',
+  ],
+  [
+    'each site has clients of its own that stop with it',
+    both +
+      rf3 +
+      useShop('read: ONE, clients: [east, west]', 'read: TWO, clients: [east]', 'read: THREE, clients: [west]'),
+    'datacenter',
+    'datacenter east',
+  ],
+  [
+    'a rack is lost beside a down node',
+    saveTokens('DN UN UN UN UN UN', 3, { shop: 'dc1=3' }),
+    'rack',
+    'a rack such as dc1/r2',
+    { noAuth: true },
+  ],
 ])('the units that a row blames if %s', (_, fixture, kind, expected, options) => {
   const { subject, rows, current } = score(fixture, options)
   const { isAny, units, place = '' } = describeRowParts(subject, rows.find(row => row.kind === kind)!, current)
   expect(`${isAny ? 'any ' : ''}${units}${place}`).toBe(expected)
 })
 
-const failover = `#- cart/src/main/resources/application.conf
-datastax-java-driver {
-  basic { contact-points = ["10.0.0.1:9042"], session-keyspace = shop, request.consistency = TWO }
-  basic.load-balancing-policy.local-datacenter = east
-  advanced.load-balancing-policy.dc-failover.max-nodes-per-remote-dc = 3
-}
-`
-
 test.each([
   ['assumed clients', both + rf3, ['datacenter switch']],
   ['assumed clients of a keyspace in one site of three', three + shop({ west: 3, north: 3 }), ['datacenter switch']],
   ['a declared failover', both + rf3 + useShop('read: ONE, clients: [east], failover: [west]'), []],
-  ["a driver's failover beside assumed clients", both + rf3 + failover, ['datacenter switch', 'datacenter driver']],
+  [
+    "a driver's failover beside assumed clients",
+    both + rf3 + remoteDriver('TWO'),
+    ['datacenter switch', 'datacenter driver'],
+  ],
 ])('what the rows that are OK rest on with %s', (_, fixture, expected) => {
   expect(
     score(fixture).rows.flatMap(({ kind, needsSwitch, needsDriver }) => [
@@ -270,7 +337,49 @@ test.each<[string, string, string, string, Options?]>([
     'node',
     'keyspace shop has enough replicas for LOCAL_QUORUM, but logins may fail',
   ],
+  [
+    'a site with fewer replicas',
+    both + shop({ east: 3, west: 2 }) + unread,
+    'node',
+    `${enough} LOCAL_ONE, ONE, QUORUM, TWO and THREE, but ${unknown}`,
+    { levels: ['ONE'] },
+  ],
+  ['one replica, which only ANY can spare', east + shop({ east: 1 }) + unread, 'node', unknown, { levels: ['ANY'] }],
 ])('what an unknown row still tells with %s', (_, fixture, kind, expected, options) => {
   const { subject, rows, current } = score(fixture, options)
   expect(describeRowParts(subject, rows.find(row => row.kind === kind)!, current).effect).toBe(expected)
+})
+
+const leftover = createKeyspace('logs', { east: 1 })
+const withLeftover = (level: string): string =>
+  east +
+  shop({ east: 3 }) +
+  leftover +
+  declare(`workloads: [{ keyspace: shop, read: ${level} }, { keyspace: logs, read: TWO }]`)
+
+test.each([
+  ['every request', east + shop({ east: 1 }) + useShop('read: TWO'), 'requests still fail'],
+  [
+    'one request, beside one that survives',
+    withLeftover('ONE'),
+    'nothing else breaks, but the requests above still fail',
+  ],
+  ['one request, beside one that the node breaks', withLeftover('ALL'), 'ALL reads of keyspace shop fail'],
+])('what a lost node adds if %s fails anyway', (_, fixture, effect) => {
+  const { subject, rows, current } = score(fixture)
+  expect(describeRowParts(subject, rows[0]!, current).effect).toBe(effect)
+})
+
+test('a row that is OK names what would fail at an unused LOCAL_QUORUM, also if only a later unit shows it', () => {
+  const { rows } = score(sites({ east: 'abb' }) + shop({ east: 3 }) + cartsTable + program('app/cart.py', '', readCart))
+  expect(rows.map(row => [row.kind, row.result, row.failingDefaults!.map(({ operation }) => operation)])).toEqual([
+    ['node', 'ok', []],
+    ['rack', 'ok', ['read', 'write']],
+  ])
+})
+
+test('of the failures that are OK, one that the superuser would not survive stands for the row', () => {
+  const { rows } = score(sites({ east: 'abc', west: 'abcd' }, passwords) + rf3 + roles({ east: 3, west: 4 }))
+  const { result, unit, assessment } = rows.find(({ kind }) => kind === 'datacenter')!
+  expect([result, formatUnitName(unit!), assessment.assumesOrdinaryRole]).toEqual(['ok', 'west', true])
 })
