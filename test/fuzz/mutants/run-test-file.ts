@@ -69,6 +69,9 @@ function evaluateModule(path: string, modules: Map<string, { exports: unknown }>
   return module.exports
 }
 
+// A module that is first loaded under a mutant would keep wrong constants.
+for (const [path, load] of Object.entries(sources)) if (path.startsWith(resolve('server/src/core'))) load()
+
 const { LruCache } = evaluateModule(resolve('server/src/core/cache/lru-cache.ts'), new Map()) as typeof lruCache
 const usedCaches = new Set<{ clear(): void }>()
 const { set } = LruCache.prototype

@@ -149,7 +149,8 @@ function createRunner({ tests: files, chosen, secondsPerMutant }: RunnerOptions)
     return { status: 'survived', nrOfTests: batches.flat().length }
   }
 
-  return { capabilities: () => ({ reloadEnvironment: false }), dryRun, mutantRun }
+  const init = async (): Promise<void> => void (await importTestRunner())
+  return { capabilities: () => ({ reloadEnvironment: false }), init, dryRun, mutantRun }
 }
 
 export const strykerPlugins = [
