@@ -32,6 +32,18 @@ describe('a key that no version has', () => {
   })
 })
 
+test.each([
+  ['concurrent_raeds: 64', ['concurrent_reads: 64']],
+  ['seeds: db1', undefined],
+])('a key whose value is needed elsewhere is not removed: %s', (line, written) => {
+  expect(tryFirstFix('settings/unknown-key', `#- cluster: 1x1\n${patchNodes(line)}`)?.lines).toEqual(written)
+})
+
+test('a chosen value is not replaced with the shipped one of the other nodes', () => {
+  const fixture = `#- cluster: 1x3\n${patchNodes('write_request_timeout: 2000ms')}${patchNodes('write_request_timeout: 9s', 'dc1/db3')}`
+  expect(tryFirstFix('drift/differs-in-datacenter', fixture)).toBeUndefined()
+})
+
 describe('a second contact point', () => {
   const fix = (path: string, text: string) =>
     tryFirstFix('client/fragile-contact-points', `#- cluster: 1x2\n#- ${path}\n${text}`)?.lines
