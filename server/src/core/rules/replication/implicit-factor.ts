@@ -83,7 +83,7 @@ CREATE KEYSPACE shop WITH replication =
           transient > 0 ? `${total}/${transient}` : total,
         ]),
       )
-      return edits.length > 0 ? [{ title: 'List each datacenter in the replication map', safe: false, edits }] : []
+      return [{ title: 'List each datacenter in the replication map', safe: false, edits }]
     }
 
     const entry = map.entries.findLast(({ key }) => key.text === 'replication_factor')

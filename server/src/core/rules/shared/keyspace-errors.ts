@@ -240,5 +240,5 @@ function expandFactorOption(keyspace: Keyspace, { properties }: CqlKeyspaceState
       : "Remove 'replication_factor'"
   // Beside the factor of a datacenter, it is unclear which of the two numbers was meant.
   const isOnlyFactor = map.entries.every(({ key }) => key.text === 'class' || key.text === 'replication_factor')
-  return edits.length > 0 ? [{ title, safe: isOnlyFactor, edits }] : []
+  return [{ title, safe: isOnlyFactor, edits }]
 }
