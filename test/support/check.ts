@@ -8,6 +8,7 @@ import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { expandOccurrences, type Finding } from '../../server/src/core/findings/finding.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
+import { internalErrorRuleId } from '../../server/src/core/workspace/internal-error-findings.ts'
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../../server/src/core/workspace/workspace-options.ts'
@@ -67,9 +68,15 @@ export function checkOnly(ruleOrGroup: string, text: string): void {
 
 /** Returns the findings of one rule or group in a fixture, with one finding per occurrence. */
 export function getFindings(ruleOrGroup: string, text: string): readonly Finding[] {
-  return analyzeFixture(parseFixture(text))
-    .findings.flatMap(expandOccurrences)
-    .filter(({ rule }) => rule === ruleOrGroup || rule.startsWith(`${ruleOrGroup}/`))
+  const findings = analyzeFixture(parseFixture(text)).findings.flatMap(expandOccurrences)
+
+  // A rule that throws has no findings, which a test would take for a correct silence.
+  const failure = findings.find(
+    ({ rule, message }) => rule === internalErrorRuleId && message.includes(`rule ${ruleOrGroup}`),
+  )
+  if (failure) expect.fail(describeFinding(failure))
+
+  return findings.filter(({ rule }) => rule === ruleOrGroup || rule.startsWith(`${ruleOrGroup}/`))
 }
 
 /**
