@@ -1,8 +1,11 @@
 /** What each front end says about a fault, and when it leaves the fault out because its answer is bad already. */
 import { describe, expect, test } from 'vitest'
+import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { createKeyspaceJudge } from '../../../server/src/core/reports/keyspace-verdict.ts'
 import { buildClusterScorecard } from '../../../server/src/core/reports/scorecard-report.ts'
 import { ask } from '../../support/ask-panel.ts'
+import { parseFixture } from '../../support/fixture.ts'
+import { findKeyspaceLens } from '../../support/keyspace-lens.ts'
 import {
   configure,
   healthy,
@@ -182,4 +185,55 @@ test.each([
   expect(faults?.map(({ hosts }) => hosts)).toEqual(marks)
   // Only a fault without a row of its own is quoted in the banner.
   expect(others.some(sentence => sentence.includes('cassandra.yaml:'))).toBe(text.includes('baseline'))
+})
+
+describe('the steps of the panel', () => {
+  const unknownKey = patch('db2', 'foo_bar: 1')
+  const otherCase = '\n#- dc1/db3/cassandra-rackdc.properties\ndc=DC1\nrack=r3\n'
+  const listSteps = (faults: string) =>
+    ask(snapshotOf(healthy + faults), {}).faults!.map(({ hosts, advice, assumesDeployed }) =>
+      [hosts, advice && (advice.fix ?? 'help'), advice?.details && 'details', assumesDeployed && 'deployed']
+        .filter(Boolean)
+        .join(' '),
+    )
+
+  test.each([
+    ['a harmless fix needs no details', unknownKey, ['db2 plain']],
+    ['a fix that can harm data has its conditions', otherCase, ['db3 conditional details deployed']],
+    ['only the first fault has details', unknownKey + otherCase, ['db2 plain', 'db3 conditional deployed']],
+    ['only the first fault without a fix has its help', tlsOnOne + typo('db2'), ['db2 help', 'db1']],
+  ])('%s', (_, faults, steps) => {
+    expect(listSteps(faults)).toEqual(steps)
+  })
+})
+
+test.each([
+  ['no fault', healthy, false],
+  ['a split', healthy + tlsOnOne, true],
+  ['a split, where no node can be spared anyway', singleCopy + tlsOnOne, false],
+])('the lens and the hover of a keyspace with %s', (_, fixture, warns) => {
+  const snapshot = snapshotOf(fixture)
+  const { span, title } = findKeyspaceLens(snapshot, 'orders')!
+  const { markdown } = getHover(snapshot, span.file.path, span.start)!
+
+  expect(title.startsWith('WARN: dc1/db1/cassandra.yaml:13 has a problem. ')).toBe(warns)
+  expect(/\*\*WARN\*\* dc1.*has a problem\./.test(markdown)).toBe(warns)
+  expect(title + markdown).not.toMatch(/undefined|true|false/)
+})
+
+test('in the summary of several clusters, a fault turns only an OK into a WARN', async () => {
+  const rename = (name: string, network: number, fixture: string) =>
+    parseFixture(fixture)
+      .files.filter(({ path }) => path !== 'foretell.yaml')
+      .map(
+        ({ path, text }) =>
+          `#- ${name}/${path}\n${text.replace('prod', name).replaceAll('10.20.', `10.${network}.`)}\n`,
+      )
+      .join('')
+  const clusters =
+    rename('a', 21, healthy + tlsOnOne) + rename('b', 22, healthy) + rename('c', 23, singleCopy + tlsOnOne)
+
+  expect(await run('simulate --lose rack:dc1/r2', clusters)).toMatch(
+    /^FAIL c orders partly fails WARN a a\/dc1\/db1\/cassandra\.yaml:13 has a problem [a-z ]+ OK b requests succeed Cluster /,
+  )
 })
