@@ -223,7 +223,7 @@ test.each<[string, string, lost: string, result: string, doubts: string, Options
   ['a node there', rivalSites, 'node:west1', 'ok', ''],
   [
     'the same if clients there would log in',
-    rivalSites + `#- */cassandra.yaml (patch)\n${passwords}\n#- roles.cql\n${roles({ east: 3, west: 3 })}`,
+    `${rivalSites}#- */cassandra.yaml (patch)\n${passwords}\n#- roles.cql\n${roles({ east: 3, west: 3 })}`,
     'node:west1',
     'unknown',
     'skipped-keyspace',
