@@ -5,9 +5,9 @@ import { getTestName } from './test-files.ts'
 /** A file is slow if it takes this share of the whole run, which holds on any machine. */
 const slowShare = 0.03
 
-/** These stay however long they take: the rules' examples, secrets, injection, and a module's only quick test. */
+/** These stay however long they take: the rules' examples, secrets, injection and the layers. */
 const essentialPattern =
-  /^(?:properties\/rules|scenarios\/secrets\/|unit\/cli\/output-injection|unit\/mcp\/tools|codebase\/architecture)/
+  /^(?:properties\/rules|scenarios\/secrets\/|unit\/cli\/output-injection|codebase\/architecture)/
 
 export function describeSlowFiles(millisByName: ReadonlyMap<string, number>): string | undefined {
   // In a run of a few files, each has a large share.

@@ -14,7 +14,7 @@ test('leaves every module some of its tests', () => {
   const getFolder = (name: string) => /^(?:(?:unit|scenarios|codebase)\/)?[^/]+(?=\/)/.exec(name)![0]
   const quickFolders = new Set(testNames.filter(name => !slowNames.includes(name)).map(getFolder))
   const slowFolders = new Set(slowNames.map(getFolder).filter(folder => !quickFolders.has(folder)))
-  expect([...slowFolders]).toEqual(['codebase/package', 'fuzz', 'scenarios/cases', 'scenarios'])
+  expect([...slowFolders]).toEqual(['codebase/package', 'scenarios/cases'])
 })
 
 test('names the files that take a large share of a whole run, apart from the essential ones', () => {

@@ -6,6 +6,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
+import { share } from '../support/test-size.ts'
+import { checkFixedExample } from './fixed-example.ts'
 import { listOverlappingRules, ruleChecks } from './rule-checks.ts'
 
 const rulesFolder = join(import.meta.dirname, '../../server/src/core/rules')
@@ -30,8 +32,12 @@ test('names the other rules that report the span of an example', () => {
   expect(allRules.some(other => listOverlappingRules(other).length > 0)).toBe(true)
 })
 
+// Comparing what a fix writes analyzes the examples a second time.
+const comparedRules = new Set(share(allRules))
+
 describe.each(allRules.map(rule => [rule.id, rule] as const))('%s', (_, rule) => {
-  test.each(ruleChecks)('$name', ({ problems }) => {
+  const checks = ruleChecks.filter(({ problems }) => problems !== checkFixedExample || comparedRules.has(rule))
+  test.each(checks)('$name', ({ problems }) => {
     expect(problems(rule)).toEqual([])
   })
 })
