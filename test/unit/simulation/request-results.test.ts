@@ -81,6 +81,16 @@ test.each<[string, string, lost: string, result: string, logins: string, remark?
     'west fails',
   ],
   ['a site whose clients stay', allRoles + inEast('ONE'), 'dc:east', 'fails', 'east fails'],
+  [
+    'that site, if the clients of a third one move',
+    sites({ east: 'abc', west: 'abc', north: 'abc' }, passwords) +
+      shop({ east: 3, west: 3, north: 3 }) +
+      roles({ east: 3, west: 3, north: 3 }) +
+      useShop('read: LOCAL_ONE, clients: [east]', 'read: LOCAL_ONE, clients: [north], failover: [west]'),
+    'dc:east dc:north',
+    'fails',
+    'east fails, west ok',
+  ],
   ['the other site', allRoles + inEast('ONE'), 'dc:west', 'ok', 'east ok', 'ordinary role'],
   [
     'the same with a known user',

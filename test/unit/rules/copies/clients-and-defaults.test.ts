@@ -32,6 +32,11 @@ datastax-java-driver.basic {
     ['is left alone if no node has it', withClient('faro-app', 'lisbon', [2, 3])],
   ])
 
+  test('is left alone if the line does not spell the name', () => {
+    const escaped = stale.replace('= "porto"', '= "p\\u006frto"')
+    expect(findCopies(escaped)).toEqual([])
+  })
+
   test('is replaced within its quotes', () => {
     expect(listFixedLines(findCopies(stale)[0]!.fixes()[0])).toEqual([
       'faro-app: load-balancing-policy.local-datacenter = "faro"',
