@@ -27,9 +27,6 @@ export async function run({ editor, folder, step, status, picture, whatIf }: Sta
   const answer = page.locator('.statusbar-item', { hasText: 'has never run' })
   const choose = (name: string) => page.locator('.quick-input-list .monaco-list-row', { hasText: name }).click()
 
-  /** On a busy machine, VS Code's watcher misses files that are written soon after the window has opened. */
-  const readAgain = () => runCommand('Foretell: Restart Server')
-
   const saveAll = async (): Promise<void> => {
     await page.locator('.tab.dirty').first().waitFor()
     await runCommand('File: Save All Files')
@@ -46,7 +43,6 @@ export async function run({ editor, folder, step, status, picture, whatIf }: Sta
 
   await step('each copy has one error', async () => {
     for (const host of copies) cpSync(join(folder, 'hosts/db1'), join(folder, 'hosts', host), { recursive: true })
-    await readAgain()
     await status('6 nodes')
     await problems.filter({ hasText: 'Host db2 is still a copy of db1' }).waitFor()
     await picture('copied')
@@ -58,7 +54,6 @@ export async function run({ editor, folder, step, status, picture, whatIf }: Sta
       for (const path of readdirSync(join(folder, 'hosts', host)).map(name => join(folder, 'hosts', host, name)))
         writeFileSync(path, readFileSync(path, 'utf8').replace(line, value))
     writeFromPage(folder, 'schema.cql')
-    await readAgain()
     await status('6 nodes in 2 datacenters')
 
     await openFile('hosts/db2/cassandra.yaml')
