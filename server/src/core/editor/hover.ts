@@ -96,12 +96,26 @@ export function getHover(
       ? [markdown, background, ...advice]
       : [advice.join(isWhole ? '\n\n' : '  \n'), ...(isShortened ? brief : [markdown, background])]
   const footer = renderLink && [...links, ...more].map(({ title, command }) => renderLink(title, command)).join(' · ')
-  return { span, markdown: redactMessage(joinHover(paragraphs, footer, isShortened && advice.length > 0)) }
+  return {
+    span,
+    markdown: redactMessage(joinHover(paragraphs, footer, chooseBreak(hover, isShortened ? advice.length : 0))),
+  }
 }
 
-/** Advice can fill the height that VS Code gives a hover. The links then get no paragraph of their own. */
-const joinHover = (paragraphs: readonly (string | undefined)[], links: string | undefined, isFull: boolean): string =>
-  [paragraphs.filter(Boolean).join('\n\n'), links].filter(Boolean).join(isFull ? '  \n' : '\n\n')
+const joinHover = (
+  paragraphs: readonly (string | undefined)[],
+  links: string | undefined,
+  beforeLinks: string,
+): string => [paragraphs.filter(Boolean).join('\n\n'), links].filter(Boolean).join(beforeLinks)
+
+/**
+ * Advice can fill the height that VS Code gives a hover. The links then get no paragraph of their own, and after several
+ * helps and a quorum no line either.
+ */
+function chooseBreak(hover: LayeredHover | undefined, helpCount: number): string {
+  if (helpCount === 0) return '\n\n'
+  return helpCount > 1 && hover?.explainsQuorum ? ' ' : '  \n'
+}
 
 /** Keeps what is about the user's own data beside a finding. Where no link leads to the table of a quorum, it stays. */
 function shortenHover(
