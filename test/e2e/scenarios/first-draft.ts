@@ -84,7 +84,8 @@ export async function run({ editor, folder, step, status, whatIf }: Stage): Prom
   await step('the answer is remembered, and no error or warning is left without a commit', async () => {
     await runCommand('Foretell: Fix a Cluster That Has Never Run')
     await choose('Apply the fixes')
-    await page.locator('.tab.dirty').first().waitFor()
+    // Save All skips an edited file until VS Code has opened its tab, and the fixes edit eight.
+    await page.locator('.tab.dirty').nth(7).waitFor({ state: 'attached' })
     await runCommand('File: Save All Files')
     await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
     await problems.first().waitFor({ state: 'detached' })
