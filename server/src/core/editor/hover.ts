@@ -109,8 +109,8 @@ const joinHover = (
 ): string => [paragraphs.filter(Boolean).join('\n\n'), links].filter(Boolean).join(beforeLinks)
 
 /**
- * Advice can fill the height that VS Code gives a hover. The links then get no paragraph of their own, and after several
- * helps and a quorum no line either.
+ * Advice can fill the height that VS Code gives a hover. The links then get no paragraph of their own, and after
+ * several helps and a quorum no line either.
  */
 function chooseBreak(hover: LayeredHover | undefined, helpCount: number): string {
   if (helpCount === 0) return '\n\n'
