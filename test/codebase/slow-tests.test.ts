@@ -1,9 +1,10 @@
 /** Tests the list of the files that `npm test` leaves out. */
 import { expect, test } from 'vitest'
 import { describeSlowFiles } from '../../tasks/slow-file-reporter.ts'
-import { listSourceFiles, readSource } from '../support/source-files.ts'
+import { listSlowTests } from '../../tasks/test-files.ts'
+import { listSourceFiles, repositoryRoot } from '../support/source-files.ts'
 
-const slowNames = readSource('test/slow-tests.txt').match(/^[^#\s]\S*/gm)!
+const slowNames = listSlowTests(repositoryRoot)
 const testNames = listSourceFiles('test', /\.test\.ts$/).map(path => path.slice('test/'.length, -'.test.ts'.length))
 
 test('names only files that exist, so that a renamed one does not return unnoticed', () => {
