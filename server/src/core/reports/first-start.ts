@@ -8,6 +8,7 @@ import { formatAlternatives, formatList } from '../format/text-format.ts'
 import { type Client, type ClientSetting, isStated } from '../model/client/client.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listensOnlyInTunnel } from '../model/cluster/endpoint-seeds.ts'
+import { isContainerNode } from '../model/cluster/single-node.ts'
 import { listStartOrder } from '../model/cluster/start-order.ts'
 import { listSeedsWithoutFiles } from '../model/cluster/unknown-seeds.ts'
 import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
@@ -86,9 +87,6 @@ export function describeFirstStart(
 export const describeStartOrder = (names: readonly string[]): string =>
   `Start the nodes one at a time, in this order: ${names.join(', ')}.`
 
-/** Compose, Kubernetes and operators give their nodes a common network and volumes. A script or an image does not. */
-const isOrchestrated = ({ deployed }: Node): boolean => (deployed?.container ?? deployed?.operator) !== undefined
-
 /** Names some hosts, or says `every host` if they are all. */
 function nameHosts(names: readonly string[], all: readonly unknown[], noun: string): string {
   const distinct = unique(names)
@@ -134,7 +132,7 @@ function describePorts(cluster: Cluster): readonly Line[] {
   const seeds = listSeedsWithoutFiles(cluster)
 
   // Containers of one deployment share a network without a firewall.
-  const mayHaveFirewall = !cluster.nodes.every(isOrchestrated)
+  const mayHaveFirewall = !cluster.nodes.every(isContainerNode)
   return mayHaveFirewall
     ? [
         cluster.nodes.length > 1 &&
@@ -178,7 +176,7 @@ function describeStores(cluster: Cluster): readonly Line[] {
 }
 
 const describeEmptyData = ({ nodes }: Cluster): string =>
-  nodes.every(isOrchestrated)
+  nodes.every(isContainerNode)
     ? 'The data volumes are empty.'
     : 'The data directories are empty. Some packages start Cassandra when they are installed.'
 

@@ -51,10 +51,11 @@ export function isDevelopmentCluster(cluster: Cluster): boolean {
   return isSingleNodeCluster(cluster) && runsForDevelopers(cluster.nodes[0]!)
 }
 
-function runsForDevelopers({ deployment, addresses }: Node): boolean {
-  const isContainer = deployment !== undefined && deployment.kind !== 'ansible'
-  return isContainer || isLoopback(knownValue(addresses.effectiveBroadcast) ?? '')
-}
+export const isContainerNode = ({ deployment }: Node): boolean =>
+  deployment !== undefined && deployment.kind !== 'ansible'
+
+const runsForDevelopers = (node: Node): boolean =>
+  isContainerNode(node) || isLoopback(knownValue(node.addresses.effectiveBroadcast) ?? '')
 
 /** Checks for a node for development that gets none of the keyspaces in the files. */
 export const isIdleContainer = (cluster: Cluster): boolean =>
