@@ -63,7 +63,7 @@ describe('a stated replication', () => {
 describe('the default replication', () => {
   test.each([
     ['1x3', '', '', 'some logins will fail whenever a node is down'],
-    ['2x2', '', ' with all nodes up', 'their role has too few replicas in their datacenter'],
+    ['2x2', '', ' with all nodes up', 'its role has too few replicas in the datacenter of the client'],
     ['2x2', readAt('ONE'), '', 'some logins will fail whenever a node is down'],
     ['2x2', `${readAt('ONE')}\ndefault_keyspace_rf: 2`, '', 'logins depend on other datacenters'],
   ])('on %s nodes with %j', (shape, settings, end, consequence) => {

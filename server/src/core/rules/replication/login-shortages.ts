@@ -6,8 +6,8 @@ import { noFailure } from '../../analysis/network/reachability.ts'
 import { type ConsistencyLevel, isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import type { RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { authKeyspaceName, type LoginWorkload } from '../../model/keyspace/logins.ts'
-import { assessRequest } from '../../simulation/assessment/assess-request.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { assessRequest, findWorstVerdict, type Verdict } from '../../simulation/assessment/assess-request.ts'
 import { getSimulatedCluster } from '../../simulation/assessment/simulated-failure.ts'
 import type { ClientRequest } from '../../simulation/requests/workload-requests.ts'
 import { asGiven } from '../../simulation/scenario/prepare-cluster.ts'
@@ -61,12 +61,22 @@ export function isAvailable(request: ReplicaAdviceQuery): boolean {
   return !withAllUp && withNodeDown.length === 0
 }
 
-/** Unlike a count of replicas, the simulation also sees that SimpleStrategy puts some roles in another datacenter. */
-export function failsWithAllUp(cluster: Cluster, replication: RingReplication, { level }: LoginWorkload): boolean {
+/**
+ * Unlike a count of replicas, the simulation also sees that SimpleStrategy puts some roles in another datacenter. With
+ * `onlyCertain`, the verdict is unknown if that depends on the tokens, and no time goes into sampling them.
+ */
+export function judgeWithAllUp(
+  cluster: Cluster,
+  replication: RingReplication,
+  { level, onlyCertain = false }: { readonly level: ConsistencyLevel; readonly onlyCertain?: boolean },
+): Verdict {
   const simulated = omitTopologyChanges(omitNetwork(getSimulatedCluster(asGiven(cluster))))
-  const allUp = { basis: { ...asGiven(cluster), simulated }, failure: noFailure, dependencies: 'none' } as const
-  return cluster.datacenters.some(
-    ({ name }) =>
-      assessRequest(allUp, { replication, operation: 'read', level, client: name, failover: [] })?.result === 'fails',
+  const basis = { ...asGiven(cluster), simulated }
+  const allUp = { basis, failure: noFailure, dependencies: 'none', onlyCertain } as const
+  return findWorstVerdict(
+    cluster.datacenters.flatMap(
+      ({ name }) =>
+        assessRequest(allUp, { replication, operation: 'read', level, client: name, failover: [] })?.result ?? [],
+    ),
   )
 }

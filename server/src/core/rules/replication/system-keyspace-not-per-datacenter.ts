@@ -46,7 +46,7 @@ import {
   setDatacenterFactors,
 } from '../shared/replication-maps.ts'
 import { formatDatacenters } from '../shared/workload-findings.ts'
-import { failsWithAllUp, findShortages, isAvailable } from './login-shortages.ts'
+import { findShortages, isAvailable, judgeWithAllUp } from './login-shortages.ts'
 
 export default defineRule({
   id: 'replication/system-keyspace-not-per-datacenter',
@@ -139,7 +139,7 @@ ALTER KEYSPACE system_auth WITH replication = {'class': 'NetworkTopologyStrategy
     const logins = findLoginWorkload(cluster)!
     const keyspace = findAcceptedAuthKeyspace(cluster)
     const replication = keyspace ? getRingReplication(keyspace)! : getDefaultReplication(logins)
-    if (!failsWithAllUp(cluster, replication, logins)) return
+    if (judgeWithAllUp(cluster, replication, logins) !== 'fails') return
 
     // Nobody can have changed the default by hand yet.
     const ofDefault = {
@@ -299,12 +299,12 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload): Violation | unde
   if (toleratesNodeDown && !hasSeveralDatacenters) return undefined
   const userKeyspace = cluster.keyspaces.find(({ isSystem }) => !isSystem)
   const [node] = cluster.nodes as [Node]
-  const isAlwaysShort = failsWithAllUp(cluster, replication, logins)
+  const mayFailWithAllUp = judgeWithAllUp(cluster, replication, { level: logins.level, onlyCertain: true }) !== 'ok'
   const withNodeDown = toleratesNodeDown
     ? 'logins depend on other datacenters'
     : 'some logins will fail whenever a node is down'
-  const consequence = isAlwaysShort
-    ? 'some logins will fail, because their role has too few replicas in their datacenter'
+  const consequence = mayFailWithAllUp
+    ? 'a login will fail if its role has too few replicas in the datacenter of the client'
     : withNodeDown
 
   const isWhole = getKnowledge(cluster).extent !== 'open' && cluster.nodesWithoutDatacenter.length === 0
@@ -318,7 +318,7 @@ function checkDefault(cluster: Cluster, logins: LoginWorkload): Violation | unde
       : (findFactSpan(getClassSetting(node, 'authenticator')) ?? node.span),
     // Administrators often run this one statement manually, so the default is only an assumption.
     effect: 'informs',
-    headline: `No file sets the replication of system_auth, and its default (SimpleStrategy, RF ${rf}) can make logins fail${isAlwaysShort ? ' with all nodes up' : ''}`,
+    headline: `No file sets the replication of system_auth, and its default (SimpleStrategy, RF ${rf}) can make logins fail${mayFailWithAllUp ? ' with all nodes up' : ''}`,
     detail: joinSentences(
       `Unless you changed it manually, ${consequence}.`,
       'Keyspaces `system_distributed` and `system_traces` need replicas in every datacenter too.',
