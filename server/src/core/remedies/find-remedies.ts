@@ -9,7 +9,7 @@ import { memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { resolveSeverity } from '../findings/suppressions.ts'
-import { simplifyText, text, type Wording } from '../format/text.ts'
+import { renderText, simplifyText, text, type Wording } from '../format/text.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { describeFirstStep } from '../model/misplacement.ts'
@@ -37,7 +37,9 @@ export interface RemedySearch {
   /** At most three, the recommended one first. */
   readonly remedies: readonly Remedy[]
   /** Sentences that say why no RF reaches the goal, or why nothing is offered. */
-  readonly obstacle?: Wording
+  readonly obstacle?: string
+  /** The obstacle with its commands, if it names any. */
+  readonly obstacleText?: Wording
   /** What must be corrected first, as an imperative phrase. Nothing else is offered then. */
   readonly firstStep?: Wording
   /** The finding that `firstStep` names. */
@@ -63,7 +65,8 @@ export function findRemedies(goal: Goal, isHypothetical = false): RemedySearch {
   // The roles may lack only nodes in the datacenter that is lost, which is no reason to leave the data there.
   if (secondSite) {
     const withoutRoles = findRoleKeyspace(goal.keyspace.cluster!) ? searchRemedies(omitRoles(goal)).remedies : []
-    return withoutRoles.length > 0 ? { remedies: withoutRoles } : { remedies, obstacle: secondSite }
+    if (withoutRoles.length > 0) return { remedies: withoutRoles }
+    return { remedies, obstacle: renderText(secondSite), obstacleText: secondSite }
   }
 
   const isRfEnough = remedies[0] && Object.keys(remedies[0].change).every(key => keysWithoutObstacle.includes(key))

@@ -97,7 +97,8 @@ function search(finding: Advised): FindingRemedies {
   // The help of a rule about the mesh offers what no remedy can.
   const recommended = goal.isAssertion || !goal.kinds.some(isMeshKind) ? remedies[0] : undefined
   const alternatives = remedies.filter(remedy => remedy !== recommended)
-  return { remedies, recommended, alternatives, obstacle: found.obstacle && sanitizeText(found.obstacle) }
+  const obstacle = found.obstacleText ?? found.obstacle
+  return { remedies, recommended, alternatives, obstacle: obstacle && sanitizeText(obstacle) }
 }
 
 /** For a surface that shows the title of a remedy instead of its help. */

@@ -164,7 +164,8 @@ function buildClusterBlocks(
     ...listFurtherLines(below, verbose, gate !== undefined),
   ]
   // A gate is asked whether to go on now, and a remedy takes days.
-  const steps = gate || isTrial ? [] : listFailureSteps(page, verbose)
+  const { targets, surface } = page
+  const steps = gate || isTrial ? [] : listFailureSteps(subject, assessment, targets, { verbose, surface })
 
   const isLong = verbose || showsTimeline
   const closing = joinSentences(

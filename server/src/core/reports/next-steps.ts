@@ -125,16 +125,11 @@ export function searchFailure(
   return searches.filter(search => isStranded || search.remedies[0] || search.firstStep)
 }
 
-interface AskedFailure {
-  readonly subject: AssessedCluster
-  readonly assessment: Assessment
-  readonly targets: readonly string[]
-  readonly surface: Surface
-}
-
 export function listFailureSteps(
-  { subject, assessment, targets, surface }: AskedFailure,
-  verbose: boolean,
+  subject: AssessedCluster,
+  assessment: Assessment,
+  targets: readonly string[],
+  { verbose = false, surface = 'terminal' }: { readonly verbose?: boolean; readonly surface?: Surface },
 ): readonly ReportStep[] {
   if (assessment.result === 'unknown') return listDoubtSteps(subject)
   const restore =
@@ -201,15 +196,15 @@ function toStep(
   { verbose, surface }: { readonly verbose: boolean; readonly surface: Surface },
   previous?: readonly KeyspaceRemedies[],
 ): ReportStep {
-  const { remedies, obstacle, firstStep, otherReading } = group.at(-1)!
+  const { remedies, obstacle, obstacleText, firstStep, otherReading } = group.at(-1)!
   if (firstStep) return { action: `${renderOn(surface, firstStep)}.` }
   const [recommended, ...others] = remedies
-  if (!recommended) return { action: renderOn(surface, obstacle!) }
+  if (!recommended) return { action: renderOn(surface, obstacleText ?? obstacle!) }
 
   // An alternative is verified only for its own row and keyspace.
   const alternatives = group.length > 1 ? [] : others
   const notes = [
-    ...(obstacle ? [renderOn(surface, obstacle)] : []),
+    ...(obstacle ? [obstacle] : []),
     ...unique(group.flatMap(search => search.remedies[0]!.expenses)),
     ...alternatives.map(({ help, expenses }) => joinSentences(`Or: ${help}.`, ...expenses)),
   ]

@@ -135,11 +135,11 @@ const listOffers = (searches: readonly KeyspaceRemedies[]): readonly Offer[] =>
 
 const listLimits = (searches: readonly KeyspaceRemedies[], { faults, scorecard }: WhatIfAnswer): readonly string[] =>
   unique(
-    searches.flatMap(({ remedies, firstStep, blocker, obstacle }) => {
+    searches.flatMap(({ remedies, firstStep, blocker, obstacle, obstacleText = obstacle }) => {
       // A fault has its own step.
       if (scorecard?.blocked || (blocker && faults)) return []
       if (firstStep) return `${renderOn('editor', firstStep)}.`
-      return remedies.length === 0 && obstacle ? renderOn('editor', obstacle) : []
+      return remedies.length === 0 && obstacleText ? renderOn('editor', obstacleText) : []
     }),
   )
 
