@@ -36,7 +36,9 @@ export async function run({ editor, folder, step, status, picture, verdict, what
     await filter.fill('')
   }
 
+  /** A file that a fix has changed gets its tab up to a second later, and only files with a tab are saved. */
   const saveAll = async (): Promise<void> => {
+    await page.waitForTimeout(1500)
     await runCommand('File: Save All Files')
     await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
   }
