@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { applyBaseline } from '../../../server/src/core/findings/baseline.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { writeHost } from '../../support/plain-hosts.ts'
 
 function listShownIds(fixture: string, rule: string, entry: string | object): readonly string[] {
   const text = JSON.stringify({ version: typeof entry === 'string' ? 2 : 1, findings: [entry] })
@@ -79,4 +80,28 @@ services:
     ['is for only one of its nodes', wrongType, withSeeds('*', 'http://db1')],
     ['has a finding of its own', mangled, `${container}      CASSANDRA_RACK: a/b\n`],
   ])('is shown if the entry %s', (_, entry, fixture) => expect(listShownIds(fixture, rule, entry)).toHaveLength(1))
+})
+
+describe.each([
+  ['identity/cluster-name-differs', 'cluster_name', 'Harbor', 'Test Cluster'],
+  ['snitch/differs', 'endpoint_snitch', 'GossipingPropertyFileSnitch', 'SimpleSnitch'],
+])('%s, where only db3 has a chosen value', (rule, key, chosen, shipped) => {
+  const write = (other: string, comment = '') =>
+    [1, 2]
+      .map(host => writeHost(`db${host}`, host).replace(chosen, other.includes(' ') ? `'${other}'` : other))
+      .join('') + writeHost('db3', 3).replace(`${key}:`, `${comment}${key}:`)
+  const name = (node: string) => `${rule} setting:${key === 'cluster_name' ? shipped : 'Harbor'}/${node}/${key}`
+
+  test('stays hidden by the entry for db3, which 0.9.0 reported', () => {
+    expect(listShownIds(write(shipped), rule, name('db3'))).toEqual([])
+  })
+
+  test('is shown beside an entry for another node', () => {
+    expect(listShownIds(write(shipped), rule, name('db4'))).toHaveLength(1)
+  })
+
+  test('stays hidden by a comment on db3', () => {
+    const { findings } = buildSnapshot(parseFixture(write(shipped, `# foretell: ignore ${rule} as planned\n`)))
+    expect(findings.filter(finding => finding.rule === rule || finding.rule.startsWith('suppressions/'))).toEqual([])
+  })
 })

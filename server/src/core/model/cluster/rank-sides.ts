@@ -74,11 +74,13 @@ export function findWitness(cluster: Cluster, { sides, isTie }: Ranking<Side>, w
   if (isTie || wrong === right || mayBeLargerRing || (isInRing(wrong) && !isInRing(right))) return undefined
 
   // A chosen value shows what the user wants, and not what the cluster runs with.
-  const byEvidence = rankSides(
-    cluster,
-    sides.map(side => ({ ...side, isPlaceholder: false })),
-  )
-  return byEvidence.sides[0]!.members === right.members ? chooseRunningNode(cluster, right.members) : undefined
+  return leadsByEvidence(cluster, sides, right) ? chooseRunningNode(cluster, right.members) : undefined
+}
+
+/** Checks whether a side comes first if a placeholder counts like any other shipped value. */
+export function leadsByEvidence(cluster: Cluster, sides: readonly Side[], { members }: Side): boolean {
+  const plain = sides.map(side => ({ ...side, isPlaceholder: false }))
+  return rankSides(cluster, plain).sides[0]!.members === members
 }
 
 /** Chooses the node that most probably runs. */

@@ -5,7 +5,10 @@ import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getSpanText } from '../../source/span.ts'
 import { defineRule } from '../rule.ts'
+import { listFormerlyBlamed } from '../shared/former-blame.ts'
 import { supersededByEntrypointBypassed } from '../shared/supersessions.ts'
+
+const subject = { rule: 'identity/cluster-name-differs', key: 'cluster_name' }
 
 export default defineRule({
   id: 'identity/cluster-name-differs',
@@ -56,6 +59,7 @@ cluster_name: Prod
     for (const group of otherGroups) {
       const isOutnumbered = group.isPlaceholder && group.nodes.length > right.nodes.length
       const mayBeRunning = isOutnumbered && !findWitness(cluster, ranking, group)
+      const formerFindings = listFormerlyBlamed(cluster, subject, ranking.sides, group)
       for (const { node, span } of group.nodes) {
         const reportSpan = span ?? node.span
         yield {
@@ -74,6 +78,7 @@ cluster_name: Prod
           related: reference.span ? [{ span: reference.span, message: `cluster_name "${right.value}"` }] : [],
           entities: [nodeSettingEntity(node, 'cluster_name')],
           relatedEntities: [node],
+          formerFindings,
           fixes: () =>
             span && reference.span
               ? [

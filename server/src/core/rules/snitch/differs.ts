@@ -3,7 +3,10 @@ import { ifDeployed, text } from '../../format/text.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
+import { listFormerlyBlamed } from '../shared/former-blame.ts'
 import { supersededByEntrypointBypassed } from '../shared/supersessions.ts'
+
+const subject = { rule: 'snitch/differs', key: 'endpoint_snitch' }
 
 export default defineRule({
   id: 'snitch/differs',
@@ -35,7 +38,8 @@ endpoint_snitch: RackInferringSnitch
 `,
   valid: '#- cluster: 1x3',
   *check(cluster) {
-    const [right, ...otherGroups] = rankValues(cluster, 'endpoint_snitch', node => node.snitch).sides
+    const { sides } = rankValues(cluster, 'endpoint_snitch', node => node.snitch)
+    const [right, ...otherGroups] = sides
     const reference = right?.nodes[0]
     for (const group of otherGroups) {
       const [outlier, ...rest] = group.nodes
@@ -53,6 +57,7 @@ endpoint_snitch: RackInferringSnitch
         ],
         entities: [nodeSettingEntity(outlier!.node, 'endpoint_snitch')],
         relatedEntities: [cluster, ...nodes],
+        formerFindings: listFormerlyBlamed(cluster, subject, sides, group).slice(0, 1),
       }
     }
   },
