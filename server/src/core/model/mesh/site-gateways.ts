@@ -100,11 +100,13 @@ function weigh({ gateways: [gateway, other], isInferred }: Choice, { datacenter 
 function listLans(context: SiteContext): readonly Lan[] {
   const { mesh, members } = context
   const hosts = listActiveHosts(mesh)
+  const isMeshMember = (address: IpAddress): boolean =>
+    isInTunnelNetwork(mesh, address) || hosts.some(host => hasOwnSection(host, address))
   const routed = members
     .filter(({ node }) => getNodeInterfaces(mesh, node).length === 0)
     .filter(({ address }) => !getMeshAddressKeys(mesh).has(getIpPrefixMapKey(toHostPrefix(address))))
     .map(member => ({ member, routes: hosts.flatMap(host => findSiteRoute(context, host, member.address) ?? []) }))
-    .filter(({ member, routes }) => routes.length > 0 || !isInTunnelNetwork(mesh, member.address))
+    .filter(({ member, routes }) => routes.length > 0 || !isMeshMember(member.address))
   const identify = ({ peer, prefix }: AllowedRoute) =>
     `${peer.iface.file.file.path} ${peer.section.header.start} ${prefix.length}`
   const groups = groupBy(routed, ({ member, routes }) => `${member.datacenter} ${routes.map(identify).join()}`)
@@ -117,6 +119,16 @@ function listLans(context: SiteContext): readonly Lan[] {
   })
 }
 
+const isOnlyForOneHost = ({ prefix, peer }: AllowedRoute): boolean =>
+  prefix.length === getAddressWidth(prefix.family) &&
+  peer.prefixes.filter(other => other.prefix.family === prefix.family).length === 1
+
+/** A peer without a file that has this address alone is the node itself, whose file is still missing. */
+function hasOwnSection(host: MeshHost, address: IpAddress): boolean {
+  const route = findAllowedRoute(host, address)
+  return route !== undefined && !route.peer.remote && isOnlyForOneHost(route)
+}
+
 /** Finds a host's route for an address, unless it is only that of a tunnel network or of the peer itself. */
 function findSiteRoute(
   { mesh, isSummary, isClient }: SiteContext,
@@ -126,14 +138,10 @@ function findSiteRoute(
   const route = findAllowedRoute(host, address)
   if (!route || route.prefix.length <= 1) return undefined
   if (isClient(getPeerHost(mesh, route.peer)) && isSummary(route)) return undefined
-  const {
-    prefix,
-    peer: { remote, prefixes },
-  } = route
+  const { prefix, peer } = route
   if (prefix.length < getAddressWidth(prefix.family))
     return mesh.tunnelNetworks.some(network => isSamePrefix(network, prefix)) ? undefined : route
-  const isForPeer =
-    (!remote || remote.node) && prefixes.filter(other => other.prefix.family === prefix.family).length === 1
+  const isForPeer = (!peer.remote || peer.remote.node) && isOnlyForOneHost(route)
   return isForPeer || isInTunnelNetwork(mesh, address) ? undefined : route
 }
 
