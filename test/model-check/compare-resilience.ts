@@ -153,15 +153,32 @@ function listProtectedRequests(model: ReferenceModel): readonly { keyspace: Keys
   )
 }
 
+/**
+ * No node may restart while two cannot reach each other. The model knows only the routes between nodes, so a fault of
+ * a gateway that they do not need may also stop the restart.
+ */
+function findMembershipMismatch(
+  { cluster, units, getRoute }: ReferenceModel,
+  batched: readonly string[],
+  faults: readonly unknown[],
+): string | undefined {
+  const isCut = units.node.some(from => units.node.some(to => from !== to && !getRoute(from, to)))
+  if (isCut) return batched.length > 0 ? 'some, although nodes are cut off' : undefined
+
+  const hasGateway = cluster.interfaces.some(({ host }) => !units.node.includes(host))
+  if (hasGateway && faults.length > 0 && batched.length === 0) return undefined
+  return batched.toSorted().join() === units.node.toSorted().join() ? undefined : 'not every node once'
+}
+
 export function compareRestartBatches(
   { cluster, models }: ComparisonContext,
   reported: ReturnType<typeof queryResilience>,
 ): readonly Difference[] {
   if (typeof reported === 'string') return []
   const batches = reported.restartBatches
-  const batchedNodes = batches.flat().sort().join()
-  if (batchedNodes !== [...models[0]!.units.node].sort().join())
-    return [{ kind: 'restart batches: not every node once', detail: JSON.stringify(batches) }]
+  const mismatch = findMembershipMismatch(models[0]!, batches.flat(), reported.faults ?? [])
+  if (mismatch) return [{ kind: `restart batches: ${mismatch}`, detail: JSON.stringify(batches) }]
+
   const tokensNote = cluster.tokensKnown ? '' : ' (unknown tokens)'
   for (const model of models)
     for (const { keyspace, request } of listProtectedRequests(model))
