@@ -51,8 +51,14 @@ test.each(seeds)('assertions agree with the scorecard and with brute force for s
   const application = generateApplication(seed)
   const { cluster, roles, hasView, level } = application
   const { resilience, assert } = load(application)
-  for (const { failure, result } of resilience.scorecard) expect(assert(`any 1 ${failure}`), failure).toBe(result)
+
+  // Only a mesh is drawn with mistakes. Beside a fault, an answer may be OK, but no assertion holds.
+  const hasFault = resilience.faults !== undefined
+  for (const { failure, result } of resilience.scorecard)
+    expect(assert(`any 1 ${failure}`), failure).toBe(hasFault && result === 'ok' ? 'unknown' : result)
   if (cluster.interfaces.length > 0) return
+  expect(resilience.faults).toBeUndefined()
+
   const model = buildReferenceModel(cluster)
   const row = resilience.rows.find(
     row => `${row.keyspace} ${row.operation} ${row.level} ${row.clientDatacenter}` === `shop write ${level} east`,
