@@ -108,3 +108,9 @@ test('plans that leave the keyspace alone do not wait', async () => {
   for (const command of ['remove-datacenter --dc north', 'change-factor --keyspace stock --dc east --to 3'])
     expect(await print(`plan ${command}`, files)).toContain('This plan has')
 })
+
+test('a cluster that has never run needs only the edit', async () => {
+  const output = await print('check --not-deployed --select replication/datacenter-left-out', moved)
+  expect(output).toContain('help: Keep east in the map, or give the keyspace its final map where it is created')
+  expect(output).not.toContain('nodetool rebuild')
+})

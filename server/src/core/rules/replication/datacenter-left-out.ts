@@ -2,7 +2,7 @@ import { type AbandonedData, findAbandonedData } from '../../changes/abandoned-d
 import { mentionPlan } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatRebuild, formatRepair } from '../../format/nodetool-phrases.ts'
-import { joinTextParagraphs, joinTexts, offerPlans, text } from '../../format/text.ts'
+import { ifDeployed, joinTextParagraphs, joinTexts, offerPlans, text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { countAllNodes } from '../../model/cluster/exact-counts.ts'
@@ -170,7 +170,10 @@ function reportAbandonedData(keyspace: Keyspace, { span, factors }: AbandonedDat
       'The new map replaces the old one, and Cassandra copies no data, so reads find none of the existing rows.',
       'If you have moved the data in another way, add the output of `nodetool describecluster`.',
     ),
-    help: text`${advice} ${offerPlans({ links: [linkFactorPlan(name, [...factors])], delays: [] })}`,
+    help: ifDeployed(
+      text`${advice} ${offerPlans({ links: [linkFactorPlan(name, [...factors])], delays: [] })}`,
+      msg`Keep ${names} in the map, or give the keyspace its final map where it is created`,
+    ),
     entities: [keyspace],
   }
 }
