@@ -11,7 +11,7 @@ function writeDraft(isListedByHost4: boolean): string {
   const parts = hosts.map(host => {
     const peers = hosts.filter(peer => peer !== host && (isListedByHost4 || host !== 4 || peer !== 3))
     const tunnel = writeTunnel(host, peers).replace('/24', '/32')
-    return writeHost(`db${host}`, host, { place: places[host - 1], ...(host !== 3 && { tunnel }) })
+    return writeHost(`db${host}`, host, { place: places[host - 1]!, ...(host !== 3 && { tunnel }) })
   })
   return parts.join('')
 }
