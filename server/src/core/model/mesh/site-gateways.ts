@@ -11,7 +11,6 @@ import { groupBy } from '../../collections/group-by.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
 import {
   formatIpPrefix,
-  getAddressWidth,
   getIpPrefixMapKey,
   type IpAddress,
   type IpPrefix,
@@ -36,7 +35,7 @@ import {
 } from './host-graph.ts'
 import { listNameWords } from './host-labels.ts'
 import type { FormerGateways, Mesh, MeshHost } from './mesh.ts'
-import { getMeshAddressKeys, getNodeInterfaces, isInTunnelNetwork, toHostPrefix } from './mesh-queries.ts'
+import { getMeshAddressKeys, getNodeInterfaces, isHostPrefix, isInTunnelNetwork, toHostPrefix } from './mesh-queries.ts'
 import { routesAllowedIps } from './mesh-routes.ts'
 import type { Member, SiteContext } from './site-context.ts'
 import { createSiteContext } from './site-context.ts'
@@ -120,8 +119,7 @@ function listLans(context: SiteContext): readonly Lan[] {
 }
 
 const isOnlyForOneHost = ({ prefix, peer }: AllowedRoute): boolean =>
-  prefix.length === getAddressWidth(prefix.family) &&
-  peer.prefixes.filter(other => other.prefix.family === prefix.family).length === 1
+  isHostPrefix(prefix) && peer.prefixes.filter(other => other.prefix.family === prefix.family).length === 1
 
 /** A peer without a file that has this address alone is the node itself, whose file is still missing. */
 function hasOwnSection(host: MeshHost, address: IpAddress): boolean {
@@ -139,7 +137,7 @@ function findSiteRoute(
   if (!route || route.prefix.length <= 1) return undefined
   if (isClient(getPeerHost(mesh, route.peer)) && isSummary(route)) return undefined
   const { prefix, peer } = route
-  if (prefix.length < getAddressWidth(prefix.family))
+  if (!isHostPrefix(prefix))
     return mesh.tunnelNetworks.some(network => isSamePrefix(network, prefix)) ? undefined : route
   const isForPeer = (!peer.remote || peer.remote.node) && isOnlyForOneHost(route)
   return isForPeer || isInTunnelNetwork(mesh, address) ? undefined : route
