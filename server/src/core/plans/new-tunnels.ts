@@ -18,6 +18,7 @@ import type { NewHost, PlanClusterState, PlanStepAction } from './procedure.ts'
 import {
   buildTunnelSyncActions,
   describeDropIns,
+  describeHandshakeCheck,
   formatEnableCommand,
   formatHosts,
   formatTunnelUnit,
@@ -186,10 +187,7 @@ export function buildTunnelCommands({ cluster }: PlanClusterState, tunnels: NewT
       kind: 'run',
       on: newHostsLabel,
       command: formatEnableCommand(iface.interfaceName),
-      verify: joinSentences(
-        'Ping each peer from the new host.',
-        `Then \`wg show ${name} latest-handshakes\` must show a value other than 0 for every peer.`,
-      ),
+      verify: describeHandshakeCheck(iface.interfaceName),
       retry: `On a host without systemd, run ${code(`wg-quick up ${name}`)}, now and at every boot.`,
       undo: `On ${newHostsLabel}, run ${code(`systemctl disable --now ${formatTunnelUnit(iface.interfaceName)}`)}.`,
     },

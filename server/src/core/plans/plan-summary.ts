@@ -1,6 +1,6 @@
 /**
  * The summary at the top of a plan. It starts with the worst step, and says that all is well only if no step has a
- * problem. It ends with what the operator still has to provide.
+ * problem and no request fails with all nodes up. It ends with what the operator still has to provide.
  */
 
 import { addToGroup, groupBy } from '../collections/group-by.ts'
@@ -15,6 +15,13 @@ import { formatNames, formatNodes } from './name-lists.ts'
 import { listNextSteps } from './next-steps.ts'
 import { findRecoveryStep, type Plan, type PlannedStep } from './plan.ts'
 import { hasIrreversibleAction, listRestartedNodes } from './step-actions.ts'
+import {
+  describeClientTolerance,
+  describeLostTolerance,
+  failsWithAllNodesUp,
+  getClientResilienceRows,
+  mayFailWithAllNodesUp,
+} from './step-tolerance.ts'
 
 export interface PlanSummaryLine {
   readonly kind: 'good' | 'bad' | 'unknown' | 'to do'
@@ -99,9 +106,10 @@ export const findStepProblem = (step: PlannedStep): StepProblem['kind'] | undefi
 
 /** Lists the results of a step that the summary states, so that the step need not repeat them. */
 export function listSummarizedResults(plan: Plan, step: PlannedStep): readonly string[] {
-  const results = plan.steps.some(findStepProblem)
-    ? stepProblems.map(({ listDetails }) => unique(listDetails(step)))
-    : [isVerified(plan) ? listClaimedTolerance(plan) : []]
+  const results =
+    summarizeProblems(plan).length > 0
+      ? stepProblems.map(({ listDetails }) => unique(listDetails(step)))
+      : [isVerified(plan) ? listClaimedTolerance(plan) : []]
   return results.flatMap(texts => texts.slice(0, maxSummaryResults))
 }
 
@@ -123,21 +131,76 @@ export function describeOutline({ steps }: Plan): string {
 }
 
 export function summarizePlan(plan: Plan, edits: readonly (readonly EditDescription[])[]): readonly PlanSummaryLine[] {
-  const problems = stepProblems.flatMap(problem => summarizeProblem(problem, plan.steps))
+  const problems = summarizeProblems(plan)
   const warning = formatCoverageWarning(plan.start.snapshot.coverage)
   const results =
     problems.length === 0
       ? [buildSuccessLine(plan)]
       : [...problems, ...(warning ? [{ kind: 'unknown' as const, text: warning }] : [])]
+
+  // A line with a check mark names the loss itself.
+  const loss = results[0]!.kind === 'good' ? '' : describeLoss(plan, 'This plan')
   const placeholders = listNewPlaceholders(edits.flat())
   const toDo = `Fill in ${formatNames(placeholders)} in the edits.`
   return [
     ...results,
+    ...(loss === '' ? [] : [{ kind: 'to do' as const, text: loss }]),
     ...listReadLevelChanges(plan),
     ...listDeadNodeWarnings(plan),
     ...(placeholders.length > 0 ? [{ kind: 'to do' as const, text: toDo }] : []),
     ...listNextSteps(plan).map(text => ({ kind: 'to do' as const, text })),
   ]
+}
+
+/** Lists what takes the check mark away, the certain problems first. */
+function summarizeProblems(plan: Plan): readonly PlanSummaryLine[] {
+  const lines = [
+    ...stepProblems.flatMap(problem => summarizeProblem(problem, plan.steps)),
+    ...summarizeFailingRequests(plan),
+  ]
+  return lines.toSorted((a, b) => Number(b.kind === 'bad') - Number(a.kind === 'bad'))
+}
+
+const failureChecks = [
+  { kind: 'bad', isFailing: failsWithAllNodesUp },
+  { kind: 'unknown', isFailing: mayFailWithAllNodesUp },
+] as const
+
+/**
+ * A guarantee only compares a step with the state before it, so it holds for a request that fails today too. Such a
+ * request counts if the plan leaves it failing, or if the result of a step names it.
+ */
+function summarizeFailingRequests({ start, steps }: Plan): readonly PlanSummaryLine[] {
+  const rows = [getClientResilienceRows(start.cluster), ...steps.map(({ result }) => result.rows)]
+
+  return failureChecks.flatMap(({ kind, isFailing }) => {
+    const failing = rows.map(stepRows => describeClientTolerance(stepRows, isFailing))
+    const isNew = (text: string, number: number) => number > 0 && !failing[number - 1]!.includes(text)
+    const first = failing.findIndex((texts, number) => texts.some(text => isNew(text, number)))
+    // The step that breaks a request has its own line.
+    if (steps[first - 1]?.result.guarantee.isMet === false) return []
+
+    const remaining = failing.at(-1)!
+    if (remaining.length === 0 && first < 0) return []
+    const text =
+      remaining.length > 0
+        ? startWith(first < 0 ? 'Before and after this plan' : 'After this plan', remaining)
+        : startWith(`After step ${first}`, failing[first]!)
+    return { kind, text }
+  })
+}
+
+/** Names the failures that the cluster tolerates today, and not after the plan. Empty if the steps name them all. */
+function describeLoss({ start, steps }: Plan, subject: string): string {
+  const stated = steps.flatMap(({ result }) => result.guarantee.reasons)
+  const lost = describeLostTolerance(getClientResilienceRows(start.cluster), steps.at(-1)!.result.rows)
+  const others = lost.filter(text => !stated.includes(text))
+  return others.length === 0 ? '' : `${subject} lowers the failure tolerance. ${joinSentences(...others)}`
+}
+
+function startWith(time: string, sentences: readonly string[]): string {
+  const text = joinSentences(...sentences)
+  return `${time}, ${text.charAt(0).toLowerCase()}${text.slice(1)}`
 }
 
 /** Lists the consistency levels that the plan asks the clients to read at. */
@@ -210,13 +273,16 @@ const listClaimedTolerance = (plan: Plan): readonly string[] =>
 function describeSuccess(plan: Plan): string {
   const { steps } = plan
   const tolerance = joinResults(listClaimedTolerance(plan))
-  if (findRecoveryStep(plan)) return `After this plan, all nodes are up. ${tolerance}`
+  const loss = describeLoss(plan, 'But this plan')
+  if (findRecoveryStep(plan)) return joinSentences('After this plan, all nodes are up.', tolerance, loss)
+
   const hasDowntime = steps.some(({ preconditions }) => preconditions.some(({ topic }) => topic === 'prediction'))
   const prefix = steps.length === 1 ? 'After this step' : 'After each step'
   return joinSentences(
     keepsTolerance(plan)
       ? `${prefix}, the cluster tolerates the same failures as today. ${tolerance}`
       : `${prefix}, requests that work today will still work, and those that tolerate 1 node failure still will.`,
+    loss,
     hasDowntime && 'Requests also succeed while this plan has nodes down.',
   )
 }

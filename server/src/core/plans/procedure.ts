@@ -52,8 +52,9 @@ export interface PlanPrecondition<W extends Wording = string> {
    * - `paused-repairs` and `manual-rollout`: a temporary state that the last step must end.
    * - `new-host`: about a host or its files, which an operator provides by itself.
    * - `low-disk-space`: a forecast that the summary warns about.
+   * - `read-level`: an assumption about the level at which clients read today.
    */
-  readonly topic?: 'prediction' | 'paused-repairs' | 'manual-rollout' | 'new-host' | 'low-disk-space'
+  readonly topic?: 'prediction' | 'paused-repairs' | 'manual-rollout' | 'new-host' | 'low-disk-space' | 'read-level'
 }
 
 export type PlanStepAction = PlanActionContent & {

@@ -3,7 +3,8 @@
 import type { ReadSafeguard } from '../changes/read-safeguard.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
-import type { PlanStep, PlanStepAction } from './procedure.ts'
+import type { PlannedStep } from './plan.ts'
+import type { PlanPrecondition, PlanStep, PlanStepAction } from './procedure.ts'
 
 /** Puts `steps` between a step that restricts reads and one that restores them, if any safeguard needs that. */
 export function withRestrictedReads(
@@ -37,6 +38,28 @@ export function withRestrictedReads(
       outOfOrder: 'If you do this too early, new replicas may answer reads before they have the data.',
     },
   ]
+}
+
+/**
+ * Moves an assumption about today's read level before the step that changes that level. After it, an operator who made
+ * the assumption true would send reads to empty replicas.
+ */
+export function moveReadLevelChecks(steps: readonly PlannedStep[]): readonly PlannedStep[] {
+  const isCheck = ({ topic }: PlanPrecondition) => topic === 'read-level'
+  const preconditions = steps.map(step => step.preconditions)
+
+  let restrictingStep: number | undefined
+  for (const [index, step] of steps.entries()) {
+    const levels = step.actions.flatMap(({ data }) => (data?.kind === 'restrict-reads' ? data.to : []))
+    if (levels.length > 0) restrictingStep = levels.includes('normal') ? undefined : index
+    if (restrictingStep === undefined) continue
+
+    const earlier = preconditions[restrictingStep]!
+    const isNew = ({ description }: PlanPrecondition) => !earlier.some(other => other.description === description)
+    preconditions[index] = step.preconditions.filter(precondition => !isCheck(precondition))
+    preconditions[restrictingStep] = [...earlier, ...step.preconditions.filter(isCheck).filter(isNew)]
+  }
+  return steps.map((step, index) => ({ ...step, preconditions: preconditions[index]! }))
 }
 
 function buildRestrictAction(safeguard: ReadSafeguard, isRepeated = false): PlanStepAction {

@@ -140,5 +140,5 @@ export function listAssumedReadPreconditions(cluster: Cluster, names: Iterable<s
     'Other levels, such as ONE, may read only empty replicas.',
     'If clients use such a level, list it under `workloads` in foretell.yaml, and plan again.',
   )
-  return [{ description }]
+  return [{ description, topic: 'read-level' }]
 }

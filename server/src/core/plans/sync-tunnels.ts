@@ -24,7 +24,7 @@ export function buildTunnelSyncActions(interfaces: readonly MeshInterface[], on:
     const show = code(`wg show ${quoteShellWord(group[0]!.interfaceName)} allowed-ips`)
     const checks = {
       purpose: 'reload-tunnels',
-      verify: `${show} lists the same keys and addresses as the file.`,
+      verify: `${show} lists the same keys and addresses as the edited file.`,
       undo: 'Restore the previous WireGuard files, and reload them in the same way.',
     } as const
     const tool = group[0]!.file.managed?.tool
@@ -82,6 +82,16 @@ export const formatTunnelUnit = (interfaceName: string): string => quoteShellWor
 /** Formats the command that starts an interface of wg-quick, now and at every boot. */
 export const formatEnableCommand = (interfaceName: string): string =>
   `systemctl enable --now ${formatTunnelUnit(interfaceName)}`
+
+/** An interface also comes up with a key that no peer knows. Only a handshake shows that its tunnels work. */
+export const describeHandshakeCheck = (interfaceName: string): string =>
+  joinSentences(
+    'Ping each peer from the new host.',
+    `Then ${code(`wg show ${quoteShellWord(interfaceName)} latest-handshakes`)} must show a value other than 0 for every peer.`,
+  )
+
+/** For a new node whose tunnels the files do not show, such as one behind a gateway. */
+export const reachCheck = 'From each new host, `ping` must reach every live node, also in the other datacenters.'
 
 /** No drop-in is among the files that Foretell reads, so the operator copies those that an existing host has. */
 export function describeDropIns({ interfaceName }: MeshInterface, isNode: boolean): string {

@@ -17,14 +17,7 @@ import { formatNodes } from '../name-lists.ts'
 import { nodetoolCommands } from '../operator-commands.ts'
 import type { PlanPrecondition, RestartInstruction } from '../procedure.ts'
 import { listYamlValues } from '../yaml-changes.ts'
-import {
-  findKubernetesObject,
-  formatPodKubectl,
-  getDeclaredName,
-  getNodePlatform,
-  getPlatform,
-  isContainer,
-} from './platform.ts'
+import { findKubernetesObject, formatPodKubectl, getDeclaredName, getNodePlatform, isContainer } from './platform.ts'
 
 export interface Restart {
   readonly cluster: Cluster
@@ -215,42 +208,34 @@ export function listNoRolloutPreconditions(nodes: readonly Node[]): readonly Pla
   return isOnDelete ? [] : [{ description, topic: 'manual-rollout' }]
 }
 
-/** Describes how to reach nodetool and cqlsh on a node that is not dead, and how edits reach the nodes. */
+/** Describes how to reach nodetool and cqlsh in a container that is not dead. */
 export function listPlatformNotes(
   cluster: Cluster,
   hasEdits: boolean,
   deadNodes: readonly string[],
 ): readonly string[] {
   const container = cluster.nodes.find(node => isContainer(node) && !deadNodes.includes(node.name))
-  if (container) {
-    const platform = getNodePlatform(container)
-    const isCompose = platform === 'compose'
-    const { helm } = container.deployed!
+  if (!container) return []
 
-    // These operators add their own container after the sidecars of the resource, and kubectl picks the first one.
-    const option = platform === 'k8ssandra' || platform === 'cass-operator' ? ' -c cassandra' : ''
-    const exec = isCompose
-      ? formatComposeExec(container)
-      : `${formatPodKubectl(container)} exec -it ${quoteShellWord(container.deployed!.name)}${option} --`
+  const platform = getNodePlatform(container)
+  const isCompose = platform === 'compose'
+  const { helm } = container.deployed!
 
-    return [
-      joinSentences(
-        `Run nodetool and cqlsh in the node's container, as in ${code(`${exec} nodetool status`)}.`,
-        helm && hasEdits && 'Make each edit in the Helm values, and apply it by upgrading the release.',
-        helm?.assumedName !== undefined &&
-          `The pod names in this plan assume that the Helm release is called ${code(helm.assumedName)}. ` +
-            'Check them with `kubectl get pods`.',
-        platform === 'k8ssandra' && 'If nodetool asks, pass the superuser Secret with `-u` and `-pw`.',
-        isCompose && `Run ${code('docker compose')} next to ${container.deployment!.scope}, with your usual options.`,
-      ),
-    ]
-  }
+  // These operators add their own container after the sidecars of the resource, and kubectl picks the first one.
+  const option = platform === 'k8ssandra' || platform === 'cass-operator' ? ' -c cassandra' : ''
+  const exec = isCompose
+    ? formatComposeExec(container)
+    : `${formatPodKubectl(container)} exec -it ${quoteShellWord(container.deployed!.name)}${option} --`
 
-  if (getPlatform(cluster) !== 'ansible' || !hasEdits) return []
   return [
     joinSentences(
-      'Deploy each edit with your playbook before you run the commands that follow it.',
-      'If the playbook restarts Cassandra or WireGuard, run it for one host at a time with `--limit`.',
+      `Run nodetool and cqlsh in the node's container, as in ${code(`${exec} nodetool status`)}.`,
+      helm && hasEdits && 'Make each edit in the Helm values, and apply it by upgrading the release.',
+      helm?.assumedName !== undefined &&
+        `The pod names in this plan assume that the Helm release is called ${code(helm.assumedName)}. ` +
+          'Check them with `kubectl get pods`.',
+      platform === 'k8ssandra' && 'If nodetool asks, pass the superuser Secret with `-u` and `-pw`.',
+      isCompose && `Run ${code('docker compose')} next to ${container.deployment!.scope}, with your usual options.`,
     ),
   ]
 }

@@ -11,7 +11,7 @@ import { validateNodeCopyable } from '../new-node-files.ts'
 import type { NewTunnels } from '../new-tunnels.ts'
 import { buildTunnelCommands, draftNewNodeTunnels, findFullMeshInterfaces } from '../new-tunnels.ts'
 import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
-import { findNetworkTool, requireWgQuick } from '../sync-tunnels.ts'
+import { findNetworkTool, reachCheck, requireWgQuick } from '../sync-tunnels.ts'
 
 export const addSiteProcedure: Procedure = {
   name: 'add-site',
@@ -77,6 +77,7 @@ export function createTunnelStep({ cluster }: PlanClusterState, subject: string,
                   describeReload(cluster.mesh?.interfaces ?? []),
                 ]),
           ),
+          verify: reachCheck,
         },
       ],
     }

@@ -6,14 +6,13 @@
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { mentionPlan } from '../../format/commands.ts'
-import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text, type Wording } from '../../format/text.ts'
 import { listWorkloadConfigs } from '../../model/client/client-workloads.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
-import { findClientAddress } from '../cqlsh-command.ts'
+import { formatCqlshCommand } from '../cqlsh-command.ts'
 import { createPlanFileDrafts, draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
 import { createValueError } from '../plan-error.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
@@ -50,9 +49,6 @@ export const changeClientPortProcedure: Procedure = {
 
 const getDatacenterNodes = ({ cluster }: PlanClusterState, datacenter: string) =>
   cluster.datacenters.find(({ name }) => name === datacenter)?.nodes ?? []
-
-const getClientAddress = (node: Node | undefined): string =>
-  quoteShellWord((node && findClientAddress(node)) ?? node?.name ?? 'HOST')
 
 /**
  * Builds the precondition that the datacenter has no clients. They leave only for this step, so foretell.yaml cannot
@@ -99,7 +95,7 @@ const createPortStep = (datacenter: string, port: number): PlanStep => ({
     {
       kind: 'do',
       instruction: `Connect the clients to datacenter ${datacenter} again, using port ${port}.`,
-      verify: `${code(`cqlsh ${getClientAddress(getDatacenterNodes(state, datacenter)[0])} ${port}`)} must connect from a client host.`,
+      verify: `${code(formatCqlshCommand(getDatacenterNodes(state, datacenter)[0]!, { isRemote: true }))} must connect from a client host.`,
     },
   ],
   outOfOrder: joinSentences(
