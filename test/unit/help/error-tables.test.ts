@@ -73,6 +73,10 @@ test.each([
     'gocql: unable to create session: unable to connect to initial hosts: host was filtered: 10.0.0.1',
     'local datacenter',
   ],
+  ["ProtocolError('This version of the driver does not support protocol version 21')", 'Only one side uses TLS'],
+  ['Invalid or unsupported protocol version (22); supported versions are (3/v3, 4/v4)', 'Only one side uses TLS'],
+  ['Invalid or unsupported protocol version (66); supported versions are (3/v3, 4/v4)', 'too new or too old'],
+  ['Nodes /10.0.0.4:7000 and /10.0.0.5:7000 have the same token -42.  Ignoring /10.0.0.4:7000', 'started together'],
   ["ResponseError: Keyspace 'shop' does not exist", 'keyspace was not created'],
   ['Cassandra timeout during CAS write query at consistency SERIAL', 'contend'],
   [

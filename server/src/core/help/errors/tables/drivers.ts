@@ -124,6 +124,24 @@ export const driverErrors: readonly KnownError[] = [
   },
   {
     kind: 'client',
+    // The first byte of a TLS record is 21 for an alert, and 22 for a handshake.
+    messages: [21, 22].flatMap(version => [
+      `Invalid or unsupported protocol version ${version}`,
+      `This version of the driver does not support protocol version ${version}`,
+      `unsupported protocol response version ${version}`,
+    ]),
+    meaning: 'One side sent TLS, and the other read it as the native protocol, which has no version 21 or 22.',
+    causes: [
+      clientTlsMismatch,
+      cause(
+        'The node has a separate port for TLS, and the client uses the wrong one.',
+        'Use `native_transport_port_ssl` with TLS, and `native_transport_port` without it.',
+        'client/wrong-port',
+      ),
+    ],
+  },
+  {
+    kind: 'client',
     messages: [
       'Invalid or unsupported protocol version',
       'Beta version of the protocol used',

@@ -119,7 +119,7 @@ export const topologyErrors: readonly KnownError[] = [
   },
   {
     kind: 'node',
-    messages: ['Token * changing ownership from'],
+    messages: ['Token * changing ownership from', 'Nodes … have the same token'],
     meaning: 'Two nodes claim the same token, and only one of them keeps it.',
     causes: [
       cause(
