@@ -25,7 +25,19 @@ test.each([
     writeClient('10.8.0.1', `SimpleStatement(query, consistency_level=load())`),
     'unknown',
   ],
-  ['runs on localhost', writeClient('127.0.0.1'), 'fails'],
+  ['runs on localhost', writeClient('127.0.0.1'), 'unknown'],
+  [
+    'sets its level in a file, and runs on localhost',
+    `#- web/application.conf
+datastax-java-driver.basic {
+  contact-points = ["127.0.0.1:9042"]
+  load-balancing-policy.local-datacenter = porto
+  session-keyspace = shop
+  request.consistency = LOCAL_ONE
+}
+`,
+    'unknown',
+  ],
   ['may use another cluster', writeClient('db.example.net'), 'unknown'],
   ['is tried in each of two clusters', writeClient('db.example.net') + otherCluster, 'ok'],
   [

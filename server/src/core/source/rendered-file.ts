@@ -193,7 +193,8 @@ function narrowOrigin(origin: Span, span: Span, segment: { readonly start: numbe
 /** Checks whether the text at a span is a default of an image or operator, which no workspace file contains. */
 export function isDeploymentDefault(span: Span): boolean {
   if (!isRendered(span.file)) return false
-  const { segment } = findSegment(span.file, span.start)
+  // An entry point may put its own quotes around a default.
+  const { segment } = findSegment(span.file, excludeTemplateQuotes(span, span.file).start)
   if (!segment || segment.kind === 'shipped') return true
   return isDeploymentDefault(segment.origins.at(-1)!)
 }

@@ -7,6 +7,7 @@ import {
   listStorageLocations,
   type StorageLocation,
 } from '../../changes/deployment/storage-changes.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import type { ContainerFacts, MountedVolume } from '../../deployments/runtime-facts.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { ifDeployed, joinTexts, text } from '../../format/text.ts'
@@ -22,6 +23,8 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  affects: 'its-nodes',
+  warnsOfOutage: false,
   warnsInLabs: true,
   title: 'data or commit log outside a persistent volume',
   description: joinParagraphs(
@@ -90,6 +93,12 @@ spec:
   valid: { replace: '- data:/var/lib/cassandra', with: '- data:/bitnami' },
   *check(cluster) {
     const isOnOneMachine = runsOnOneMachine(cluster)
+    const mounts = groupBy(
+      cluster.nodes.flatMap(({ deployed }) => deployed?.container?.volumes ?? []),
+      ({ name }) => name,
+    )
+    const isOwn = ({ name }: MountedVolume): boolean => mounts.get(name)?.length === 1
+
     for (const node of cluster.nodes) {
       const container = node.deployed?.container
       if (!container || !hasKnownStorage(node)) continue
@@ -97,9 +106,10 @@ spec:
         listStorageLocations(node, setting).find(location => !isPersistent(location)),
       )
       const violation = data
-        ? checkData(node, container, data, isOnOneMachine)
+        ? checkData(node, container, data, { isOnOneMachine, isOwn })
         : commitLog && reportCommitLog(node, commitLog)
-      if (violation) yield { ...violation, entities: [node] }
+      // A pod is restarted by deleting it, while a restarted container keeps its files.
+      if (violation) yield { ...violation, warnsOfOutage: !!data && !container.composeService, entities: [node] }
     }
   },
 })
@@ -117,7 +127,7 @@ function checkData(
   node: Node,
   container: ContainerFacts,
   data: StorageLocation,
-  isOnOneMachine: boolean,
+  { isOnOneMachine, isOwn }: { readonly isOnOneMachine: boolean; readonly isOwn: (volume: MountedVolume) => boolean },
 ): Violation | undefined {
   const unit = container.composeService ? 'container' : 'pod'
   const headline = isInAnonymousVolume(node, data)
@@ -129,7 +139,9 @@ function checkData(
   // A volume that looks meant for the data but holds none, such as one at /var/lib/casandra, has the wrong mount point.
   // That is a mistake even in a test setup.
   const usedVolumes = directorySettings.flatMap(setting => listStorageLocations(node, setting).map(at => at.volume))
-  const misplaced = container.volumes.find(volume => !usedVolumes.includes(volume) && isMeantForData(volume))
+  const misplaced = container.volumes.find(
+    volume => !usedVolumes.includes(volume) && isMeantForData(volume, isOwn(volume)),
+  )
   if (misplaced && !data.volume)
     return {
       span: findTargetSpan(misplaced),
@@ -182,13 +194,13 @@ function reportCommitLog(node: Node, location: StorageLocation): Violation {
   }
 }
 
-/** A folder of the host at a path such as /data often holds files to import, so its path must be more specific. */
-function isMeantForData({ kind, target }: MountedVolume): boolean {
+/** A folder of the host, or a volume that nodes share, often holds files to import. Its path must be more specific. */
+function isMeantForData({ kind, target }: MountedVolume, isOwn: boolean): boolean {
   if (kind === 'ephemeral' || kind === 'other') return false
   if (otherFolderPattern.test(target) || otherPurposePattern.test(target)) return false
   const folder = target.replace(/\/data$/, '')
   const isImageFolder = imageFolders.some(candidate => computeEditDistance(folder, candidate, 3) <= 2)
-  return isImageFolder || kind === 'claim' || (kind === 'volume' && /[/_-](?:data|cassandra)$/.test(target))
+  return isImageFolder || kind === 'claim' || (kind === 'volume' && (isOwn || /[/_-](?:data|cassandra)$/.test(target)))
 }
 
 const imageFolders = ['/var/lib/cassandra', '/bitnami', '/bitnami/cassandra', '/cassandra_data']

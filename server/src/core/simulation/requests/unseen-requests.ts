@@ -1,12 +1,14 @@
 /** The expected requests that perhaps nobody sends. An answer counts them, but does not say FAIL for their sake. */
 
 import { memoize } from '../../cache/memoize.ts'
+import type { Client } from '../../model/client/client.ts'
 import { isTransaction, listClientStatements } from '../../model/client/client-statements.ts'
 import { listProfileKeyspaces, toWorkloadConfig } from '../../model/client/client-workloads.ts'
 import { hasUnreadClients, mayBeLocal } from '../../model/client/known-clients.ts'
 import { usesTables } from '../../model/client/table-clients.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { getClientSource } from '../../model/cluster/prepared-cluster.ts'
+import { findFactSpan } from '../../model/node/value-groups.ts'
 import type { ExpectedRequest } from './workload-requests.ts'
 
 export const isUnseenRequest = (request: ExpectedRequest): boolean =>
@@ -35,6 +37,10 @@ const hasPartlyReadClients = memoize(({ cluster: copy, name }: Keyspace): boolea
           toWorkloadConfig(cluster, { client, profile }, name),
       ),
     )
-    .filter(client => usesTables(cluster, client, name, true) && !mayBeLocal(cluster, client))
-  return !cluster.observed && applications.some(({ statements }) => statements || hasUnreadClients(cluster))
+    .filter(client => usesTables(cluster, client, name, true))
+  // A level in a file replaces the assumed one, except for a client on localhost.
+  const isKnown = (client: Client): boolean =>
+    client.statements !== undefined ||
+    (mayBeLocal(cluster, client) && client.profiles.some(({ consistency }) => findFactSpan(consistency)))
+  return !cluster.observed && applications.some(client => isKnown(client) || hasUnreadClients(cluster))
 })

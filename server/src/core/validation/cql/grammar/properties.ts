@@ -1,4 +1,5 @@
 /** Grammar of properties: `WITH name = value AND …`. */
+import { containsPlaceholder } from '../../../source/placeholder.ts'
 import { consumeCqlSymbol, isCqlSymbol, isCqlWord, peekCqlToken } from '../../../syntax/cql/cursor.ts'
 import type { CqlToken } from '../../../syntax/cql/lexer.ts'
 import {
@@ -93,7 +94,9 @@ function parsePropertyMapEntry(cursor: CqlGrammarCursor, map: PropertyMapState):
     map.deferredError ??= { expected: 'a constant as the value', token: value, reason: 'grammar' }
   else {
     const text = getKeyText(cursor, key)
-    if (map.keys.has(text)) map.deferredError ??= { expected: `\`${text}\` once`, token: key, reason: 'duplicate-key' }
+    // Two fields of a format string look alike, as in `'%s': 3, '%s': 3`, and are filled with different names.
+    if (map.keys.has(text) && !containsPlaceholder(text))
+      map.deferredError ??= { expected: `\`${text}\` once`, token: key, reason: 'duplicate-key' }
     map.keys.add(text)
   }
   return true
