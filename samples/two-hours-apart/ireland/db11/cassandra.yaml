@@ -32,3 +32,4 @@ server_encryption_options:
   keystore: conf/internode.keystore
   keystore_password: ${KEYSTORE_PASSWORD}   # substituted at deployment
   truststore: conf/internode.truststore
+  truststore_password: ${TRUSTSTORE_PASSWORD}

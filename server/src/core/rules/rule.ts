@@ -252,8 +252,11 @@ export interface Rule<S extends RuleScope> {
    * A rule that compares nodes has faults of the whole cluster. With `its-nodes`, they are only of the nodes it names.
    */
   readonly affects?: 'nothing' | 'simulated' | 'its-nodes'
-  /** Its `breaks-later` warnings are faults too, because they lack nothing but proof to be errors. */
-  readonly warnsOfOutage?: true
+  /**
+   * Whether its `breaks-later` warnings are faults too: they may keep a node, a tunnel or a client from working, in a
+   * way that no verdict shows. A proven rule with that effect must say so either way, unless `affects` excuses it.
+   */
+  readonly warnsOfOutage?: boolean
   /** Defaults to `all`. */
   readonly appliesTo?: RuleApplicability
   /** The rule is about data that gets lost or corrupted in normal use, so `appliesTo` does not lower it in a lab. */

@@ -37,13 +37,19 @@ export const getClientEncryption: (node: Node) => Fact<ClientEncryption> = memoi
     return enabled.span ? known('off', enabled.span) : known('off')
   }
   // With a separate TLS port, the other port stays unencrypted regardless of `optional`.
-  const tlsPort = getNumberSetting(node, 'native_transport_port_ssl')
+  const tlsPort = getSeparateTlsPort(node)
   if (tlsPort.kind === 'unknown') return tlsPort
-  if (tlsPort.kind === 'known' && tlsPort.value !== knownValue(getNumberSetting(node, 'native_transport_port')))
-    return known('optional', tlsPort.span)
+  if (tlsPort.kind === 'known') return known('optional', tlsPort.span)
   if (optional.kind !== 'known') return optional
   return known(optional.value ? 'optional' : 'on', enabled.span)
 })
+
+/** Returns native_transport_port_ssl, which is absent if it only repeats the regular port. */
+export function getSeparateTlsPort(node: Node): Fact<number> {
+  const port = getNumberSetting(node, 'native_transport_port_ssl')
+  const isRepeated = port.kind === 'known' && port.value === knownValue(getNumberSetting(node, 'native_transport_port'))
+  return isRepeated ? { kind: 'absent' } : port
+}
 
 /**
  * Checks whether a node with `optional: true` reconnects without TLS when a peer rejects TLS. Source:

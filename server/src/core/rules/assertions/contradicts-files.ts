@@ -18,6 +18,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'value in foretell.yaml that differs from the other files',
   description:
     'Reports nodes, racks, addresses, replication or authentication in foretell.yaml that the other files contradict, ' +

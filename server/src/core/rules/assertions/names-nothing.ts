@@ -28,6 +28,7 @@ export default defineRule({
   scope: 'foretell',
   effects: ['breaks-promise', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'unknown name in foretell.yaml',
   description: joinParagraphs(

@@ -24,6 +24,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'lightweight transactions that cross datacenters by default',
   description: joinParagraphs(
     joinSentences(

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'entity that maps a column which its table lacks',
   description: joinParagraphs(

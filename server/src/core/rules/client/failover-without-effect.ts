@@ -22,6 +22,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'datacenter failover that will not work',
   description: joinSentences(
     'Reports a client whose failover to another datacenter will not work.',

@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'tuning',
   title: 'client that contacts only one node or datacenter at startup',
   description: joinParagraphs(

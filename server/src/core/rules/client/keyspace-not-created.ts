@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'client keyspace that nothing creates',
   description: joinParagraphs(

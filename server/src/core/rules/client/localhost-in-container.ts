@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'localhost as the contact point of a container',
   description: 'Reports a client in a Compose service or a pod of its own whose contact points are all `localhost`.',
   rationale: joinSentences(

@@ -18,6 +18,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'query in source code that Cassandra rejects',
   description: joinParagraphs(

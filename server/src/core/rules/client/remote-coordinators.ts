@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'local consistency level without a datacenter-aware policy',
   description:
     'Reports a client that uses a local consistency level, but sends its requests to the nodes of every datacenter.',

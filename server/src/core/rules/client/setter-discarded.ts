@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'setter of a statement without effect',
   description: joinSentences(
     'Reports a setter that is called on a statement of the Java driver 4, if its result is not used.',

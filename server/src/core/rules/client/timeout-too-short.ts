@@ -20,6 +20,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'client timeout too short for requests to another datacenter',
   description: joinParagraphs(
     joinSentences(

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'TLS mismatch between client and nodes',
   description: joinParagraphs(
     'Reports two mismatches between a client and the nodes:',

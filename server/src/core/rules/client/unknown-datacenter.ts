@@ -28,6 +28,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'missing or unknown local datacenter in a client',
   description: joinParagraphs(
@@ -167,6 +168,7 @@ function* checkLocalDatacenter(subject: ProfileSubject): Generator<ClientViolati
   yield {
     span,
     effect: failsOver || !isComplete ? 'breaks-later' : 'never-works',
+    warnsOfOutage: !failsOver,
     basis: [localDatacenter],
     headline: text`${name} uses the ${localDatacenter.unlessVariable === 'framework-version' ? 'default' : 'local'} datacenter "${value}", but no datacenter${isComplete ? '' : ' in these files'} has that name`,
     detail: joinSentences(

@@ -2,26 +2,35 @@ import { unique } from '../../collections/lists.ts'
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { classifyIpAddress, normalizeIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
-import type { ContactPoint } from '../../model/client/client.ts'
+import type { Client, ContactPoint } from '../../model/client/client.ts'
 import { findContactNodes, isLocalHost } from '../../model/client/contact-nodes.ts'
+import { getClientEncryption, getSeparateTlsPort } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getNumberSetting } from '../../model/node/setting.ts'
+import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getSpanText } from '../../source/span.ts'
-import { defineRule } from '../rule.ts'
-import { type ClientSubject, type ClientViolation, checkClients, selectEffect } from '../shared/client-checks.ts'
+import { defineRule, type Fix } from '../rule.ts'
+import {
+  type ClientSubject,
+  type ClientViolation,
+  checkClients,
+  selectEffect,
+  unlessSetInCode,
+} from '../shared/client-checks.ts'
 
 export default defineRule({
   id: 'client/wrong-port',
   scope: 'cluster',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'contact point on the wrong port or address',
   description: joinParagraphs(
     'Reports a contact point in any of these cases:',
     bulletList(
       'Its port is not the `native_transport_port` of the node.',
+      'The node has a separate `native_transport_port_ssl`, and the port does not fit whether the client uses TLS.',
       'It has no port, and is in application.conf.',
       "It uses the node's `listen_address`, but the node has a different `rpc_address`.",
     ),
@@ -41,6 +50,7 @@ export default defineRule({
   errorMessages: ['Could not reach any contact point', 'Ignoring invalid contact point … (expecting host:port)'],
   sources: [
     'cassandra.yaml: native_transport_port',
+    'cassandra.yaml: native_transport_port_ssl',
     'cassandra.yaml: rpc_address',
     'Java driver: ContactPoints.extract',
   ],
@@ -88,7 +98,7 @@ spring:
 `,
   ],
   valid: { replace: 'port: 7000', with: 'port: 9042' },
-  check: cluster => [...checkClients(cluster, checkPorts), ...checkClients(cluster, checkAddresses)],
+  check: cluster => [checkPorts, checkTlsPorts, checkAddresses].flatMap(check => [...checkClients(cluster, check)]),
 })
 
 const otherPorts: ReadonlyMap<number, string> = new Map([
@@ -111,7 +121,7 @@ function* checkPorts({ cluster, client, name }: ClientSubject): Generator<Client
 
   const wrong = client.contactPoints.flatMap(point => {
     const nodes = findContactNodes(cluster.nodes, client, point)
-    const expected = findExpectedPort(nodes, point)
+    const expected = findExpectedPort(nodes, client, point)
     return expected === undefined ? [] : { point, nodes, expected }
   })
   const [first] = wrong
@@ -141,18 +151,76 @@ function* checkPorts({ cluster, client, name }: ClientSubject): Generator<Client
       port.kind !== 'known' && 'The driver ignores contact points that are not `host:port`.',
       isTotal ? 'The client will not connect.' : 'The client will depend on its other contact points.',
     ),
-    help: `Use port ${first.expected} (native_transport_port)`,
-    fixes() {
-      const edits = new Map(
-        wrong.flatMap(({ point, expected }) => listPortEdits(point, expected)).map(edit => [edit.span, edit]),
-      )
-      // One `port` setting cannot suit nodes with different ports.
-      const isUniform = wrong.every(({ expected }) => expected === first.expected)
-      const title = `Set the port of the contact points to ${first.expected}`
-      return edits.size > 0 && isUniform
-        ? [{ title, safe: isTotal && client.format !== 'code', edits: [...edits.values()] }]
-        : []
-    },
+    help: `Use port ${first.expected} (${nodes.some(node => first.expected === findTlsPort(node)) ? 'native_transport_port_ssl' : 'native_transport_port'})`,
+    fixes: () => createPortFixes(wrong, isTotal && client.format !== 'code'),
+  }
+}
+
+interface WrongPort {
+  readonly point: ContactPoint
+  readonly expected: number
+}
+
+function createPortFixes(wrong: readonly WrongPort[], safe: boolean): readonly Fix[] {
+  const edits = new Map(
+    wrong.flatMap(({ point, expected }) => listPortEdits(point, expected)).map(edit => [edit.span, edit]),
+  )
+  // One `port` setting cannot suit nodes with different ports.
+  const [port, second] = unique(wrong.map(({ expected }) => expected))
+  const title = `Set the port of the contact points to ${port}`
+  return edits.size > 0 && second === undefined ? [{ title, safe, edits: [...edits.values()] }] : []
+}
+
+const findTlsPort = (node: Node): number | undefined =>
+  knownValue(getClientEncryption(node)) === 'optional' ? knownValue(getSeparateTlsPort(node)) : undefined
+
+/** Of two client ports, the regular one never speaks TLS. The other demands it, unless it is `optional`. */
+function findOtherPort(node: Node, port: number, usesTls: boolean): number | undefined {
+  const [plain, tls] = [knownValue(getNumberSetting(node, 'native_transport_port')), findTlsPort(node)]
+  if (usesTls) return port === plain ? tls : undefined
+  const isRequired = knownValue(getBooleanSetting(node, 'client_encryption_options.optional', false)) === false
+  return port === tls && isRequired ? plain : undefined
+}
+
+function* checkTlsPorts({ cluster, client, name }: ClientSubject): Generator<ClientViolation> {
+  if (client.usesPublishedPorts || client.usesTls.kind === 'unknown') return
+
+  const usesTls = knownValue(client.usesTls) === true
+  const wrong = client.contactPoints.flatMap(point => {
+    const port = knownValue(point.port)
+    if (port === undefined) return []
+    const nodes = findContactNodes(cluster.nodes, client, point)
+    const [expected, ...others] = unique(nodes.map(node => findOtherPort(node, port, usesTls)))
+    const isCertain = expected !== undefined && others.length === 0 && !mayBeMapped(nodes, point)
+    return isCertain ? { point, port, expected } : []
+  })
+  const [first] = wrong
+  if (!first) return
+
+  // Code may set what the file leaves out. That is no proof of a mistake, but nothing shows that the client connects.
+  const portSpan = first.point.port.kind === 'known' ? first.point.port.span : undefined
+  const isUnset = !portSpan || client.usesTls.kind === 'absent'
+  const isTotal = wrong.length === client.contactPoints.length && !client.hasUnknownContactPoints
+  const action = usesTls ? `Use port ${first.expected} (native_transport_port_ssl)` : 'Enable TLS in the client'
+
+  yield {
+    span: portSpan ?? first.point.span,
+    effect: isTotal && !isUnset ? 'never-works' : 'breaks-later',
+    warnsOfOutage: mayAllBeWrong(
+      { cluster, client },
+      wrong.map(({ point }) => point),
+    ),
+    basis: [first.point, first.point.port, client.usesTls],
+    headline: usesTls
+      ? text`${name} uses TLS on port ${first.port}, but only port ${first.expected} offers it`
+      : text`${name} does not use TLS, but port ${first.port} requires it`,
+    detail: joinSentences(
+      isTotal ? 'The client will not connect.' : 'The client will depend on its other contact points.',
+      !usesTls && `Port ${first.expected} accepts clients without TLS.`,
+    ),
+    help: `${action}${isUnset ? unlessSetInCode : ''}`,
+    // Moving a client to the plain port would give up encryption that was meant.
+    fixes: () => (usesTls ? createPortFixes(wrong, false) : []),
   }
 }
 
@@ -200,19 +268,22 @@ function isInternodeOnly({ addresses }: Node, host: string): boolean {
 }
 
 /** Returns the client port of the nodes if the contact point certainly does not reach it. */
-function findExpectedPort(nodes: readonly Node[], { host, port }: ContactPoint): number | undefined {
+function findExpectedPort(nodes: readonly Node[], client: Client, point: ContactPoint): number | undefined {
+  const { port } = point
   const facts = nodes.flatMap(node =>
     ['native_transport_port', 'native_transport_port_ssl'].map(key => getNumberSetting(node, key)),
   )
   const ports = facts.flatMap(fact => knownValue(fact) ?? [])
   if (port.kind === 'unknown' || facts.some(({ kind }) => kind === 'unknown')) return undefined
-  if (port.kind === 'absent') return ports[0]
-  // A Kubernetes service may map any port to the client port. The name of a pod bypasses it.
-  const isBehindService = ({ deployment, name }: Node) =>
-    deployment?.kind === 'kubernetes' && !host.startsWith(`${name}.`)
-  const mayBeMapped = nodes.some(isBehindService) && !otherPorts.has(port.value)
-  return ports.includes(port.value) || mayBeMapped ? undefined : ports[0]
+
+  const expected = (knownValue(client.usesTls) && nodes[0] && findTlsPort(nodes[0])) || ports[0]
+  if (port.kind === 'absent') return expected
+  return ports.includes(port.value) || (mayBeMapped(nodes, point) && !otherPorts.has(port.value)) ? undefined : expected
 }
+
+/** A Kubernetes service may map any port to a client port. The name of a pod bypasses it. */
+const mayBeMapped = (nodes: readonly Node[], { host }: ContactPoint): boolean =>
+  nodes.some(({ deployment, name }) => deployment?.kind === 'kubernetes' && !host.startsWith(`${name}.`))
 
 function listPortEdits({ host, port, span }: ContactPoint, expected: number) {
   const portSpan = (port.kind === 'known' && port.span) || span

@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'LOCAL_SERIAL used from several datacenters',
   description: joinSentences(
     'Reports a keyspace that gets lightweight transactions at LOCAL_SERIAL from clients in several',

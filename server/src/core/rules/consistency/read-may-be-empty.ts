@@ -19,6 +19,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'reads that a joining datacenter may answer with no rows',
   description: joinParagraphs(
     'Reports reads that the replicas of a joining datacenter can serve alone.',

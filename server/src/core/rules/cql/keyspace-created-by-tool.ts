@@ -13,6 +13,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'keyspace that the migration tool creates with RF 1',
   description: joinSentences(
     'Reports a CREATE KEYSPACE in a migration if Flyway or cassandra-migration creates that keyspace first.',

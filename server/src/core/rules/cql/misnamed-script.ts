@@ -29,6 +29,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'script that its migration tool skips or refuses',
   description: joinParagraphs(
     joinSentences(

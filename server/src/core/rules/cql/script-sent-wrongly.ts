@@ -27,6 +27,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'script that fails under its migration tool',
   description: joinParagraphs(
     'Reports a script that cqlsh can run, but its migration tool cannot. The files must show the tool and its options.',

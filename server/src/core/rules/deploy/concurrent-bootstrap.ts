@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'containers that bootstrap at the same time',
   description: joinParagraphs(
     joinSentences(

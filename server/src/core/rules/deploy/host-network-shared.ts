@@ -10,6 +10,8 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
+  warnsOfOutage: true,
   title: 'two containers on the same port of the host network',
   description: joinParagraphs(
     'Reports two nodes of one Compose project that use `network_mode: host` with the same address and storage port.',

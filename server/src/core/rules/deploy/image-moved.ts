@@ -8,6 +8,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'Bitnami image that has moved on Docker Hub',
   description: joinSentences(
     'Reports a versioned tag of `bitnami/cassandra` on Docker Hub, also as the default image of a Helm chart version.',

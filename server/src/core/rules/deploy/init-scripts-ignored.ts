@@ -7,6 +7,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'init script that the image never runs',
   description: joinParagraphs(
     'Reports CQL that is mounted or copied into /docker-entrypoint-initdb.d of the official Cassandra image.',

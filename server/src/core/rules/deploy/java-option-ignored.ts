@@ -7,6 +7,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'Java 11 option that is ignored because the pods run a newer Java',
   description: joinParagraphs(
     'Reports Java 11 options in a Kubernetes operator resource that have no effect with Cassandra 5.0 or later:',

@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'name that the Kubernetes operator or Compose rejects',
   description: joinSentences(
@@ -105,6 +106,7 @@ function* checkDependencies({ deployed }: Node): Generator<Violation> {
       yield {
         span,
         effect: 'breaks-later',
+        warnsOfOutage: true,
         headline: `No service in this Compose project has the name ${service}`,
         detail: 'Compose rejects a project in which a service depends on an undefined one.',
         help: `Did you mean ${code(intended)}?`,

@@ -8,6 +8,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'CassandraDatacenter config section that is invalid for the Cassandra version',
   description: joinSentences(
     'Reports a `config` section in a CassandraDatacenter that is invalid for its Cassandra version or `serverType`.',

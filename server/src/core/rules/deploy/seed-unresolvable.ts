@@ -16,6 +16,8 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'seed name that a container cannot resolve',
   description: joinParagraphs(
@@ -84,6 +86,7 @@ spec:
       const replacements = new Map(faulty.map(seed => [seed.entry.value.host, seed.problem.replacement]))
       yield {
         span: entry.span,
+        warnsOfOutage: !hasUsableSeed && !problem.mayResolve,
         headline: text`Seed ${entry.value.host} ${problem.mayResolve ? 'may' : 'will'} not resolve to a node`,
         detail: joinSentences(problem.reason, describeEffect(problem, hasUsableSeed)),
         help: problem.help,

@@ -6,6 +6,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'container command that replaces the Cassandra server',
   description: joinParagraphs(
     joinSentences(

@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'undefined Ansible variable',
   description: joinParagraphs(

@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works', 'breaks-later', 'exposes', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'environment variable without effect',
   description: joinParagraphs(

@@ -22,6 +22,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'nodes marked down during a WireGuard reconnect',
   description: joinParagraphs(
     joinSentences(

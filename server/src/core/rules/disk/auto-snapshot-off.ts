@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'production',
   title: 'no snapshot before DROP or TRUNCATE',
   description: 'Reports `auto_snapshot: false`, which makes DROP and TRUNCATE irreversible.',

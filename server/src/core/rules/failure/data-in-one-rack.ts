@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   title: 'all replicas of some data in one rack',
   description: joinSentences(

@@ -20,6 +20,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'requests that fail with all nodes up',
   description: joinSentences(
     'Reports a keyspace whose [expected requests](../requests.md#expected-requests) lack replicas although every node is up.',

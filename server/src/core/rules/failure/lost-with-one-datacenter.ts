@@ -26,6 +26,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'requests that fail when one datacenter is down',
   description: joinParagraphs(
     joinSentences(

@@ -82,6 +82,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'requests that fail when one WireGuard gateway is down',
   description: joinParagraphs(
     joinSentences(

@@ -36,6 +36,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   fixGround: 'tuning',
   title: 'consistency level that fails when one node is down',

@@ -27,6 +27,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   title: 'requests that fail when one rack is down',
   description: joinParagraphs(

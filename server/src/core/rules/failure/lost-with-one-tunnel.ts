@@ -43,6 +43,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'requests that fail when one WireGuard tunnel is down',
   description: joinParagraphs(
     'Reports client requests that fail when a single WireGuard tunnel between two gateways is down.',

@@ -15,6 +15,7 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   title: 'requests that fail when one availability zone is down',
   description: joinParagraphs(

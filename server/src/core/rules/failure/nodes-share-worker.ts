@@ -13,6 +13,7 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   title: 'nodes that may share a Kubernetes worker',
   description: joinParagraphs(

@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   versions: listSeriesSince('4.0'),
   appliesTo: 'multi-node',
   title: 'materialized view that makes writes fail during an outage',

@@ -13,6 +13,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   versions: listSeriesSince('4.1'),
   appliesTo: 'multi-node',
   title: 'hint size limit reached before the hint window ends',

@@ -20,6 +20,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   title: 'gc_grace_seconds shorter than the hint window',
   description: 'Reports a table whose gc_grace_seconds is 0 or shorter than max_hint_window.',

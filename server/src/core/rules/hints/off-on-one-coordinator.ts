@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'only some nodes store hints for a datacenter',
   description: joinSentences(
     'Reports a datacenter that is in hinted_handoff_disabled_datacenters on some nodes but not on others.',

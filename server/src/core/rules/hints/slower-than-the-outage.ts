@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   title: 'hint delivery that takes longer than the outage',
   description: joinSentences(

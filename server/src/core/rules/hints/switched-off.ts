@@ -22,6 +22,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'production',
   title: 'hinted handoff disabled',
   description: joinSentences(

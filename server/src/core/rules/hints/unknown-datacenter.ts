@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'hints disabled for an unknown datacenter',
   description: 'Reports a name in hinted_handoff_disabled_datacenters that matches no datacenter of the cluster.',

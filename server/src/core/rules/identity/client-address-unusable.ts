@@ -17,6 +17,8 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
+  warnsOfOutage: true,
   title: 'broadcast_rpc_address that does not lead to its node',
   description: joinSentences(
     'Reports nodes that have the same broadcast_rpc_address and client port.',
@@ -32,7 +34,7 @@ export default defineRule({
   ),
   sources: ['cassandra.yaml: broadcast_rpc_address'],
   supersededBy: [
-    { rule: 'identity/loopback-in-cluster', sharing: 'setting' },
+    { rule: 'identity/loopback-in-cluster', sharing: 'setting', minSeverity: 'warning' },
     { rule: 'identity/duplicate-address', sharing: 'node' },
   ],
   invalid: `

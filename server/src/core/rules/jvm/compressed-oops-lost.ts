@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'tuning',
   title: 'heap above the limit for compressed object pointers',
   description: joinSentences(

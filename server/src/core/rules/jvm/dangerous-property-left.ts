@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'production',
   title: 'system property that disables a safety check',
   description: joinSentences(
@@ -38,7 +39,7 @@ export default defineRule({
 
       yield {
         span: flag.span,
-        ...(keepsNodeOffline ? { appliesTo: 'all' } : {}),
+        ...(keepsNodeOffline ? { appliesTo: 'all', warnsOfOutage: true } : {}),
         headline: `${flag.text} ${keepsNodeOffline ? 'keeps the node out of service' : 'disables a safety check'} at every start`,
         detail: consequence,
         help: 'Remove this option once the operation that needs it is over',

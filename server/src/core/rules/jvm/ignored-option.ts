@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'JVM option that has no effect',
   description: joinParagraphs(

@@ -8,7 +8,7 @@ import { getNumberSetting } from '../../model/node/setting.ts'
 import { readObservedValues } from '../../model/node/stored-values.ts'
 import { generalDecommissionAdvice } from '../../simulation/recovery/leaving-nodes.ts'
 import { getSpanText } from '../../source/span.ts'
-import { defineRule, type FindingEffect, type Fix, type ViolationText } from '../rule.ts'
+import { defineRule, type FindingEffect, type Fix, type Violation } from '../rule.ts'
 import { addSetting, replaceSpan } from '../shared/line-edits.ts'
 
 export default defineRule({
@@ -17,6 +17,7 @@ export default defineRule({
   effects: ['refuses', 'loses-data', 'breaks-later'],
   certainty: 'proven',
   affects: 'its-nodes',
+  warnsOfOutage: false,
   title: 'running node that will fail its next restart',
   description: joinParagraphs(
     joinSentences(
@@ -154,7 +155,7 @@ function getEntity(node: Node, { fact }: SavedStateConflict): Entity {
 function describeConflict(
   node: Node,
   { fact, saved, configured, reaction }: SavedStateConflict,
-): Omit<ViolationText, 'help'> {
+): Pick<Violation, 'headline' | 'detail' | 'warnsOfOutage'> {
   const difference = text`It runs with ${fact} \`${saved}\`, but its configuration files have \`${configured}\`.`
   switch (reaction) {
     case 'refuses':
@@ -174,6 +175,7 @@ function describeConflict(
       }
     case 'accepted':
       return {
+        warnsOfOutage: true,
         headline: text`Node ${node} will change its ${fact} at its next restart without moving any data`,
         detail: joinTexts(difference, 'The startup check that prevents this is disabled.'),
       }

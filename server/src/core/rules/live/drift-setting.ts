@@ -20,6 +20,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'setting that differs on the running node',
   description: joinParagraphs(
     joinSentences(

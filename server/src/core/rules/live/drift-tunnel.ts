@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'running WireGuard interface that differs from its file',
   description: joinParagraphs(
     joinSentences(

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'down node that nodetool status shows in the wrong datacenter',
   description: joinParagraphs(
     joinSentences(

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   title: 'running node that stores no hints',
   description: joinSentences(

@@ -24,6 +24,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'member that holds almost none of its data',
   description: joinParagraphs(
     joinSentences(

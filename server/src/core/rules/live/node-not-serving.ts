@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'running node with gossip or native transport disabled',
   description: joinSentences(
     'Reports a node whose saved `nodetool info` output shows gossip or the native transport (the',

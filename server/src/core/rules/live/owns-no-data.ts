@@ -8,6 +8,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'datacenter that owns no data',
   description: joinParagraphs(
     'Reports a datacenter whose nodes all show 0 % under `Owns (effective)` in saved `nodetool status` output.',

@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'nodes with different schema versions',
   description: joinSentences(
     'Reports reachable nodes that have different schema versions in saved `nodetool describecluster` output.',

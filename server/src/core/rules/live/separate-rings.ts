@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'node that forms a cluster of its own',
   description: joinParagraphs(
     joinSentences(

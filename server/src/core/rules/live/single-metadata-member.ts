@@ -8,6 +8,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'cluster metadata service with one member',
   description: joinSentences(
     'Reports a cluster whose metadata service has only one member in saved `nodetool cms describe` output.',

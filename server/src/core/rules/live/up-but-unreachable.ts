@@ -25,6 +25,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'nodes that are up but answer no request',
   description: joinSentences(
     'Reports nodes that are UN in saved `nodetool status` output, but UNREACHABLE in that of `nodetool describecluster`.',

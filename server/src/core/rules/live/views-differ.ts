@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'nodes that disagree about whether a node is up',
   description: joinSentences(
     'Reports a node that is up in one saved `nodetool status` output and down in another.',

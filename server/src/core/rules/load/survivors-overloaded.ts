@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   title: 'nodes overloaded with reads after a failure',
   description: joinParagraphs(

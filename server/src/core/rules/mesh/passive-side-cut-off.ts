@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'tuning',
   title: 'WireGuard tunnel with an Endpoint on one side and no keepalive',
   description: 'Reports a tunnel where only one side has an Endpoint, and that side sends no keepalives.',

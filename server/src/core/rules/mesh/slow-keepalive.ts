@@ -15,6 +15,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later', 'informs', 'tidies'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'tuning',
   title: 'missing or slow WireGuard keepalive',
   description: joinParagraphs(

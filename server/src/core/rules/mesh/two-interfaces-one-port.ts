@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   title: 'same port on two WireGuard interfaces of a host',
   description: joinSentences(
     'Reports two WireGuard interfaces of one host that have the same ListenPort.',

@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['never-works', 'breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'unreachable WireGuard endpoint',
   description: joinParagraphs(
     'Reports an Endpoint address that cannot lead to the peer:',

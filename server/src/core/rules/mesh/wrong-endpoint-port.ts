@@ -19,6 +19,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later', 'never-works', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'WireGuard endpoint port that the peer does not listen on',
   description: joinParagraphs(

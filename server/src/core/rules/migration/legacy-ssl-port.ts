@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'legacy_ssl_storage_port_enabled not set for an upgrade from 3.x',
   description: joinSentences(
     'Reports a planned upgrade from Cassandra 3.x to 4.x that needs the legacy TLS port but does not enable it.',

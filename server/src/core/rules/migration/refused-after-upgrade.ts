@@ -25,6 +25,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'refuses', 'tidies'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'configuration that needs a change for the planned upgrade',
   description: joinParagraphs(

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'cassandra.yaml that does not match the configured Cassandra version',
   description: joinParagraphs(
     'Reports a cassandra.yaml that seems to be written for a different Cassandra version than you specified.',

@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'tuning',
   title: 'WireGuard MTU that is too large for the network',
   description: joinParagraphs(

@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'tuning',
   title: 'TCP MSS clamp that is too large for the network',
   description: joinParagraphs(

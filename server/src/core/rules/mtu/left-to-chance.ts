@@ -23,6 +23,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'tuning',
   title: 'missing MTU setting in a WireGuard file',
   description: joinSentences(

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'WireGuard MTU below 1280 with an IPv6 address',
   description: joinParagraphs(

@@ -26,6 +26,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   warnsInLabs: true,
   title: 'repair cycle that exceeds gc_grace_seconds',

@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   versions: listSeriesSince('4.0'),
   appliesTo: 'multi-node',
   warnsInLabs: true,

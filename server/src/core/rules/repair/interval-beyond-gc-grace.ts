@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   warnsInLabs: true,
   title: 'repair interval too long for gc_grace_seconds',

@@ -20,6 +20,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   title: 'scheduled repairs that leave data out',
   description: joinParagraphs(

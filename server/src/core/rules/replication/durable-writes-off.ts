@@ -7,6 +7,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'production',
   title: 'keyspace with durable_writes disabled',
   description: 'Reports a keyspace with `durable_writes = false`, whose writes skip the commit log.',

@@ -27,6 +27,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'tuning',
   title: 'replication factor above the number of nodes',
   description: joinSentences(

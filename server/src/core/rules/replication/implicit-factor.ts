@@ -24,6 +24,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   versions: listSeriesSince('4.0'),
   appliesTo: 'multi-node',
   fixGround: 'tuning',

@@ -27,6 +27,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'keyspace statement that Cassandra rejects or ignores',
   description: joinParagraphs(

@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'datacenter with replication factor 0',
   description: joinParagraphs(
     "Reports a datacenter with replication factor 0 in a replication map, such as `'dc2': 0`.",

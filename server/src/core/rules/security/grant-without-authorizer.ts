@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'GRANT without an authorizer',
   description: 'Reports a GRANT or REVOKE of a permission, if every node has the default AllowAllAuthorizer.',
   rationale: joinSentences(

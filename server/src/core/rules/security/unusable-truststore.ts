@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   title: 'truststore that is not set or has no password',
   description: joinParagraphs(
     'Reports two mistakes on a node that needs a truststore, for TLS between nodes or for client certificates:',

@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'empty entry in a seed list',
   description: joinSentences(

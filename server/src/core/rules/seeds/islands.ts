@@ -22,6 +22,7 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   affects: 'its-nodes',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'seed lists that split a cluster',
   description: joinParagraphs(

@@ -24,6 +24,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'seed listed by its listen address instead of its broadcast address',
   description: joinSentences(

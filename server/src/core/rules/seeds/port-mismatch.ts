@@ -21,6 +21,7 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   affects: 'its-nodes',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'seed entry with the wrong port',
   description: joinSentences(

@@ -20,6 +20,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'seeds separated by spaces or semicolons',
   description: joinSentences(
@@ -79,7 +80,7 @@ seed_provider:
   },
 })
 
-interface Problem extends Pick<Violation, 'effect' | 'fixes'> {
+interface Problem extends Pick<Violation, 'effect' | 'warnsOfOutage' | 'fixes'> {
   readonly headline: string
   readonly detail: string
 }
@@ -120,6 +121,7 @@ function checkTemplateText(list: Span): Problem | undefined {
   if (edits.length === 0) return undefined
   return {
     effect: 'breaks-later',
+    warnsOfOutage: true,
     headline: `This template separates the seeds with "${getSpanText(edits[0]!.span)}", so Cassandra will skip them`,
     detail: 'Cassandra splits the list only at commas, and a node without a usable seed will not start.',
     fixes: () => [{ title: fixTitle, safe: false, edits }],

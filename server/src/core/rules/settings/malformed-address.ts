@@ -22,6 +22,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'malformed address or seed',
   description: joinParagraphs(
@@ -135,6 +136,7 @@ function* checkSettings(node: Node): Generator<AddressSlip> {
     yield {
       span: narrowSpan(setting.span, written),
       ...wording,
+      warnsOfOutage: true,
       entities: [nodeSettingEntity(node, name)],
       relatedEntities: [node],
       written,

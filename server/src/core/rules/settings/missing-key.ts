@@ -43,6 +43,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'missing required setting',
   description: joinSentences(
@@ -119,6 +120,7 @@ seed_provider:
       yield {
         ...atTypo,
         effect: 'breaks-later',
+        warnsOfOutage: true,
         headline: `The seed provider will ignore the key ${getSpanText(atTypo.span)}, so it has no seed list`,
         entities: [nodeSettingEntity(node, 'seed_provider')],
       }

@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   versions: listSeriesSince('4.0'),
   title: 'setting under both its old and its new name',
   description: joinSentences(

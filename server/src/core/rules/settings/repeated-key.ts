@@ -18,6 +18,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'refuses'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'duplicate key in cassandra.yaml',
   description: 'Reports a key that appears more than once in cassandra.yaml, at the top level or within one section.',
   rationale: joinSentences(

@@ -23,6 +23,7 @@ export default defineRule({
   scope: 'node',
   effects: ['informs', 'breaks-later', 'exposes'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'setting that Cassandra adjusts, ignores or warns about at startup',
   description: joinSentences(
     'Reports a value in cassandra.yaml that Cassandra adjusts, ignores or warns about at startup.',

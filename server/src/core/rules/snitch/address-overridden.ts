@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'broadcast address that the snitch overrides',
   description:
     'Reports Ec2MultiRegionSnitch on a node that sets a private broadcast_address or has a WireGuard interface.',

@@ -25,6 +25,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'tuning',
   title: 'dc and rack settings that the snitch ignores',
   description: joinParagraphs(

@@ -13,6 +13,7 @@ export default defineRule({
   scope: 'datacenter',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'traffic outside the WireGuard tunnel because of prefer_local',
   description: joinSentences(
     'Reports `prefer_local=true` in cassandra-rackdc.properties if it makes traffic bypass the WireGuard tunnel.',

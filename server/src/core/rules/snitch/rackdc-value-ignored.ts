@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later', 'tidies'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'line in cassandra-rackdc.properties that has no effect',
   description: joinSentences(

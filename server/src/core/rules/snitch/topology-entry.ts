@@ -22,6 +22,7 @@ export default defineRule({
   scope: 'node',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'missing or invalid entry in cassandra-topology.properties',
   description: joinParagraphs(

@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'rebuild or node replacement that takes longer than planned',
   description: joinSentences(
     'Reports a datacenter rebuild or a node replacement that cannot stream its data in the planned time.',

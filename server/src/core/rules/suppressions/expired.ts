@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'expired suppression',
   description: joinSentences(
     'Reports a suppression whose `until` date has passed.',

@@ -18,6 +18,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'suppression with an invalid date',
   description: joinParagraphs(
     joinSentences(

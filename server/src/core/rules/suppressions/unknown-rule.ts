@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'unknown rule id in an ignore comment or in foretell.yaml',
   description: joinParagraphs(

@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'suppression without a reason',
   description: joinSentences(
     'Reports a suppression that gives no reason or names no rule.',

@@ -51,6 +51,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-promise', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'invalid content in foretell.yaml',
   description: joinParagraphs(

@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'unresolved merge conflict',
   description: joinSentences(
     'Reports merge conflict markers, such as `<<<<<<< HEAD`, in a configuration file or a CQL script.',

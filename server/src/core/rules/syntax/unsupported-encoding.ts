@@ -83,6 +83,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'file saved as UTF-16 or with a byte order mark',
   description: joinParagraphs(
     joinSentences(

@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'clock skew that reaches a request timeout',
   description: joinParagraphs(
     'Reports a `clockSkew` in foretell.yaml that is at least as long as the shortest request timeout of a node.',

@@ -33,6 +33,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'never-works'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'timeout that is too short for the cross-datacenter round trip',
   description: joinParagraphs(
     joinSentences(

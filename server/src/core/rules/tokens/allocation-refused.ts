@@ -27,6 +27,7 @@ export default defineRule({
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
   affects: 'its-nodes',
+  warnsOfOutage: false,
   versions: listSeriesSince('4.0'),
   title: 'too few racks for allocate_tokens_for_local_replication_factor',
   description: joinSentences(

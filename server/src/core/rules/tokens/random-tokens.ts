@@ -26,6 +26,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'costs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'tuning',
   title: 'small number of random tokens per node',
   description: joinSentences(

@@ -21,6 +21,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'two spellings of one datacenter or rack name',
   description: joinSentences(

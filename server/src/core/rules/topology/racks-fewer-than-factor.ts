@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   appliesTo: 'multi-node',
   title: 'fewer racks than replicas in a datacenter',
   description: joinSentences(

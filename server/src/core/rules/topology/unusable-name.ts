@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'datacenter or rack name with quotes, separators or non-ASCII characters',
   description: joinSentences(

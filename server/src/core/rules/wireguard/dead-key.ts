@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'all-zero WireGuard key',
   description: 'Reports a PrivateKey, PublicKey or PresharedKey that consists only of zero bytes.',
   rationale: joinParagraphs(

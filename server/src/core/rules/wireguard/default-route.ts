@@ -15,6 +15,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'WireGuard default route on a Cassandra node or its gateway',
   description: joinParagraphs(
     joinSentences(

@@ -29,6 +29,7 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'WireGuard line that systemd-networkd ignores',
   description: joinSentences(

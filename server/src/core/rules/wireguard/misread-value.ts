@@ -19,6 +19,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later', 'informs', 'tidies'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'address, range or port that WireGuard reads in an unexpected way',
   description: joinSentences(

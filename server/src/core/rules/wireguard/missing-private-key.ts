@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'WireGuard interface without a private key',
   description: joinSentences(
     'Reports a WireGuard file that has no PrivateKey line.',

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'WireGuard endpoint that is a host name',
   description:
     'Reports an Endpoint that is a host name instead of an IP address, in the WireGuard file of a Cassandra node or of a gateway that carries its traffic.',

@@ -10,6 +10,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: true,
   fixGround: 'repair',
   title: 'WireGuard line that needs newer wireguard-tools',
   description: joinParagraphs(

@@ -8,6 +8,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'WireGuard DNS setting that fails without resolvconf',
   description: joinSentences(
     'Reports a line such as `DNS = 10.20.1.1` in the WireGuard file of a Cassandra node.',

@@ -13,6 +13,7 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'WireGuard peer that is the host itself',
   description: joinParagraphs(
     'Reports a [Peer] section that describes the host itself instead of another host. There are two cases:',

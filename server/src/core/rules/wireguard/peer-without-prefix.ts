@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'file',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'WireGuard peer without AllowedIPs',
   description: 'Reports a [Peer] section that has no AllowedIPs.',
   rationale: joinSentences(

@@ -23,6 +23,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'WireGuard setting that is set twice',
   description: joinSentences(
     'Reports a setting that appears more than once in a section but takes only one value, such as ListenPort.',

@@ -8,6 +8,7 @@ export default defineRule({
   scope: 'file',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'WireGuard file that wg-quick overwrites',
   description:
     'Reports `SaveConfig = true` in a WireGuard file. It is a warning if comments name the peers, and an info otherwise.',

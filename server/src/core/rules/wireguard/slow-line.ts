@@ -18,6 +18,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'very long line in a WireGuard file',
   description: joinParagraphs(
