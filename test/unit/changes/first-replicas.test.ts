@@ -65,7 +65,7 @@ test.each([
 ])('after a long outage, the source is the datacenter with %s', async (_, replications, source) => {
   const keyspaces = replications.map((factors, index) => createKeyspace(`shop${index}`, factors))
   const files = { ...createCluster({ east: 'abc', north: 'abc', west: 'abc' }), 'schema.cql': keyspaces.join('\n') }
-  expect(await runText(files, 'simulate --lose west --for 11d')).toContain(`nodetool rebuild -- ${source}`)
+  expect(await runText(files, 'simulate --lose west --for 11d')).toContain(`nodetool rebuild -ks KEYSPACE -- ${source}`)
 })
 
 test('the add-datacenter plan rebuilds from the datacenter with the most replicas', async () => {

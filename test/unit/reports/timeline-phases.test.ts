@@ -114,7 +114,7 @@ test('with nothing down, the advice also holds for a datacenter of one node', ()
 test('a datacenter is rebuilt, and the sides of a link stay apart', () => {
   expect(readLastPhase(createFiles(), 'dc:west')).toMatchObject({
     label: 'Rebuild, do not restart',
-    text: expect.stringContaining('nodetool rebuild -- east'),
+    text: expect.stringContaining('nodetool rebuild -ks KEYSPACE -- east'),
   })
   expect(listBar(createFiles(), 'link:east/west').slice(1)).toEqual([
     '18 s | Hints',

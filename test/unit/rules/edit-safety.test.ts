@@ -11,7 +11,7 @@ const getHelp = (rule: string, before: string, after: string, others = nodes): s
 test.each([nodes, ''])('a new datacenter needs a repair and a rebuild, and local reads stay (%j)', others => {
   const help = getHelp('datacenter-added', "'dc1': 3", "'dc1': 3, 'dc2': 3", others)
   expect(help).toMatch(
-    /Before the change, run `nodetool repair -full shop`.*`nodetool rebuild -- dc1`.*keep clients off dc2.*Read at LOCAL_QUORUM/,
+    /Before the change, run `nodetool repair -full shop`.*`nodetool rebuild -ks shop -- dc1`.*keep clients off dc2.*Read at LOCAL_QUORUM/,
   )
   expect(help).not.toContain('Switch reads')
 })
@@ -34,7 +34,7 @@ test.each([
   ['datacenter-dropped', "'dc1': 3, 'dc2': 3", "'dc2': 3, 'dc3': 3"],
   ['keyspace-moved', "'dc1': 3", "'dc3': 3"],
 ])('%s keeps the source of the rebuild in the replication', (rule, before, after) => {
-  expect(getHelp(rule, before, after)).toMatch(/If dc1 holds data, keep it in the replication.*rebuild -- dc1/)
+  expect(getHelp(rule, before, after)).toMatch(/If dc1 holds data, keep it in the replication.*rebuild -ks shop -- dc1/)
 })
 
 test.each([

@@ -30,7 +30,9 @@ test('repair advice includes the deadline', async () => {
 
 test('a datacenter is repaired before its clients return, and rebuilt after gc_grace_seconds', async () => {
   expect(await getAdvice(twoDatacenters(), '--lose west --for 6h')).toContain('before clients return to west')
-  expect(await getAdvice(twoDatacenters(), '--lose west --for 11d')).toContain('`nodetool rebuild -- east`')
+  expect(await getAdvice(twoDatacenters(), '--lose west --for 11d')).toContain(
+    '`nodetool rebuild -ks KEYSPACE -- east`',
+  )
 })
 
 test('the replace flag has the address, and only a seed needs the extra step', async () => {

@@ -34,8 +34,11 @@ export interface ReplicationChange {
   readonly original?: Keyspace
 }
 
-/** What fills the first replicas of a datacenter: nodetool, a CassandraTask, or K8ssandra without being asked. */
-export type RebuildMethod = 'one-keyspace' | 'all-keyspaces' | 'task' | 'operator'
+/**
+ * What fills the first replicas of a datacenter: nodetool, or K8ssandra without being asked. The rebuild of a
+ * CassandraTask is no choice, because it takes no keyspace (cass-operator: CallDatacenterRebuild).
+ */
+type RebuildMethod = 'nodetool' | 'operator'
 
 /** One ALTER KEYSPACE statement that adds replicas. With SimpleStrategy, the datacenter is undefined. */
 export interface Raise {
@@ -122,7 +125,7 @@ export function assessReplicationChange(change: ReplicationChange): ReplicationS
         ? undefined
         : (abandonedIn[0] ?? findRebuildSource(cluster, [from], listDatacentersWithReplicas(cluster, from))),
     abandonedIn,
-    rebuild: change.rebuild ?? 'one-keyspace',
+    rebuild: change.rebuild ?? 'nodetool',
     dropped: changesStrategy ? [] : listDroppedDatacenters(change),
     movesReplicas,
     needsCleanup: changesStrategy ? movesReplicas && !keepsOldReplicas(change, layout) : lowersReplicaCount(change),

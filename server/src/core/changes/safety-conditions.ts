@@ -105,15 +105,9 @@ export function describeEmptyDatacenter(place: string, rebuilds: readonly Rebuil
 }
 
 function describeFilling(rebuilds: readonly Rebuild[]): string {
-  const first = rebuilds[0]!
-  if (first.rebuild === 'operator') return 'wait for the rebuild task of K8ssandra'
-  if (first.rebuild === 'task')
-    return `rebuild them from ${first.rebuildSource ?? 'another datacenter'} with a CassandraTask`
+  if (rebuilds[0]!.rebuild === 'operator') return 'wait for the rebuild task of K8ssandra'
 
-  const commands = rebuilds.map(({ keyspace, rebuild, rebuildSource }) => ({
-    keyspace: rebuild === 'one-keyspace' ? keyspace : undefined,
-    source: rebuildSource,
-  }))
+  const commands = rebuilds.map(({ keyspace, rebuildSource }) => ({ keyspace, source: rebuildSource }))
   return `run ${formatRebuild('each node there', commands)}`
 }
 

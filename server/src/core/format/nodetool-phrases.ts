@@ -29,17 +29,20 @@ export const formatCleanup = (scope: Scope = {}): string =>
 /** Stands in a command where no datacenter is known to have the data. */
 const unknownRebuildSource = 'SOURCE_DATACENTER'
 
+/**
+ * A rebuild of all keyspaces aborts while system_traces has its default replication, because some of its ranges have no
+ * replica in the source datacenter (RangeStreamer). So each command names its keyspace.
+ */
 interface Rebuild {
-  readonly keyspace?: string | undefined
+  readonly keyspace: string
   readonly source?: string | undefined
 }
 
 /** The nodes may rebuild at the same time. Each runs one command for each of `rebuilds`. */
-export function formatRebuild(on: string, rebuilds: readonly Rebuild[] = [{}]): string {
-  const commands = rebuilds.map(({ keyspace, source = unknownRebuildSource }) => {
-    const selection = keyspace === undefined ? '' : ` -ks ${quoteShellWord(keyspace)}`
-    return formatCommand(`rebuild${selection} --`, source)
-  })
+export function formatRebuild(on: string, rebuilds: readonly Rebuild[] = [{ keyspace: 'KEYSPACE' }]): string {
+  const commands = rebuilds.map(({ keyspace, source = unknownRebuildSource }) =>
+    formatCommand(`rebuild -ks ${quoteShellWord(keyspace)} --`, source),
+  )
   return `${formatList(commands, commands.length)} on ${on}`
 }
 

@@ -5,6 +5,7 @@
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { listReplicationFactorChanges, type ReplicationFactorChange } from '../../changes/changed-factors.ts'
 import type { ClusterEdit } from '../../changes/comparison.ts'
+import { holdsRoles } from '../../changes/data-risks.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { listDatacentersWithReplicas } from '../../changes/safe-replication.ts'
@@ -15,6 +16,7 @@ import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { keyspaceDatacenterEntities } from '../../model/entity.ts'
 import { toFactors } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
+import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { defineEditRule, type FindingEffect, type Violation, type ViolationText } from '../rule.ts'
 import { adviseOnEdit } from './edit-safety.ts'
 
@@ -42,7 +44,7 @@ export default defineEditRule({
       'Switch the clients in the existing datacenters to LOCAL_QUORUM.',
       'Start the new nodes with `auto_bootstrap: false`.',
       'Add the new datacenter to the keyspace.',
-      `Run ${formatRebuild('each new node')}.`,
+      `For each keyspace, including system_auth, run ${formatRebuild('each new node')}.`,
       'Wait for every rebuild to finish before you send clients to the new datacenter.',
     ),
   ),
@@ -76,7 +78,7 @@ CREATE KEYSPACE shop WITH replication =
 #- schema.cql
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3, 'dc2': 3};
---  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[change/datacenter-added]: rebuild -- dc1
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ info[change/datacenter-added]: rebuild -ks shop -- dc1
 `,
     `
 #- cluster: 2x3
@@ -108,7 +110,9 @@ CREATE KEYSPACE shop WITH replication =
 function* checkEdit({ after: cluster, keyspaces, configs }: ClusterEdit): Iterable<Violation> {
   for (const pair of keyspaces.pairs) {
     const replication = getRingReplication(pair.before)
-    if (!replication || pair.after.isSystem) continue
+    // The rebuild of another keyspace does not copy the roles. An operator that replicates them also rebuilds them.
+    const needsRoles = holdsRoles(pair.after.name, cluster) && !isDeploymentDefault(pair.after.statement)
+    if (!replication || (pair.after.isSystem && !needsRoles)) continue
 
     // A keyspace that had no replicas has no data to miss.
     const from = toFactors(replication)
@@ -134,7 +138,8 @@ function describeAddition(
   pair: BeforeAfter<Keyspace>,
   { datacenter, after: newRf }: ReplicationFactorChange,
 ): Omit<ViolationText, 'help'> & { readonly effect: FindingEffect } {
-  const level = findAffectedLevel(pair)
+  // Clients do not choose the level of a login.
+  const level = pair.after.isSystem ? undefined : findAffectedLevel(pair)
   const keyspace = pair.after.name
   const addition = msg`This edit adds ${newRf} empty [replica|replicas] of keyspace ${keyspace} in datacenter ${datacenter}`
   if (level === undefined) return { effect: 'informs', headline: addition }

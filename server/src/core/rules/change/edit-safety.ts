@@ -1,12 +1,10 @@
 /** Asks `safe-replication.ts` about a replication that an edit has already changed. */
 
 import { listReplicationFactorChanges } from '../../changes/changed-factors.ts'
-import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
-import { assessWrittenChange, type RebuildMethod, type ReplicationSafety } from '../../changes/safe-replication.ts'
+import { assessWrittenChange, type ReplicationSafety } from '../../changes/safe-replication.ts'
 import { listSafetyConditions } from '../../changes/safety-conditions.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
-import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import type { ProjectConfigIndex } from '../../project-config/project-config-index.ts'
 import { toAdvised } from '../shared/replication-advice.ts'
@@ -34,21 +32,8 @@ export function assessEdit(pair: BeforeAfter<Keyspace>, configs?: ProjectConfigI
     to,
     isEdited: true,
     original: pair.before,
-    rebuild: chooseRebuild(pair, added),
+    rebuild: added.every(name => isRebuiltByOperator(pair, name)) ? 'operator' : 'nodetool',
   })
-}
-
-function chooseRebuild(pair: BeforeAfter<Keyspace>, added: readonly string[]): RebuildMethod {
-  if (added.every(name => isRebuiltByOperator(pair, name))) return 'operator'
-
-  // Since 5.0, a rebuild of all keyspaces aborts on a node that has streamed one of them before.
-  const holdsData = pair.before.cluster?.keyspaces.some(
-    keyspace => !keyspace.isSystem && added.some(name => (getReplicationFactors(keyspace)?.get(name)?.total ?? 0) > 0),
-  )
-  if (holdsData) return 'one-keyspace'
-
-  const nodes = pair.after.cluster?.nodes ?? []
-  return nodes.length > 0 && nodes.every(isOperatorManaged) ? 'task' : 'all-keyspaces'
 }
 
 /** K8ssandra rebuilds a datacenter once, when it is added, with the keyspaces that its annotation lists. */

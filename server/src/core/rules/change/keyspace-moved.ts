@@ -42,7 +42,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- 002_move.cql
 ALTER KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc2': 3};
---  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[change/keyspace-moved]: rebuild -- dc1
+--  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 error[change/keyspace-moved]: rebuild -ks shop -- dc1
 `,
   valid: `
 #- cluster: 2x3

@@ -53,7 +53,7 @@ export default defineRule({
     numberedList(
       'Add the datacenter to the replication map.',
       joinSentences(
-        `Run ${formatRebuild('each of its nodes', [{ keyspace: 'KEYSPACE' }])},`,
+        `Run ${formatRebuild('each of its nodes')},`,
         'where SOURCE_DATACENTER is a datacenter that has the data.',
         'Without SOURCE_DATACENTER, a node may stream from empty replicas.',
         'Without `-ks`, Cassandra 5.0 aborts the rebuild on a node that has bootstrapped or been rebuilt before.',

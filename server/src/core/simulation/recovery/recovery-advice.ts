@@ -319,9 +319,8 @@ export function describeRebuild({ scenario: { cluster }, down, downNodes, isInEd
   const others = cluster.datacenters.map(({ name }) => name).filter(name => !down.datacenters.includes(name))
   const source = findRebuildSource(cluster, affected, others)
 
-  const rebuild = source
-    ? `run ${formatRebuild('each of them', [{ source }])}`
-    : `run ${formatRebuild('each of them', [{ keyspace: 'KEYSPACE' }])}, for each keyspace with a source that has it`
+  const command = formatRebuild('each of them', [{ keyspace: 'KEYSPACE', source }])
+  const rebuild = `run ${command}, for each keyspace${source ? '' : ' with a source that has it'}`
   const summary = `Remove ${formatList(down.names)}, add it again with empty nodes, and ${rebuild}.`
   if (downNodes.some(({ deployed }) => deployed?.operator))
     return joinSentences(
