@@ -97,7 +97,7 @@ function matchProcedure(
 
   const steps = outline.steps.map((step, index): RecognizedStep => {
     const files = traces[index]!.pendingAfter
-    const state = isDone[index] ? 'done' : getStepStatus(stages[index]!, done, files.length > 0)
+    const state = getStepStatus(index, stages, isDone, files.length > 0)
     return {
       title: step.title,
       state,
@@ -132,11 +132,20 @@ function assignStages(steps: readonly PlanStep[]): readonly number[] {
   })
 }
 
-/** Returns the status of a step that the edit does not perform. `done` holds the stages that it does perform. */
-function getStepStatus(stage: number, done: ReadonlySet<number>, hasPendingEdits: boolean): RecognizedStep['state'] {
-  if (stage >= Math.max(...done) || done.has(stage)) return 'later'
+function getStepStatus(
+  index: number,
+  stages: readonly number[],
+  isDone: readonly boolean[],
+  hasPendingEdits: boolean,
+): RecognizedStep['state'] {
+  const [first, last] = [isDone.indexOf(true), isDone.lastIndexOf(true)]
+  if (isDone[index]) return 'done'
+  if (index > last) return 'later'
+
+  // The steps of one stage may come in any order, and the base may have some of them.
+  if (stages[index] === stages[first] || stages[index] === stages[last]) return hasPendingEdits ? 'later' : 'before'
   // If one edit performs two steps, the commands between them cannot have been run.
-  return hasPendingEdits || stage > Math.min(...done) ? 'missing' : 'before'
+  return hasPendingEdits || index > first ? 'missing' : 'before'
 }
 
 /** Lists the paths that a step would still change in the given state. */
