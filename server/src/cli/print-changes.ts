@@ -18,6 +18,7 @@ import { offsetToPosition } from '../core/source/line-index.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import type { Span } from '../core/source/span.ts'
 import { printCoverage } from './coverage.ts'
+import { wrapText } from './print-document.ts'
 import { formatOtherOccurrences, printConsequences, printHeadline, printNote } from './print-finding-text.ts'
 import { formatLabeledLines, replaceControlCharacters, type TerminalLayout, wordWrap } from './terminal-text.ts'
 
@@ -74,7 +75,7 @@ function printRow(
     ...wordWrap(replaceControlCharacters(text), width - 2).map((line, index) => (index === 0 ? line : `  ${line}`)),
     `  ${paint.faint(location)}`,
     ...steps.flatMap((step, index) =>
-      wordWrap(step, width - 5).map((line, i) => `  ${i === 0 ? `${index + 1}.` : '  '} ${line}`),
+      wrapText(step, width - 5).map((line, i) => `  ${i === 0 ? `${index + 1}.` : '  '} ${line}`),
     ),
   ]
 }

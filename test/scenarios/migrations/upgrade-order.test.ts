@@ -81,7 +81,7 @@ test.each<[string, Files]>([
   ['DESCRIBE output in a .cql file', { 'db/live.cql': describeOutput('TimeWindow') }],
 ])('after %s in the base, the old CREATE fails only on a new cluster', async (_, base) => {
   const output = await upgrade({ ...oldSchema, ...base })
-  expect(output).toContain('so this statement fails on a new cluster')
+  expect(output).toContain('This statement has already run, but after this edit it fails on a new cluster')
   expect(output).not.toContain(blocked)
   expect(output).not.toContain(runFirst)
 })

@@ -6,6 +6,7 @@
 
 import type { LiveCommand } from '../catalog/setting-activation.ts'
 import { type ChangeEffect, changeEffects, type RevisionChange } from '../changes/change.ts'
+import { isMeshChange } from '../changes/mesh-changes.ts'
 import type { MovedData } from '../changes/moved-data.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
@@ -92,17 +93,20 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
     ]
 
     const group = chooseGroup(finding, related[0])
-    for (const change of related) if (isReplaceable(change, group)) reported.add(change)
+    for (const change of related) if (isReplaceable(change, finding, group)) reported.add(change)
     const command = group === 'live' && related[0]?.kind === 'setting' ? related[0].command : undefined
     const note = command !== undefined && { note: describeLiveCommand(command) }
     groups.get(group)!.push({ finding, text: finding.headline, span: finding.span, ...note })
   }
 
   // The other changes get rows of their own. Those of one section on the same nodes share a row, such as all edited
-  // keys of `server_encryption_options`.
+  // keys of `server_encryption_options`. So do the changes of a mesh that share their steps.
   const unreported = groupBy(
     changes.filter(change => !reported.has(change)),
-    change => JSON.stringify([change.takesEffect, getSection(change), change.nodes.map(({ name }) => name)]),
+    change =>
+      isMeshChange(change)
+        ? change.steps
+        : JSON.stringify([change.takesEffect, getSection(change), change.nodes.map(({ name }) => name)]),
   )
   for (const similar of unreported.values()) {
     const { takesEffect, span, steps } = similar[0]!
@@ -116,9 +120,13 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
 
 /**
  * No finding replaces the steps of an upgrade, or the old and new value of a client's setting. Advice on an index or
- * view does not say that every node will build it.
+ * view does not say that every node will build it. The steps of a tunnel edit give way to an error, and to a change
+ * rule that gives its own order.
  */
-function isReplaceable({ steps, kind }: RevisionChange, group: ChangeGroup['kind']): boolean {
+function isReplaceable(change: RevisionChange, { severity }: Finding, group: ChangeGroup['kind']): boolean {
+  if (isMeshChange(change)) return change.hostChanges.length <= 1 && (severity === 'error' || group !== 'state')
+
+  const { steps, kind } = change
   return !steps && kind !== 'client' && !(group === 'state' && (kind === 'index-added' || kind === 'view-added'))
 }
 
@@ -221,7 +229,8 @@ const formatOnNodes = ({ nodes }: RevisionChange): string => (nodes.length > 0 ?
  */
 function describeChange(change: RevisionChange): string {
   const { kind, key, before, after, command, description } = change
-  if (description !== undefined) return description
+  const liveHint = kind === 'setting' && command !== undefined && describeLiveCommand(command)
+  if (description !== undefined) return joinSentences(description, liveHint)
   switch (kind) {
     case 'node-added':
       return `Node ${key} will join the cluster.`

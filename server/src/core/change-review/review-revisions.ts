@@ -15,8 +15,11 @@ import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
 import { copySavedOutput, copyUnreadableFiles, listFindingsHiddenByAlignment } from '../workspace/align-revisions.ts'
 import { compareRevisions, compareSnapshots, type RevisionComparison } from '../workspace/compare-revisions.ts'
+import { markNewKeyspaces } from '../workspace/new-keyspaces.ts'
 import { markOldStatements } from '../workspace/old-statements.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { addTunnelSteps } from './mesh-review.ts'
+import { describeSeedChange } from './seed-change.ts'
 import { markStoppedScripts } from './stopped-scripts.ts'
 import { addUpgradeSteps } from './upgrade-change.ts'
 
@@ -74,10 +77,12 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
 
   yield 'checking the changes'
   const compared = compareRevisions(before, after, today, { ...comparison, clusters })
-  const changes = listRevisionChanges(comparison).map(change => addUpgradeSteps(change, comparison))
+  const changes = addTunnelSteps(listRevisionChanges(comparison)).map(change =>
+    describeSeedChange(addUpgradeSteps(change, comparison), comparison),
+  )
   return {
     ...compared,
-    added: markOldStatements(compared.added, comparison),
+    added: markNewKeyspaces(markOldStatements(compared.added, comparison), comparison),
     changes: markStoppedScripts(changes, compared.added),
     procedures: procedures.flat(),
     aligned: { before, after },

@@ -60,7 +60,7 @@ export type RevisionChangeKind =
   | 'storage'
   /** A field of a StatefulSet or an operator resource. */
   | 'resource'
-  /** A key of an interface or a peer. Examples of `key`: `wg0 MTU`, `wg0 Endpoint of db2`, `wg0 peer db7`. */
+  /** A host of a mesh, or a key of an interface or a peer. Examples of `key`: `wg0 MTU`, `wg0 peer db7`. */
   | 'wireguard'
   /** A client, or one of its settings. Examples of `key`: `shop`, `shop consistency`. */
   | 'client'

@@ -1,38 +1,47 @@
 /** Matches the WireGuard interfaces of a mesh between two revisions. */
 
 import { memoize } from '../cache/memoize.ts'
+import { formatIpAddress } from '../ip/ip-network.ts'
 import type { MeshInterface } from '../model/mesh/mesh.ts'
+import type { Node } from '../model/node/node.ts'
 import { type ChangedCluster, findNodeInOldRevision, type ModelComparison } from './comparison.ts'
-import { type BeforeAfter, matchByKeys } from './match-by-keys.ts'
+import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys.ts'
 import type { ModelRevision } from './model-revision.ts'
 
-/** Lists the pairs of interfaces whose file changed. Empty if the mesh is unchanged. */
-export const listChangedInterfaces: (change: ChangedCluster) => readonly BeforeAfter<MeshInterface>[] = memoize(
-  change => {
-    const [oldMesh, newMesh] = [change.before.mesh, change.after.mesh]
-    if (!oldMesh || !newMesh || oldMesh === newMesh) return []
-    const newInterfaces = new Set(newMesh.interfaces)
-    const { pairs } = matchByKeys(oldMesh.interfaces, newMesh.interfaces, [
-      iface => {
-        const node = iface.node && (newInterfaces.has(iface) ? findNodeInOldRevision(change, iface.node) : iface.node)
-        return node && `${node.name} ${iface.interfaceName}`
-      },
-      iface => iface.file.file.path,
-      iface => iface.publicKey,
-    ])
-    return pairs.filter(({ before, after }) => before.file !== after.file)
-  },
-)
+export interface MeshMatch extends MatchResult<MeshInterface> {
+  /** The nodes of the old revision that the new one still has, with or without a WireGuard file. */
+  readonly keptNodes?: ReadonlySet<Node>
+}
 
-/** Lists the pairs of interfaces whose file changed in the meshes that no cluster uses. */
-export const listChangedStandaloneInterfaces = memoize(
-  ({ before, after }: ModelComparison): readonly BeforeAfter<MeshInterface>[] => {
-    const listInterfaces = ({ meshes, clusters }: ModelRevision) =>
-      meshes.filter(mesh => !clusters.some(cluster => cluster.mesh === mesh)).flatMap(({ interfaces }) => interfaces)
-    const { pairs } = matchByKeys(listInterfaces(before), listInterfaces(after), [
-      iface => iface.file.file.path,
-      iface => iface.publicKey,
-    ])
-    return pairs.filter(pair => pair.before.file !== pair.after.file)
-  },
-)
+/** Matches the interfaces of a cluster. The result is empty unless both revisions have a mesh, and it has changed. */
+export const matchInterfaces: (change: ChangedCluster) => MeshMatch = memoize(change => {
+  const [oldMesh, newMesh] = [change.before.mesh, change.after.mesh]
+  if (!oldMesh || !newMesh || oldMesh === newMesh) return { pairs: [], added: [], removed: [] }
+
+  const newInterfaces = new Set(newMesh.interfaces)
+  const match = matchByKeys(oldMesh.interfaces, newMesh.interfaces, [
+    iface => {
+      const node = iface.node && (newInterfaces.has(iface) ? findNodeInOldRevision(change, iface.node) : iface.node)
+      return node && `${node.name} ${iface.interfaceName}`
+    },
+    iface => iface.file.file.path,
+    iface => iface.publicKey,
+    // A host whose key is kept elsewhere has only this when its folder is renamed.
+    ({ addresses }) => addresses.map(({ address }) => formatIpAddress(address)).join() || undefined,
+  ])
+  return { ...match, keptNodes: new Set(change.nodes.map(({ before }) => before)) }
+})
+
+/** Matches the interfaces of the meshes that no cluster uses. */
+export const matchStandaloneInterfaces = memoize(({ before, after }: ModelComparison): MatchResult<MeshInterface> => {
+  const listInterfaces = ({ meshes, clusters }: ModelRevision) =>
+    meshes.filter(mesh => !clusters.some(cluster => cluster.mesh === mesh)).flatMap(({ interfaces }) => interfaces)
+  return matchByKeys(listInterfaces(before), listInterfaces(after), [
+    iface => iface.file.file.path,
+    iface => iface.publicKey,
+  ])
+})
+
+/** Lists the pairs of interfaces whose file changed. */
+export const listChangedInterfaces = ({ pairs }: MatchResult<MeshInterface>): readonly BeforeAfter<MeshInterface>[] =>
+  pairs.filter(({ before, after }) => before.file !== after.file)

@@ -6,14 +6,13 @@
 import { memoize } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { getSettingActivation, type SettingActivation } from '../catalog/setting-activation.ts'
-import { groupBy } from '../collections/group-by.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { listStatedValues } from '../project-config/read-stated-facts.ts'
 import type { Span } from '../source/span.ts'
 import type { ChangeEffect, RevisionChange } from './change.ts'
 import { changeEffects } from './change.ts'
-import { listChangedInterfaces, listChangedStandaloneInterfaces } from './changed-interfaces.ts'
+import { matchInterfaces, matchStandaloneInterfaces } from './changed-interfaces.ts'
 import { createClientMembershipChange, listClientChanges } from './client-changes.ts'
 import type { ChangedCluster, ModelComparison } from './comparison.ts'
 import {
@@ -28,8 +27,10 @@ import { listOverriddenNodes } from './deployment/operator-changes.ts'
 import { keepsStorage } from './deployment/storage-changes.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
 import { matchByKeys } from './match-by-keys.ts'
+import { mergeIdenticalChanges } from './merge-changes.ts'
+import { listMeshChanges } from './mesh-changes.ts'
 import type { ModelRevision } from './model-revision.ts'
-import { listJvmOptionChanges, listWireGuardChanges } from './option-changes.ts'
+import { listJvmOptionChanges } from './option-changes.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from './saved-state.ts'
 import { listSchemaChanges } from './schema/list-schema-changes.ts'
 import { listSettingChanges, type SettingChange } from './setting-changes.ts'
@@ -45,7 +46,7 @@ export const listRevisionChanges: (comparison: ModelComparison) => readonly Revi
     ...mergeIdenticalChanges(listResourceChanges(outsideClusters)),
     ...listSchemaChanges(outsideClusters),
     ...listStatedChanges(comparison),
-    ...listChangedStandaloneInterfaces(comparison).flatMap(listWireGuardChanges),
+    ...listMeshChanges(matchStandaloneInterfaces(comparison)),
   ])
   return changeEffects.flatMap(effect => changes.filter(change => change.takesEffect === effect))
 })
@@ -94,7 +95,7 @@ export const listClusterChanges: (cluster: ChangedCluster) => readonly RevisionC
     ...cluster.added.filter(isApplied).map(node => createMembershipChange('node-added', node, cluster)),
     ...cluster.removed.filter(isApplied).map(node => createMembershipChange('node-removed', node, cluster)),
     ...listSchemaChanges(cluster),
-    ...mergeIdenticalChanges(listChangedInterfaces(cluster).flatMap(listWireGuardChanges)),
+    ...listMeshChanges(matchInterfaces(cluster)),
   ]
 })
 
@@ -249,16 +250,4 @@ function toLocationChange(node: Node, conflict: SavedStateConflict): RevisionCha
     span: conflict.span ?? node.span,
     side: 'after',
   }
-}
-
-/** Merges identical changes on several nodes into one change, which keeps the span of the first. */
-function mergeIdenticalChanges(changes: readonly RevisionChange[]): readonly RevisionChange[] {
-  const byCause = groupBy(changes, ({ kind, key, before, after, takesEffect, side }) =>
-    JSON.stringify([kind, key, before ?? null, after ?? null, takesEffect, side]),
-  )
-  return [...byCause.values()].map(group => ({
-    ...group[0]!,
-    nodes: group.flatMap(({ nodes }) => nodes),
-    otherSpans: group.slice(1).map(({ span, side }) => ({ span, side })),
-  }))
 }

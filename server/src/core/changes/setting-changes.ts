@@ -8,7 +8,7 @@ import { getLatestSettingName } from '../catalog/settings-catalog.ts'
 import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import { unique } from '../collections/lists.ts'
 import type { Node } from '../model/node/node.ts'
-import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
+import { getClassSetting, getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { isSecretValue } from '../source/redact-secrets.ts'
 import { getSpanText, type Span } from '../source/span.ts'
@@ -78,7 +78,7 @@ function diffSettings(pair: BeforeAfter<Node>): readonly (SettingChange & { isDe
       [getSetting(after, name), getRawNodeSetting(after, name)].every(({ kind }) => kind === 'unknown')
     const values = becomesUnknown
       ? { before: undefined, after: undefined }
-      : { before: oldValue, after: formatValue(after, name) }
+      : (formatSeedLists(pair, name) ?? { before: oldValue, after: formatValue(after, name) })
     return [{ name, ...values, becomesUnknown, span, side, isDefault }]
   })
 }
@@ -175,8 +175,41 @@ const maxDisplayLength = 80
 
 function formatValue(node: Node, name: string): string | undefined {
   const value = knownValue(getSetting(node, name))
-  const text = knownValue(getRawNodeSetting(node, name)) ?? (value === undefined ? undefined : normalizeValue(value))
+  const text = knownValue(getRawNodeSetting(node, name)) ?? (value === undefined ? undefined : formatAsYaml(value))
   if (text === undefined || isSecretValue(name.slice(name.lastIndexOf('.') + 1), text)) return undefined
+  if (value !== undefined && hasSecret(value)) return undefined
   const simple = toSimpleClassName(text)
   return simple.length > maxDisplayLength ? `${simple.slice(0, maxDisplayLength - 1)}…` : simple
+}
+
+/** Writes a value in the flow style of YAML. A class without parameters is only its name. */
+function formatAsYaml(value: SettingValue): string {
+  if (typeof value !== 'object') return toSimpleClassName(String(value))
+  if (Array.isArray(value)) return `[${value.map(formatAsYaml).join(', ')}]`
+
+  const { class_name: className, ...rest } = value as Readonly<Record<string, SettingValue>>
+  const entries = Object.entries(rest).filter(([, inner]) => !['', '[]', '{}'].includes(formatAsYaml(inner)))
+  if (className === undefined) return `{${entries.map(([key, inner]) => `${key}: ${formatAsYaml(inner)}`).join(', ')}}`
+  return [className, ...entries.map(([, inner]) => inner)].map(formatAsYaml).join(' ')
+}
+
+const hasSecret = (value: SettingValue, key = ''): boolean =>
+  typeof value === 'object'
+    ? Object.entries(value).some(([innerKey, inner]) => hasSecret(inner, innerKey))
+    : isSecretValue(key, String(value))
+
+/** Returns the seeds of a node in both revisions, if they are known and its provider stays the same class. */
+export function listSeedTexts(pair: BeforeAfter<Node>): BeforeAfter<readonly string[]> | undefined {
+  const nodes = [pair.before, pair.after]
+  const [before, after] = nodes.map(({ seeds }) => knownValue(seeds)?.map(({ value }) => value.text))
+  const classes = nodes.map(node => knownValue(getClassSetting(node, 'seed_provider')))
+  if (!before || !after || classes[0] !== classes[1]) return undefined
+  return { before: before.filter(Boolean), after: after.filter(Boolean) }
+}
+
+/** A seed list is never cut short, because the seed that differs is usually the last. */
+function formatSeedLists(pair: BeforeAfter<Node>, name: string): BeforeAfter<string> | undefined {
+  const seeds = name === 'seed_provider' ? listSeedTexts(pair) : undefined
+  const [before, after] = [seeds?.before, seeds?.after].map(list => list?.toSorted().join(','))
+  return before && after && before !== after && !hasSecret([before, after]) ? { before, after } : undefined
 }

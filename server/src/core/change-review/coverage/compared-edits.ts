@@ -4,7 +4,7 @@
  */
 
 import { memoizeWithKey } from '../../cache/memoize.ts'
-import { listChangedInterfaces, listChangedStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
+import { listChangedInterfaces, matchInterfaces, matchStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { type BeforeAfter, matchByKeys } from '../../changes/match-by-keys.ts'
 import { getHeap } from '../../model/node/heap.ts'
@@ -43,9 +43,8 @@ export function listComparedEdits(comparison: ModelComparison): readonly FileEdi
     ]
   })
 
-  const interfaceEdits = clusters
+  const interfaceEdits = [...clusters.map(matchInterfaces), matchStandaloneInterfaces(comparison)]
     .flatMap(listChangedInterfaces)
-    .concat(listChangedStandaloneInterfaces(comparison))
     .flatMap(({ before, after }) =>
       before.file.managed || after.file.managed
         ? listComparedNetworkEdits({ before, after })

@@ -4,10 +4,11 @@
  */
 
 import type { RevisionChange } from '../../changes/change.ts'
-import { listChangedStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
+import { matchInterfaces, matchStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
-import { listWireGuardChanges } from '../../changes/option-changes.ts'
+import { listHostChanges } from '../../changes/host-changes.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
+import { listTunnelEdits } from '../../changes/tunnel-edits.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Finding } from '../../findings/finding.ts'
@@ -58,8 +59,9 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
 
   const explained = collectExplainedOffsets(review, embeddedEdits)
   const isMembershipEdit = createMembershipFilter(changes)
+  const isHostEdit = createHostFilter(comparison)
   const findUnexplained = (edit: FileEdit): readonly FileEdit[] => {
-    if (isMembershipEdit(edit) || needsNoReview(edit)) return []
+    if (isMembershipEdit(edit) || isHostEdit(edit) || needsNoReview(edit)) return []
     if (isImageVariableEdit(edit, comparison, context.files)) return []
     const parts = splitEdit(edit)
     if (!parts) return explained.explains(edit) ? [] : [edit]
@@ -177,8 +179,8 @@ function listUnknownSettings({ clusters }: ModelComparison): readonly NotAnalyze
 function listUncheckedTunnelChanges(comparison: ModelComparison): readonly NotAnalyzed[] {
   const reason =
     'No Cassandra cluster uses this mesh, so Foretell did not check whether this change interrupts a tunnel.'
-  return listChangedStandaloneInterfaces(comparison)
-    .flatMap(listWireGuardChanges)
+  return listTunnelEdits(matchStandaloneInterfaces(comparison))
+    .map(({ change }) => change)
     .filter(({ option, side }) => !(side === 'after' && (option === 'peer' || option === 'PersistentKeepalive')))
     .map(({ span, side }) => {
       const entry = notAnalyzedAt(span, reason, ['network'])
@@ -233,6 +235,20 @@ function createMembershipFilter(changes: readonly RevisionChange[]): (edit: File
     if (before && after) return nodes.length > 0 && countKeys.has(key)
     return names.has(key) || (path.at(-2)?.key === 'services' && services.has(key)) || isOwnFile(span.file.path)
   }
+}
+
+/** Returns a predicate for the edits that only add or remove the WireGuard file of a host that the report lists. */
+function createHostFilter(comparison: ModelComparison): (edit: FileEdit) => boolean {
+  const hosts = [...comparison.clusters.map(matchInterfaces), matchStandaloneInterfaces(comparison)]
+    .flatMap(listHostChanges)
+    .filter(({ kind }) => kind === 'added' || kind === 'removed')
+  const files = new Set(
+    hosts.flatMap(({ before, after }) => {
+      const parsed = (after ?? before)?.file
+      return parsed ? (parsed.managed?.files ?? [parsed.file]) : []
+    }),
+  )
+  return ({ before, after }) => !(before && after) && files.has((after ?? before)!.span.file)
 }
 
 /** Describes each line once, although an edit of a YAML anchor appears wherever the anchor is used. */

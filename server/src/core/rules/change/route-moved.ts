@@ -2,7 +2,7 @@
  * Reports an AllowedIPs prefix that moves from one peer to another. A prefix belongs to only one peer of an interface,
  * so the old peer loses it immediately.
  */
-import { listChangedInterfaces } from '../../changes/changed-interfaces.ts'
+import { listChangedInterfaces, matchInterfaces } from '../../changes/changed-interfaces.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
 import { text, type Wording } from '../../format/text.ts'
@@ -109,7 +109,7 @@ PersistentKeepalive = 25
 #- edit
 `,
   *check(change) {
-    for (const pair of listChangedInterfaces(change))
+    for (const pair of listChangedInterfaces(matchInterfaces(change)))
       for (const { text: prefix, span, oldPeer, newPeer } of listMovedPrefixes(pair)) {
         const [oldName, newName] = [oldPeer, newPeer].map(namePeer)
         yield {

@@ -9,11 +9,9 @@ import { findListenPort } from '../../model/mesh/endpoint-ports.ts'
 import { assessCall } from '../../model/mesh/handshakes.ts'
 import { findHubDetour, type HubDetour } from '../../model/mesh/hub-detours.ts'
 import type { Mesh, MeshPeer } from '../../model/mesh/mesh.ts'
-import { createSpan } from '../../source/span.ts'
-import type { TextEdit } from '../../source/text-edit.ts'
 import type { Violation } from '../rule.ts'
 import { nameInterface } from '../shared/interface-messages.ts'
-import { deleteLines } from '../shared/line-edits.ts'
+import { deletePeerSection } from '../shared/peer-edits.ts'
 import { getWireGuardTerms } from '../wireguard-terms.ts'
 
 /** Finds the hub for a tunnel in which neither end can start the handshake. */
@@ -45,7 +43,7 @@ export function offerHub(violation: Violation, mesh: Mesh, peer: MeshPeer): Viol
   const fixes = () =>
     unrouted.length > 0
       ? []
-      : [{ title: renderText(text`Delete ${sections}`), safe: false, edits: detour.sections.map(deleteSection) }]
+      : [{ title: renderText(text`Delete ${sections}`), safe: false, edits: detour.sections.map(deletePeerSection) }]
 
   const isCallable = [chooseEndpoint(mesh, iface, remote), chooseEndpoint(mesh, remote, iface)].some(Boolean)
   const hasPort = [iface, remote].some(end => findListenPort(end) !== 0)
@@ -73,17 +71,3 @@ export function offerHub(violation: Violation, mesh: Mesh, peer: MeshPeer): Viol
 /** Sections without AllowedIPs take no packets away from the hub. */
 const carriesTrafficAlready = ({ sections }: HubDetour): boolean =>
   sections.every(({ prefixes }) => prefixes.length === 0)
-
-/** Also deletes a comment with the name of the peer, which would otherwise name the next one, and an empty line. */
-function deleteSection({ section: { block, name } }: MeshPeer): TextEdit {
-  const { file } = block
-  const lines = deleteLines(block).span
-  const getLineAbove = (offset: number): string =>
-    offset < 2 ? '' : file.text.slice(file.text.lastIndexOf('\n', offset - 2) + 1, offset)
-
-  let { start } = lines
-  const comment = getLineAbove(start)
-  if (name !== undefined && comment.trimStart().startsWith('#') && comment.includes(name)) start -= comment.length
-  if (getLineAbove(start).trim() === '') start -= getLineAbove(start).length
-  return { span: createSpan(file, start, lines.end), newText: '' }
-}

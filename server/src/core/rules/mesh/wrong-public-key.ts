@@ -40,6 +40,10 @@ export default defineRule({
     'Measured with three nodes: a wrong PublicKey, "Received packet with invalid mac1" only in the debug log',
     'Measured: a private key as PublicKey is accepted',
   ],
+  // In a review, the edit shows which of two keys is the new one.
+  supersededBy: [
+    { rule: 'change/tunnel-rekeyed', sharing: 'tunnel', minSeverity: 'warning', maxOwnSeverity: 'warning' },
+  ],
   invalid: `
 #- mesh: 2
 #- db1/wg0.conf

@@ -4,8 +4,9 @@ import { chooseEndpoint } from '../../model/mesh/endpoint-choice.ts'
 import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import { formatPeerSection } from '../../model/mesh/mesh-queries.ts'
 import { knownValue } from '../../source/fact.ts'
+import { createSpan } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
-import { appendLines, insertLinesBelow, replaceSpan } from './line-edits.ts'
+import { appendLines, deleteLines, insertLinesBelow, replaceSpan } from './line-edits.ts'
 
 const maxKeepaliveSeconds = 25
 
@@ -44,4 +45,18 @@ export function addReversePeer(mesh: Mesh, peer: MeshPeer): readonly TextEdit[] 
   const section = formatPeerSection(mesh, iface, endpoint)
   if (!section || (endpoint === undefined && peer.section.endpoint.kind === 'absent')) return []
   return [appendLines(remote.span, ...section), ...(endpoint === undefined ? addPeerLinesWithKeepalive(peer, []) : [])]
+}
+
+/** Also deletes a comment with the name of the peer, which would otherwise name the next one, and an empty line. */
+export function deletePeerSection({ section: { block, name } }: MeshPeer): TextEdit {
+  const { file } = block
+  const lines = deleteLines(block).span
+  const getLineAbove = (offset: number): string =>
+    offset < 2 ? '' : file.text.slice(file.text.lastIndexOf('\n', offset - 2) + 1, offset)
+
+  let { start } = lines
+  const comment = getLineAbove(start)
+  if (name !== undefined && comment.trimStart().startsWith('#') && comment.includes(name)) start -= comment.length
+  if (getLineAbove(start).trim() === '') start -= getLineAbove(start).length
+  return { span: createSpan(file, start, lines.end), newText: '' }
 }

@@ -9,6 +9,7 @@ import { unique } from '../../collections/lists.ts'
 import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
+import { knownValue } from '../../source/fact.ts'
 
 export const getUsualKeyFile = (interfaceName: string): string => `/etc/wireguard/${interfaceName}.key`
 
@@ -40,6 +41,13 @@ export function findPrivateKeyFile({ file, interfaceName }: MeshInterface): stri
     .replace(/^["']|["']$/g, '')
   // A hook may also pipe the key in, or compute the path.
   return path === undefined || path.startsWith('/dev/') || /[$`"']/.test(path) ? undefined : path
+}
+
+/** Formats the arguments of `ip route` for the route that wg-quick would add. Undefined if it adds no routes. */
+export function formatRoute({ file, interfaceName }: MeshInterface, destination: string): string | undefined {
+  const table = knownValue(file.interface.table) ?? 'auto'
+  if (table === 'off') return undefined
+  return `${destination} dev ${quoteShellWord(interfaceName)}${table === 'auto' ? '' : ` table ${quoteShellWord(table)}`}`
 }
 
 /** For advice that leads to a hook, and for interfaces whose files are unknown. */

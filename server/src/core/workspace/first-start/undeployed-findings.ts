@@ -8,6 +8,7 @@ import type { PlanLink } from '../../format/plan-link.ts'
 import { text } from '../../format/text.ts'
 import { keyspaceEntity } from '../../model/entity.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import type { Fix } from '../../rules/rule.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
 import { runFirstStartRules } from '../check-subjects.ts'
 import { ownsFile, type UndeployedScope } from './undeployed-scope.ts'
@@ -35,18 +36,25 @@ export function reduceHelpToEdit(
   const cluster = finding.entities[0] && names.findCluster(finding.entities[0])
   if (cluster && cluster.name !== scope.cluster?.name) return finding
 
-  const { editHelp, plan, helpVersusFix } = finding
-  const edit = editHelp ?? (plan && (finding.fixes(names)[0]?.title ?? describePlannedEdit(plan)))
-  if (!edit)
-    return { ...finding, isUndeployed: true, helpVersusFix: helpVersusFix === 'vaguer' ? 'replaced' : helpVersusFix }
-
   const altersRoles = cluster && finding.entities.includes(keyspaceEntity(cluster, authKeyspaceName))
-  const help = altersRoles ? text`${edit}. ${adviseOnRoleSetup('the ALTER KEYSPACE')}` : edit
+  const next = altersRoles ? adviseOnRoleSetup('the ALTER KEYSPACE') : undefined
+  return { ...finding, ...giveOnlyEdit(finding, () => finding.fixes(names), next) }
+}
+
+/** Returns the fields that change for a finding about something without data. `next` follows the edit in the help. */
+export function giveOnlyEdit(
+  finding: RawFinding,
+  listFixes: () => readonly Fix[],
+  next?: string,
+): Partial<Omit<RawFinding, 'fixes'>> {
+  const { editHelp, plan, helpVersusFix } = finding
+  const edit = editHelp ?? (plan && (listFixes()[0]?.title ?? describePlannedEdit(plan)))
+  if (!edit) return { isUndeployed: true, helpVersusFix: helpVersusFix === 'vaguer' ? 'replaced' : helpVersusFix }
+
   // The plan still shows that this is advice on the design, which waits for a node in the wrong place.
   const delayedPlan = plan ?? finding.delayedPlan
   return {
-    ...finding,
-    ...withHelp(finding, help),
+    ...withHelp(finding, next ? text`${edit}. ${next}` : edit),
     ...(delayedPlan && { delayedPlan }),
     isUndeployed: true,
   }
