@@ -75,7 +75,7 @@ function describeDeployment(edits: readonly TunnelEdit[]): readonly string[] {
     : steps
 }
 
-/** `wg syncconf` ignores what wg-quick does itself, and older versions keep these two settings if their line is gone. */
+/** `wg syncconf` ignores what wg-quick does itself. Older versions also keep two settings whose line is gone. */
 function needsRestart(edit: TunnelEdit): boolean {
   const { option, takesEffect, side } = edit.change
   if (takesEffect === 'restart' || option === 'Address') return true

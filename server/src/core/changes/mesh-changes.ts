@@ -1,4 +1,4 @@
-/** Lists the changes of a mesh: one for each host that changes, and one for each other edit, however many files have it. */
+/** Lists the changes of a mesh: one for each host that changes, and one for each other edit of any number of files. */
 
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
