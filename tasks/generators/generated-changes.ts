@@ -54,13 +54,12 @@ and then checks and simulates the result. It changes no file and runs no command
 Other procedures add, replace or remove nodes and datacenters, upgrade Cassandra, enable TLS or logins, and change seeds,
 addresses or tunnels. \`foretell plan --help\` has an example of each.
 
-A plan gets a ✓ only if every file was analyzed, and no step risks data, runs short of disk space, reduces availability,
-brings an error or has an unmet precondition. Steps are simulated with all nodes up, so a node that is down is an unmet
-precondition, unless the plan replaces or removes it.
+A plan gets a ✓ only if every file was analyzed, requests work with all nodes up, and no step risks data, disk space or
+availability, brings an error or has an unmet precondition. The headline names any tolerance that the plan gives up. A node that
+is down is an unmet precondition, unless the plan replaces or removes it.
 
-In a step, ✗ marks an unmet precondition, and ☐ one to check on the running cluster. Values that only you know are
-placeholders such as \`\${DB7_PUBLIC_KEY}\`. To go back, follow the
-Undo of each step in reverse.
+In a step, ✗ marks an unmet precondition, and ☐ one to check yourself, such as a warning of \`diff\` about its edit. Fill in
+placeholders such as \`\${DB7_PUBLIC_KEY}\`. To go back, follow the Undo of each step in reverse.
 
 ### Plans for each kind of deployment
 

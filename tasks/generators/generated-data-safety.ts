@@ -31,6 +31,6 @@ tokens, the forecast spreads the data evenly. Snapshots and the commit log are n
 
 ### Tunnels for new hosts
 
-In a WireGuard mesh, a plan that adds a host also writes its tunnel file and its [Peer] sections. Its commands generate the key
-on the new host, reload each peer without dropping a tunnel, and enable the tunnel at boot. A reload adds no routes, so the plan
-also prints an \`ip route replace\` for each peer that needs one.`
+In a WireGuard mesh, a plan that adds a host writes its tunnel file and [Peer] sections. Its commands generate the key,
+reload each peer without dropping a tunnel, add the routes that a reload omits, and enable the tunnel at boot. It verifies
+the tunnel before Cassandra starts.`

@@ -169,6 +169,7 @@ const instructions: readonly (readonly [RegExp, InstructionHandler])[] = [
       cluster.clientLogin = clientLogin
     },
   ],
-  [/^On node db1, log in with `cqlsh -u cassandra`\./, executeQuotedStatements],
-  [/^Connect to node db1 with cqlsh as your superuser\./, executeQuotedStatements],
+  // The lab's clients avoid that node by themselves.
+  [/^In a firewall, reject new connections |^Open the client port of node db1 /, async () => {}],
+  [/^On node db1, log in with `cqlsh [^`]+`/, executeQuotedStatements],
 ]

@@ -180,7 +180,10 @@ describe('rotate-key', () => {
     const [generate, rollout, change] = outline('rotate-key', { node: 'db3' }, sample)
     expect(generate!.commands).toEqual([expect.stringContaining('wg genkey >/etc/wireguard/wg0.key.new')])
     expect([rollout!.commands, Object.keys(rollout!.getEdits()).length]).toEqual([[], 5])
-    expect(change!.commands[0]).toBe('wg set wg0 private-key /etc/wireguard/wg0.key.new')
+    expect(change!.commands.slice(0, 2)).toEqual([
+      'nodetool disablebinary',
+      'wg set wg0 private-key /etc/wireguard/wg0.key.new',
+    ])
   })
 
   test("keeps a gateway's key in a section that also routes the host's address", () => {

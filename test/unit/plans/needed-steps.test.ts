@@ -36,7 +36,7 @@ test.each<[string, ClusterSpec, string, RegExp]>([
     `${changeFactor} --dc west --to 3`,
     { ...twoSites, replication: { east: 3 } },
     'Repair Replicate',
-    /^The new replicas are empty until `nodetool rebuild`/,
+    /^The new replicas are empty until a rebuild/,
   ],
   [`${changeFactor} --dc east --to 2`, twoSites, 'Repair Lower Clean', /^Some writes may exist only on the replicas/],
 ])('%s on %j', async (command, spec, verbs, reason) => {

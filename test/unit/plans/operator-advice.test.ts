@@ -207,7 +207,9 @@ test('clients that can move for each step do not fail a change of their port', (
 })
 
 test('login says how to keep the clients away from the first node', () => {
-  expect(planText(twoDatacenters, 'login')).toContain('block the client port of this node')
+  expect(planText(twoDatacenters, 'login')).toContain(
+    'reject new connections from other hosts to the client port of node a1',
+  )
 })
 
 describe('containers', () => {

@@ -20,6 +20,9 @@ export interface CqlshOptions {
 
 const defaultPort = 9042
 
+/** Follows a check that names one node. */
+export const checkOthers = 'Check the other nodes in the same way.'
+
 export function formatCqlshCommand(node: Node, options: CqlshOptions = {}): string {
   const authenticator = knownValue(getClassSetting(node, 'authenticator')) ?? 'AllowAllAuthenticator'
   const {
@@ -52,14 +55,15 @@ const isWildcard = (address: string | undefined): boolean => address === '0.0.0.
  * elsewhere the connection is refused, and a check that expects a refusal could never fail.
  */
 function findClientHost(node: Node, isRemote: boolean): string | undefined {
-  const { broadcastRpc, rpc, effectiveBroadcast } = node.addresses
+  const { broadcastRpc, rpc, listen } = node.addresses
   const bound = knownValue(rpc)
   if (isContainer(node) && !isRemote && (bound === undefined || isWildcard(bound))) return undefined
 
   const named = [knownValue(broadcastRpc), bound].find(address => address && !isWildcard(address))
   if (named !== undefined) return named
   if (isContainer(node)) return node.name
-  return (rpc.kind === 'unknown' ? undefined : knownValue(effectiveBroadcast)) ?? 'RPC_ADDRESS'
+  // Without `rpc_address`, a node uses its `listen_address` (DatabaseDescriptor.applyAddressConfig).
+  return (rpc.kind === 'unknown' ? undefined : knownValue(listen)) ?? 'RPC_ADDRESS'
 }
 
 /** Gives each precondition with a query the command that sends it to a live node, as that is before the step. */

@@ -156,6 +156,8 @@ function predictRestart(
 /** The parts that vary between steps that write node settings and then restart the nodes in batches. */
 export interface RollingChange extends Pick<PlanStep, 'title' | 'outOfOrder' | 'isCombinable'>, RestartDetails {
   readonly preconditions?: readonly PlanPrecondition[]
+  /** Like `verify`, for a check that names a restarted node. */
+  readonly describeCheck?: (node: Node) => string
   readonly write: (drafts: PlanFileDrafts, state: PlanClusterState) => void
   /** Actions to take before the restarts. */
   readonly initialActions?: readonly PlanStepAction[]
@@ -179,7 +181,10 @@ export function createRollingStep(change: RollingChange): PlanStep {
     },
     actions: state => [
       ...initialActions,
-      ...buildConfigRestartActions(state, state.cluster.nodes, change),
+      ...buildConfigRestartActions(state, state.cluster.nodes, {
+        ...change,
+        ...omitUndefined({ verify: change.describeCheck?.(state.cluster.nodes[0]!) }),
+      }),
       ...finalActions,
     ],
   }

@@ -3,12 +3,17 @@
  * afterwards.
  */
 
+import { listGateways } from '../analysis/network/reachability.ts'
 import { formatDuration } from '../format/duration.ts'
-import { joinSentences } from '../format/message-template.ts'
+import { code, joinSentences } from '../format/message-template.ts'
+import type { MeshHost } from '../model/mesh/mesh.ts'
+import type { Node } from '../model/node/node.ts'
 import { buildFailureReport } from '../reports/failure-report.ts'
 import { buildFailureTimeline } from '../simulation/recovery/failure-timeline.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseFailure } from '../simulation/scenario/failure-targets.ts'
+import { formatClients, listDependentClients } from './contact-points.ts'
+import { nodetoolCommands } from './operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStepAction } from './procedure.ts'
 
 /**
@@ -34,6 +39,69 @@ export function buildOutagePrecondition(
     return { description, topic }
   const prediction = `Foretell predicts that client requests will succeed while ${subject} is down.`
   return { description: prediction, isMet: true, topic }
+}
+
+/** Lists the preconditions of a step during which one node serves no client. */
+export function listNodeOutagePreconditions(state: PlanClusterState, { name }: Node): readonly PlanPrecondition[] {
+  const outage = buildOutagePrecondition(state, `node ${name}`, [`node:${name}`])
+  const clients = listDependentClients(state.cluster, name)
+  if (clients.length === 0) return [outage]
+
+  const description = joinSentences(
+    `Node ${name} is the only contact point of ${formatClients(clients)}.`,
+    'A client cannot start while its contact points are down, so give it a second one first.',
+  )
+  return [outage, { description }]
+}
+
+/** Lists the preconditions of a step during which a host keeps running, but has no tunnel. */
+export function listTunnelOutagePreconditions(
+  state: PlanClusterState,
+  { name, node }: MeshHost,
+): readonly PlanPrecondition[] {
+  const { network } = getClusterAnalysisInput(state.cluster)
+  const isGateway = network !== undefined && listGateways(network).some(host => network.hosts[host] === name)
+  const outage = node
+    ? listNodeOutagePreconditions(state, node)
+    : [buildOutagePrecondition(state, `host ${name}`, [`gateway:${name}`])]
+
+  // The nodes behind a gateway still serve their own site, so their clients stay.
+  if (isGateway) {
+    const description = joinSentences(
+      `You accept that requests that cross gateway ${name} can fail or time out until its tunnels are back.`,
+      'These come from clients on its other side, or need replicas there, as QUORUM and EACH_QUORUM can.',
+    )
+    return [...outage, { description }]
+  }
+
+  // A host without a node is usually there for its clients, and the simulation does not place clients on hosts.
+  const local = { description: `No client that runs on host ${name} needs the cluster during this step.` }
+  return [...outage.filter(({ isMet }) => node || isMet !== true), local]
+}
+
+/**
+ * Puts actions that cut off a running node between commands that turn its clients away and let them back. The node would
+ * otherwise keep coordinating their requests, which time out.
+ */
+export function withoutClients({ name }: Node, actions: readonly PlanStepAction[]): readonly PlanStepAction[] {
+  const enable = 'nodetool enablebinary'
+  const describeStatus = (status: string) => `${code('nodetool statusbinary')} must print "${status}".`
+  return [
+    {
+      kind: 'run',
+      on: `node ${name}, so that its clients move to other nodes`,
+      command: 'nodetool disablebinary',
+      verify: describeStatus('not running'),
+      undo: `On node ${name}, run ${code(enable)}.`,
+    },
+    ...actions,
+    {
+      kind: 'run',
+      on: `node ${name}, once ${code(nodetoolCommands.status)} there shows every node as UN`,
+      command: enable,
+      verify: describeStatus('running'),
+    },
+  ]
 }
 
 /** Returns the recovery advice for every possible duration of an outage. */

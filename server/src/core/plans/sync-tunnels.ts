@@ -7,6 +7,7 @@ import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { parseIpAddress, prefixContains } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
+import type { Node } from '../model/node/node.ts'
 import { findReloadCommand } from '../rules/shared/tunnel-reload.ts'
 import { knownValue } from '../source/fact.ts'
 import { formatNodes } from './name-lists.ts'
@@ -87,11 +88,23 @@ export const formatEnableCommand = (interfaceName: string): string =>
 export const describeHandshakeCheck = (interfaceName: string): string =>
   joinSentences(
     'Ping each peer from the new host.',
-    `Then ${code(`wg show ${quoteShellWord(interfaceName)} latest-handshakes`)} must show a value other than 0 for every peer.`,
+    `Then ${code(`wg show ${quoteShellWord(interfaceName)} latest-handshakes`)} must show a value other than 0 for every live peer.`,
   )
 
 /** For a new node whose tunnels the files do not show, such as one behind a gateway. */
 export const reachCheck = 'From each new host, `ping` must reach every live node, also in the other datacenters.'
+
+/** Lists the check that the host in place of a dead node reaches the others, if any of them is behind a tunnel. */
+export function listTunnelChecks(mesh: Mesh | undefined, { name }: Node): readonly PlanStepAction[] {
+  if (!mesh) return []
+  const instruction = 'Check the network of the new host, because Cassandra stops if it reaches no seed.'
+  const iface = mesh.interfaces.find(({ node }) => node?.name === name)
+  if (!iface) return [{ kind: 'do', instruction, verify: reachCheck }]
+
+  const show = code(`wg show ${quoteShellWord(iface.interfaceName)} public-key`)
+  const retry = `If not, check that ${show} prints the key that the peers list. A backup may have an older key.`
+  return [{ kind: 'do', instruction, verify: describeHandshakeCheck(iface.interfaceName), retry }]
+}
 
 /** No drop-in is among the files that Foretell reads, so the operator copies those that an existing host has. */
 export function describeDropIns({ interfaceName }: MeshInterface, isNode: boolean): string {

@@ -17,6 +17,7 @@ import { getClientEncryption } from '../model/node/encryption.ts'
 import type { Node } from '../model/node/node.ts'
 import { getBooleanSetting, getClassSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { findStartupConfig } from '../model/node/settings-validation.ts'
+import { listInternodePorts } from '../model/node/storage-port.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { listClusterFaults } from '../simulation/verdict/cluster-faults.ts'
 import { blameFault, offerSuppression } from '../simulation/wording/fault-messages.ts'
@@ -125,9 +126,9 @@ function describeTunnels(cluster: Cluster): readonly Line[] {
 }
 
 function describePorts(cluster: Cluster): readonly Line[] {
-  const list = (getPort: (node: Node) => number | undefined) =>
+  const list = (getPort: (node: Node) => readonly number[] | number | undefined) =>
     unique(cluster.nodes.flatMap(node => getPort(node) ?? [])).map(String)
-  const storage = list(({ storagePort }) => knownValue(storagePort))
+  const storage = list(listInternodePorts)
   const native = list(node => knownValue(getNumberSetting(node, 'native_transport_port')))
   const seeds = listSeedsWithoutFiles(cluster)
 

@@ -2,6 +2,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { unique } from '../../collections/lists.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getInternodeEncryption } from './encryption.ts'
 import type { Node } from './node.ts'
@@ -17,3 +18,10 @@ export const findInternodePort: (node: Node) => number | undefined = memoize(nod
   if (encryption === undefined || node.version.candidates.length > 1) return undefined
   return knownValue(getNumberSetting(node, 'ssl_storage_port')) ?? 7001
 })
+
+/** Lists the ports that a firewall must leave open. Before 4.0, a node that encrypts only some connections uses two. */
+export function listInternodePorts(node: Node): readonly number[] {
+  const [port, plainPort] = [findInternodePort(node), knownValue(node.storagePort)]
+  if (port !== undefined && knownValue(getInternodeEncryption(node)) === 'all') return [port]
+  return unique([plainPort ?? [], port ?? []].flat())
+}

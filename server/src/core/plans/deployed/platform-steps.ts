@@ -55,6 +55,7 @@ const reloadsContainerSeeds = (action: PlanStepAction, { nodes }: Cluster) =>
 function replaceSeedReload({ after }: PlannedStep, procedure: string): readonly PlanStepAction[] {
   if (procedure === 'change-seeds') return buildRestartActions(after, after.cluster.nodes)
   const instruction = joinSentences(
+    after.cluster.nodes.some(node => getNodePlatform(node) === 'kubernetes') && 'Apply the edit.',
     'Do not restart the containers. Each gets the new seed list when it is next recreated.',
     after.cluster.nodes.some(node => getNodePlatform(node) === 'compose') &&
       'Until then, never run `docker compose up` without a service name, which restarts all nodes at once.',
@@ -149,7 +150,7 @@ function buildRemoveActions(nodes: readonly Node[]): readonly PlanStepAction[] {
     return isScaled ? [] : [{ kind: 'run', on, command: `${formatCompose(first)} rm --stop --force ${services}` }]
   }
   const instruction = joinSentences(
-    `The edit below removes ${formatNodes(nodes, 'pod')}.`,
+    `Make and apply the edit below, which removes ${formatNodes(nodes, 'pod')}.`,
     `After the whole plan is finished, delete ${nodes.length === 1 ? 'its' : 'their'} PersistentVolumeClaims.`,
     'Otherwise, a new pod with the same name will start with the old data.',
     `\`${formatPodKubectl(first)} get pvc\` lists the claims.`,

@@ -8,15 +8,16 @@ import { replicatedSystemKeyspaces } from '../../catalog/cql-replication.ts'
 import { findReadSafeguard, type ReadSafeguard } from '../../changes/read-safeguard.ts'
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
 import { err, ok } from '../../control-flow/result.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { type RfByDatacenter, toRingReplication } from '../../model/keyspace/plain-factors.ts'
 import { mayStoreIn } from '../../model/keyspace/residency.ts'
+import type { Node } from '../../model/node/node.ts'
+import { listInternodePorts } from '../../model/node/storage-port.ts'
 import { hasSingleReplica } from '../../simulation/recovery/down-node-advice.ts'
 import { findRebuildSource } from '../../simulation/recovery/rebuild-source.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
-import { knownValue } from '../../source/fact.ts'
 import { refuseAbandonedKeyspaces } from '../abandoned-keyspaces.ts'
 import { clockPrecondition, schemaAgreementPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
 import {
@@ -201,6 +202,11 @@ function pinResidentKeyspaces({ keyspaces }: Cluster, datacenter: string): Facto
   return new Map(entries)
 }
 
+function describePorts(node: Node): string {
+  const ports = listInternodePorts(node).map(String)
+  return ports.length === 0 ? 'their storage_port' : msg`TCP [port|ports] ${ports}`
+}
+
 const createStartStep = (
   { datacenter, hosts, nodeNames, reference }: NewDatacenter,
   undo: readonly PlanStepAction[],
@@ -209,12 +215,7 @@ const createStartStep = (
   guarantee: 'as before',
   isCombinable: true,
   preconditions: ({ cluster }) => [
-    {
-      description: joinSentences(
-        `The new nodes and all other nodes can reach each other`,
-        `on storage_port ${knownValue(reference.storagePort) ?? 7000}.`,
-      ),
-    },
+    { description: `The new nodes and all other nodes can reach each other on ${describePorts(reference)}.` },
     clockPrecondition,
     checkKeyspacesKnown(
       'that holds your data',

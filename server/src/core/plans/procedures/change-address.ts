@@ -23,7 +23,7 @@ import { getReloadSeedsCommand, nodetoolCommands } from '../operator-commands.ts
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { createNodeOption } from '../procedure-options.ts'
 import { buildConfigRestartActions } from '../rolling-restart.ts'
-import { buildOutagePrecondition } from '../step-outage.ts'
+import { listNodeOutagePreconditions } from '../step-outage.ts'
 import { buildTunnelSyncActions, formatHosts, listRouteActions, requireWgQuick } from '../sync-tunnels.ts'
 
 interface AddressChange {
@@ -122,7 +122,7 @@ function draftAddress(state: PlanClusterState, { node: { name }, to }: AddressCh
 
 const listPreconditions = (state: PlanClusterState, { node, to }: AddressChange) => [
   stableRingPrecondition,
-  buildOutagePrecondition(state, `node ${node.name}`, [`node:${node.name}`]),
+  ...listNodeOutagePreconditions(state, node),
   { description: `You have added ${to} to every firewall rule, certificate and client that uses the old address.` },
 ]
 

@@ -109,7 +109,7 @@ export const changeRfProcedure: Procedure = {
         raised.some(({ from }) => from > 0) && raisingRationale,
         filled[0] &&
           joinSentences(
-            `The new replicas are empty until \`nodetool rebuild\` has copied the data from datacenter ${findSource(filled[0])}.`,
+            `The new replicas are empty until a rebuild has copied the data from datacenter ${findSource(filled[0])}.`,
             msg`Until then, clients must not read the keyspace in [datacenter|datacenters] ${listDatacenters(filled)}.`,
           ),
         lowered.length > 0 && 'Some writes may exist only on the replicas that you remove, so repair first.',

@@ -6,11 +6,12 @@
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { mentionPlan } from '../../format/commands.ts'
-import { joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
+import { checkOthers, formatCqlshCommand } from '../cqlsh-command.ts'
 import { draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
 import { listMissingTlsStoreSettings } from '../keystore-settings.ts'
 import { createValueError } from '../plan-error.ts'
@@ -20,6 +21,7 @@ import { createRollingStep } from '../rolling-restart.ts'
 
 const section = 'client_encryption_options'
 const getTlsState = (node: Node) => knownValue(getClientEncryption(node))
+const formatSession = (node: Node, usesTls: boolean) => code(formatCqlshCommand(node, { usesTls }))
 
 export const clientEncryptionProcedure: Procedure = {
   name: 'client-encryption',
@@ -70,7 +72,8 @@ const createAcceptBothStep = (from: 'on' | 'off'): PlanStep =>
           'Each node has a keystore with its own certificate, at the configured path and readable by Cassandra.',
       },
     ],
-    verify: 'A restarted node must accept both `cqlsh` and `cqlsh --ssl`.',
+    describeCheck: node =>
+      `Node ${node.name} must accept both ${formatSession(node, false)} and ${formatSession(node, true)}. ${checkOthers}`,
     outOfOrder: 'Without this step, each restarted node rejects the clients that still use the old TLS setting.',
     write(drafts, { cluster }) {
       for (const node of cluster.nodes.filter(candidate => getTlsState(candidate) === from)) {
@@ -110,10 +113,11 @@ const createEnforceStep = (to: 'on' | 'off'): PlanStep =>
   createRollingStep({
     title: to === 'on' ? 'Require TLS' : 'Stop accepting TLS',
     preconditions: [{ description: 'Every client uses the new TLS setting, including jobs that rarely connect.' }],
-    verify:
-      to === 'on'
-        ? 'A restarted node must accept `cqlsh --ssl` and reject plain `cqlsh`.'
-        : 'A restarted node must accept plain `cqlsh` and reject `cqlsh --ssl`.',
+    describeCheck: node =>
+      joinSentences(
+        `Node ${node.name} must accept ${formatSession(node, to === 'on')} and reject ${formatSession(node, to !== 'on')}.`,
+        checkOthers,
+      ),
     outOfOrder: 'Any client that still uses the old TLS setting will be rejected.',
     write(drafts, { cluster }) {
       const nodes = cluster.nodes.filter(node => getTlsState(node) !== to)

@@ -13,6 +13,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { listReplicaShortages } from '../../simulation/recovery/leaving-nodes.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
+import { listContactPointSteps } from '../contact-points.ts'
 import { buildDecommissionAction } from '../data-commands.ts'
 import {
   checkRemainingNodes,
@@ -55,6 +56,7 @@ export const decommissionProcedure: Procedure = {
         text`If it is dead, use ${mentionPlan('remove-node')} instead.`,
       ),
       steps: [
+        ...listContactPointSteps(state, node),
         ...listRepairSteps(
           listReplicaShortages(cluster, [node]).map(({ keyspace }) => keyspace),
           `Repair, so that no data exists only on node ${name}`,

@@ -13,6 +13,7 @@ import type { Node } from '../../model/node/node.ts'
 import { getClassSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
+import { checkOthers, formatCqlshCommand } from '../cqlsh-command.ts'
 import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable } from '../file-drafts.ts'
 import { nodetoolCommands, quoteCqlName } from '../operator-commands.ts'
 import type {
@@ -27,7 +28,7 @@ import { withRestrictedReads } from '../read-restrictions.ts'
 import { buildAlterStatement, findRfByDatacenter, writeReplicationMigration } from '../replication-edits.ts'
 import { listRepairSteps } from '../replication-steps.ts'
 import { buildConfigRestartActions, createRollingStep } from '../rolling-restart.ts'
-import { buildOutagePrecondition } from '../step-outage.ts'
+import { listNodeOutagePreconditions } from '../step-outage.ts'
 
 const hasAuthenticator = (node: Node) => knownValue(getClassSetting(node, 'authenticator')) !== 'AllowAllAuthenticator'
 const hasAuthorizer = (node: Node) => knownValue(getClassSetting(node, 'authorizer')) !== 'AllowAllAuthorizer'
@@ -56,7 +57,7 @@ export const enableAuthProcedure: Procedure = {
           ? []
           : [createRolesStep, configureClientsStep, enableAuthenticationStep]),
         grantPermissionsStep,
-        enableAuthorizationStep,
+        { ...enableAuthorizationStep, preconditions: before => [checkPermissions(before)] },
       ],
     })
   },
@@ -101,8 +102,6 @@ function listReplicationSteps(state: PlanClusterState): readonly PlanStep[] {
 
 /** The files do not show whether the statement and the repair have run, so the step always has both. */
 function createReplicationStep({ cluster }: PlanClusterState): PlanStep {
-  const describeKeyspace = 'DESCRIBE KEYSPACE system_auth'
-
   return {
     title: 'Replicate system_auth to every datacenter',
     guarantee: 'as before',
@@ -113,7 +112,7 @@ function createReplicationStep({ cluster }: PlanClusterState): PlanStep {
           'Write down the current replication of keyspace `system_auth`.',
           'The statement below must not lower a replication factor or omit a datacenter.',
         ),
-        verifyWith: describeKeyspace,
+        query: 'DESCRIBE KEYSPACE system_auth',
       },
       ...(cluster.nodes.some(hasAuthenticator) ? [emptyReplicasWarning] : []),
     ],
@@ -169,32 +168,46 @@ interface FirstNodeChange extends Pick<PlanStep, 'title' | 'outOfOrder'> {
   readonly value: string
   /** What the clients need before the node accepts them. */
   readonly missing: string
-  readonly buildSetupAction: (node: string, cluster: Cluster) => PlanStepAction
+  readonly listSetupActions: (node: Node, cluster: Cluster) => readonly PlanStepAction[]
 }
 
-function createFirstNodeStep({ isEnabled, key, value, missing, buildSetupAction, ...step }: FirstNodeChange): PlanStep {
-  const getFirstNode = ({ cluster: { nodes } }: PlanClusterState) => nodes.find(isEnabled) ?? nodes[0]!
+const findFirstNode = ({ nodes }: Cluster, isEnabled: (node: Node) => boolean): Node =>
+  nodes.find(isEnabled) ?? nodes[0]!
+
+/** `nodetool disablebinary` would also lock out the operator, and would not outlast the restart. */
+const describeBlock = ({ name }: Node): string =>
+  `In a firewall, reject new connections from other hosts to the client port of node ${name}.`
+
+const describeUnblock = ({ name }: Node): string => `Open the client port of node ${name} in the firewall again.`
+
+const buildUnblockAction = (node: Node): PlanStepAction => ({
+  kind: 'do',
+  instruction: describeUnblock(node),
+  undo: describeBlock(node),
+})
+
+function createFirstNodeStep({ isEnabled, key, value, missing, listSetupActions, ...step }: FirstNodeChange): PlanStep {
+  const getFirstNode = ({ cluster }: PlanClusterState) => findFirstNode(cluster, isEnabled)
   return {
     ...step,
     guarantee: 'as before',
-    preconditions: state => [
-      buildOutagePrecondition(state, `node ${getFirstNode(state).name}`, [`node:${getFirstNode(state).name}`]),
-      {
-        description: joinSentences(
-          `No client uses node ${getFirstNode(state).name}.`,
-          'Drivers discover every node automatically, so block the client port of this node in a firewall.',
-          `Unblock the port after the clients have their ${missing}. Until then, the node will reject them.`,
-        ),
-      },
-    ],
+    preconditions: state => listNodeOutagePreconditions(state, getFirstNode(state)),
     edit(state) {
       const drafts = createPlanFileDrafts(state)
       if (!state.cluster.nodes.some(isEnabled)) draftSettingEdit(drafts, [getFirstNode(state)], [key], value)
       return drafts.contents
     },
     actions: state => [
+      {
+        kind: 'do',
+        instruction: joinSentences(
+          describeBlock(getFirstNode(state)),
+          `Drivers discover every node, and this one will reject them until they have their ${missing}.`,
+        ),
+        undo: describeUnblock(getFirstNode(state)),
+      },
       ...buildConfigRestartActions(state, [getFirstNode(state)], {}),
-      buildSetupAction(getFirstNode(state).name, state.cluster),
+      ...listSetupActions(getFirstNode(state), state.cluster),
     ],
   }
 }
@@ -205,17 +218,19 @@ const createRolesStep = createFirstNodeStep({
   key: 'authenticator',
   value: 'PasswordAuthenticator',
   missing: 'roles and credentials',
-  buildSetupAction: node => ({
-    kind: 'do',
-    instruction: joinSentences(
-      `On node ${node}, log in with ${code('cqlsh -u cassandra')}. Its default password is the same as its name.`,
-      "Create your own superuser with `CREATE ROLE admin WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '…'`,",
-      "and a role for each client with `CREATE ROLE app WITH LOGIN = true AND PASSWORD = '…'`.",
-      'Then log in as `admin`, and run `ALTER ROLE cassandra WITH LOGIN = false AND SUPERUSER = false`.',
-    ),
-    verify: `${code('LIST ROLES')} must show the new roles, and each of them must be able to log in on node ${node}.`,
-    undo: 'As `admin`, run `ALTER ROLE cassandra WITH LOGIN = true AND SUPERUSER = true`, and `DROP ROLE` for the client roles.',
-  }),
+  listSetupActions: node => [
+    {
+      kind: 'do',
+      instruction: joinSentences(
+        `On node ${node.name}, log in with ${code(formatCqlshCommand(node, { user: 'cassandra' }))}. Its default password is the same as its name.`,
+        "Create your own superuser with `CREATE ROLE admin WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '…'`,",
+        "and a role for each client with `CREATE ROLE app WITH LOGIN = true AND PASSWORD = '…'`.",
+        'Then log in as `admin`, and run `ALTER ROLE cassandra WITH LOGIN = false AND SUPERUSER = false`.',
+      ),
+      verify: `${code('LIST ROLES')} must show the new roles, and each of them must be able to log in on node ${node.name}.`,
+      undo: 'As `admin`, run `ALTER ROLE cassandra WITH LOGIN = true AND SUPERUSER = true`, and `DROP ROLE` for the client roles.',
+    },
+  ],
   outOfOrder: joinSentences(
     'You can create roles only on a node with authentication enabled.',
     'On the other nodes, all users are anonymous.',
@@ -229,19 +244,20 @@ const grantPermissionsStep = createFirstNodeStep({
   key: 'authorizer',
   value: 'CassandraAuthorizer',
   missing: 'permissions',
-  buildSetupAction(node, { keyspaces }) {
+  listSetupActions(node, { keyspaces }) {
     const keyspace = quoteCqlName(keyspaces.find(({ isSystem }) => !isSystem)?.name ?? 'my_keyspace')
     const [read, write] = ['SELECT', 'MODIFY'].map(right => code(`GRANT ${right} ON KEYSPACE ${keyspace} TO app`))
-    return {
+    const grant: PlanStepAction = {
       kind: 'do',
       instruction: joinSentences(
-        `Connect to node ${node} with cqlsh as your superuser.`,
+        `On node ${node.name}, log in with ${code(formatCqlshCommand(node))} as your superuser.`,
         `Grant each role the permissions that it needs on each keyspace, such as ${read} and ${write}.`,
         'Include the roles of Reaper, backups and schema migrations.',
       ),
-      verify: `On node ${node}, each client's queries must succeed with its own role.`,
+      verify: `On node ${node.name}, each client's queries must succeed with its own role.`,
       undo: 'Remove a permission with `REVOKE`.',
     }
+    return [grant, buildUnblockAction(node)]
   },
   outOfOrder: joinSentences(
     '`GRANT` works only on a node with authorization enabled.',
@@ -252,21 +268,26 @@ const grantPermissionsStep = createFirstNodeStep({
 const configureClientsStep: PlanStep = {
   title: 'Configure every client with its credentials',
   guarantee: 'as before',
-  actions: () => [
+  actions: ({ cluster }) => [
     {
       kind: 'do',
       instruction: 'Roll out the user name and password to the drivers. Nodes without authentication ignore them.',
       verify:
         'Check the configuration of each client. A node without authentication cannot show which clients have credentials.',
     },
+    buildUnblockAction(findFirstNode(cluster, hasAuthenticator)),
   ],
   outOfOrder: 'After a node restarts with authentication enabled, it will reject clients without credentials.',
 }
 
 const enableAuthenticationStep = createRollingStep({
   title: 'Enable authentication on every node',
-  verify:
-    '`cqlsh` without credentials must fail on a restarted node, and the clients must log no authentication errors.',
+  describeCheck: node =>
+    joinSentences(
+      `Node ${node.name} must accept ${code(formatCqlshCommand(node))} and reject ${code(formatCqlshCommand(node, { user: false }))}.`,
+      checkOthers,
+      'The clients must log no authentication errors.',
+    ),
   outOfOrder: 'Until every node requires authentication, some nodes will accept a client that other nodes reject.',
   write: (drafts, { cluster }) =>
     draftSettingEdit(
@@ -277,10 +298,15 @@ const enableAuthenticationStep = createRollingStep({
     ),
 })
 
+/** Only a node with authorization lists the permissions. */
+const checkPermissions = ({ cluster }: PlanClusterState): PlanPrecondition => ({
+  description: 'Every role has the permissions that it needs.',
+  verifyWith: formatCqlshCommand(findFirstNode(cluster, hasAuthorizer), { query: 'LIST ALL PERMISSIONS' }),
+})
+
 const enableAuthorizationStep = createRollingStep({
   title: 'Enable authorization on every node',
   verify: 'The clients must log no "Unauthorized" errors.',
-  preconditions: [{ description: 'Every role has the permissions that it needs.', verifyWith: 'LIST ALL PERMISSIONS' }],
   outOfOrder: 'If a role has no permissions, all of its requests will be rejected.',
   write: (drafts, { cluster }) =>
     draftSettingEdit(

@@ -6,6 +6,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Node } from '../../model/node/node.ts'
+import { listContactPointSteps } from '../contact-points.ts'
 import { buildConfirmDeadAction, listRemoveNodeActions } from '../data-commands.ts'
 import {
   checkCannotStart,
@@ -45,7 +46,12 @@ export const removeNodeProcedure: Procedure = {
         'The other nodes take over its token ranges, and stream the data from the surviving replicas.',
         text`If a new node will replace it, use ${mentionPlan('replace-node')} instead.`,
       ),
-      steps: [...listSeedRemovalSteps(state, [node]), createRemoveStep(node, request), repairAfterRemovalStep],
+      steps: [
+        ...listContactPointSteps(state, node),
+        ...listSeedRemovalSteps(state, [node]),
+        createRemoveStep(node, request),
+        repairAfterRemovalStep,
+      ],
     })
   },
 }

@@ -38,6 +38,7 @@ import {
   findNetworkTool,
   formatEnableCommand,
   listRouteActions,
+  listTunnelChecks,
 } from '../sync-tunnels.ts'
 import { computeRenderedEdits } from './change-address.ts'
 
@@ -213,6 +214,7 @@ function listReplaceActions({ cluster }: PlanClusterState, replacement: Replacem
     ...(node.wireguard.length > 0 ? [{ kind: 'do' as const, instruction: tunnel }] : []),
     ...buildTunnelSyncActions(peers, 'each other host'),
     ...(newAddress === undefined ? [] : listRouteActions(peers, newAddress)),
+    ...listTunnelChecks(cluster.mesh, node),
     {
       ...start,
       retry: joinSentences(start.retry, isHibernating(cluster, kind) && describeHibernateRecovery(cluster, oldAddress)),

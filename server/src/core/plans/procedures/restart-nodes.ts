@@ -21,7 +21,7 @@ import {
   listRestartPreconditions,
   splitOffCanary,
 } from '../rolling-restart.ts'
-import { buildOutagePrecondition } from '../step-outage.ts'
+import { listNodeOutagePreconditions } from '../step-outage.ts'
 
 export const rollingRestartProcedure: Procedure = {
   name: 'rolling-restart',
@@ -95,7 +95,7 @@ const createRestartStep = ({ label, nodes }: NodeSelection, isFirst: boolean): P
   guarantee: 'as before',
   preconditions: state =>
     nodes.length === 1
-      ? [buildOutagePrecondition(state, `node ${nodes[0]!.name}`, [`node:${nodes[0]!.name}`])]
+      ? listNodeOutagePreconditions(state, nodes[0]!)
       : listRestartPreconditions(state, getNodeDatacenter(nodes[0]!)),
   actions(state) {
     const batches = listRestartBatches(state, nodes)

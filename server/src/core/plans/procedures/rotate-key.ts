@@ -14,7 +14,7 @@ import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { describeRepairAfterDowntime } from '../cluster-checks.ts'
 import { formatHostPlaceholder } from '../new-tunnels.ts'
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
-import { buildOutagePrecondition } from '../step-outage.ts'
+import { listTunnelOutagePreconditions, withoutClients } from '../step-outage.ts'
 import { buildTunnelSyncActions, formatHosts, requireWgQuick } from '../sync-tunnels.ts'
 
 export const rotateKeyProcedure: Procedure = {
@@ -137,29 +137,32 @@ function createSwitchStep(iface: MeshInterface, mesh: Mesh): PlanStep {
   const { host, node } = iface
   const { device, newKey, oldKey } = getShellWords(iface)
   const peers = unique(listSectionsWithKey(iface, mesh).map(peer => peer.iface))
-  const targets = node ? [`node:${node.name}`] : [`gateway:${host.name}`]
+  const switchActions: readonly PlanStepAction[] = [
+    {
+      kind: 'run',
+      on: `host ${host.name}`,
+      command: `wg set ${device} private-key ${newKey}`,
+      verify: `${code(`wg show ${device} public-key`)} must print the new public key.`,
+      undo: `On host ${host.name}, run ${code(`wg set ${device} private-key ${oldKey}`)}.`,
+    },
+    ...buildTunnelSyncActions(peers, `${formatHosts(peers)}, immediately`),
+    buildKeepKeyAction(iface),
+  ]
 
   return {
     title: `Switch host ${host.name} and its peers to the new key`,
     guarantee: 'as before',
     preconditions: state => [
-      buildOutagePrecondition(state, `${node ? 'node' : 'host'} ${host.name}`, targets),
+      ...listTunnelOutagePreconditions(state, host),
       { description: 'You can reach these hosts without using their tunnels.' },
     ],
     actions: state => [
-      {
-        kind: 'run',
-        on: `host ${host.name}`,
-        command: `wg set ${device} private-key ${newKey}`,
-        verify: `${code(`wg show ${device} public-key`)} must print the new public key.`,
-        undo: `On host ${host.name}, run ${code(`wg set ${device} private-key ${oldKey}`)}.`,
-      },
-      ...buildTunnelSyncActions(peers, `${formatHosts(peers)}, immediately`),
-      buildKeepKeyAction(iface),
+      ...(node ? withoutClients(node, switchActions) : switchActions),
+      { kind: 'do', instruction: 'Renew every backup of the private key, because the peers now reject the old one.' },
       ...(node ? [{ kind: 'do' as const, instruction: describeRepairAfterDowntime(state, node.name) }] : []),
     ],
     outOfOrder: joinSentences(
-      `After the first command, the tunnels of host ${host.name} are down.`,
+      `After \`wg set\`, the tunnels of host ${host.name} are down.`,
       'Each tunnel comes back when its peer has reloaded its file.',
     ),
   }
