@@ -7,6 +7,7 @@ import {
   healthy,
   holds,
   listOpenGates,
+  meshed,
   open,
   patch,
   run,
@@ -22,7 +23,6 @@ const everyNode = ['db1', 'db2', 'db3']
 const seeds = (list: string) =>
   `seed_provider:\n  - class_name: org.apache.cassandra.locator.SimpleSeedProvider\n    parameters:\n      - seeds: "${list}"`
 const loopback = patch('db3', 'listen_address: localhost')
-const meshed = `#- cluster: 1x3\n#- mesh: 3${withKeyspaces()}${configure()}`
 const extendTunnel = (lines: string) => {
   const { text } = parseFixture(meshed).files.find(({ path }) => path === 'dc1/db1/wg0.conf')!
   return `${meshed}\n#- dc1/db1/wg0.conf\n${text}\n${lines}\n`

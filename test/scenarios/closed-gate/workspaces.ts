@@ -18,6 +18,14 @@ assertions:
 ${lines}
 `
 export const healthy = `#- cluster: 1x3${withKeyspaces()}${configure()}`
+export const meshed = `#- cluster: 1x3\n#- mesh: 3${withKeyspaces()}${configure()}`
+
+/** Writes the files of a fixture that start with `from` once more, under `to`. */
+export const copyFiles = (fixture: string, from: string, to: string, edit = (text: string) => text) =>
+  parseFixture(fixture)
+    .files.filter(({ path }) => path.startsWith(from))
+    .map(({ path, text }) => `\n#- ${path.replace(from, to)}\n${edit(text)}\n`)
+    .join('')
 
 export const patch = (node: string, lines: string) => `\n#- dc1/${node}/cassandra.yaml (patch)\n${lines}\n`
 export const tlsOnOne = patch(

@@ -104,7 +104,7 @@ test.each<[string, Files, readonly string[]]>([
   [
     'an unfinished copy comes first',
     writeSmallDraft([typo, ['db3/', /10\.20\.1\.13/g, '10.20.1.11']]),
-    ['identity/unfinished-copy in all of prod', unstartable, 'identity/duplicate-address in all of prod'],
+    ['identity/unfinished-copy in db3', unstartable],
   ],
   [
     'a heap is in the node that reads its file',

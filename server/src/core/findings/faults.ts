@@ -19,7 +19,7 @@ import { compareAscending } from '../strings/compare-strings.ts'
 import type { EntityResolver } from './entity-names.ts'
 import { type Finding, isErrorOrWarning, type RawFinding } from './finding.ts'
 import { toSourceSpan } from './map-to-source.ts'
-import { isAboutCopy } from './replaced-findings.ts'
+import { createReplacedTest, isAboutCopy } from './replaced-findings.ts'
 import { ruleById } from './rule-by-id.ts'
 import { findSuperseders } from './supersession.ts'
 import { findConfiguredSeverity } from './suppressions.ts'
@@ -77,12 +77,14 @@ export function listFaults(stages: FindingStages, context: FaultContext): Worksp
     .filter(isAboutExcerpt)
     .flatMap(finding => listAffectedNodes(finding, context.nodes).map(node => ({ node, path: finding.span.file.path })))
 
+  // A duplicate address would count against both hosts, although it is known which of them is the copy.
+  const isReplaced = createReplacedTest(unsuppressed.filter(finding => !isLowered(finding, context.configs)))
   const own = unsuperseded.filter(isFault).map(finding => ({ finding, cause: finding }))
   // An unfinished copy causes most of the faults beside it.
   const rank = ({ finding }: ShownFault): number => (isAboutCopy(finding) ? -1 : severities.indexOf(finding.severity))
-  const shown = [...own, ...listHiddenFaults(stages, context)].toSorted(
-    (a, b) => rank(a) - rank(b) || compareAscending(a.finding.span.file.path, b.finding.span.file.path),
-  )
+  const shown = [...own, ...listHiddenFaults(stages, context)]
+    .filter(({ finding }) => !isReplaced(finding))
+    .toSorted((a, b) => rank(a) - rank(b) || compareAscending(a.finding.span.file.path, b.finding.span.file.path))
   if (shown.length === 0) return { ...noFaults, excerpts }
 
   const origins = groupBy(unmapped.filter(isFault), getPlace)

@@ -8,7 +8,7 @@ import unfinishedCopy from '../rules/identity/unfinished-copy.ts'
 import { findLineAt } from '../source/line-index.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
-import type { Finding } from './finding.ts'
+import type { Finding, RawFinding } from './finding.ts'
 
 export const isAboutCopy = ({ rule }: Pick<Finding, 'rule'>): boolean => rule === unfinishedCopy.id
 
@@ -17,13 +17,22 @@ function identifyLine(rule: string, span: Span): string {
   return `${rule} ${findLineAt(file, start).line} ${file.path}`
 }
 
+/** Creates a test for a finding that one of these findings about copies repeats. */
+export function createReplacedTest(findings: readonly RawFinding[]): (finding: RawFinding) => boolean {
+  const lines = new Set(listClaims(findings).map(({ line }) => line))
+  return ({ rule, span }) => lines.size > 0 && lines.has(identifyLine(rule, span))
+}
+
+const listClaims = <F extends RawFinding>(findings: readonly F[]) =>
+  findings
+    .filter(isAboutCopy)
+    .flatMap(copy => (copy.formerFindings ?? []).map(({ rule, span }) => ({ copy, line: identifyLine(rule, span!) })))
+
 export function replaceByCopies(findings: readonly Finding[]): {
   readonly named: readonly Finding[]
   readonly replaced: readonly Finding[]
 } {
-  const claims = findings
-    .filter(isAboutCopy)
-    .flatMap(copy => (copy.formerFindings ?? []).map(({ rule, span }) => ({ copy, line: identifyLine(rule, span!) })))
+  const claims = listClaims(findings)
   if (claims.length === 0) return { named: findings, replaced: [] }
 
   const byLine = groupBy(claims, ({ line }) => line)

@@ -38,6 +38,7 @@ import type { SelectedKeyspaces } from './keyspace/scripted-operations.ts'
 import type { BaseMembers } from './members/base-members.ts'
 import type { Mesh } from './mesh/mesh.ts'
 import type { ModelCaches } from './model-caches.ts'
+import type { Backup } from './node/backups.ts'
 import { unspecifiedVersion, type VersionOverride } from './node/draft-version.ts'
 import type { Node } from './node/node.ts'
 import type { UnusedFile } from './node/unused-files.ts'
@@ -56,6 +57,8 @@ export interface Model {
   readonly templates: readonly Node[]
   /** Files that no node reads. Only what Cassandra would reject in them is reported. */
   readonly unusedFiles: readonly UnusedFile[]
+  /** Copies of the files of hosts, which are checked in the same way. */
+  readonly backups: readonly Backup[]
   readonly keyspaces: readonly Keyspace[]
   /** Keyspaces that were found and fit no cluster. */
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
@@ -152,6 +155,7 @@ export function buildModel(
     nodes,
     templates,
     unusedFiles,
+    backups: parts.flatMap(part => part.backups),
     keyspaces: [
       ...clusters.flatMap(cluster => cluster.keyspaces),
       ...models.flatMap(model => listKeyspacesOutside(model.standaloneKeyspaces, schemaClusters)),

@@ -33,6 +33,7 @@ export function buildIsolatedModel(
     nodes: fileModels.flatMap(model => model.nodes),
     templates: fileModels.flatMap(model => model.templates),
     unusedFiles: [],
+    backups: [],
     keyspaces: [...files, ...renderedFiles.filter(({ file }) => getEmbedding(file))].flatMap(file =>
       file.kind === 'cql' && isUsable(scriptReaders.get(file.file) ?? certain)
         ? gatherKeyspaces([file], undefined, getFallbackVersion(file.file.path))

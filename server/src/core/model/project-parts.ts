@@ -13,21 +13,22 @@ import type { ProjectConfigIndex } from '../project-config/project-config-index.
 import { certain, isUsable } from '../source/basis.ts'
 import { hasText } from '../source/file-interner.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
-import type { SourceFile } from '../source/source-file.ts'
+import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
 import { withManagedInterfaces } from '../syntax/network-config/network-config.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { listDeclaredDatabases } from './joins/databases.ts'
-import { createPurposeLookup, isApplicationFile, type Project } from './joins/file-purpose.ts'
+import { createPurposeLookup, isApplicationFile, isStatedFile, type Project } from './joins/file-purpose.ts'
 import { joinScriptsToReaders, type StatedReaders } from './joins/script-readers.ts'
 import { getCqlSchemaPath } from './keyspace/schema-precedence.ts'
 import { listNamedDatacenters } from './members/place-names.ts'
 import { assignWireGuardByAddress } from './mesh/wireguard-addresses.ts'
 import type { ModelCaches } from './model-caches.ts'
+import { type Backup, findBackups, hasBackupMark } from './node/backups.ts'
 import { createDeployedNodeDrafts, listRenderedFiles } from './node/deployed-nodes.ts'
 import { toWholeFile } from './node/excerpts.ts'
 import { gatherNodes } from './node/gather-nodes.ts'
 import type { Node } from './node/node.ts'
-import type { CompanionFile, NodeDraft } from './node/node-draft.ts'
+import { type CompanionFile, findHostInFileName, getHostFolder, type NodeDraft } from './node/node-draft.ts'
 import { listCopiedNodeFiles } from './node/non-node-files.ts'
 import { createJvmOnlyNodeDrafts } from './node/standalone-jvm-options.ts'
 import { gatherRepairFiles, type RepairFiles } from './repair/gather-jobs.ts'
@@ -43,6 +44,8 @@ export interface ProjectPart extends Project {
   readonly drafts: readonly NodeDraft[]
   /** The files that none of the drafts has. A member without a draft may still get them. */
   readonly unowned: readonly CompanionFile[]
+  /** Copies of the files of hosts. They are not among `files`. */
+  readonly backups: readonly Backup[]
   /** The files that schedule repairs, including those that deployments use. */
   readonly repairFiles: RepairFiles
 }
@@ -62,6 +65,17 @@ function createDeployedTest(deployments: readonly Deployment[], files: readonly 
   const outsideRoles = collectPaths(deployments.filter(({ kind }) => kind !== 'ansible'))
   return ({ kind, file }: ParsedFile): boolean =>
     (kind === 'cql' || kind === 'saved-output' ? outsideRoles : ofAll).has(file.path)
+}
+
+/** Checks for a file that a script copies to the hosts, or that belongs to an entry under `nodes` in foretell.yaml. */
+function isStatedHostFile(parsed: ParsedFile, config: ProjectConfig): boolean {
+  const { path } = parsed.file
+  const names = [baseName(getHostFolder(path)), findHostInFileName(path) ?? '']
+  return (
+    (parsed.kind === 'cassandra-yaml' && parsed.provisioning !== undefined) ||
+    names.some(name => hasBackupMark(name) && config.nodes.has(name)) ||
+    isStatedFile(path, config, dirName(config.file?.path ?? ''))
+  )
 }
 
 export function splitIntoParts(
@@ -101,8 +115,13 @@ export function splitIntoParts(
     )
     const deployed = createDeployedNodeDrafts(deployments, { config, getPurpose }, parsed, caches.nodes)
 
+    const isRead = (parsed: ParsedFile) => isDeployed(parsed) || isStatedHostFile(parsed, config)
+    const backups = findBackups(usedFiles.flatMap(withManagedInterfaces), deployed, isRead)
+    const backupPaths = new Set(backups.map(({ parsed }) => parsed.file.path))
+
     const standaloneFiles = partFiles
       .filter(parsed => !isDeployed(parsed) && (parsed.kind !== 'saved-output' || isUsed(parsed)))
+      .filter(({ file }) => !backupPaths.has(file.path))
       .flatMap(withManagedInterfaces)
     const listDatacenters = lazy(() => listNamedDatacenters(standaloneFiles.filter(isUsed), config))
     const { drafts, unowned } = gatherNodes(standaloneFiles, { config, getPurpose, listDatacenters }, deployed)
@@ -120,6 +139,7 @@ export function splitIntoParts(
       renderedFiles,
       sources: partFiles,
       deployments,
+      backups,
       unowned: unowned.filter(file => isUsed(file) && !tunnels.has(file)),
       repairFiles: gatherRepairFiles(usedFiles),
       drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned.filter(isUsed), config)],

@@ -15,7 +15,9 @@ import { describeClient } from './client/client.ts'
 import { listClientsWithoutCluster } from './client/client-gaps.ts'
 import { listForeignFile } from './joins/describe-basis.ts'
 import { listOmittedSchemas } from './keyspace/omitted-schemas.ts'
+import { type Backup, hasBackupMark } from './node/backups.ts'
 import type { Node } from './node/node.ts'
+import { getHostFolder } from './node/node-draft.ts'
 import { describeNonNodeRole } from './node/node-role.ts'
 import { listCopiedNodeFiles } from './node/non-node-files.ts'
 
@@ -40,7 +42,7 @@ export interface SetAsideFiles {
 }
 
 export function listSetAsideFiles(model: Model, files: readonly ParsedFile[]): SetAsideFiles {
-  const { templates: uncounted, deployments, unusedFiles } = model
+  const { templates: uncounted, deployments, unusedFiles, backups } = model
   const notNodes = uncounted.flatMap(({ name, role, yaml }) =>
     role === 'node' || role === 'template' || !yaml
       ? []
@@ -71,6 +73,9 @@ export function listSetAsideFiles(model: Model, files: readonly ParsedFile[]): S
 
   const skipped = [
     ...listForeignFiles(model),
+    ...backups.flatMap(backup =>
+      isOfWholeHost(backup) ? [] : { file: backup.parsed.file.path, why: `it is a backup of ${backup.original}` },
+    ),
     ...listOmittedSchemas(model, files),
     ...listClientsWithoutCluster(model).map(client => ({
       file: getOriginPath(client.span),
@@ -93,11 +98,20 @@ export function listSetAsideFiles(model: Model, files: readonly ParsedFile[]): S
     notNodes: sortByPath([
       ...notNodes,
       ...unusedFiles.map(({ formerNode: _, ...file }) => file),
+      ...backups.filter(isOfWholeHost).map(describeBackup),
       ...helpers,
       ...listSnippets(files),
     ]),
     skipped: sortByPath(skipped),
   }
+}
+
+const isOfWholeHost = ({ parsed }: Backup): boolean => parsed.kind === 'cassandra-yaml' || parsed.kind === 'wireguard'
+
+function describeBackup({ parsed: { file }, original }: Backup): OmittedNode {
+  const folder = baseName(getHostFolder(file.path))
+  const name = hasBackupMark(folder) || !hasBackupMark(baseName(file.path)) ? folder : baseName(file.path)
+  return { name, file: file.path, why: `is a backup of ${original}, with the same address` }
 }
 
 const listSnippets = (files: readonly ParsedFile[]): readonly OmittedNode[] =>

@@ -114,7 +114,7 @@ export function mergePurposes(projects: readonly Project[], configs: ProjectConf
   return path => lookups.get(configs.getConfig(path))?.(path) ?? 'real'
 }
 
-function isStatedFile(path: string, config: ProjectConfig, base: string): boolean {
+export function isStatedFile(path: string, config: ProjectConfig, base: string): boolean {
   return (
     isSchemaOfAnyCluster(config, path) ||
     config.files.some(file => file.path === path) ||

@@ -70,7 +70,7 @@ const listUnreadFiles = (model: Model, files: readonly ParsedFile[]): readonly P
 
 /** Lists the files that reach no member, although no deployment has them and nothing marks them as unused. */
 export function listStrayFiles(model: Model, files: readonly ParsedFile[]): readonly ParsedFile[] {
-  const { nodes, templates, deployments, unusedFiles, getPurpose } = model
+  const { nodes, templates, deployments, unusedFiles, backups, getPurpose } = model
   if (nodes.length === 0) return []
   const jvmFiles = templates.flatMap(({ yaml, jvmOptions }) => (yaml ? [] : jvmOptions))
   const spares = templates.filter(({ role }) => role === 'spare').flatMap(listReadPaths)
@@ -83,6 +83,7 @@ export function listStrayFiles(model: Model, files: readonly ParsedFile[]): read
       !('template' in parsed && parsed.template) &&
       getPurpose(parsed.file.path) !== 'fixture' &&
       !deployments.some(({ usedPaths }) => usedPaths.has(parsed.file.path)) &&
+      !backups.some(backup => backup.parsed === parsed) &&
       !unusedFiles.some(({ file }) => dirName(file) === dirName(parsed.file.path)),
   )
 }

@@ -12,6 +12,7 @@ import { findCustomClusterName } from '../cluster/cluster-name.ts'
 import { listNodeHostNames } from '../cluster/seed-targets.ts'
 import { gatherKeyspaces } from '../keyspace/gather-keyspaces.ts'
 import { listMapDatacenters } from '../keyspace/map-replicas.ts'
+import { hasBackupMark, isBackupWord } from './backups.ts'
 import { getSeedHost, hasReachableAddress, isLoopbackOnlyNode } from './loopback-seeds.ts'
 import { getNodeDatacenter, type Node } from './node.ts'
 import { findHostInFileName, getHostFolder, isGenericFolder } from './node-draft.ts'
@@ -59,7 +60,10 @@ function isCandidate({ deployed, yaml, yamlIsShared, config }: Node): boolean {
 
 /** Checks whether other nodes could show that a node is an unused file, if none of them is deployed. */
 export function mayBeUnusedFile(node: Node): boolean {
-  return isEmpty(node) || node.yaml?.isExcerpt || hasPlaceholderAddress(node) || isBackupPath(getDeclaringPath(node))
+  const path = getDeclaringPath(node)
+  return (
+    isEmpty(node) || node.yaml?.isExcerpt || hasPlaceholderAddress(node) || isBackupPath(path) || hasBackupMark(path)
+  )
 }
 
 const detectorFactories = [
@@ -68,7 +72,7 @@ const detectorFactories = [
   detectUnmountedCopies,
   detectContainerCopies,
   detectLeftovers,
-  detectRetiredCopies,
+  detectRetiredHosts,
   detectLoneFile,
   detectLooseExcerpts,
 ]
@@ -283,30 +287,28 @@ function summarizeStack(containers: readonly Node[]) {
 }
 
 const retiredWords: ReadonlySet<string> = new Set(['decommissioned', 'retired', 'removed', 'unused'])
-/** These are also names of real hosts and datacenters, so they count only for a duplicate of a live node. */
-const backupWords: ReadonlySet<string> = new Set(['old', 'bak', 'backup', 'backups', 'orig', 'archive', 'copy'])
-const isMarker = (word: string): boolean => retiredWords.has(word) || backupWords.has(word)
 
-export const isBackupPath = (path: string): boolean => splitNameIntoWords(path).some(isMarker)
+/** Checks for a word such as `old` or `retired`. Alone it proves nothing, because real hosts have such names too. */
+export const isBackupPath = (path: string): boolean =>
+  splitNameIntoWords(path).some(word => retiredWords.has(word) || isBackupWord(word))
 
-/** Detects a file in a folder such as `db2.bak/` or `decommissioned/`, next to the live files of the same cluster. */
-function detectRetiredCopies(nodes: readonly Node[]): Detector {
+/** Detects a file in a folder such as `decommissioned/`, next to the live files of the same cluster. */
+function detectRetiredHosts(nodes: readonly Node[]): Detector {
   const paths = nodes.map(getDeclaringPath)
   const root = getCommonFolder(paths)
   const markers = new Map(
-    nodes.map((node, i) => [node, splitNameIntoWords(paths[i]!.slice(root.length)).find(isMarker)]),
+    nodes.map((node, i) => [
+      node,
+      splitNameIntoWords(paths[i]!.slice(root.length)).find(word => retiredWords.has(word)),
+    ]),
   )
   const live = nodes.filter(node => markers.get(node) === undefined)
   if (live.length === nodes.length) return detectNothing
   const liveNames = new Set(live.flatMap(node => knownValue(node.clusterName) ?? []))
-  const listKeys = (node: Node) => listEndpoints(node).map(host => `${knownValue(node.clusterName)}\n${host}`)
-  const liveEndpoints = new Set(live.flatMap(listKeys))
   return node => {
     const marker = markers.get(node)
     if (marker === undefined || !liveNames.has(knownValue(node.clusterName) ?? '')) return undefined
-    if (retiredWords.has(marker)) return { name: node.name, why: `its path marks it as ${marker}` }
-    const isDuplicate = listKeys(node).some(key => liveEndpoints.has(key))
-    return isDuplicate ? { name: node.name, why: 'is a backup of a node with the same address' } : undefined
+    return { name: node.name, why: `its path marks it as ${marker}` }
   }
 }
 

@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works', 'breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
   warnsOfOutage: false,
   fixGround: 'repair',
   title: 'host that still has lines of the host it was copied from',
