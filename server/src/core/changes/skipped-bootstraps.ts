@@ -1,5 +1,7 @@
 /** Finds the new nodes that take over token ranges without streaming their data, because bootstrapping is off. */
+
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { isMarkedDatacenter } from '../model/cluster/marked-new.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
 import { getJvmFacts } from '../model/node/jvm-facts.ts'
 import { getNodeDatacenter, type Node } from '../model/node/node.ts'
@@ -34,7 +36,7 @@ export function listSkippedBootstraps(change: ChangedCluster): readonly SkippedB
 /** Without a schema, a datacenter is assumed to hold data, unless foretell.yaml says that it is still being built. */
 function mayHoldData({ datacenters, keyspaces }: Cluster, name: string): boolean {
   const datacenter = datacenters.find(candidate => candidate.name === name)
-  if (datacenter?.config?.state !== undefined) return false
+  if (datacenter && isMarkedDatacenter(datacenter)) return false
   const factors = keyspaces.filter(({ isSystem }) => !isSystem).map(getReplicationFactors)
   if (factors.some(byDatacenter => (byDatacenter?.get(name)?.total ?? 0) > 0)) return true
   return datacenter !== undefined && (factors.length === 0 || factors.includes(undefined))

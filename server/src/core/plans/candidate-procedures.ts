@@ -5,6 +5,7 @@ import { listResizedDatacenters } from '../changes/changed-factors.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { isNameBeingAdded } from '../model/cluster/marked-new.ts'
 import { getClientEncryption, getInternodeEncryption } from '../model/node/encryption.ts'
 import { getJvmFacts } from '../model/node/jvm-facts.ts'
 import { getNodeDatacenter, type Node } from '../model/node/node.ts'
@@ -61,7 +62,7 @@ function listDatacenterCandidates({ before, after, added, removed }: ChangedClus
       ),
     // Later steps of the same procedure, in which the nodes already exist and the cluster starts to rely on them.
     ...[...newNames]
-      .filter(name => oldNames.has(name) && isJoining(before, name))
+      .filter(name => oldNames.has(name) && isNameBeingAdded(before, name))
       .map(datacenter => createCandidate('add-datacenter', selectKeyspaces(datacenter))),
     ...[...oldNames]
       .filter(name =>
@@ -70,9 +71,6 @@ function listDatacenterCandidates({ before, after, added, removed }: ChangedClus
       .map(datacenter => createCandidate('remove-datacenter', { datacenter })),
   ]
 }
-
-const isJoining = ({ datacenters }: Cluster, name: string) =>
-  datacenters.find(datacenter => datacenter.name === name)?.config?.state !== undefined
 
 function listNewHosts(datacenter: string, nodes: readonly Node[]): readonly NewHost[] {
   return nodes.flatMap(node => {
@@ -92,7 +90,8 @@ function listNodeCandidates({
 }: ChangedCluster): readonly CandidateProcedure[] {
   const [oldNames, newNames] = [new Set(listDatacenterNames(before)), new Set(listDatacenterNames(after))]
   const grown = [...newNames].filter(
-    name => oldNames.has(name) && !isJoining(before, name) && added.some(node => getNodeDatacenter(node) === name),
+    name =>
+      oldNames.has(name) && !isNameBeingAdded(before, name) && added.some(node => getNodeDatacenter(node) === name),
   )
   const decommissioned = removed.filter(node => newNames.has(getNodeDatacenter(node) ?? ''))
   return [

@@ -25,18 +25,18 @@ function getNodeCacheKey(draft: NodeDraft, version: CassandraVersion): string {
   const paths = [draft.yaml, draft.rackdc, draft.observedCluster?.outputs[0]?.span, draft.listed?.span].map(
     part => part?.file.path,
   )
-  const { memoryBytes, cores } = draft.config
-  return `${draft.name} ${draft.formerName} ${draft.config.cluster} ${paths.join(' ')} ${memoryBytes} ${cores} ${JSON.stringify(version)}`
+  const { cluster, memoryBytes, cores, state } = draft.config
+  return `${draft.name} ${draft.formerName} ${cluster} ${paths.join(' ')} ${memoryBytes} ${cores} ${state} ${JSON.stringify(version)}`
 }
 
 /** Memoized, because a new config object would cause the node to be checked again after every edit. */
-const inheritMachine = memoize((outer: MachineConfig) => {
-  const { memoryBytes, memorySpan, cores } = outer
-  const inherited = omitUndefined({ memoryBytes, memorySpan, cores })
-  return memoize((own: NodeConfig): NodeConfig => ((memoryBytes ?? cores) ? { ...inherited, ...own } : own))
+const inheritMachine = memoize((outer: MachineConfig & Pick<NodeConfig, 'state'>) => {
+  const { memoryBytes, memorySpan, cores, state } = outer
+  const inherited = omitUndefined({ memoryBytes, memorySpan, cores, state })
+  return memoize((own: NodeConfig): NodeConfig => ((memoryBytes ?? cores ?? state) ? { ...inherited, ...own } : own))
 })
 
-/** Gives a node the memory and cores of its datacenter or of all nodes, unless foretell.yaml states its own. */
+/** Gives a node the memory, cores and state of its datacenter or of all nodes, unless foretell.yaml states its own. */
 export function applyMachineConfig(node: Node, project: ProjectConfig, caches: ModelCaches): Node {
   const datacenter = project.datacenters.get(getNodeDatacenter(node) ?? '')
   const config = inheritMachine(project)(datacenter ? inheritMachine(datacenter)(node.config) : node.config)

@@ -16,6 +16,7 @@ import type { Node, SeedEntry } from '../node/node.ts'
 import { isOnlyListed } from '../node/node-draft.ts'
 import { hasNotJoined } from '../observed/cluster-membership.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
+import { isNodeBeingAdded } from './marked-new.ts'
 import { createEndpointLookup, createHostNameResolver, indexNodesByAddress } from './seed-targets.ts'
 
 export interface ResolvedSeed {
@@ -238,7 +239,7 @@ function findContainerHost({ deployed, deployment, seeds }: Node): string | unde
 export function isNewcomer(cluster: Cluster, node: Node): boolean {
   if (hasNotJoined(cluster, node)) return true
   if (replacementProperties.some(name => getJvmFacts(node).properties.get(name)?.value)) return true
-  return node.config.state !== undefined && cluster.nodes.some(({ config }) => config.state === undefined)
+  return isNodeBeingAdded(cluster, node)
 }
 
 export const replacementProperties = ['cassandra.replace_address', 'cassandra.replace_address_first_boot']

@@ -12,6 +12,7 @@ import { type CqlServerState, createUnknownCqlServerState } from '../../validati
 import { validateKeyspaceStatement } from '../../validation/cql/validate-keyspace.ts'
 import type { Cluster, Keyspace, KeyspaceStatementExecution } from '../cluster/cluster.ts'
 import { isClusterComplete } from '../cluster/knowledge.ts'
+import { isMarkedDatacenter } from '../cluster/marked-new.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 
 /**
@@ -92,9 +93,7 @@ function predatesDatacenter(
   return (
     kind === 'system-auth-without-datacenter' &&
     datacenter !== undefined &&
-    (isSuperseded ||
-      datacenter.config?.state !== undefined ||
-      datacenter.nodes.every(({ config }) => config.state !== undefined))
+    (isSuperseded || isMarkedDatacenter(datacenter))
   )
 }
 

@@ -4,6 +4,7 @@ import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/m
 import { formatRebuild } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { isBeingAdded } from '../../model/cluster/marked-new.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { findLoginWorkload, findPossibleLoginWorkload } from '../../model/keyspace/logins.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
@@ -61,7 +62,7 @@ seed_provider:
 
     const existingDatacenters = new Set(before.datacenters.map(({ name }) => name as string))
     for (const datacenter of after.datacenters) {
-      if (existingDatacenters.has(datacenter.name) || datacenter.config?.state !== undefined) continue
+      if (existingDatacenters.has(datacenter.name) || isBeingAdded(datacenter)) continue
       if (after.keyspaces.some(keyspace => (getReplicationFactors(keyspace)?.get(datacenter.name)?.total ?? 0) > 0))
         continue
 

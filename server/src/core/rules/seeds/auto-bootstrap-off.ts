@@ -2,6 +2,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { isMarkedDatacenter } from '../../model/cluster/marked-new.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
@@ -87,13 +88,7 @@ interface SettingLocation {
  * would not bootstrap anyway.
  */
 function listDisabledBootstraps(cluster: Cluster): readonly SettingLocation[] {
-  const newDatacenters = new Set<string>(
-    cluster.datacenters
-      .filter(
-        ({ config, nodes }) => config?.state !== undefined || nodes.every(node => node.config.state !== undefined),
-      )
-      .map(({ name }) => name),
-  )
+  const newDatacenters = new Set<string>(cluster.datacenters.filter(isMarkedDatacenter).map(({ name }) => name))
   const locations: SettingLocation[] = []
   for (const node of cluster.nodes) {
     const setting = getAutoBootstrap(node)

@@ -4,6 +4,7 @@ import { joinTexts, text } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import { listDistinctDatacenters } from '../../model/cluster/cluster-extent.ts'
+import { isBeingAdded, isNameBeingAdded } from '../../model/cluster/marked-new.ts'
 import { listSampleSeeds } from '../../model/cluster/sample-seeds.ts'
 import { collectSeedNodes, listSeedCandidates } from '../../model/cluster/seed-map.ts'
 import { findTopologyEntry, parseTopologyLocation } from '../../model/node/location.ts'
@@ -81,9 +82,7 @@ seed_provider:
 /** One seed cannot serve two datacenters, whichever host it is. */
 function* checkSample(cluster: Cluster): Generator<Violation> {
   const seeds = listSampleSeeds(cluster)
-  const datacenters = listDistinctDatacenters(cluster).filter(
-    name => cluster.config.datacenters.get(name)?.state === undefined,
-  )
+  const datacenters = listDistinctDatacenters(cluster).filter(name => !isNameBeingAdded(cluster, name))
   if (!seeds || seeds.length >= datacenters.length) return
 
   const places: readonly (string | undefined)[] = seeds.map(({ target }) =>
@@ -107,7 +106,7 @@ function* checkSample(cluster: Cluster): Generator<Violation> {
 
 function* checkDatacenter(datacenter: Datacenter): Generator<Violation> {
   const { cluster, name, nodes } = datacenter
-  if (cluster.datacenters.length < 2 || datacenter.config?.state !== undefined) return
+  if (cluster.datacenters.length < 2 || isBeingAdded(datacenter)) return
   if (hasDisputedLocation(datacenter)) return
 
   const seeds = collectSeedNodes(cluster, nodes)

@@ -8,6 +8,7 @@ import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { chooseCommonSeeds, isSeedForItselfOnly, spellSeed } from '../../model/cluster/common-seeds.ts'
 import { isClusterComplete } from '../../model/cluster/knowledge.ts'
+import { isNodeBeingAdded } from '../../model/cluster/marked-new.ts'
 import {
   getResolvedSeedMap,
   getSeedNodes,
@@ -92,8 +93,8 @@ seed_provider:
   },
 })
 
-const listJoinedNodes = ({ nodes }: Cluster): readonly Node[] =>
-  nodes.filter(({ config }) => config.state !== 'joining' && config.state !== 'new')
+const listJoinedNodes = (cluster: Cluster): readonly Node[] =>
+  cluster.nodes.filter(node => !isNodeBeingAdded(cluster, node))
 
 /** The entries of a seed list, by the node that each refers to, or else by its spelling. */
 type SeedList = ReadonlyMap<string, ResolvedSeed>

@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
+import { isBeingAdded } from '../../model/cluster/marked-new.ts'
 import {
   collectSeedNodes,
   formatSeedAddress,
@@ -17,10 +18,10 @@ import type { Violation } from '../rule.ts'
 
 /** A datacenter of one or two nodes needs one seed, and a larger one two. */
 const listLackingSeeds = memoize((datacenter: Datacenter): readonly Node[] => {
-  const { cluster, nodes, name, config } = datacenter
+  const { cluster, nodes, name } = datacenter
   const seeds = collectSeedNodes(cluster, nodes)
   // The nodes of a datacenter that is still joining have no data, and must not become seeds yet.
-  if (!seeds || config?.state !== undefined) return []
+  if (!seeds || isBeingAdded(datacenter)) return []
   const localCount = [...seeds].filter(seed => (getNodeDatacenter(seed) ?? name) === name).length
   return listSeedCandidates(datacenter, seeds).slice(0, Math.max(0, (nodes.length < 3 ? 1 : 2) - localCount))
 })

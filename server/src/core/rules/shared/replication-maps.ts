@@ -6,6 +6,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import type { CassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
+import { isBeingAdded } from '../../model/cluster/marked-new.ts'
 import { findReplicationStatement } from '../../model/keyspace/keyspace-validation.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
@@ -88,9 +89,10 @@ export function findReplicationMap(keyspace: Keyspace): CqlMap | undefined {
  * Lists the datacenters that have nodes and serve clients: those not declared as analytics or search, and not joining.
  */
 export function listClientFacingDatacenters(cluster: Cluster): readonly Datacenter[] {
-  return cluster.datacenters.filter(({ nodes, config }) => {
+  return cluster.datacenters.filter(datacenter => {
+    const { nodes, config } = datacenter
     const isOperational = config?.role === undefined || config.role === 'operational'
-    return nodes.length > 0 && isOperational && config?.state === undefined
+    return nodes.length > 0 && isOperational && !isBeingAdded(datacenter)
   })
 }
 

@@ -3,6 +3,7 @@ import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, type Text, text } from '../../format/text.ts'
 import type { Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import { countAllRacks } from '../../model/cluster/exact-counts.ts'
+import { mayNotHaveStarted } from '../../model/cluster/marked-new.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -109,12 +110,7 @@ function listNodes(nodes: readonly Node[]): Text {
   return joinTexts(...leading.map(node => text`${node},`), text`${nodes.slice(leading.length)}`)
 }
 
-/** Checks whether foretell.yaml says that the node has not joined the ring yet. */
-function isNew({ config }: Datacenter, node: Node): boolean {
-  return node.config.state === 'new' || (config?.state !== undefined && node.config.state === undefined)
-}
-
-const isInRing = (datacenter: Datacenter, rack: Rack) => rack.nodes.some(node => !isNew(datacenter, node))
+const isInRing = (datacenter: Datacenter, rack: Rack) => rack.nodes.some(node => !mayNotHaveStarted(datacenter, node))
 
 /**
  * Checks whether some join order leads to a ring with the node's rack and at least one other, but fewer racks than
@@ -123,7 +119,7 @@ const isInRing = (datacenter: Datacenter, rack: Rack) => rack.nodes.some(node =>
 function mayBeRejected(datacenter: Datacenter, node: Node): boolean {
   const rf = findTokenAllocationRf(node)
   const rack = datacenter.racks.find(({ nodes }) => nodes.includes(node))
-  if (rf === undefined || !rack || datacenter.racks.length < rf || !isNew(datacenter, node)) return false
+  if (rf === undefined || !rack || datacenter.racks.length < rf || !mayNotHaveStarted(datacenter, node)) return false
   const racksInRing = datacenter.racks.filter(candidate => isInRing(datacenter, candidate))
   const isRackInRing = racksInRing.includes(rack)
   // A node can be rejected in a new rack only if another node joins that rack first.

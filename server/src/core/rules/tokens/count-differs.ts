@@ -1,6 +1,7 @@
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { formatDecimal } from '../../format/text-format.ts'
+import { isGrowing } from '../../model/cluster/marked-new.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import { defineRule } from '../rule.ts'
@@ -33,7 +34,7 @@ num_tokens: 64
 `,
   valid: '#- cluster: 1x3',
   *check(datacenter) {
-    if (datacenter.config?.state !== undefined || datacenter.nodes.some(node => node.config.state !== undefined)) return
+    if (isGrowing(datacenter)) return
     const { cluster, nodes } = datacenter
     const [right, ...otherGroups] = rankValues(cluster, 'num_tokens', node => node.tokenCount, nodes).sides
     if (!right) return

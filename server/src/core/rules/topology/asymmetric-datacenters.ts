@@ -3,6 +3,7 @@ import { ifDeployed, text } from '../../format/text.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { hasAllRacks, isClusterComplete } from '../../model/cluster/knowledge.ts'
+import { isBeingAdded } from '../../model/cluster/marked-new.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName } from '../shared/supersessions.ts'
@@ -47,7 +48,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
     const operational = cluster.datacenters.filter(
       datacenter =>
         hasAllRacks(datacenter.cluster, datacenter.name) &&
-        datacenter.config?.state === undefined &&
+        !isBeingAdded(datacenter) &&
         (datacenter.config?.role ?? 'operational') === 'operational',
     )
     if (operational.length < 2) return

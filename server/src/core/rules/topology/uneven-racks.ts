@@ -4,6 +4,7 @@ import { joinParagraphs, joinSentences, msg } from '../../format/message-templat
 import { ifDeployed, text } from '../../format/text.ts'
 import { formatDecimal, pluralize } from '../../format/text-format.ts'
 import { countAllRacks } from '../../model/cluster/exact-counts.ts'
+import { isGrowing } from '../../model/cluster/marked-new.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import { defineRule } from '../rule.ts'
 import { supersededByLocationName, supersededByNodeJoining } from '../shared/supersessions.ts'
@@ -62,7 +63,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   *check(datacenter) {
     const { cluster, name, racks } = datacenter
     if ((countAllRacks(datacenter) ?? 0) < 2) return
-    if (datacenter.config?.state !== undefined || datacenter.nodes.some(node => node.config.state !== undefined)) return
+    if (isGrowing(datacenter)) return
     const factors = cluster.keyspaces.map(keyspace => getReplicationFactors(keyspace)?.get(name)?.total ?? 0)
     // If the replication factor equals the number of nodes, every node stores all the data.
     if (!factors.some(rf => racks.length <= rf && rf < datacenter.nodes.length)) return
