@@ -32,6 +32,8 @@ export interface Fixture {
   readonly today: string | undefined
   readonly isolated: boolean
   readonly isOutsideGit?: boolean
+  /** The paths of the saved output that Git sees as new or modified. */
+  readonly justSaved?: readonly string[]
 }
 
 const markLinePattern =
@@ -55,6 +57,7 @@ export function parseFixture(text: string): Fixture {
   let today: string | undefined
   let isolated = false
   let isOutsideGit = false
+  const justSaved: string[] = []
   let before: Fixture['before']
   for (const section of splitSections(text)) {
     const [directive, value = ''] = section.header.split(': ')
@@ -67,8 +70,9 @@ export function parseFixture(text: string): Fixture {
     else if (directive === 'edit') before = [...contents].map(([path, content]) => ({ path, text: content }))
     else if (directive === 'removed') removePath(contents, value)
     else {
-      const [, path, state] = /^(\S+) \((utf-8-bom|utf-16|missing)\)$/.exec(section.header) ?? []
-      if (path)
+      const [, path, state] = /^(\S+) \((utf-8-bom|utf-16|missing|just saved)\)$/.exec(section.header) ?? []
+      if (state === 'just saved') justSaved.push(path!)
+      else if (path)
         metadata.set(path, state === 'missing' ? { readError: fileNotFoundError } : { encoding: state as FileEncoding })
       writeFiles(contents, { ...section, header: path ?? section.header })
       continue
@@ -90,7 +94,7 @@ export function parseFixture(text: string): Fixture {
     marks.push(...parseMarks(file))
   }
   for (const file of before ?? []) if (!contents.has(file.path)) marks.push(...parseMarks(file))
-  return { before, files, marks, cursor, version, today, isolated, isOutsideGit }
+  return { before, files, marks, cursor, version, today, isolated, isOutsideGit, justSaved }
 }
 
 function splitSections(text: string): Section[] {

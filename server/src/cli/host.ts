@@ -88,6 +88,8 @@ export interface CliHost {
   findRepositoryRoot(root: string, directory: string): string | undefined
   /** Checks whether a file is certainly in no Git repository. `path` is relative to `root`. */
   isOutsideGit?(root: string, path: string): boolean
+  /** Checks whether Git sees a file with this text as new or modified. Its path is relative to `root`. */
+  isJustSaved?(root: string, file: SourceFile): boolean
   /** Returns a value that is equal for all paths of one file, including links. Undefined if the file does not exist. */
   getFileId(root: string, path: string): string | undefined
   /** Returns the reason why an existing file cannot be edited without side effects, or undefined if it can. */

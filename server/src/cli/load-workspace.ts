@@ -1,5 +1,6 @@
 /** Builds a snapshot from files, options and foretell.yaml. Every command that reads a workspace starts here. */
 
+import { memoize } from '../core/cache/memoize.ts'
 import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { unique } from '../core/collections/lists.ts'
 import { stringifyCiSafeJson } from '../core/format/escape.ts'
@@ -42,6 +43,8 @@ export interface WorkspaceLoadOptions {
   readonly isolated?: boolean
   /** Also reads and analyzes the workspace that contains each path. */
   readonly includeWorkspace?: boolean
+  /** With `includeWorkspace`: the folders to read instead of those workspaces. */
+  readonly workspaceFolders?: readonly string[]
   /** Overrides the file with the same path. */
   readonly overlay?: SourceFile
   /** Skips the baseline that foretell.yaml names, as when `--baseline` is given. */
@@ -117,8 +120,7 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
     today: host.today(),
     isolated,
     requestedPaths: scope,
-    // Piped text may come from anywhere.
-    isOutsideGit: path => !host.pipedInput && host.isOutsideGit?.(root, path) === true,
+    ...askGit(root, host),
     unreadPaths: [...readResult.openErrors, ...readResult.unreadable],
     ...(version ? { versionOverride: version } : {}),
     ...(resolved.explicitFile ? { configFile: resolved.explicitFile } : {}),
@@ -162,6 +164,12 @@ function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspac
     },
   }
 }
+
+const askGit = (root: string, host: CliHost): WorkspaceOptions => ({
+  // Piped text may come from anywhere.
+  isOutsideGit: path => !host.pipedInput && host.isOutsideGit?.(root, path) === true,
+  isJustSaved: memoize((file: SourceFile) => host.isJustSaved?.(root, file) === true),
+})
 
 /** Throws a UsageError if it is unclear which cluster has never run, or if a file shows that it has. */
 function requireUndeployed(
@@ -279,7 +287,7 @@ function listPathsToRead(
   host: CliHost,
 ): readonly string[] {
   if (!request.includeWorkspace) return requestedPaths
-  const workspaceRoots = requestedPaths.map(path => host.resolveWorkspaceRoot(path) || '.')
+  const workspaceRoots = request.workspaceFolders ?? requestedPaths.map(path => host.resolveWorkspaceRoot(path) || '.')
   return unique([...workspaceRoots, ...request.paths])
 }
 

@@ -30,6 +30,18 @@ export function printConsequences({ consequences }: Finding, layout: TerminalLay
   return printNote('note', replaceControlCharacters(text), layout)
 }
 
+const maxItems = 6
+
+/** Prints the list of a finding that stands for several. */
+export function printItems({ root }: Finding, { width }: TerminalLayout): string[] {
+  const items = root?.items ?? []
+  const omitted =
+    items.length > maxItems ? [`There are ${items.length - maxItems + 1} more, which --verbose lists.`] : []
+  return [...items.slice(0, maxItems - omitted.length), ...omitted].flatMap(item =>
+    wordWrap(replaceControlCharacters(item), width - 4).map((line, index) => `${index === 0 ? '  - ' : '    '}${line}`),
+  )
+}
+
 export function formatOtherOccurrences({ occurrences }: Finding): string {
   return occurrences.length > 1 ? ` and ${pluralize(occurrences.length - 1, 'more location')}` : ''
 }

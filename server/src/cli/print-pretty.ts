@@ -29,6 +29,7 @@ import {
   getSeverityColor,
   printConsequences,
   printHeadline,
+  printItems,
   printNote,
 } from './print-finding-text.ts'
 import { type CheckSummary, describeCheckScope, describeEmptyCheck } from './print-json.ts'
@@ -125,6 +126,7 @@ function printInfo(finding: Finding, report: PrettyReport, layout: TerminalLayou
   return [
     ...printHeadline(finding, layout),
     `  ${layout.paint.faint(formatLocation(finding.span, report) + formatOtherOccurrences(finding))}`,
+    ...printItems(finding, layout),
     ...printNote('help', addRemedies(finding).help, layout),
   ]
 }
@@ -142,6 +144,7 @@ function printFinding(finding: Finding, explain: boolean, report: PrettyReport, 
     ...printHeadline(finding, layout),
     `  ${paint.faint(formatLocation(span, report) + formatOtherOccurrences(finding))}`,
     ...(hasExcerpt ? printSourceExcerpt(subject, width, paint, getSeverityColor(severity, paint)) : []),
+    ...(report.verbose ? [] : printItems(finding, layout)),
     ...printNote('note', report.verbose ? detail : renderText(obstacle), layout),
     ...printConsequences(finding, layout),
     ...printNote('help', help, layout),

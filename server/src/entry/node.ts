@@ -22,6 +22,7 @@ import { readWorkspaceFile, walkFiles } from './disk-files.ts'
 import { describeFileError } from './file-errors.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
 import { resolveGitBase } from './git-base.ts'
+import { isJustSaved } from './just-saved.ts'
 import { FrameWriter, validateLspFraming } from './lsp-streams.ts'
 import { readFilesAtRevision } from './revision-host.ts'
 import { queryGit } from './run-git.ts'
@@ -174,6 +175,7 @@ serveLsp(connect, (connection, client) => {
     readRevision,
     resolveRevision,
     isOutsideGit: isUriOutsideGit,
+    isJustSaved: (uri, text) => uri.startsWith('file:') && isJustSaved(fileURLToPath(uri), text),
     savePage,
     findPackageFile,
     toDiskPath: uri => (uri.startsWith('file:') ? fileURLToPath(uri) : undefined),

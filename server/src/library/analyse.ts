@@ -31,6 +31,7 @@ import { selectScenarios } from '../core/reports/select-scenarios.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
 import { stateUndeployed } from '../core/workspace/first-start/undeployed-scope.ts'
 import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
+import { listCapturedClusters, listSupersededOutputs } from '../core/workspace/named-captures.ts'
 import { type Snapshot, summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
@@ -61,6 +62,11 @@ export interface Options {
   readonly notDeployed?: boolean
   /** The cluster that `notDeployed` is about, if the files have several. */
   readonly cluster?: string
+  /**
+   * The paths of the files whose saved output shows the cluster now. It replaces the other output of that cluster,
+   * which is taken to be of an unknown age.
+   */
+  readonly captures?: readonly string[]
 }
 
 export type { CheckReport, FailureReport, NodesReport, ResilienceReport }
@@ -97,8 +103,9 @@ export interface Analysis {
 }
 
 /**
- * Analyzes files as one workspace. Throws a RangeError for an unknown Cassandra version, and for `notDeployed` if the
- * cluster is unclear or a file shows that it has run. Otherwise it never throws because of a file's contents.
+ * Analyzes files as one workspace. Throws a RangeError for an unknown Cassandra version or capture, and for
+ * `notDeployed` if the cluster is unclear or a file shows that it has run. Otherwise it never throws because of a
+ * file's contents.
  */
 export function analyse(files: Iterable<File>, options: Options = {}): Analysis {
   const version = options.cassandra === undefined ? undefined : parseCassandraVersion(options.cassandra)
@@ -108,16 +115,23 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
         `Expected one of ${allVersionSeries.join(', ')}, with an optional patch number.`,
     )
 
+  const sources = [...files].map(removeByteOrderMark)
+  const captures = new Set(options.captures)
+  const unknown = [...captures].find(path => !sources.some(file => file.path === path))
+  if (unknown !== undefined) throw new RangeError(`Option captures names "${unknown}", which is not among the files.`)
+
   const createSnapshot = (set: readonly File[], undeployed?: UndeployedStatement) => {
     const workspace = createWorkspace({
       today: options.today ?? today(),
       ...(version ? { versionOverride: version } : {}),
       undeployed,
+      neverExcluded: captures,
     })
     workspace.apply({ set })
+    if (captures.size > 0 && listCapturedClusters(workspace.snapshot(), captures).length > 0)
+      workspace.apply({ remove: listSupersededOutputs(workspace.snapshot(), captures) })
     return workspace.snapshot()
   }
-  const sources = [...files].map(removeByteOrderMark)
   const snapshot = createSnapshot(sources)
   const undeployed = options.notDeployed ? requireUndeployed(snapshot, options.cluster) : undefined
 

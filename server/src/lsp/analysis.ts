@@ -3,11 +3,13 @@
  * parse keeps its last good text, and pasted output counts as a file.
  */
 
+import type { SourceFile } from '../core/source/source-file.ts'
 import { detectFileKindByName, isCassandraYamlByContent } from '../core/syntax/file-kind.ts'
 import type { LastGoodAnalysis } from '../core/workspace/last-good-files.ts'
 import { placePastedOutput } from '../core/workspace/pasted-output.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
+import { isJustSaved } from './just-saved.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import type { SyncedWorkspace } from './synced-workspace.ts'
 import { type Analysis, syncWorkspace } from './synced-workspace.ts'
@@ -50,7 +52,14 @@ export function applyChanges(session: LanguageServerSession): void {
   const askHost = (uri: string | undefined) => uri !== undefined && session.host.isOutsideGit?.(uri) === true
   const isOutsideGit = (path: string) => askHost(pathToUri(session.roots, path))
   const options = session.areOptionsStale
-    ? { today, isOutsideGit, openPaths, undeployed: session.undeployed, ...toWorkspaceVersionOptions(session) }
+    ? {
+        today,
+        isOutsideGit,
+        isJustSaved: (file: SourceFile) => isJustSaved(session, file),
+        openPaths,
+        undeployed: session.undeployed,
+        ...toWorkspaceVersionOptions(session),
+      }
     : undefined
   session.areOptionsStale = false
   syncWorkspace(session.main, options)

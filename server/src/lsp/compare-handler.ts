@@ -28,6 +28,7 @@ import { getFilesSnapshot } from './analysis.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
 import { addChanges, groupDiagnosticsByUri } from './diagnostics.ts'
+import { isJustSaved } from './just-saved.ts'
 import { setChanges, setComparisonBase } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { inTimeSlices } from './time-slices.ts'
@@ -70,6 +71,7 @@ async function analyzeInBackground(session: LanguageServerSession, files: readon
   const getOptions = () => ({
     today: session.host.today(),
     undeployed: session.undeployed,
+    isJustSaved: (file: SourceFile) => isJustSaved(session, file),
     ...toWorkspaceVersionOptions(session),
   })
   const workspace = session.main.workspace.createRevision(getOptions())

@@ -51,6 +51,8 @@ export interface LanguageServerHost {
   ): { readonly gitFolder: string; readonly commit?: string } | undefined
   /** Checks whether a file is certainly in no Git repository. Not available without a file system. */
   isOutsideGit?(uri: string): boolean
+  /** Checks whether Git sees a file with this text as new or modified. Not available without a file system. */
+  isJustSaved?(uri: string, text: string): boolean
   /**
    * Writes a page to a file that the editor can open. Resolves to its URI, or to undefined on failure. Not available
    * without a file system.

@@ -204,8 +204,14 @@ export function setUndeployed(session: LanguageServerSession, undeployed: Langua
 }
 
 export function setComparisonBase(session: LanguageServerSession, base: LanguageServerSession['base']): void {
+  const hasMoved = (base?.commits ?? '') !== (session.base?.commits ?? '')
   session.base = base
   setChanges(session, undefined)
+  // After a commit, output that was just saved is no longer the present.
+  if (hasMoved && session.main.workspace.snapshot().clusters.some(({ observed }) => observed)) {
+    session.areOptionsStale = true
+    scheduleFullPass(session)
+  }
   session.output.onBaseChanged()
 }
 

@@ -155,7 +155,9 @@ describe('a plan', () => {
   })
 
   test('follows what saved output settles, and what only it shows', async () => {
-    expect(await listUnmet('rolling-restart', healthy + withKeyspaces("'dc1': 3, 'lima': 3") + savedOutput)).toEqual([])
+    expect(
+      await listUnmet('rolling-restart cluster.txt', healthy + withKeyspaces("'dc1': 3, 'lima': 3") + savedOutput),
+    ).toEqual([])
     const moved = `${healthy}\n#- dc1/db3/cassandra-rackdc.properties\ndc=dc1\nrack=r9\n${savedOutput}`
     expect(await listUnmet('rolling-restart', moved)).toEqual(['Restart datacenter dc1'])
   })

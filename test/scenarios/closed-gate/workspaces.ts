@@ -55,7 +55,11 @@ ${formatDescribeCluster(ring, { orders: 'dc1=3', stock: 'dc1=3' }, 'prod')}
 `
 
 export const snapshotOf = (fixture: string) => buildSnapshot(parseFixture(fixture))
-export const open = (fixture: string) => analyse(parseFixture(fixture).files.map(({ path, text }) => ({ path, text })))
+/** The saved output is the present. */
+export function open(fixture: string) {
+  const files = parseFixture(fixture).files.map(({ path, text }) => ({ path, text }))
+  return analyse(files, { captures: files.flatMap(({ path }) => (path === 'cluster.txt' ? path : [])) })
+}
 export const run = async (command: string, fixture: string) =>
   (await printOnFixture(command, fixture)).replace(/\s+/g, ' ')
 

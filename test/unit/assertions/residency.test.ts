@@ -66,7 +66,7 @@ describe('the assertion', () => {
     expect(await judge(threeSites + schema(topology("'dc1': 3")) + broken + asserting())).toMatch(/cannot be checked$/)
   })
 
-  test('fails if only saved output shows the replicas', async () => {
+  test('fails if present output shows the replicas, and is undecided if found output does', async () => {
     const saved = `#- describecluster.txt
 Cluster Information:
 \tName: prod
@@ -76,7 +76,10 @@ Keyspaces:
 \tcustomers -> Replication class: NetworkTopologyStrategy {dc1=3, dc3=2}
 `
     const files = threeSites + schema(topology("'dc1': 3")) + saved + asserting()
-    expect(await judge(files)).toMatch(/^error .* 2 replicas are in dc3$/)
+    expect(await judge(files)).toMatch(/^info .* cannot be checked$/)
+
+    const { findings } = buildSnapshot(parseFixture(files.replace('describecluster.txt', '$& (just saved)')))
+    expect(findings.find(finding => finding.rule === 'assertions/failed')?.headline).toMatch(/2 replicas are in dc3$/)
   })
 
   test('does not apply to a container for developers', async () => {

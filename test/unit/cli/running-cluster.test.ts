@@ -56,7 +56,7 @@ describe('simulate', () => {
     const text = formatStatus(nodes) + formatDescribeCluster([...nodes, dead], { shop: 'dc1=3' }) + formatRing(nodes)
     const result = await simulateQuorum({ 'cluster.txt': text }, '--lose 10.1.0.3')
     expect(result.verdict).toBe('partial')
-    expect(result.assuming).toContain('10.1.0.2 is replacing the dead node 10.1.0.99')
+    expect(result.assuming).toContain('10.1.0.2 may be replacing the dead node 10.1.0.99')
   })
 
   test('a range that is too narrow for any key does not count', async () => {

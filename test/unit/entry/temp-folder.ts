@@ -18,6 +18,7 @@ export interface TempFolder {
 /** Creates a temporary folder from entries by path: text, bytes, or `{ to }` for a symbolic link. */
 export function createTempFolder(
   files: Readonly<Record<string, string | Buffer | { readonly to: string }>>,
+  workingFolder = '.',
 ): TempFolder {
   const path = realpathSync.native(mkdtempSync(join(tmpdir(), 'foretell-')))
   onTestFinished(() => rmSync(path, { recursive: true, force: true }))
@@ -42,7 +43,7 @@ export function createTempFolder(
         startLanguageServer: async () => undefined,
         startMcpServer: async () => undefined,
       }
-      return { status: await runCommandLine(argv, createNodeJsCliHost(path, hostOptions)), output }
+      return { status: await runCommandLine(argv, createNodeJsCliHost(join(path, workingFolder), hostOptions)), output }
     },
   }
 }

@@ -38,7 +38,8 @@ export type AssertionResult =
       readonly hasNoRemedy?: true
       readonly datacenters: readonly string[]
     }
-  | { readonly kind: 'undecidable'; readonly missing: string; readonly help?: Wording }
+  /** `isDisputed` if it fails only on found output that differs from the files. */
+  | { readonly kind: 'undecidable'; readonly missing: string; readonly help?: Wording; readonly isDisputed?: true }
   /** No known fact contradicts the assertion, but it cannot be proven either. */
   | { readonly kind: 'unrefuted'; readonly detail: string }
   /** The assertion names an entity that is not in this cluster. */

@@ -16,6 +16,8 @@ import { getPreparation, type PreparedCluster } from '../model/cluster/prepared-
 import type { Fault } from '../model/fault.ts'
 import { adviseOnRivals, describeRivals, listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
 import { superuserReadLevel } from '../model/keyspace/logins.ts'
+import { getDeclaredCluster } from '../model/observed/declared-cluster.ts'
+import { listDisputes } from '../model/observed/differences.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { SurvivalAssertion, ValidAssertion } from '../project-config/assertion.ts'
 import { listSingleFailures } from '../simulation/assessment/single-failures.ts'
@@ -32,6 +34,7 @@ import { listClusterFaults } from '../simulation/verdict/cluster-faults.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import { findUnconfirmed } from '../simulation/verdict/doubts.ts'
 import { ordinaryRoleAssumption } from '../simulation/wording/dependency-messages.ts'
+import { describeMismatch } from '../simulation/wording/difference-messages.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import { blameFault, locateFault, offerSuppression } from '../simulation/wording/fault-messages.ts'
 import { toFailureUnit } from '../simulation/wording/unit-names.ts'
@@ -58,8 +61,15 @@ import {
 
 const getResultCache: (cluster: Cluster) => Map<string, AssertionResult> = memoize(() => new Map())
 
-/** Evaluates an assertion. Results are cached by cluster and by the content of the assertion, ignoring its spans. */
-export function evaluateAssertion(
+/** Evaluates an assertion on the files, whatever found output says. */
+export const evaluateAssertion = (
+  cluster: Cluster,
+  assertion: ValidAssertion,
+  options?: AssertionOptions,
+): AssertionResult => evaluateCached(getDeclaredCluster(cluster), assertion, options)
+
+/** Results are cached by cluster and by the content of the assertion, ignoring its spans. */
+function evaluateCached(
   cluster: Cluster,
   assertion: ValidAssertion,
   options: AssertionOptions = { samplesRings: true },
@@ -79,6 +89,17 @@ export function settleAssertion(
   assertion: ValidAssertion,
   workspace: WorkspaceContext,
 ): AssertionResult {
+  const declared = getDeclaredCluster(cluster)
+  const result = settleOnFiles(declared, assertion, workspace)
+  if (declared === cluster || result.kind === 'failed') return result
+
+  // Found output may be old, so it refutes nothing. It may also be right.
+  if (evaluateCached(getRunningCluster(cluster), assertion).kind !== 'failed') return result
+  const missing = `it fails on the saved output, and ${describeMismatch(listDisputes(cluster))}`
+  return { kind: 'undecidable', missing, help: 'Save the output again', isDisputed: true }
+}
+
+function settleOnFiles(cluster: Cluster, assertion: ValidAssertion, workspace: WorkspaceContext): AssertionResult {
   const completed = completeCluster(cluster)
   const result = settle(hasKnownNodes(cluster) ? cluster : completed, assertion, workspace)
   // Beside known nodes, assumed ones can only refute.

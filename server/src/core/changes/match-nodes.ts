@@ -1,22 +1,40 @@
 /**
- * Matches the nodes of two revisions by address, tokens, name and file, in that order. Renaming a folder or moving a
- * directory tree therefore does not count as replacing nodes, and neither does giving a node a new address under its
- * old name.
+ * Matches the nodes of two revisions by address, replace option, tokens, name and file, in that order. Renaming a
+ * folder or moving a directory tree therefore does not count as replacing nodes, and neither does giving a node a new
+ * address under its old name.
  */
 
 import { isLoopback } from '../ip/ip-network.ts'
 import type { Node } from '../model/node/node.ts'
+import { findReplacement } from '../model/node/replacement.ts'
+import { isOnlyObserved } from '../model/observed/cluster-membership.ts'
 import { knownValue } from '../source/fact.ts'
 import { isPersistent, listStorageLocations } from './deployment/storage-changes.ts'
 import { type MatchResult, matchByKeys } from './match-by-keys.ts'
 
 export function matchNodesAcrossRevisions(before: readonly Node[], after: readonly Node[]): MatchResult<Node> {
+  // The entry of saved output for a node's old address must not take the place of its files.
+  const hasFiles = (node: Node): boolean => !isOnlyObserved(node)
+  if (before.every(hasFiles) && after.every(hasFiles)) return matchNodes(before, after)
+
+  const first = matchNodes(before.filter(hasFiles), after.filter(hasFiles)).pairs
+  const paired = new Set(first.flatMap(pair => [pair.before, pair.after]))
+  const isFree = (node: Node): boolean => !paired.has(node)
+  const rest = matchNodes(before.filter(isFree), after.filter(isFree))
+  const byNode = new Map([...first, ...rest.pairs].map(pair => [pair.after, pair]))
+  return { ...rest, pairs: after.flatMap(node => byNode.get(node) ?? []) }
+}
+
+function matchNodes(before: readonly Node[], after: readonly Node[]): MatchResult<Node> {
+  const edited = new Set(after)
   return matchByKeys(before, after, [
     // Staging and production may have the same addresses.
     node => joinKey(getClusterName(node), getAddressKey(node), node.name),
     node => joinKey(getClusterName(node), getAddressKey(node)),
     node => joinKey(getAddressKey(node), node.name),
     getAddressKey,
+    // A replacement takes the place of the node that it names, under any name.
+    node => (edited.has(node) ? findReplacement(node)?.target : getAddressKey(node)),
     getTokenKey,
     node => joinKey(getClusterName(node), node.name),
     node => node.name,

@@ -10,7 +10,7 @@ import { prepareClients } from '../model/client/prepare-clients.ts'
 import { getRingReplication, getWorkloads, listReplicaDatacenters } from '../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'
 import { hasAllRacks, isClusterComplete } from '../model/cluster/knowledge.ts'
-import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
+import { areLoginsOff, authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
 import { selectKeyspaceRequests } from '../simulation/requests/select-requests.ts'
 import { omitAssumedInJoining } from '../simulation/requests/workload-requests.ts'
 import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
@@ -39,7 +39,7 @@ export interface ReplicaLayout {
   readonly isPlacementSameInBothStrategies: boolean
   /** Datacenters that foretell.yaml declares as not rebuilt yet. */
   readonly joiningDatacenters: ReadonlySet<string>
-  /** User keyspaces with known replication, and `system_auth` if authentication is enabled or the files define it. */
+  /** User keyspaces with known replication, and `system_auth` if logins are on, or defined and not known to be off. */
   readonly keyspaces: ReadonlyMap<string, KeyspaceLayout>
 }
 
@@ -48,7 +48,7 @@ export const getReplicaLayout: (cluster: Cluster) => ReplicaLayout = memoize(clu
     cluster.datacenters.flatMap(({ name, nodes }) => nodes.map(node => [node.name, name] as const)),
   ),
   ...describeRing(cluster),
-  keyspaces: indexLayouts(cluster, cluster.keyspaces, true),
+  keyspaces: indexLayouts(cluster, cluster.keyspaces, !areLoginsOff(cluster)),
 }))
 
 /** Returns the layout with one keyspace and without the nodes, which costs far less in a large cluster. */

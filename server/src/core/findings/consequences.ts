@@ -27,7 +27,9 @@ export function dropIdleCauses(findings: readonly Finding[]): readonly Finding[]
  */
 export function foldConsequences(findings: readonly Finding[]): readonly Finding[] {
   if (findings.every(({ causedBy }) => causedBy === undefined)) return foldSharedRoots(dropQuietFindings(findings))
-  const byCause = groupBy(findings, createCauseLookup(findings))
+  // The items of a list are folded at their root, where each keeps its sentence.
+  const findCause = createCauseLookup(findings)
+  const byCause = groupBy(findings, finding => (finding.root?.items?.length ? undefined : findCause(finding)))
   const causes = (byCause.get(undefined) ?? []).map(finding => addConsequences(finding, byCause.get(finding.id)))
   return foldSharedRoots(dropQuietFindings(causes))
 }

@@ -14,6 +14,7 @@ import { nameClusters } from '../model/cluster/name-clusters.ts'
 import type { ClaimedLocationEntity, Entity, FileEntity, HostEntity } from '../model/entity.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { indexNodesByFile, type Node } from '../model/node/node.ts'
+import { listSetAsideMembers } from '../model/observed/cluster-membership.ts'
 import type { FixContext } from '../rules/rule.ts'
 import { knownValue } from '../source/fact.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
@@ -71,7 +72,8 @@ export function createEntityResolver(
   provider: EntityNameProvider = defaultNameProvider,
 ): EntityResolver {
   const clusterByNode = new Map<Node, Cluster>()
-  for (const cluster of model.clusters) for (const node of cluster.nodes) clusterByNode.set(node, cluster)
+  for (const cluster of model.clusters)
+    for (const node of [...cluster.nodes, ...listSetAsideMembers(cluster)]) clusterByNode.set(node, cluster)
   const listFileNodes = (path: string): readonly Node[] => [
     ...indexNodesByFile(model.nodes)(path),
     ...indexNodesByFile(model.templates)(path),

@@ -19,6 +19,7 @@ const maxRelated = 3
 export function foldSharedRoots(findings: readonly Finding[]): readonly Finding[] {
   const getKey = (finding: Finding): string | Finding => {
     const { rule, root, occurrences } = finding
+    if (root?.items) return root.items.length > 0 ? root.key : finding
     return root && occurrences.every(other => other.root?.key === root.key) ? `${rule} ${root.key}` : finding
   }
   return [...groupBy(findings, getKey)].map(([key, group]) => (typeof key === 'string' ? showAtRoot(group) : key))
@@ -39,13 +40,16 @@ function showAtRoot(group: readonly Finding[]): Finding {
   const links = [lead, ...others].flatMap(finding => findLocated(finding)?.related ?? [])
   const helpText = wording ? sanitizeMessage(wording.help) : lead.helpText
 
+  const items = lead.root!.items && group.flatMap(({ root }) => root!.items!).map(sanitizeMessage)
+
   const place = {
+    ...(items && { root: { ...lead.root!, items } }),
     span: located?.span ?? resolveOrigin(span),
     headline: wording ? sanitizeMessage(wording.headline) : lead.headline,
     help: renderText(helpText),
     helpText,
     helpParts: wording ? undefined : lead.helpParts,
-    ...addDetail(lead, further.length > 0 && `Also: ${further.join('; ')}.`),
+    ...addDetail(lead, items?.join(' ') ?? (further.length > 0 && `Also: ${further.join('; ')}.`)),
     related: [...new Map(links.map(link => [`${getSpanKey(link.span)} ${link.message}`, link])).values()].slice(
       0,
       Math.max(maxRelated, located?.related.length ?? 0),

@@ -84,7 +84,8 @@ const languageByExtension: readonly (readonly [RegExp, string])[] = [
 ]
 
 function buildFile({ header, lines: allLines }: Section): PageBlock {
-  const [, path = header, patch, removedKey] = /^(\S+) \((patch)(?:, without (\w+))?\)$/.exec(header) ?? []
+  const [, path = header, patch, removedKey] =
+    /^(\S+) \((?:just saved|(patch)(?:, without (\w+))?)\)$/.exec(header) ?? []
   const hasText = ({ text }: CodeLine) => text.trim() !== ''
   const lines = allLines.slice(Math.max(0, allLines.findIndex(hasText)), allLines.findLastIndex(hasText) + 1)
   if (removedKey && lines.length === 0) return createTextBlock(`\`${removedKey}\` is removed from \`${path}\`.`)

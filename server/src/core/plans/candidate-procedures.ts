@@ -3,11 +3,11 @@
 import { isSeriesBefore } from '../catalog/cassandra-version.ts'
 import { listResizedDatacenters } from '../changes/changed-factors.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
+import { findMissingOption, findPendingReplacement, listEditedReplacements } from '../changes/replacements.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { isNameBeingAdded } from '../model/cluster/marked-new.ts'
 import { getClientEncryption, getInternodeEncryption } from '../model/node/encryption.ts'
-import { getJvmFacts } from '../model/node/jvm-facts.ts'
 import { getNodeDatacenter, type Node } from '../model/node/node.ts'
 import { getBooleanSetting, getClassSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
@@ -81,13 +81,12 @@ function listNewHosts(datacenter: string, nodes: readonly Node[]): readonly NewH
   })
 }
 
-function listNodeCandidates({
-  before,
-  after,
-  added,
-  removed,
-  nodes: nodePairs,
-}: ChangedCluster): readonly CandidateProcedure[] {
+function listNodeCandidates(change: ChangedCluster): readonly CandidateProcedure[] {
+  const { before, after, removed, nodes: nodePairs } = change
+  const replacements = listEditedReplacements(change).filter(({ stage, dead }) => stage === 'pending' && dead)
+  const added = change.added.filter(
+    node => !replacements.some(other => other.node === node && other.obstacle !== 'inherited'),
+  )
   const [oldNames, newNames] = [new Set(listDatacenterNames(before)), new Set(listDatacenterNames(after))]
   const grown = [...newNames].filter(
     name =>
@@ -98,19 +97,26 @@ function listNodeCandidates({
     ...grown.map(datacenter => createCandidate('add-node', { datacenter, hosts: listNewHosts(datacenter, added) })),
     ...decommissioned
       .slice(0, maxCandidatesPerProcedure)
-      .map(({ name }) => createCandidate('decommission', { node: name })),
+      .map(({ name, observed }) =>
+        createCandidate(observed?.state === 'down' ? 'remove-node' : 'decommission', { node: name }),
+      ),
+    ...replacements.flatMap(({ node, dead, obstacle }) => {
+      const to = knownValue(node.addresses.effectiveBroadcast)
+      return obstacle === 'inherited'
+        ? []
+        : createCandidate('replace-node', { node: dead!.name, ...omitUndefined({ to }) })
+    }),
     ...nodePairs
       .flatMap(pair => {
         const [from, to] = [pair.before, pair.after].map(node => knownValue(node.addresses.effectiveBroadcast))
-        return from !== undefined && to !== undefined && from !== to && !isReplacing(pair.after)
+        const keepsDisk = !findPendingReplacement(change, pair.after) && !findMissingOption(change, pair)
+        return from !== undefined && to !== undefined && from !== to && keepsDisk
           ? [createCandidate('change-address', { node: pair.before.name, to })]
           : []
       })
       .slice(0, maxCandidatesPerProcedure),
   ]
 }
-
-const isReplacing = (node: Node) => getJvmFacts(node).properties.has('cassandra.replace_address_first_boot')
 
 /** The limit for candidates of one procedure. Further candidates would be similar. */
 const maxCandidatesPerProcedure = 3

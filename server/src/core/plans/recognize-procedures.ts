@@ -59,6 +59,8 @@ export function recognizeProcedures(
 function isApplicable(name: string, { before, keyspaces }: ChangedCluster): boolean {
   // An image tag or a resource has one version for all its nodes, so the edit cannot show the order of the rollout.
   if (name === 'upgrade') return !before.nodes.some(({ deployed }) => deployed?.version)
+  // Only the new node's own seed list matters, so one edit may do several steps. The rules review a replacement.
+  if (name === 'replace-node') return false
   // Naming the next step would lead to the decommission of the only nodes that have the data.
   if (name === 'remove-datacenter')
     return !keyspaces.pairs.some(pair => listReplicationRisks(pair).some(({ kind }) => kind === 'data-lost'))

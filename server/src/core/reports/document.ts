@@ -206,3 +206,6 @@ function renderCell(cell: ReportTableCell): string {
 export function renderMarkdownTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
   return [columns, columns.map(() => '---'), ...rows].map(cells => `| ${cells.join(' | ')} |`).join('\n')
 }
+
+export const buildWarningBlocks = (text: string | undefined): readonly ReportBlock[] =>
+  text ? [{ kind: 'statuses', lines: [{ status: 'WARN', text }] }] : []

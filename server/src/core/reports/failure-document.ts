@@ -155,7 +155,7 @@ function buildClusterBlocks(
 ): readonly ReportBlock[] {
   const { subject, assessment } = page
   // Whoever reads only the first line must not take an OK for an all-clear.
-  const above = canWork(assessment) ? page.lines.filter(({ fault }) => fault) : []
+  const above = page.lines.filter(({ fault, isDispute }) => isDispute || (fault && canWork(assessment)))
   const others = page.lines.filter(line => !above.includes(line))
   const below = { ...page, lines: page.surface === 'editor' ? others.map(withEditorHelp) : others }
   const lines = [

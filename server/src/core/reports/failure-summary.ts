@@ -17,6 +17,7 @@ import {
 } from '../simulation/verdict/assess-failure.ts'
 import { selectBlockingFaults } from '../simulation/verdict/cluster-faults.ts'
 import { describeFailingDefaults, describeReplacedRequests } from '../simulation/wording/default-level-messages.ts'
+import { warnOfDisputes } from '../simulation/wording/difference-messages.ts'
 import { describeDoubts, formatDoubt, formatEditorDoubt } from '../simulation/wording/doubt-messages.ts'
 import { describeFaults } from '../simulation/wording/fault-messages.ts'
 import { describeBlockedMigrations } from '../simulation/wording/migration-messages.ts'
@@ -68,6 +69,8 @@ export function listSummaryLines(
 
   const { network, isNetworkKnown } = getClusterAnalysisInput(scenario.cluster)
   const oversized = describeOversizedTunnels(network)
+  // The gate names the differences among its reasons.
+  const disputes = !scenario.isStrict && warnOfDisputes(scenario.cluster)
   const migrations = describeBlockedMigrations({ subject, assessment, failure })
   // These two warnings qualify a good result. They add nothing if requests fail anyway.
   const defaults =
@@ -102,6 +105,7 @@ export function listSummaryLines(
       isInGate: blocking.some(({ span }) => span === first.span),
       ...(first.unstartable.length > 0 && { isRestartError: true as const }),
     })),
+    ...(disputes ? [{ ...createLine('WARN', disputes), isDispute: true as const }] : []),
     ...(oversized ? [createLine('WARN', oversized)] : []),
     ...(idleTunnels.length > 0 && isNetworkKnown
       ? [createLine('OK', msg`No traffic between nodes uses [tunnel|tunnels] ${idleTunnels}.`)]

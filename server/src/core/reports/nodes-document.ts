@@ -10,7 +10,7 @@ import type { OmittedFile } from '../model/set-aside-files.ts'
 import { describeSavedSource, describeUnpairedNodes } from '../simulation/scenario/saved-state.ts'
 import { dirName } from '../source/source-file.ts'
 import { listNotAnalyzed, notAnalyzedHeading } from './coverage-text.ts'
-import { buildReportListBlock, emptyWorkspaceHelp, type ReportBlock } from './document.ts'
+import { buildReportListBlock, buildWarningBlocks, emptyWorkspaceHelp, type ReportBlock } from './document.ts'
 import { buildMeshHostsBlock } from './mesh/mesh-hosts-report.ts'
 import type {
   NodesReport,
@@ -99,7 +99,7 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
   const nodes = cluster.nodes.toSorted((a, b) => getSortIndex(a) - getSortIndex(b))
 
   const seeds = new Set(nodes.flatMap(({ seedNodes }) => (Array.isArray(seedNodes) ? seedNodes : [])))
-  const unpaired = cluster.snapshot?.unpaired ?? []
+  const { unpaired = [], warning } = cluster.snapshot ?? {}
   // Files that a whole datacenter or rack shares stand for an unknown number of hosts. An unpaired node is one of the
   // members that saved output already lists, so counting it would count that host twice.
   const size =
@@ -145,6 +145,7 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
         ...(unpaired.length > 0 ? [describeUnpairedNodes(unpaired)] : []),
       ],
     },
+    ...buildWarningBlocks(warning),
     ...settings,
     keyspaces.length === 0
       ? { kind: 'footnote', text: 'No keyspaces were found for this cluster.' }

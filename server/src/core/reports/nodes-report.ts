@@ -14,12 +14,13 @@ import type { InputState } from '../model/input-state.ts'
 import type { StandaloneMesh } from '../model/mesh/standalone-meshes.ts'
 import type { Node } from '../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
-import { findListSource, listUnpairedDeclarations } from '../model/observed/cluster-membership.ts'
+import { findListSource, listAllNodes, listUnpairedDeclarations } from '../model/observed/cluster-membership.ts'
 import type { ObservedNode } from '../model/observed/observed.ts'
 import { findPrintedSetting } from '../model/observed/observed-settings.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import type { OmittedFiles } from '../model/omitted-files.ts'
 import { getSavedState } from '../simulation/scenario/saved-state.ts'
+import { warnOfDisputes } from '../simulation/wording/difference-messages.ts'
 import { isGuessed } from '../source/basis.ts'
 import { type Fact, known, knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
@@ -108,9 +109,14 @@ export interface ReportedCluster {
   readonly cluster: string
   /**
    * The saved outputs that belong to the cluster. `unpaired` names the nodes from files that `nodes` lists again
-   * in the form `snapshot`, because it is unknown which member each of them is.
+   * in the form `snapshot`, because it is unknown which member each of them is. `warning` says how found
+   * output differs from the files.
    */
-  readonly snapshot?: { readonly files: readonly string[]; readonly unpaired?: readonly string[] }
+  readonly snapshot?: {
+    readonly files: readonly string[]
+    readonly unpaired?: readonly string[]
+    readonly warning?: string
+  }
   readonly release: { readonly line: string; readonly stated: boolean }
   readonly datacenters: readonly string[]
   readonly nodes: readonly ReportedNode[]
@@ -177,7 +183,7 @@ export function prepareNodesReportForOutput(report: NodesReport, formatPath: (pa
 }
 
 function toReportedCluster(cluster: Cluster, settings: readonly string[]): ReportedCluster {
-  const { name, version, nodes, unpairedNodes = [] } = cluster
+  const { name, version } = cluster
   const running = getRunningCluster(cluster)
   const runningNodes = new Map(running.nodes.map(node => [node.declared, node]))
   const datacenters = new Set([...running.datacenters, ...cluster.datacenters].map(datacenter => datacenter.name))
@@ -186,12 +192,15 @@ function toReportedCluster(cluster: Cluster, settings: readonly string[]): Repor
   )
   const unpaired = listUnpairedDeclarations(cluster).map(node => node.name)
   const state = getSavedState(cluster, false)
+  const warning = warnOfDisputes(cluster)
   return {
     cluster: name,
-    ...(state && { snapshot: { files: state.files, ...(unpaired.length > 0 && { unpaired }) } }),
+    ...(state && {
+      snapshot: { files: state.files, ...(unpaired.length > 0 && { unpaired }), ...(warning && { warning }) },
+    }),
     release: { line: version.series, stated: version.stated },
     datacenters: [...datacenters],
-    nodes: [...nodes, ...unpairedNodes].map(node => toReportedNode(runningNodes.get(node) ?? node, cluster, settings)),
+    nodes: listAllNodes(cluster).map(node => toReportedNode(runningNodes.get(node) ?? node, cluster, settings)),
     keyspaces: keyspaces.map(toReportedKeyspace),
     clients: cluster.clients.flatMap(toReportedClients),
   }

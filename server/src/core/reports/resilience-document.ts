@@ -22,7 +22,7 @@ import {
 import { getVerdictStatus } from '../simulation/wording/summary-lines.ts'
 import type { Coverage } from '../source/not-analyzed.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { noClusterText, type ReportBlock, verboseOffer } from './document.ts'
+import { buildWarningBlocks, noClusterText, type ReportBlock, verboseOffer } from './document.ts'
 import { type ClusterAnswer, mergeEqualAnswers } from './equal-answers.ts'
 import { askAboutWorkspace } from './fact-request.ts'
 import { listScorecardSteps, toStepBlock } from './next-steps.ts'
@@ -154,9 +154,6 @@ export const buildScorecardBlock = (lines: readonly ScorecardLine[]): ReportBloc
     details: line.reason ? [line.reason] : [],
   })),
 })
-
-const buildWarningBlocks = (text: string | undefined): readonly ReportBlock[] =>
-  text ? [{ kind: 'statuses', lines: [{ status: 'WARN', text }] }] : []
 
 /** Without `verbose`, the tables have only the levels in use. */
 export function buildResilienceTables(page: ResilienceTextReportData, verbose: boolean): readonly ReportBlock[] {

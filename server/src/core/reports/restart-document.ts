@@ -51,6 +51,11 @@ export function buildRestartBlocks(
   const heading = `Rolling restart${plan.isReplicationEntered ? ', with the replication that you entered' : ''}`
   const notes = [...describeInterruptions(interruptedWorkloads, cluster), ...conditions]
 
+  if (plan.isDisputed)
+    return buildReportListBlock(heading, [
+      `Do not restart a node before you have saved the output again, because ${sequentialReason}.`,
+    ])
+
   // If some nodes must not be restarted now, that comes first, and the others are only offered one at a time.
   if (blockedNodes.length > 0) {
     const maxNames = verbose ? nodes.length : maxNodesPerBatch

@@ -155,6 +155,11 @@ export interface SharedRoot {
   readonly span: Span
   /** Speaks of all of them. Without it, the first stands for the others. */
   readonly wording?: { readonly headline: string; readonly help: string }
+  /**
+   * With these, findings of all rules share the root, and each adds its sentences to a list below `wording`. One
+   * without any is shown there only as a consequence.
+   */
+  readonly items?: readonly string[]
 }
 
 /** A problem as a rule reports it. Combined with the rule's metadata, it becomes a finding. */

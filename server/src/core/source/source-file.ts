@@ -60,6 +60,11 @@ export const fileNotFoundError = 'no such file or folder'
 /** The name of the in-memory file that holds pasted command output. */
 export const pastedFileName = '<pasted>'
 
+/** The in-memory folder in which a plan describes what only saved output knows. */
+export const standInFolderName = '~snapshot'
+
+export const isStandInPath = (path: string): boolean => `/${path}`.includes(`/${standInFolderName}/`)
+
 /** Returns the last segment of a path. */
 export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1)

@@ -2,6 +2,7 @@
  * Recognizes text that has no file name, such as standard input. Parsers and deployment readers select files by name,
  * so the text gets a name that they accept.
  */
+import { baseName, pastedFileName } from '../source/source-file.ts'
 import { looksLikeCql } from './cql/detection.ts'
 import { hasComposeStructure } from './deployment-candidates.ts'
 import { parseFile } from './file-kind.ts'
@@ -44,3 +45,6 @@ export const detectableFormats =
 export function detectPathByContent(text: string): string | undefined {
   return detectors.find(([, matches]) => matches(text))?.[0]
 }
+
+export const isPipedOrPasted = (path: string): boolean =>
+  baseName(path) === pastedFileName || baseName(path).startsWith(stdinName)

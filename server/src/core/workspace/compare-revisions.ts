@@ -17,6 +17,7 @@ import type { MeshHost } from '../model/mesh/mesh.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { listCopies } from '../rules/identity/copies/find-copies.ts'
 import { dirName } from '../source/source-file.ts'
+import { getSpanKey } from '../source/span.ts'
 import { runChangeRules, runRevisionRules, runTemplateEditRules } from './check-subjects.ts'
 import { finalizeChangeFindings } from './finalize-findings.ts'
 import { createHarmContext, isPossibleAfter } from './fix-harms/assess-fixes.ts'
@@ -43,11 +44,12 @@ export function compareRevisions(
   comparison: ModelComparison = compareSnapshots(before, after),
 ): RevisionComparison {
   const resolver = createEntityResolver(after)
+  const [oldFindings, newFindings] = [omitSharedOutput(before, after), omitSharedOutput(after, before)]
   const previous = {
-    findings: before.findings,
+    findings: oldFindings,
     resolver: createEntityResolver(before, mapToCurrentNames(comparison, before, after)),
   }
-  const current = { findings: after.findings, resolver }
+  const current = { findings: newFindings, resolver }
 
   const addedNodePaths = new Set(
     comparison.clusters.flatMap(cluster => cluster.added.flatMap(node => [...getNodeFilePaths(node)])),
@@ -80,6 +82,17 @@ export function compareRevisions(
     ),
     fixed: subtractFindings(current, previous),
   }
+}
+
+/**
+ * Both revisions have the same output. So a difference from found output only restates the edit, and a finding on one
+ * of its lines is the same one, even if the node has lost its name along with its files.
+ */
+function omitSharedOutput(own: Snapshot, other: Snapshot): readonly Finding[] {
+  const isInOutput = ({ span }: Finding): boolean => own.parsed.get(span.file.path)?.kind === 'saved-output'
+  const getKey = ({ rule, severity, span }: Finding): string => `${rule} ${severity} ${getSpanKey(span)}`
+  const shared = new Set(other.findings.filter(isInOutput).map(getKey))
+  return own.findings.filter(finding => !finding.root?.items && !(isInOutput(finding) && shared.has(getKey(finding))))
 }
 
 /** A new host that still has the address of a seed only seems to be one, so the warnings about it wait. */

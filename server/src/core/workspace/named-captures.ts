@@ -8,12 +8,17 @@ import { isOnlyObserved, listObservedNodes } from '../model/observed/cluster-mem
 import { isKeyspaceListWhole } from '../model/observed/keyspace-evidence.ts'
 import { createCoverage, isAboutClients, type NotAnalyzed } from '../source/not-analyzed.ts'
 import { getOriginPath } from '../source/rendered-file.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
 import type { SavedOutput } from '../syntax/saved-output/saved-output.ts'
 import { listReferencedPaths } from './project-config-file.ts'
 import { listSavedOutputPaths, type Snapshot } from './snapshot.ts'
 
 export const listsMembers = (output: SavedOutput): boolean =>
   'nodes' in output && output.nodes.some(({ isLocal }) => !isLocal)
+
+export const isCaptureFile = (file: SourceFile): boolean =>
+  recognizeSavedOutput(file)?.outputs.some(listsMembers) === true
 
 export function listMemberListPaths({ observed }: Cluster): readonly string[] {
   return (observed?.outputs ?? []).filter(listsMembers).map(({ span }) => span.file.path)

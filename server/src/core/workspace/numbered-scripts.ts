@@ -5,18 +5,21 @@ import { groupBy } from '../collections/group-by.ts'
 import { findMigrationName, getSequence } from '../model/keyspace/migration-name.ts'
 import { countRollbackWords } from '../model/keyspace/schema-scripts.ts'
 import type { SourceFile } from '../source/source-file.ts'
+import { isStandInPath } from '../source/source-file.ts'
 import { parseCql } from '../syntax/cql/parser.ts'
 import { isNumberedSql } from '../syntax/cql/schema-candidates.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 
-/** `newPaths` are the scripts that a `diff` puts after those of its base. */
+/** `newPaths` are the scripts that a `diff` puts after those of its base. A plan's stand-ins come last too. */
 export const readNumberedScripts = (
   files: readonly ParsedFile[],
   newPaths?: ReadonlySet<string>,
 ): readonly ParsedFile[] =>
   markOwnSteps(readSqlMigrations(files)).map(parsed =>
-    parsed.kind === 'cql' && newPaths?.has(parsed.file.path) ? { ...parsed, isNew: true } : parsed,
+    parsed.kind === 'cql' && (newPaths?.has(parsed.file.path) || isStandInPath(parsed.file.path))
+      ? { ...parsed, isNew: true }
+      : parsed,
   )
 
 const parseAsCql = memoize((file: SourceFile) => parseCql(file))

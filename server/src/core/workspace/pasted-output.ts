@@ -8,7 +8,7 @@ import { knownValue } from '../source/fact.ts'
 import { dirName, joinPath, pastedFileName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
-import { listMemberListPaths, listsMembers } from './named-captures.ts'
+import { isCaptureFile, listCapturedClusters, listMemberListPaths, listSupersededOutputs } from './named-captures.ts'
 import type { Snapshot } from './snapshot.ts'
 
 interface Paste {
@@ -50,7 +50,7 @@ export function findPastedState(
   workspace: Snapshot,
   text: string,
 ): { readonly snapshot: Snapshot; readonly parsed: ParsedFile } | undefined {
-  if (!recognizeSavedOutput({ path: pastedFileName, text })?.outputs.some(listsMembers)) return undefined
+  if (!isCaptureFile({ path: pastedFileName, text })) return undefined
   const result = addPastedOutput(workspace, text)
   if (!result.ok) return undefined
   return { snapshot: result.value, parsed: result.value.parsed.get(placePastedOutput(workspace, text).path)! }
@@ -116,10 +116,9 @@ const listDeclaredNodes = ({ clusters }: Paste) =>
 
 /** A node counts as down if any output says so, so an older list of the members must not be merged with a new one. */
 function replaceOlderOutput(paste: Paste): Paste {
-  const outdated = paste.clusters.flatMap(cluster => {
-    const paths = listMemberListPaths(cluster)
-    return paths.includes(paste.path) ? paths.filter(path => path !== paste.path) : []
-  })
+  const paths = new Set([paste.path])
+  const outdated =
+    listCapturedClusters(paste.snapshot, paths).length > 0 ? listSupersededOutputs(paste.snapshot, paths) : []
   if (outdated.length === 0) return paste
   return findPaste(paste.snapshot.withTexts(new Map(outdated.map(path => [path, undefined])), true), paste.path)
 }

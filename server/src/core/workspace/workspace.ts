@@ -40,6 +40,7 @@ import { createLastGoodTracker, type LastGoodAnalysis } from './last-good-files.
 import { findLinkedDuplicates } from './linked-duplicates.ts'
 import { recognizeNamedYaml } from './named-yaml.ts'
 import { readNumberedScripts } from './numbered-scripts.ts'
+import { markPresentOutput } from './present-output.ts'
 import { applyProvisioningScripts } from './provisioned-files.ts'
 import { ignoreQuotedOutput } from './quoted-output.ts'
 import type { Snapshot } from './snapshot.ts'
@@ -324,7 +325,7 @@ function takeSnapshot(
 /** Revises files whose meaning depends on the files around them. */
 function applyFileContext(files: readonly ParsedFile[], options: WorkspaceOptions): readonly ParsedFile[] {
   if (options.isolated) return assembleNetworkConfigs(files, true)
-  const ordered = markMountedFiles(readNumberedScripts(files, options.newScripts))
+  const ordered = markMountedFiles(readNumberedScripts(markPresentOutput(files, options), options.newScripts))
   return applyImageScripts(applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(ordered))))
 }
 

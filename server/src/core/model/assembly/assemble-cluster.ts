@@ -20,6 +20,7 @@ import { applyStatedKeyspaces } from '../members/stated-keyspaces.ts'
 import { findGatewayMesh } from '../mesh/gateway-mesh.ts'
 import type { Mesh } from '../mesh/mesh.ts'
 import type { Node } from '../node/node.ts'
+import { separateOutput } from '../observed/declared-cluster.ts'
 import { listObservedKeyspaces } from '../observed/observed-keyspaces.ts'
 import type { RepairJob } from '../repair/repair-job.ts'
 
@@ -99,7 +100,7 @@ export function assembleCluster({
   for (const [name, content] of contents)
     if (!keyspaces.some(keyspace => keyspace.name === name)) unplacedContents.push(content)
 
-  return weighMissingReplicas(cluster)
+  return separateOutput(weighMissingReplicas(cluster))
 }
 
 interface KeyspaceSources {

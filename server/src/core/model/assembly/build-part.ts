@@ -173,7 +173,7 @@ export function buildPartModel(
     config,
     getPurpose: part.getPurpose,
     clusters,
-    nodes,
+    nodes: clusters.flatMap(cluster => cluster.nodes),
     templates,
     meshes,
     assignment,

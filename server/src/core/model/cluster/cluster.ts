@@ -74,6 +74,34 @@ export interface Cluster {
    * are the members from saved output or, in the result of `getRunningCluster`, the nodes from files.
    */
   readonly unpairedNodes?: readonly Node[] | undefined
+  /** Where the files and saved output differ in members or replication. */
+  readonly differences?: readonly Difference[] | undefined
+}
+
+export type DifferenceSubject =
+  /** `moved` is a node that is matched by its name or its folder, and that has another address in the output. */
+  | { readonly kind: 'only-in-files' | 'moved'; readonly node: Node }
+  /** A member that `isSetAside` is not among `Cluster.nodes`, and returns in `getRunningCluster`. */
+  | { readonly kind: 'only-in-output'; readonly node: Node; readonly isSetAside: boolean }
+  | { readonly kind: 'count'; readonly count: MemberCount }
+  | { readonly kind: 'replication'; readonly keyspace: Keyspace; readonly saved: Keyspace }
+  | { readonly kind: 'absent-keyspace'; readonly keyspace: Keyspace }
+
+/** See `compareWithOutput`. */
+export type Difference = DifferenceSubject & {
+  /** The output that differs. */
+  readonly span: Span
+  /** That output is not the present. */
+  readonly isFound: boolean
+}
+
+export interface MemberCount {
+  /** Undefined if the output does not give the datacenters. */
+  readonly datacenter: string | undefined
+  readonly declared: readonly Node[]
+  readonly members: readonly Node[]
+  /** The down members, if every declared node can be one of those that are up. */
+  readonly leftovers: readonly Node[]
 }
 
 export const isStatedNode = ({ draft }: Node): boolean => draft.listed?.source === 'foretell'

@@ -6,6 +6,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import type { Node } from '../node/node.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
+import { getKnowledge } from './knowledge.ts'
 
 export const isMarkedNode = ({ config }: Pick<Node, 'config'>): boolean => config.state !== undefined
 
@@ -17,7 +18,7 @@ export function isMarkedDatacenter({ nodes, config }: Datacenter): boolean {
 
 /** If every node is marked, the cluster itself is new, and each datacenter needs its seeds and replicas at once. */
 const mayHaveJoinedNodes = memoize(
-  ({ nodes, mayHaveExternalNodes }: Cluster): boolean => mayHaveExternalNodes || !nodes.every(isMarkedNode),
+  (cluster: Cluster): boolean => !cluster.nodes.every(isMarkedNode) || getKnowledge(cluster).extent === 'open',
 )
 
 /** Checks for a marked datacenter that joins a running cluster. */

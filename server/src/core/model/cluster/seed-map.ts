@@ -11,9 +11,9 @@ import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import type { Located } from '../../source/span.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { isTypoOf } from '../../strings/closest-name.ts'
-import { getJvmFacts } from '../node/jvm-facts.ts'
 import type { Node, SeedEntry } from '../node/node.ts'
 import { isOnlyListed } from '../node/node-draft.ts'
+import { findReplacement } from '../node/replacement.ts'
 import { hasNotJoined } from '../observed/cluster-membership.ts'
 import type { Cluster, Datacenter } from './cluster.ts'
 import { isNodeBeingAdded } from './marked-new.ts'
@@ -237,12 +237,8 @@ function findContainerHost({ deployed, deployment, seeds }: Node): string | unde
 
 /** Checks for a node that has yet to get its data from the others. As a seed, it would join without that data. */
 export function isNewcomer(cluster: Cluster, node: Node): boolean {
-  if (hasNotJoined(cluster, node)) return true
-  if (replacementProperties.some(name => getJvmFacts(node).properties.get(name)?.value)) return true
-  return isNodeBeingAdded(cluster, node)
+  return hasNotJoined(cluster, node) || findReplacement(node) !== undefined || isNodeBeingAdded(cluster, node)
 }
-
-export const replacementProperties = ['cassandra.replace_address', 'cassandra.replace_address_first_boot']
 
 /**
  * Lists the nodes that could become seeds of a datacenter, best first: the first node of each rack, in path order, with

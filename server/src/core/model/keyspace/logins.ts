@@ -8,12 +8,13 @@ import { memoize } from '../../cache/memoize.ts'
 import { isCertainlyBefore, isSeriesBefore, isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
 import { systemKeyspaces } from '../../catalog/cql-replication.ts'
 import { knownValue } from '../../source/fact.ts'
+import { isStandInPath } from '../../source/source-file.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { getPreparation } from '../cluster/prepared-cluster.ts'
 import { takesStatedFacts } from '../cluster/single-node.ts'
 import { getJvmFacts } from '../node/jvm-facts.ts'
 import type { Node } from '../node/node.ts'
-import { getClassSetting, getNumberSetting, getStringSetting } from '../node/setting.ts'
+import { getClassSetting, getNumberSetting, getRawNodeSetting, getStringSetting } from '../node/setting.ts'
 import { isSettingsOutput } from '../observed/identity-keys.ts'
 import { findObservedSetting } from '../observed/observed-settings.ts'
 import { getNodeKeyspaceSettings } from './keyspace-settings.ts'
@@ -67,6 +68,18 @@ export function findShownAuthentication(cluster: Cluster): boolean | undefined {
   if (nodes.some(isEnabled) || saved.includes(true)) return true
   const facts = nodes.filter(({ yaml }) => yaml?.root).map(isEnabled)
   return saved.length > 0 || (facts.length > 0 && !facts.includes(undefined)) ? false : undefined
+}
+
+/** Checks whether a keyspace's data matters: that of users, and the roles unless logins are known to be off. */
+export const holdsData = (cluster: Cluster, { name, isSystem }: Keyspace): boolean =>
+  !isSystem || (name === authKeyspaceName && !areLoginsOff(cluster))
+
+/** A plan's stand-in for a member lacks an authenticator also where that is unknown. */
+export function areLoginsOff(cluster: Cluster): boolean {
+  const isSilent = (node: Node): boolean =>
+    isStandInPath(node.yaml?.file.path ?? '') && getRawNodeSetting(node, 'authenticator').kind === 'absent'
+  const shown = cluster.nodes.length > 0 && cluster.nodes.every(isSilent) ? undefined : findShownAuthentication(cluster)
+  return (shown ?? findStatedAuthentication(cluster)) === false
 }
 
 const findStatedAuthentication = (cluster: Cluster): boolean | undefined =>

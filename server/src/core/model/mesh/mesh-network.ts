@@ -56,6 +56,7 @@ export function buildMeshNetwork(
   cluster: Cluster,
   nodes: readonly Node[],
   running: ReadonlyMap<Node, IpAddress>,
+  setAside: ReadonlySet<Node> = new Set(),
 ): MeshNetwork | undefined {
   const { mesh } = cluster
   if (!mesh) return undefined
@@ -73,7 +74,9 @@ export function buildMeshNetwork(
   const attachments = nodes.map((node, i): NodeNetworkAttachment => {
     const [host, site] = [hosts[i], sites.get(node)]
     const gateway = host ? undefined : findGateway(node, site, notes)
-    return { host, gateway, site, addressIndex: tables.addresses.indexOf(findAddress(node)) }
+    // The tunnels in the files say nothing about the way to a member that the files leave out.
+    const isUnrouted = !site && setAside.has(node)
+    return { host, gateway, site, addressIndex: isUnrouted ? -1 : tables.addresses.indexOf(findAddress(node)) }
   })
 
   const chains: GatewayChain[] = []

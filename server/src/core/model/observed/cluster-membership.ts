@@ -3,7 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import type { Cluster, MemberCount } from '../cluster/cluster.ts'
 import { getNodeDatacenter, type Node } from '../node/node.ts'
 import type { ListedMember } from '../node/node-draft.ts'
 import { isOnlyListed } from '../node/node-draft.ts'
@@ -64,8 +64,19 @@ export function isPartlyObserved(cluster: Cluster): boolean {
 }
 
 /** Lists the nodes that saved output describes, including the members that cannot be paired with their files. */
-export function listObservedNodes({ nodes, unpairedNodes = [] }: Cluster): readonly Node[] {
-  return [...nodes, ...unpairedNodes].filter(({ observed }) => observed)
+export const listObservedNodes = (cluster: Cluster): readonly Node[] =>
+  listAllNodes(cluster).filter(({ observed }) => observed)
+
+/** Lists the members that do not count among the nodes, because the files leave them out or replace them. */
+export const listSetAsideMembers = ({ differences = [] }: Pick<Cluster, 'differences'>): readonly Node[] =>
+  differences.flatMap(difference =>
+    difference.kind === 'only-in-output' && difference.isSetAside ? difference.node : [],
+  )
+
+/** Adds the members that are not among the nodes. A running cluster has those that were set aside already. */
+export function listAllNodes(cluster: Cluster): readonly Node[] {
+  const { nodes, unpairedNodes = [] } = cluster
+  return [...nodes, ...unpairedNodes, ...(nodes[0]?.declared ? [] : listSetAsideMembers(cluster))]
 }
 
 /** Checks whether the output has only names for a node, as with `nodetool -r`. */
@@ -116,15 +127,6 @@ export function listUnpairedDeclarations({ nodes, unpairedNodes = [] }: Cluster)
   return listUnidentified(nodes, members).filter(
     node => datacenters.has(getNodeDatacenter(node)) || datacenters.has(undefined),
   )
-}
-
-export interface MemberCount {
-  /** Undefined if the output does not give the datacenters. */
-  readonly datacenter: string | undefined
-  readonly declared: readonly Node[]
-  readonly members: readonly Node[]
-  /** The down members, if every declared node can be one of those that are up. */
-  readonly leftovers: readonly Node[]
 }
 
 /** Compares the pods and containers with the members that stand for them, where both numbers are certain. */

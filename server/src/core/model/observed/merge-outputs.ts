@@ -9,7 +9,6 @@ import type {
   NodeRecord,
   SettingsOutput,
 } from '../../syntax/saved-output/saved-output.ts'
-import { lacksOwners } from '../../syntax/saved-output/status.ts'
 import { listConflictingOutputs } from './conflicting-outputs.ts'
 import { showsDefaultLocation } from './default-location.ts'
 import {
@@ -21,9 +20,10 @@ import {
   memberListKinds,
   toHostKey,
 } from './identity-keys.ts'
+import { judgeJoin } from './joining-members.ts'
 import type { KeyedOutput } from './keyed-outputs.ts'
 import { matchRecords, type NodeRecords } from './match-records.ts'
-import type { NodeView, ObservedCluster, ObservedNode } from './observed.ts'
+import type { ObservedCluster, ObservedNode } from './observed.ts'
 import { findPrintedSetting } from './observed-settings.ts'
 import { findStateDoubts } from './state-doubts.ts'
 
@@ -40,14 +40,15 @@ export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
   const clusterOutputs = outputs.filter((output): output is ClusterOutput => !isSettingsOutput(output))
   const allRecords = matchRecords(keyed)
   const fullList = findFullList(clusterOutputs)
-  const { members, replacements, unmatched, unmatchedDown } = selectMembers(allRecords, fullList)
+  const keyspaces = mergeKeyspaces(clusterOutputs)
+  const { members, replacements, unmatched, unmatchedDown } = selectMembers(allRecords, fullList, keyspaces)
 
   const replaced = new Set(allRecords.flatMap(listReplacedKeys))
   const others = allRecords.filter(records => !isListed(records, fullList))
   const shown = new Map<ObservedNode, readonly IdentityKey[]>(
     [...members, ...others].map(records => {
       const isReplaced = [...records.keys].some(key => replaced.has(key))
-      const node = mergeRecords(records, isListed(records, fullList), replacements.get(records))
+      const node = mergeRecords(records, isListed(records, fullList), replacements.get(records), keyspaces)
       return [isReplaced && node.mode !== 'joining' ? { ...node, state: 'down' as const } : node, [...records.keys]]
     }),
   )
@@ -72,11 +73,13 @@ export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
   const hasMemberList = fullList !== undefined && counts.every(count => count <= members.length)
   const cluster: ObservedCluster = {
     outputs,
+    members: [...nodes.keys()].filter(({ isMember }) => isMember),
+    areMembersPresent: clusterOutputs.some(({ kind, isPresent }) => isPresent && memberListKinds.includes(kind)),
     hasMemberList,
     hasAllMembers:
       hasMemberList && findFullList(clusterOutputs.filter(output => !output.mayBeIncomplete)) !== undefined,
     hasAllKeyspaces: clusterOutputs.some(listsAllKeyspaces),
-    keyspaces: mergeKeyspaces(clusterOutputs),
+    keyspaces,
     clusterName: outputs.map(findOutputClusterName).find(Boolean),
     snitch: findClass('snitch', 'endpoint_snitch'),
     partitioner: findClass('partitioner', 'partitioner') ?? inferPartitioner([...nodes.keys()]),
@@ -136,7 +139,11 @@ const isInRing = ({ views }: NodeRecords): boolean =>
  * Selects the members. `replacements` maps a joining node to the dead node that the ring no longer shows, and
  * `unmatched` and `unmatchedDown` are rows that may repeat other members under another name.
  */
-function selectMembers(allRecords: readonly NodeRecords[], fullList: ClusterOutput | undefined) {
+function selectMembers(
+  allRecords: readonly NodeRecords[],
+  fullList: ClusterOutput | undefined,
+  keyspaces: readonly KeyspaceRecord[],
+) {
   const listed = allRecords.filter(records => isListed(records, fullList))
   const replacements = new Map<NodeRecords, string>()
   if (!fullList || fullList.kind === 'system-peers')
@@ -159,7 +166,10 @@ function selectMembers(allRecords: readonly NodeRecords[], fullList: ClusterOutp
   )
   for (const records of joining.filter(isInRing)) {
     const hasGossip = records.views.some(({ output }) => output.kind === 'gossipinfo')
-    const suspects = hasGossip ? [] : unreachable.filter(isDistinct).map(({ views }) => views[0]!.record.address?.value)
+    const isPlainJoin = hasGossip || judgeJoin(records.views, keyspaces) === 'join'
+    const suspects = isPlainJoin
+      ? []
+      : unreachable.filter(isDistinct).map(({ views }) => views[0]!.record.address?.value)
     const dead = [...records.views.map(({ record }) => record.replaces), ...suspects].find(Boolean)
     if (dead !== undefined && !ringKeys.has(toHostKey(dead))) replacements.set(records, dead)
   }
@@ -179,7 +189,12 @@ function selectMembers(allRecords: readonly NodeRecords[], fullList: ClusterOutp
 const listHosts = (keys: ReadonlySet<IdentityKey>, kind: string): readonly string[] =>
   [...keys].flatMap(key => (getKeyKind(key) === kind ? key.slice(kind.length + 1) : []))
 
-function mergeRecords({ keys, views, settings }: NodeRecords, isMember: boolean, replaces?: string): ObservedNode {
+function mergeRecords(
+  { keys, views, settings }: NodeRecords,
+  isMember: boolean,
+  replaces: string | undefined,
+  keyspaces: readonly KeyspaceRecord[],
+): ObservedNode {
   const records = views.map(({ record }) => record)
   // A node that sees another one as down may not have its gossip, and then shows a default location for it.
   const byTrust = [...records.filter(({ state }) => state?.value === 'up'), ...records]
@@ -192,6 +207,7 @@ function mergeRecords({ keys, views, settings }: NodeRecords, isMember: boolean,
   const printedIp = printed.map(toHostKey).find(key => getKeyKind(key) === 'ip')
   const tokens = findTokens(records)
   const datacenter = findFirst(byTrust, 'datacenter')
+  const hidesDeadNode = judgeJoin(views, keyspaces) === 'replacement'
 
   return {
     span: (records[0] ?? settings[0]!).span,
@@ -206,20 +222,14 @@ function mergeRecords({ keys, views, settings }: NodeRecords, isMember: boolean,
     tokenCount: findFirst(records, 'tokenCount') ?? (tokens && located(tokens.value.length, tokens.span)),
     tokens,
     version: findFirst(records, 'version') ?? findFirst(settings, 'version'),
-    isReplacement: replaces !== undefined || views.some(hidesDeadNode),
+    isReplacement: replaces !== undefined || hidesDeadNode,
+    isReplacementUnsure: replaces !== undefined && !hidesDeadNode && findFirst(records, 'replaces') === undefined,
     replaces,
     isMember,
     views,
     logSettings: settings.findLast(({ kind }) => kind === 'log-settings'),
     tableSettings: mergeCurrentSettings(settings),
   }
-}
-
-/** The ownership of a dead node is missing from the column while the only joining node replaces it. */
-function hidesDeadNode({ record, output }: NodeView): boolean {
-  if (record.mode !== 'joining' || output.isIncomplete || !['status', 'ring'].includes(output.kind)) return false
-  const members = output.nodes.filter(({ mode }) => mode !== 'joining')
-  return members.length === output.nodes.length - 1 && lacksOwners(members)
 }
 
 /** Adds the values that nodetool printed to the settings table, which wins where both have one. */

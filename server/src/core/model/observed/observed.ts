@@ -46,6 +46,8 @@ export interface ObservedNode {
   readonly version: Located<string> | undefined
   /** This joining node has the tokens of a dead node, which is not a node of the model. */
   readonly isReplacement: boolean
+  /** The output fits a plain join beside a removed node as well. The worse reading counts. */
+  readonly isReplacementUnsure: boolean
   /** The address of that dead node, if some output has it. */
   readonly replaces: string | undefined
   /** Some list of the cluster's members has the node. False if it is known only from its own log, settings or info. */
@@ -62,6 +64,9 @@ export interface ObservedNode {
 export interface ObservedCluster {
   /** In path order, and in the order of each file. */
   readonly outputs: readonly (ClusterOutput | SettingsOutput)[]
+  readonly members: readonly ObservedNode[]
+  /** Some list of the members was named, piped, pasted or just saved. */
+  readonly areMembersPresent: boolean
   /** Some output lists the members, and nothing shows that it is cut off. */
   readonly hasMemberList: boolean
   /** The list of members is certainly whole. */

@@ -3,7 +3,7 @@
 import { memoize } from '../../cache/memoize.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { copyCluster } from '../cluster/copy-cluster.ts'
-import { listUnpairedDeclarations } from './cluster-membership.ts'
+import { listAllNodes, listUnpairedDeclarations } from './cluster-membership.ts'
 import { listObservedKeyspaces } from './observed-keyspaces.ts'
 import { toRunningNode } from './observed-nodes.ts'
 
@@ -15,7 +15,7 @@ export const getRunningCluster: (cluster: Cluster) => Cluster = memoize(cluster 
   const { observed } = cluster
   if (!observed || cluster.nodes[0]!.declared) return cluster
   const unpaired = new Set(listUnpairedDeclarations(cluster))
-  const nodes = [...cluster.nodes, ...(cluster.unpairedNodes ?? [])]
+  const nodes = listAllNodes(cluster)
     .filter(node => (observed.hasAllMembers ? node.observed?.isMember : !unpaired.has(node)))
     .map(toRunningNode)
   const changes = {
@@ -26,7 +26,9 @@ export const getRunningCluster: (cluster: Cluster) => Cluster = memoize(cluster 
   }
   const buildKeyspaces = (running: Cluster): readonly Keyspace[] => {
     const observedByName = new Map(listObservedKeyspaces(running).map(keyspace => [keyspace.name, keyspace]))
-    return cluster.keyspaces.flatMap(keyspace => {
+    const names = new Set(cluster.keyspaces.map(({ name }) => name))
+    const setAside = cluster.differences ? [...observedByName.values()].filter(({ name }) => !names.has(name)) : []
+    return [...cluster.keyspaces, ...setAside].flatMap(keyspace => {
       const shown = observedByName.get(keyspace.name)
       if (shown) return { ...shown, tables: keyspace.tables, operations: keyspace.operations }
       return observed.hasAllKeyspaces ? [] : { ...keyspace, cluster: running }

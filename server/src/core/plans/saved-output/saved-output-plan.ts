@@ -8,19 +8,22 @@ import { joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
+import { isOnlyObserved, listAllNodes } from '../../model/observed/cluster-membership.ts'
 import { findNodeByAlias } from '../../model/observed/node-aliases.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { describeSavedSource, getSavedState, type SavedState } from '../../simulation/scenario/saved-state.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, isInFolder } from '../../source/source-file.ts'
+import { isPipedOrPasted } from '../../syntax/content-detection.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 import { type EditDescription, toLines } from '../edit-description.ts'
 import { formatNames, formatNodes } from '../name-lists.ts'
 import { findRecoveryStep, type Plan, type PlannedFileChange, type PlannedStep } from '../plan.ts'
 import type { PlanError } from '../plan-error.ts'
-import type { PlanClusterState, PlanPrecondition, PlanRequest } from '../procedure.ts'
+import type { PlanClusterState, PlanPrecondition, PlanRequest, PlanStepAction } from '../procedure.ts'
 import { describeYamlChange, listYamlChanges, type YamlChange } from '../yaml-changes.ts'
-import { createStandInFiles, getStandInFolder } from './stand-in-files.ts'
+import { describeOutputConflict } from './output-conflicts.ts'
+import { createStandInFiles, createStandInSchema, getStandInFolder } from './stand-in-files.ts'
 
 type PlanGenerator = (request: PlanRequest, state: PlanClusterState) => Result<Plan, PlanError>
 
@@ -43,16 +46,18 @@ export function generateSavedOutputPlan(
   const node =
     request.node === undefined || isName
       ? request.node
-      : (findNodeByAlias(cluster.nodes, request.node)?.name ?? request.node)
+      : (findNodeByAlias(listAllNodes(cluster), request.node)?.name ?? request.node)
 
   // Procedures work by editing files, and saved output would not follow those edits. So the plan is generated in a copy
   // of the workspace in which stand-in files describe the members, and the saved output is left out.
   const texts = new Map<string, string | undefined>(createStandInFiles(cluster, node))
   for (const path of state.files) texts.set(path, undefined)
-  const standIn = snapshot.withTexts(texts)
-  const planned = standIn.clusters.find(({ nodes }) =>
-    cluster.nodes.every(({ name }) => nodes.some(other => other.name === name)),
-  )
+  const findPlanned = ({ clusters }: Snapshot) =>
+    clusters.find(({ nodes }) => cluster.nodes.every(({ name }) => nodes.some(other => other.name === name)))
+  const withNodes = snapshot.withTexts(texts)
+  const schema = createStandInSchema(cluster, findPlanned(withNodes) ?? cluster)
+  const standIn = schema.size > 0 ? withNodes.withTexts(schema) : withNodes
+  const planned = findPlanned(standIn)
   if (!planned)
     return err(
       text`Foretell cannot combine your files and the saved nodetool output into one cluster. For the clusters that it found, see ${nameCommand('nodes')}.`,
@@ -63,7 +68,10 @@ export function generateSavedOutputPlan(
       observed?.hostId ? [[name as string, observed.hostId] as const] : [],
     ),
   )
-  const result = generate({ ...request, hostIds, ...omitUndefined({ node }) }, { snapshot: standIn, cluster: planned })
+  const resolved = { ...request, hostIds, ...omitUndefined({ node }) }
+  const result = generate(resolved, { snapshot: standIn, cluster: planned })
+  const conflict = describeOutputConflict(cluster, procedure, resolved, result.ok ? result.value : undefined)
+  if (conflict !== undefined) return err(conflict)
   if (!result.ok) return result
 
   // The stand-in files show every node as up. Nodes that are down or changing in the saved output therefore become
@@ -88,8 +96,31 @@ export function generateSavedOutputPlan(
     cluster: cluster.name,
     notes: [...listSavedStateNotes(cluster, state), ...plan.notes],
     start: { ...plan.start, snapshot: { ...plan.start.snapshot, coverage: snapshot.coverage } },
-    steps,
+    steps: addSaveAction(steps, plan.start.cluster, state),
   })
+}
+
+/** A plan that changes members or replication leaves the files of saved output out of date. */
+function addSaveAction(steps: readonly PlannedStep[], start: Cluster, { files }: SavedState): readonly PlannedStep[] {
+  const last = steps.at(-1)
+  const paths = files.filter(path => !isPipedOrPasted(path))
+  if (!last || paths.length === 0) return steps
+
+  const listAddresses = ({ nodes }: Cluster): string =>
+    nodes
+      .map(({ addresses, name }) => knownValue(addresses.effectiveBroadcast) ?? name)
+      .sort()
+      .join()
+  const changesRing = (action: PlanStepAction): boolean =>
+    action.kind === 'cql' ? action.alters !== undefined : action.data?.kind === 'replace'
+  if (
+    listAddresses(start) === listAddresses(last.after.cluster) &&
+    !steps.some(({ actions }) => actions.some(changesRing))
+  )
+    return steps
+
+  const instruction = msg`Save the output in ${paths} again, so that it shows the cluster after this plan.`
+  return steps.with(-1, { ...last, actions: [...last.actions, { kind: 'do', instruction, undo: [] }] })
 }
 
 function listSavedStateNotes({ nodes, version }: Cluster, state: SavedState): readonly string[] {

@@ -3,7 +3,6 @@
  * those edits, so a plan is generated in a workspace that has these files instead of the output.
  */
 
-import { getReplicationKey } from '../../analysis/ring/cluster-topology.ts'
 import { unique } from '../../collections/lists.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
@@ -11,14 +10,15 @@ import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { unknownClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
+import { hasSameMap } from '../../model/observed/differences.ts'
 import { findPrintedSetting } from '../../model/observed/observed-settings.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { knownValue } from '../../source/fact.ts'
-import { dirName, joinPath } from '../../source/source-file.ts'
+import { dirName, joinPath, standInFolderName } from '../../source/source-file.ts'
 import { chooseSeeds } from '../seed-lists.ts'
 
-/** The name sorts after other paths, so that the observed replication is applied last. */
-export const getStandInFolder = ({ config }: Cluster): string => joinPath(dirName(config.file?.path ?? ''), '~snapshot')
+export const getStandInFolder = ({ config }: Cluster): string =>
+  joinPath(dirName(config.file?.path ?? ''), standInFolderName)
 
 /** `changedNode` becomes a seed, so that a plan that removes or moves it covers the case that it is one. */
 export function createStandInFiles(cluster: Cluster, changedNode: string | undefined): ReadonlyMap<string, string> {
@@ -34,9 +34,13 @@ export function createStandInFiles(cluster: Cluster, changedNode: string | undef
     if (datacenter !== undefined && rack !== undefined)
       files.set(`${folder}/${node.name}/cassandra-rackdc.properties`, `dc=${datacenter}\nrack=${rack}\n`)
   }
-  const statements = running.keyspaces.flatMap(keyspace => formatStatement(keyspace, cluster) ?? [])
-  if (statements.length > 0) files.set(`${folder}/schema.cql`, statements.join(''))
   return files
+}
+
+/** Returns the script that gives the keyspaces of `planned`, a copy without the output, their observed replication. */
+export function createStandInSchema(cluster: Cluster, planned: Cluster): ReadonlyMap<string, string> {
+  const statements = getRunningCluster(cluster).keyspaces.flatMap(keyspace => formatStatement(keyspace, planned) ?? [])
+  return new Map(statements.length > 0 ? [[`${getStandInFolder(cluster)}/schema.cql`, statements.join('')]] : [])
 }
 
 const getHost = ({ name, observed }: Node): string =>
@@ -91,7 +95,7 @@ function formatStatement(keyspace: Keyspace, { keyspaces }: Cluster): string | u
   const declared = keyspaces.find(({ name, isObserved }) => name === keyspace.name && !isObserved)
   const declaredReplication = declared && getRingReplication(declared)
   if (!keyspace.isObserved || !replication) return undefined
-  if (declaredReplication && getReplicationKey(declaredReplication) === getReplicationKey(replication)) return undefined
+  if (declaredReplication && hasSameMap(declaredReplication, replication)) return undefined
   const factors =
     replication.kind === 'simple' ? [['replication_factor', replication.rf] as const] : [...replication.rfByDatacenter]
   const options = factors.map(

@@ -1,6 +1,7 @@
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import {
   type AssertedEntity,
+  type AssertionResult,
   checkEntityExists,
   createUndecidedResult,
   listAssertedEntities,
@@ -19,6 +20,7 @@ import { parseAssertion, type ValidAssertion } from '../../project-config/assert
 import type { WorkspaceContext } from '../../simulation/verdict/doubts.ts'
 import type { Located } from '../../source/span.ts'
 import { defineRule, type Violation } from '../rule.ts'
+import { findDisputeRoot } from '../shared/output-differences.ts'
 import { checkStrongReads } from './undecided-strong.ts'
 
 export default defineRule({
@@ -83,15 +85,11 @@ assertions:
       const results = asserted.map(cluster => ({ cluster, result: settleAssertion(cluster, assertion, workspace) }))
       if (assertion.kind === 'stored only in' && clusters.length + withoutNodes.length === 0)
         yield reportUndecided({ value, span }, fileEntity(span.file), 'no file shows the replication of the keyspace')
-      const undecided = results.flatMap(({ cluster, result }) =>
-        result.kind === 'undecidable' ? [{ cluster, reason: result.missing, help: result.help }] : [],
-      )
+      yield* results.flatMap(({ cluster, result }) => reportResult({ value, span }, cluster, result))
       const noClusterReason = results.every(({ result }) => result.kind === 'elsewhere')
         ? explainNoMatchingCluster(asserted, assertion)
         : undefined
-      if (noClusterReason !== undefined)
-        undecided.push({ cluster: clusters[0]!, reason: noClusterReason, help: undefined })
-      for (const { cluster, reason, help } of undecided) yield reportUndecided({ value, span }, cluster, reason, help)
+      if (noClusterReason !== undefined) yield reportUndecided({ value, span }, clusters[0]!, noClusterReason)
     }
     yield* checkWithoutNodes(withoutNodes, asserted, workspace)
     for (const cluster of clusters) yield* checkClientDatacenters(cluster)
@@ -108,6 +106,12 @@ function reportUndecided({ value, span }: Located<string>, entity: Entity, reaso
     missingFact: reason,
     entities: [entity],
   }
+}
+
+function reportResult(source: Located<string>, cluster: Cluster, result: AssertionResult): Violation | [] {
+  if (result.kind !== 'undecidable') return []
+  const root = result.isDisputed && findDisputeRoot(cluster)
+  return { ...reportUndecided(source, cluster, result.missing, result.help), ...(root && { root }) }
 }
 
 const noKeyspaceResult = createUndecidedResult('no file defines the keyspace', 'Correct its name, or add its schema')

@@ -1,13 +1,17 @@
 import type { ChangedCluster } from '../../changes/comparison.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { findMissingOption } from '../../changes/replacements.ts'
+import { mentionPlan } from '../../format/commands.ts'
+import { code } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { formatSeedEntry } from '../../model/cluster/seed-map.ts'
-import { addressEntity } from '../../model/entity.ts'
+import { addressEntity, nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 
 export default defineRule({
   id: 'change/address-moved',
@@ -17,7 +21,8 @@ export default defineRule({
   title: 'old node address still used in the configuration',
   description:
     'Reports a node whose address changes, if a configuration file still has the old address. The rule checks seed ' +
-    'lists, cassandra-topology.properties and WireGuard AllowedIPs.',
+    'lists, cassandra-topology.properties and WireGuard AllowedIPs. It also reports a new address that looks ' +
+    'like the replacement of a dead node, but lacks the replace option.',
   rationale:
     'A seed, route or topology entry with the old address no longer leads to the node. Running nodes learn the new ' +
     'address through gossip, but gossip does not update configuration files.',
@@ -51,6 +56,8 @@ rpc_address: 10.20.1.31
 `,
   fixed: { replace: '10.20.1.13=dc1', with: '10.20.1.31=dc1' },
   *check(change) {
+    yield* change.nodes.flatMap(pair => describeMissingOption(change, pair))
+
     for (const { before, after } of change.nodes) {
       const [oldAddress, newAddress] = [before, after].map(node => knownValue(node.addresses.effectiveBroadcast))
       if (oldAddress === undefined || newAddress === undefined || oldAddress === newAddress || isLoopback(oldAddress))
@@ -80,6 +87,22 @@ rpc_address: 10.20.1.31
     }
   },
 })
+
+/** An empty node at a new address joins beside the dead one, which keeps its ranges and stays down. */
+function describeMissingOption(change: ChangedCluster, pair: BeforeAfter<Node>): Violation | [] {
+  const sign = findMissingOption(change, pair)
+  if (!sign) return []
+
+  const { before, after } = pair
+  const option = code(`-Dcassandra.replace_address_first_boot=${knownValue(before.addresses.effectiveBroadcast)}`)
+  return {
+    span: findFactSpan(after.addresses.effectiveBroadcast) ?? after.span,
+    headline: text`Node ${after} ${sign === 'down' ? 'is down and gets a new address' : 'gets a new address and a new WireGuard key'}, but no replace option`,
+    detail: 'An empty node would join as a further member, and the dead one would keep its share of the data.',
+    help: text`If it is a new machine, add ${option} to its JVM options. If it keeps its disk, follow ${mentionPlan('change-address')}`,
+    entities: [nodeSettingEntity(after, 'listen_address')],
+  }
+}
 
 interface AddressReference {
   readonly span: Span

@@ -60,7 +60,8 @@ function* checkRemoval({ before, after, removed }: Removal, revisions: ModelComp
       continue
     const results = remaining.map(cluster => settleAssertion(cluster, assertion, revisions.after))
     const undecided = results.find(result => result.kind === 'undecidable')
-    if (!undecided || results.some(({ kind }) => kind === 'holds' || kind === 'failed')) continue
+    if (!undecided || undecided.isDisputed || results.some(({ kind }) => kind === 'holds' || kind === 'failed'))
+      continue
     yield {
       span: source.span,
       headline: msg`Assertion "${source.value}" may fail without [node|nodes] ${removed}`,

@@ -1,6 +1,7 @@
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { findEditedSpan } from '../../changes/edited-span.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { findPendingReplacement } from '../../changes/replacements.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from '../../changes/saved-state.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
@@ -74,7 +75,10 @@ partitioner: Murmur3Partitioner
 `,
   fixed: { replace: 'rack=row7', with: 'rack=r3' },
   *check(change) {
-    for (const pair of change.nodes) if (!listOverriddenNodes(change).has(pair.after)) yield* checkSavedState(pair)
+    for (const pair of change.nodes) {
+      if (listOverriddenNodes(change).has(pair.after)) continue
+      yield* findPendingReplacement(change, pair.after) ? checkReplacement(pair) : checkSavedState(pair)
+    }
   },
   checkTemplateEdit: checkSavedState,
 })
@@ -88,6 +92,27 @@ function* checkSavedState(pair: BeforeAfter<Node>): Iterable<Violation> {
       span: locateConflict(pair.after, conflict),
       effect: conflict.reaction === 'refuses' ? 'refuses' : 'loses-data',
       ...describeConflict(pair.after, conflict),
+      entities: [getConflictEntity(pair.after, conflict)],
+      relatedEntities: [pair.after],
+      fixes: () => createFixes(pair.after, conflict),
+    }
+  }
+}
+
+/** A replacement starts empty, so nothing that the old node saved stops it. It takes over the old node's tokens. */
+function* checkReplacement(pair: BeforeAfter<Node>): Iterable<Violation> {
+  for (const conflict of findSavedStateConflicts(pair)) {
+    const { fact, saved, configured } = conflict
+    if (fact === 'rack' && sharesSpanWithDatacenter(pair, conflict)) continue
+    const isPlace = fact === 'datacenter' || fact === 'rack'
+    yield {
+      span: locateConflict(pair.after, conflict),
+      effect: isPlace ? 'loses-data' : 'refuses',
+      headline: text`${describeNodeCapitalized(pair.after)} has the ${fact} "${configured}", but the node that it replaces has "${saved}"`,
+      detail: isPlace
+        ? 'The same tokens in another place give rows other replicas, which do not have them.'
+        : undefined,
+      help: `Use ${code(saved)}`,
       entities: [getConflictEntity(pair.after, conflict)],
       relatedEntities: [pair.after],
       fixes: () => createFixes(pair.after, conflict),

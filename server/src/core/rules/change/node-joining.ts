@@ -6,12 +6,13 @@
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { findEditedSize } from '../../changes/list-changes.ts'
+import { type EditedReplacement, listEditedReplacements } from '../../changes/replacements.ts'
 import { findDisabledBootstrap } from '../../changes/skipped-bootstraps.ts'
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
-import { formatCleanup } from '../../format/nodetool-phrases.ts'
+import { formatCleanup, formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
-import { defineRule, type ViolationText } from '../rule.ts'
+import { defineRule, type Violation, type ViolationText } from '../rule.ts'
 
 export default defineRule({
   id: 'change/node-joining',
@@ -19,7 +20,8 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   title: 'new node in an existing datacenter',
-  description: 'Reports new nodes that join an existing datacenter with auto_bootstrap enabled (the default).',
+  description:
+    'Reports new nodes that join an existing datacenter with auto_bootstrap enabled (the default), or that replace a dead node.',
   rationale: joinParagraphs(
     'A new node streams its share of the data during its bootstrap. The existing nodes keep their old copy of that ' +
       'data until you run a cleanup.',
@@ -53,10 +55,21 @@ cluster_name: prod
 `,
   *check(change) {
     const { before, after, added } = change
+    // One that cannot start is reported as that, and may be meant as a plain join.
+    const replacements = listEditedReplacements(change).filter(
+      ({ stage, obstacle }) => stage === 'pending' && obstacle !== 'inherited' && obstacle !== 'target-unknown',
+    )
+    yield* replacements.map(describeReplacement)
+
+    const heirs = new Set(replacements.map(({ node }) => node))
     for (const datacenter of after.datacenters) {
       if (!before.datacenters.some(({ name }) => name === datacenter.name)) continue
       const joining = datacenter.nodes.filter(
-        node => added.includes(node) && !listOverriddenNodes(change).has(node) && !findDisabledBootstrap(node),
+        node =>
+          added.includes(node) &&
+          !heirs.has(node) &&
+          !listOverriddenNodes(change).has(node) &&
+          !findDisabledBootstrap(node),
       )
       if (joining.length === 0) continue
       yield {
@@ -68,6 +81,17 @@ cluster_name: prod
     }
   },
 })
+
+function describeReplacement({ node, span, target, dead }: EditedReplacement): Violation {
+  const place = dead && dead.name !== node.name ? `node ${dead.name}` : target && `the node at ${target}`
+  return {
+    span,
+    headline: text`Node ${node} will replace ${place ?? 'a dead node'}, and stream its data from the other replicas`,
+    detail: 'Cassandra refuses to replace a node that is up.',
+    help: text`Keep the old node stopped, and start the new one with empty data directories. When it has joined, run ${formatRepair(onThatNode)}, and remove the option`,
+    entities: [node],
+  }
+}
 
 function describeJoin(datacenter: string, joining: readonly Node[]): ViolationText {
   const headline = text`[Node|Nodes] ${joining} will join datacenter ${datacenter} and take over part of its data`

@@ -6,12 +6,15 @@ import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { findEditedSize } from '../../changes/list-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter } from '../../model/node/node.ts'
+import { findReplacement } from '../../model/node/replacement.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import {
   formatDecommission,
@@ -84,11 +87,17 @@ spec: { clusterName: orders, serverVersion: 4.1.8, size: 3 }
       entities: [change.after],
       relatedEntities: nodes,
     })
-    if (manual.length > 0)
+    // Only a running node can leave by itself, and a datacenter goes as a whole.
+    const staysInDatacenter = (node: Node): boolean =>
+      change.after.datacenters.some(({ name }) => name === getNodeDatacenter(node))
+    const dead = manual.filter(node => node.observed?.state === 'down' && staysInDatacenter(node))
+    const running = manual.filter(node => !dead.includes(node))
+    if (dead.length > 0) yield { ...locate(dead), effect: 'breaks-later', ...describeDeadRemoval(change, dead) }
+    if (running.length > 0)
       yield {
-        ...locate(manual),
+        ...locate(running),
         effect: 'breaks-later',
-        ...describeManualRemoval({ ...change, removed: manual }),
+        ...describeManualRemoval({ ...change, removed: running }),
       }
     for (const [facts, nodes] of groupBy(removed, ({ deployed }) => deployed?.operator))
       if (facts) yield { ...locate(nodes), ...describeOperatorRemoval(change, facts.datacenter, nodes) }
@@ -121,6 +130,18 @@ function describeOperatorRemoval(
   }
 }
 
+function describeDeadRemoval(change: ChangedCluster, dead: readonly Node[]): ViolationText {
+  const [first] = dead as [Node]
+  const heir = change.added.find(node => getNodeDatacenter(node) === getNodeDatacenter(first) && !findReplacement(node))
+  const option = code(`-Dcassandra.replace_address_first_boot=${first.observed!.address}`)
+  return {
+    headline: text`[Node|Nodes] ${dead} [is|are] down and no longer in your files, but will stay in the ring until replaced or removed`,
+    help: heir
+      ? text`If ${heir} replaces ${first}, add ${option} to its JVM options. Otherwise, follow ${mentionPlan('remove-node')}`
+      : referToPlan({ procedure: 'remove-node', options: { node: first.name } }),
+  }
+}
+
 function describeManualRemoval(change: ChangedCluster): ViolationText {
   const { before, removed } = change
   const removedDatacenters = before.datacenters.filter(({ nodes }) => nodes.every(node => removed.includes(node)))
@@ -135,18 +156,20 @@ function describeManualRemoval(change: ChangedCluster): ViolationText {
   const loss =
     oversized.length > 0 && msg`. That leaves [keyspace|keyspaces] ${oversized} with fewer nodes than replicas`
   const [datacenter] = removedDatacenters
+  const isDead = removed.some(({ observed }) => observed?.state === 'down')
   const directHelp = removesAllSeeds
     ? text`First add other nodes to every seed list, then run ${decommission}${loss}`
     : text`Run ${decommission} before you apply this edit${loss}`
 
   return {
-    headline: text`[Node|Nodes] ${removed} [is|are] no longer in your files, but will stay in the ring until decommissioned`,
+    headline: text`[Node|Nodes] ${removed} [is|are] no longer in your files, but will stay in the ring until ${isDead ? 'removed' : 'decommissioned'}`,
     detail: joinSentences(
       affectedKeyspace !== undefined &&
         `If you only shut ${removed.length > 1 ? 'them' : 'it'} down, keyspace ${code(affectedKeyspace)} may lose quorum.`,
       removesAllSeeds &&
         (datacenter ? 'No seed will remain, so add other nodes to every seed list first.' : 'No seed will remain.'),
       datacenter &&
+        !isDead &&
         joinSentences(
           `Before you decommission, run ${formatRepair()},`,
           msg`and remove [datacenter|datacenters] ${removedDatacenters} from the replication of your keyspaces.`,

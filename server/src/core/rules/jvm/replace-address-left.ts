@@ -2,6 +2,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { findReplacement } from '../../model/node/replacement.ts'
 import { defineRule } from '../rule.ts'
 import { getJavaOptionName } from '../shared/java-option-name.ts'
 import { nameNode } from '../shared/node-messages.ts'
@@ -36,15 +37,24 @@ export default defineRule({
     with: '-Dcassandra.replace_address_first_boot=10.20.1.19',
   },
   *check(node) {
-    const flag = getJvmFacts(node).properties.get('cassandra.replace_address')
-    if (!flag || flag.value === '') return
+    const replacement = findReplacement(node)
+    if (!replacement?.stopsRestart) return
+    const { span, target, stage } = replacement
+    // Whoever restarts a node restarts one that has joined.
+    const stopsNode = stage !== 'pending'
+
     yield {
-      span: flag.span,
-      headline: text`The next restart will fail after ${nameNode(node)} has replaced ${flag.placeholder ? 'the dead node' : text`the node at ${flag.value}`}`,
+      span,
+      headline: text`The next restart will fail after ${nameNode(node)} has replaced ${target === undefined ? 'the dead node' : text`the node at ${target}`}, because of replace_address`,
       detail: 'Cassandra rejects replace_address on a node that has already joined the cluster.',
-      help: 'Use replace_address_first_boot instead, or remove replace_address after the node has joined',
+      help:
+        stage === 'done'
+          ? 'Remove replace_address, or rename it to replace_address_first_boot'
+          : 'Use replace_address_first_boot instead, or remove replace_address after the node has joined',
+      warnsOfOutage: stopsNode,
+      preventsStart: stopsNode,
       entities: [node],
-      relatedEntities: [settingEntity(node, getJavaOptionName(flag.span))],
+      relatedEntities: [settingEntity(node, getJavaOptionName(span))],
       fixes: () => {
         // Edit every occurrence. Otherwise an earlier one would take effect.
         const name = '-Dcassandra.replace_address'

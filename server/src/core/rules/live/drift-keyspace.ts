@@ -1,12 +1,14 @@
-import { formatKeyspaceReplication, listReplicationFactorChanges } from '../../changes/changed-factors.ts'
+import { formatKeyspaceReplication } from '../../changes/changed-factors.ts'
 import { mentionPlan, nameRulePage } from '../../format/commands.ts'
 import { code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTextParagraphs, joinTexts, text } from '../../format/text.ts'
-import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { datacenterEntity } from '../../model/entity.ts'
+import { listDeclaredKeyspaces, listDifferences } from '../../model/observed/differences.ts'
+import { listDifferingDatacenters } from '../../simulation/wording/difference-messages.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
+import { reportDifference } from '../shared/output-differences.ts'
 import { findReplicationMap } from '../shared/replication-maps.ts'
 
 export default defineRule({
@@ -30,6 +32,7 @@ export default defineRule({
     'Editing a `CREATE KEYSPACE IF NOT EXISTS` statement never changes an existing keyspace.',
   ),
   remedy: joinTextParagraphs(
+    'If the output is older than your last change, save it again.',
     'If the running cluster is right, copy its replication into the CQL file.',
     joinTexts(
       text`If the CQL file is right, follow the steps of ${mentionPlan('change-factor', '--keyspace KEYSPACE --dc DATACENTER --to RF')} or ${mentionPlan('change-strategy')}.`,
@@ -43,7 +46,7 @@ export default defineRule({
 CREATE KEYSPACE shop WITH replication =
     {'class': 'NetworkTopologyStrategy', 'dc1': 3};
 --  ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[live/drift-keyspace]: dc1: 2
-#- keyspaces.txt
+#- keyspaces.txt (just saved)
  keyspace_name | replication
 ---------------+--------------------------------------------------
           shop | {'class': 'NetworkTopologyStrategy', 'dc1': '2'}
@@ -55,7 +58,7 @@ CREATE KEYSPACE shop WITH replication =
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- keyspaces.txt
+#- keyspaces.txt (just saved)
  keyspace_name | replication
 ---------------+--------------------------------------------------
           shop | {'class': 'NetworkTopologyStrategy', 'dc1': '3'}
@@ -69,7 +72,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
 #- cluster: 1x3
 #- schema.cql
 CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
-#- keyspaces.txt
+#- keyspaces.txt (just saved)
  keyspace_name | replication
 ---------------+--------------------------------------------------
           shop | {'class': 'NetworkTopologyStrategy', 'dc1': '3'}
@@ -79,20 +82,14 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   fixed: { replace: "'dc1': 3", with: "'dc1': 2" },
   *check(cluster) {
     if (!cluster.observed) return
-    const running = new Map(listObservedKeyspaces(cluster).map(keyspace => [keyspace.name, keyspace]))
     const declared = listDeclaredKeyspaces(cluster)
-    for (const keyspace of declared) {
-      const observed = running.get(keyspace.name)
-      if (observed) yield* compareReplication(keyspace, observed)
-      else if (cluster.observed.hasAllKeyspaces && !keyspace.isSystem)
-        yield {
-          span: keyspace.nameSpan,
-          effect: 'informs',
-          headline: `Keyspace ${keyspace.name} does not exist in the running cluster`,
-          help: 'Run this statement, or remove it if the keyspace was dropped',
-          entities: [keyspace],
-        }
+    for (const difference of listDifferences(cluster, 'replication', 'absent-keyspace')) {
+      const keyspace = declared.find(({ name }) => name === difference.keyspace.name)!
+      const drift =
+        difference.kind === 'replication' ? describeDrift(keyspace, difference.saved) : describeAbsence(keyspace)
+      yield reportDifference(cluster, difference, drift)
     }
+
     if (declared.every(({ isSystem }) => isSystem)) return
     const undeclared = cluster.keyspaces.filter(({ isObserved, isSystem }) => isObserved && !isSystem)
     for (const keyspace of undeclared)
@@ -107,21 +104,18 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   },
 })
 
-/** Leaves out the statements that DESCRIBE printed into a file of saved output. */
-function listDeclaredKeyspaces({ keyspaces, observed }: Cluster): readonly Keyspace[] {
-  const isInOutput = ({ statement }: Keyspace) => {
-    const { file, start } = resolveOrigin(statement)
-    return observed?.outputs.some(({ span }) => span.file === file && span.start <= start && start < span.end)
-  }
-  return keyspaces.filter(keyspace => !keyspace.isObserved && !isInOutput(keyspace))
-}
+const describeAbsence = (keyspace: Keyspace): Violation => ({
+  span: keyspace.nameSpan,
+  effect: 'informs',
+  headline: `Keyspace ${keyspace.name} does not exist in the running cluster`,
+  help: 'Run this statement, or remove it if the keyspace was dropped. If it has run since, save the output again',
+  entities: [keyspace],
+})
 
-function* compareReplication(keyspace: Keyspace, running: Keyspace): Iterable<Violation> {
+function describeDrift(keyspace: Keyspace, running: Keyspace): Violation {
   const [inFile, inCluster] = [keyspace, running].map(formatKeyspaceReplication)
-  if (inFile === undefined || inCluster === undefined || inFile === inCluster) return
-  // A datacenter with RF 0 is the same as one that is not listed.
-  if (listReplicationFactorChanges({ before: running, after: keyspace })?.length === 0) return
-  yield {
+  const datacenters = listDifferingDatacenters(keyspace, running).map(name => datacenterEntity(keyspace.cluster!, name))
+  return {
     span: keyspace.replication.span,
     effect: 'breaks-later',
     headline: `Keyspace ${keyspace.name} has another replication in the running cluster than in this file`,
@@ -129,9 +123,10 @@ function* compareReplication(keyspace: Keyspace, running: Keyspace): Iterable<Vi
       `It has ${code(inCluster || 0)} in the running cluster, but ${code(inFile || 0)} in this file.`,
       "Foretell simulates with the cluster's replication.",
     ),
-    help: text`If the cluster is right, update the file; if not, follow ${nameRulePage('live/drift-keyspace')}`,
+    help: text`If the cluster is right, update the file; if not, follow ${nameRulePage('live/drift-keyspace')}. If the cluster has changed since, save the output again`,
     related: [{ span: running.statement, message: 'replication in the running cluster' }],
-    entities: [keyspace],
+    entities: [keyspace, ...datacenters],
+    formerFindings: [{ rule: 'live/drift-keyspace', entity: keyspace }],
     fixes: () => createFixes(keyspace),
   }
 }

@@ -5,10 +5,12 @@ import { text, type Wording } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { compareMemberCounts } from '../../model/observed/cluster-membership.ts'
+import { listDifferences } from '../../model/observed/differences.ts'
 import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
 import { adviseOnDownNodes } from '../../simulation/recovery/down-node-advice.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
 import { defineRule } from '../rule.ts'
+import { reportDifference } from '../shared/output-differences.ts'
 
 const compose = `
 #- compose.yaml
@@ -19,7 +21,7 @@ services:
   db2:
     image: cassandra:5.0
     environment: { CASSANDRA_CLUSTER_NAME: orders, CASSANDRA_SEEDS: db1 }
-#- status.txt
+#- status.txt (just saved)
 $ docker compose exec db2 nodetool status
 Datacenter: datacenter1
 --  Address     Load    Tokens  Owns (effective)  Host ID  Rack`
@@ -76,6 +78,8 @@ DN  172.18.0.3  12 GiB  16      100.0%            ...      rack1
       }
       const counts = msg`${members.length} [member|members], but the files declare ${declared.length}`
 
+      const difference = listDifferences(cluster, 'count').find(({ count }) => count.datacenter === datacenter)
+
       if (leftovers.length > 0)
         yield {
           ...common,
@@ -84,20 +88,20 @@ DN  172.18.0.3  12 GiB  16      100.0%            ...      rack1
           // A plan needs every member to match a node of the files.
           help: adviseOnLeftovers(cluster, leftovers),
         }
-      else if (members.length > declared.length)
-        yield {
+      else if (difference && members.length > declared.length)
+        yield reportDifference(cluster, difference, {
           ...common,
-          effect: 'informs',
+          effect: difference.isFound ? 'breaks-later' : 'informs',
           headline: `${place} has ${counts}`,
-          help: 'Add the missing nodes to the files',
-        }
-      else if (members.length < declared.length && !cluster.observed?.separateRings)
-        yield {
+          help: 'Add the missing nodes to the files. If some have left since, save the output again',
+        })
+      else if (difference)
+        yield reportDifference(cluster, difference, {
           ...common,
           headline: `${place} has only ${counts}`,
           detail: 'The others have not started, or have formed clusters of their own with separate data.',
-          help: 'Save `nodetool status` from every pod or container, and check the outputs together',
-        }
+          help: 'Save `nodetool status` again from every pod or container, and check the outputs together',
+        })
     }
   },
 })

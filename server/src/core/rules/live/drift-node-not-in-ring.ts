@@ -1,8 +1,11 @@
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
-import { listNonMembers } from '../../model/observed/cluster-membership.ts'
+import type { Node } from '../../model/node/node.ts'
+import { findReplacement } from '../../model/node/replacement.ts'
+import { listDifferences } from '../../model/observed/differences.ts'
 import { knownValue } from '../../source/fact.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type ViolationText } from '../rule.ts'
+import { reportDifference } from '../shared/output-differences.ts'
 
 export default defineRule({
   id: 'live/drift-node-not-in-ring',
@@ -24,8 +27,9 @@ export default defineRule({
   remedy: joinParagraphs(
     'The fix depends on the node:',
     bulletList(
+      'If it has joined since you saved the output, save that again.',
       'If it was removed, delete its configuration files from this project.',
-      'If it is about to join, give it `state: new` in foretell.yaml.',
+      'If it has yet to join, give it `state: new` in foretell.yaml until then.',
       'If it is running, compare `nodetool status` on this node and on the other nodes.',
     ),
   ),
@@ -50,30 +54,35 @@ UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
 DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 `,
   *check(cluster) {
-    const outputs = cluster.observed?.outputs ?? []
-    const lists = outputs.filter(({ kind }) => kind === 'status' || kind === 'ring')
-    if (lists.length > 0 && lists.every(({ mayBeIncomplete }) => mayBeIncomplete)) return
     const seeds = new Set(
       cluster.nodes.flatMap(node => knownValue(node.seeds)?.map(({ value }) => value.address) ?? []),
     )
-    const newDatacenters = cluster.datacenters.filter(({ config }) => config?.state !== undefined)
-    const plannedNodes = new Set(newDatacenters.flatMap(({ nodes }) => nodes))
-    // These nodes are running, so their files must stay. `live/separate-rings` reports them.
-    const separated = new Set(cluster.observed?.separateRings?.flat().map(({ address }) => address))
-    for (const node of listNonMembers(cluster)) {
-      const isSeparated = node.knownAddresses.some(address => separated.has(address))
-      if (node.config.state !== undefined || plannedNodes.has(node) || isSeparated) continue
+    for (const difference of listDifferences(cluster, 'only-in-files', 'moved')) {
+      const { node, kind } = difference
       const address = node.addresses.effectiveBroadcast
-      const isSeed = address.kind === 'known' && seeds.has(address.value)
-      yield {
+      // A new address takes effect at the next restart, so only a doubt about the output's age is news.
+      if (kind === 'moved' && !difference.isFound) continue
+
+      yield reportDifference(cluster, difference, {
         span: (address.kind === 'known' && address.span) || node.span,
-        headline: text`Node ${node} is not a member of the running cluster, so it holds no replicas`,
-        detail: isSeed
-          ? 'It is listed as a seed, so it would join without receiving its share of the data.'
-          : undefined,
-        help: msg`If it was removed, delete its files from this project; if it is about to join, ${isSeed && 'remove it from the seed lists and '}give it \`state: new\` in foretell.yaml`,
+        ...describeAbsence(node, address.kind === 'known' && seeds.has(address.value)),
         entities: [node],
-      }
+      })
     }
   },
 })
+
+function describeAbsence(node: Node, isSeed: boolean): ViolationText {
+  const { target, stage } = findReplacement(node) ?? {}
+  if (stage === 'pending')
+    return {
+      headline: text`Node ${node} has not replaced ${target ?? 'the dead node'} yet`,
+      help: 'When it has joined, save the output again',
+    }
+
+  return {
+    headline: text`Node ${node} is not a member of the running cluster, so it holds no replicas`,
+    detail: isSeed ? 'It is listed as a seed, so it would join without receiving its share of the data.' : undefined,
+    help: msg`If it has joined since, save the output again. If it was removed, delete its files from this project. If it has yet to join, ${isSeed && 'remove it from the seed lists and '}give it \`state: new\` in foretell.yaml until then`,
+  }
+}

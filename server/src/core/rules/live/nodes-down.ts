@@ -6,6 +6,7 @@ import { formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Node } from '../../model/node/node.ts'
+import { findReplacement, hasAddress } from '../../model/node/replacement.ts'
 import { compareMemberCounts } from '../../model/observed/cluster-membership.ts'
 import { findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import type { Verdict } from '../../simulation/assessment/assess-request.ts'
@@ -15,7 +16,7 @@ import { adviseOnSavedState, generalDownNodeAdvice } from '../../simulation/reco
 import { listExpectedRequests, listLoginRequests } from '../../simulation/requests/expected-requests.ts'
 import type { ExpectedRequest } from '../../simulation/requests/workload-requests.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
-import { describeDeadNode } from '../../simulation/scenario/saved-state.ts'
+import { describeReplacing } from '../../simulation/scenario/saved-state.ts'
 import { assumedKeyspaceName, buildScenario, type Scenario } from '../../simulation/scenario/scenario.ts'
 import { countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import { requestOperationNouns } from '../../simulation/wording/operation-nouns.ts'
@@ -163,7 +164,7 @@ UN  10.1.0.13  1.22 GiB  16      100.0%            0a1b2c3d-0000-4000-8000-00000
 function describeDownNodes(down: readonly Node[], failing: readonly DownNodeImpact[]) {
   const [first] = down as [Node]
   if (down.length === 1 && first.observed!.isReplacement && !isUnreachableJoiner(first.observed!))
-    return text`Node ${first} is still replacing ${describeDeadNode(first)}, so it serves no reads`
+    return text`Node ${first} ${describeReplacing(first)}, and serves no reads yet`
   const noun = failing.some(({ assessment }) => !assessment.outcome.changingNodes) ? 'requests' : 'writes'
   return text`[Node|Nodes] ${down} [is|are] ${down.every(isUnanswered) ? 'unreachable' : 'down'} according to saved nodetool output${failing.length > 0 && `, and ${noun} fail`}`
 }
@@ -181,6 +182,8 @@ function describeNextStep(cluster: Cluster, down: readonly Node[], advice: DownN
   if (down.every(({ observed }) => isUnreachableJoiner(observed!)))
     return 'Restart no other node; start the joining node again, or abort its join'
   if (down[0]!.observed!.isReplacement) return 'Restart no other node until the replacement has finished'
+  const heir = down.length === 1 && findHeir(cluster, down[0]!)
+  if (heir) return `Keep it stopped, and restart no other node until ${heir.name} has replaced it`
   const leftovers = compareMemberCounts(cluster).flatMap(count => count.leftovers)
   if (down.every(({ declared }) => leftovers.includes(declared!)))
     return 'Restart no other node while the leftover members are in the ring'
@@ -208,3 +211,7 @@ function describeRequests(impacts: readonly DownNodeImpact[]): string {
   const requests = msg`${levels.length > 0 && msg`${levels} `}${noun}${isNamed && msg` to [keyspace|keyspaces] ${keyspaces}`}`
   return [...(sent.length < impacts.length ? ['logins'] : []), ...(sent.length > 0 ? [requests] : [])].join(' and ')
 }
+
+/** At its own address, the option may be left from an earlier replacement, so the node may only need a start. */
+const findHeir = ({ nodes }: Cluster, dead: Node): Node | undefined =>
+  nodes.find(node => !node.observed?.isMember && hasAddress(dead, findReplacement(node)?.target))

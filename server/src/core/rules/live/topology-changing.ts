@@ -1,7 +1,7 @@
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
-import { describeDeadNode } from '../../simulation/scenario/saved-state.ts'
+import { describeReplacing } from '../../simulation/scenario/saved-state.ts'
 import { defineRule } from '../rule.ts'
 
 export default defineRule({
@@ -73,8 +73,8 @@ UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
         yield {
           ...common,
           effect: 'breaks-later',
-          headline: text`Node ${node} is replacing ${describeDeadNode(node)}, and serves no reads yet`,
-          detail: 'The cluster has one node down, even if `nodetool status` shows none.',
+          headline: text`Node ${node} ${describeReplacing(node)}, and serves no reads yet`,
+          detail: `${observed.isReplacementUnsure ? 'If so, the' : 'The'} cluster has one node down, even if \`nodetool status\` shows none.`,
           help: 'Do not restart other nodes until the replacement has finished',
         }
       else

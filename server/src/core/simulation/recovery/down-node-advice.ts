@@ -16,7 +16,7 @@ import { formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import { text, type Wording } from '../../format/text.ts'
 import { getRingReplication, listReplicaDatacenters } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { holdsData } from '../../model/keyspace/logins.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findKeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
 import { findUnansweredView } from '../../model/observed/state-doubts.ts'
@@ -155,11 +155,8 @@ export function findGraceSeconds({ keyspaces }: Cluster, { tables = [] }: Outage
   return Math.min(...graces, hasUnseenTables ? defaultGcGraceSeconds : Number.POSITIVE_INFINITY)
 }
 
-/** Lists the keyspaces whose data matters: those of users, and the roles. */
-const listDataKeyspaces = ({ keyspaces }: Cluster): readonly Keyspace[] =>
-  keyspaces.filter(
-    keyspace => getRingReplication(keyspace) && (!keyspace.isSystem || keyspace.name === authKeyspaceName),
-  )
+const listDataKeyspaces = (cluster: Cluster): readonly Keyspace[] =>
+  cluster.keyspaces.filter(keyspace => getRingReplication(keyspace) && holdsData(cluster, keyspace))
 
 export function hasSingleReplica(keyspace: Keyspace): boolean {
   const replication = getRingReplication(keyspace)

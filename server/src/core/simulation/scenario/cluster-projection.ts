@@ -34,6 +34,8 @@ import { isNetworkFullyKnown } from '../../model/mesh/network-notes.ts'
 import type { RouteFault } from '../../model/mesh/route-faults.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNumberSetting, getStringSetting } from '../../model/node/setting.ts'
+import { listSetAsideMembers } from '../../model/observed/cluster-membership.ts'
+import { listDisputes } from '../../model/observed/differences.ts'
 import { findStoppedTransport } from '../../model/observed/state-doubts.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
@@ -105,12 +107,16 @@ const getMeshNetwork = memoizeWithKey((cluster: Cluster): MeshNetwork | undefine
   const meshCluster = cluster.observed
     ? copyCluster(cluster, { nodes: cluster.nodes.map(toDeclared), datacenters: cluster.datacenters })
     : cluster
+  // Found output may be older than the tunnels, so the addresses that the files dispute are not traced through them.
+  const disputed = new Set(listDisputes(cluster).flatMap(other => ('node' in other ? other.node : [])))
   const running = cluster.nodes.flatMap(({ declared, observed }) => {
-    const hasRoutes = declared && observed?.state === 'up' && findInternodeAddress(declared) !== undefined
+    const hasRoutes =
+      declared && !disputed.has(declared) && observed?.state === 'up' && findInternodeAddress(declared) !== undefined
     const address = hasRoutes && parseIpAddress(observed.address ?? '')
     return address ? [[declared, address] as const] : []
   })
-  return buildMeshNetwork(meshCluster, [...mapNodesToDatacenters(cluster).keys()].map(toDeclared), new Map(running))
+  const nodes = [...mapNodesToDatacenters(cluster).keys()].map(toDeclared)
+  return buildMeshNetwork(meshCluster, nodes, new Map(running), new Set(listSetAsideMembers(cluster)))
 }, getNetworkKey)
 
 /** Lists the causes of the broken routes in the network that is simulated. */

@@ -36,9 +36,10 @@ function isOutOfService({ observed }: Node): boolean {
   return observed.state === 'down' || observed.isReplacement || hasGossipOff(observed) || isUnreachableJoiner(observed)
 }
 
-/** Names the node that a joining node replaces. */
-export function describeDeadNode({ observed }: Node): string {
-  return observed?.replaces === undefined ? 'a dead node' : `the dead node ${observed.replaces}`
+/** Says what a joining node does, as in `is replacing the dead node 10.0.0.3`. */
+export function describeReplacing({ observed }: Node): string {
+  const dead = observed?.replaces === undefined ? 'a dead node' : `the dead node ${observed.replaces}`
+  return `${observed?.isReplacementUnsure ? 'may be' : 'is'} replacing ${dead}`
 }
 
 function mayBeReplacement({ observed }: Node): boolean {
@@ -122,7 +123,7 @@ export function listSavedStateNotices(state: SavedState): readonly string[] {
     ...describeUnknownStates(assumedUp),
     ...down
       .filter(({ observed }) => observed?.isReplacement)
-      .map(node => `Node ${node.name} is replacing ${describeDeadNode(node)}. It counts as down until it has joined.`),
+      .map(node => `Node ${node.name} ${describeReplacing(node)}. It counts as down until it has joined.`),
     possibleReplacements.length > 0 &&
       joinSentences(
         msg`The joining [node|nodes] ${possibleReplacements} [is|are] assumed to be new.`,

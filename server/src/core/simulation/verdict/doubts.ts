@@ -9,7 +9,7 @@ import type { ClusterTopology, RingReplication } from '../../analysis/ring/clust
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
-import { type Cluster, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { type Cluster, type Difference, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
 import { getKnowledge, hasAllMembers } from '../../model/cluster/knowledge.ts'
 import { listUnmatchedDatacenters, type UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
@@ -21,6 +21,7 @@ import { authKeyspaceName, findLoginWorkload } from '../../model/keyspace/logins
 import { listMapFactors } from '../../model/keyspace/map-replicas.ts'
 import { listStatedConflicts } from '../../model/members/stated-conflicts.ts'
 import type { StatedConflict } from '../../model/members/stated-outcome.ts'
+import { listDisputes } from '../../model/observed/differences.ts'
 import { findKeyspaceListProblem, type KeyspaceListProblem } from '../../model/observed/keyspace-evidence.ts'
 import { findUnansweredView, isUnreachableJoiner } from '../../model/observed/state-doubts.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -70,6 +71,7 @@ export type Doubt =
       readonly isAssumption?: true
     }
   | { readonly reason: 'unknown-authentication' }
+  | { readonly reason: 'old-output'; readonly differences: readonly Difference[] }
   | { readonly reason: 'unseen-requests'; readonly levels: readonly ConsistencyLevel[] }
   | { readonly reason: 'unmatched-datacenters'; readonly entries: readonly UnmatchedDatacenter[] }
   | { readonly reason: 'unknown-place'; readonly nodes: readonly string[] }
@@ -132,6 +134,9 @@ export function findUnconfirmed(cluster: Cluster, covers: (keyspace: string) => 
     cluster.keyspaces.some(({ name, stated }) => stated === 'over-script' && covers(name))
   )
     return { reason: 'contradicted' }
+
+  const differences = listDisputes(cluster, name => name === authKeyspaceName || covers(name))
+  if (differences.length > 0) return { reason: 'old-output', differences }
 
   const [faultyTunnels] = listTunnelDoubts(cluster)
   if (faultyTunnels) return faultyTunnels

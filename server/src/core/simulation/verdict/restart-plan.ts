@@ -23,6 +23,7 @@ import type { KeyspaceViews } from '../../model/keyspace/views.ts'
 import { findKeyspaceViews } from '../../model/keyspace/views.ts'
 import type { Node } from '../../model/node/node.ts'
 import { isPartlyObserved } from '../../model/observed/cluster-membership.ts'
+import { listDisputes } from '../../model/observed/differences.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import { assessRequest } from '../assessment/assess-request.ts'
@@ -37,6 +38,7 @@ import { buildScenario, type Scenario, type ScenarioOptions } from '../scenario/
 import { computeTolerance } from '../tolerance/compute-tolerance.ts'
 import { judgeTolerance } from '../tolerance/tolerance.ts'
 import { explainDependency } from '../wording/dependency-messages.ts'
+import { describeMismatch } from '../wording/difference-messages.ts'
 import { describeDoubts } from '../wording/doubt-messages.ts'
 import { describeTopologyChanges, nameTopologyChanges } from '../wording/topology-changes.ts'
 import { findUnconfirmed } from './doubts.ts'
@@ -62,6 +64,8 @@ export interface ClusterRestartPlan {
   readonly criticalNodes: readonly string[]
   /** The reason that the other blocked nodes are not known to be safe, as a clause. */
   readonly unprovenReason?: string
+  /** Found output differs from the files, so every node is blocked. `sequentialReason` says that. */
+  readonly isDisputed?: true
   /** The plan rests on a replication that the user entered. */
   readonly isReplicationEntered: boolean
 }
@@ -87,6 +91,13 @@ export function getRestartPlan(
   const { protectedRequests: _, interruptedRequests: __, ...healthy } = getHealthyRestartPlan(cluster, ignoredKeyspaces)
   const plan = { ...healthy, isReplicationEntered: cluster !== running }
   const down = scenario.savedState?.down ?? []
+
+  const disputes = listDisputes(original, name => !ignoredKeyspaces.includes(name))
+  if (disputes.length > 0) {
+    const blockedNodes = running.nodes.flatMap(node => (down.includes(node) ? [] : node.name)).sort(compareAscending)
+    const reason = describeMismatch(disputes)
+    return { ...plan, batches: [], blockedNodes, criticalNodes: [], sequentialReason: reason, isDisputed: true }
+  }
   if (down.length === 0) return { ...plan, blockedNodes: [], criticalNodes: [] }
 
   // With nodes down, the batches of the healthy cluster no longer hold. Each remaining node is judged by itself.

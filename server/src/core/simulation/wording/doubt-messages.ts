@@ -14,6 +14,7 @@ import type { Assessment } from '../verdict/assess-failure.ts'
 import type { Doubt, SavedErrorDoubt } from '../verdict/doubts.ts'
 import { isSplitDoubt } from '../verdict/network-doubts.ts'
 import type { WorkingLevels } from '../verdict/working-levels.ts'
+import { describeMismatch, saveAgainHelp, summarizeDifferences } from './difference-messages.ts'
 import { describeRouteFault } from './route-messages.ts'
 
 export interface DoubtText {
@@ -91,6 +92,12 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
   if ('nodes' in doubt) return describeNodeDoubt[doubt.reason](doubt.nodes)
 
   switch (doubt.reason) {
+    case 'old-output':
+      return {
+        cause: describeMismatch(doubt.differences),
+        startsWithName: true,
+        help: `${summarizeDifferences(doubt.differences)} ${saveAgainHelp}`,
+      }
     case 'broken-route':
       return {
         cause: renderText(describeRouteFault(doubt.cluster, doubt.fault)),

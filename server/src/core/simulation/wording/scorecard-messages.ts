@@ -20,6 +20,7 @@ import { findWeakestRow } from '../verdict/scorecard.ts'
 import { awaitsLogin, hasOnlyLoginProblems, lacksOnlyLogins } from '../verdict/unknown-logins.ts'
 import { describeFailingDefaults, describeReplacedRequests } from './default-level-messages.ts'
 import { describeUnknownRoles } from './dependency-messages.ts'
+import { warnOfDisputes } from './difference-messages.ts'
 import { type DoubtText, describeDoubts, formatDoubt, formatDoubtOn, listStatedDoubts } from './doubt-messages.ts'
 import { describeFaults } from './fault-messages.ts'
 import { describeOversizedTunnels } from './network-messages.ts'
@@ -112,7 +113,7 @@ export function describeScorecard(
     size: msg`${cluster.nodes.length} [node|nodes]${cluster.datacenters.length > 1 && ` in ${cluster.datacenters.length} datacenters`}`,
     assumptions: listVerdictAssumptions(subject, assessments),
     now,
-    faultWarnings: describeFaults(faults).map(({ says }) => says),
+    faultWarnings: [warnOfDisputes(cluster) ?? [], describeFaults(faults).map(({ says }) => says)].flat(),
     warning: describeOversizedTunnels(getClusterAnalysisInput(cluster).network),
     lines,
     lineDoubts: listDoubts(true),

@@ -40,6 +40,8 @@ export interface SimulationSummaryLine {
   readonly isSnapshotSource?: true
   /** Set on the warning that nodes will not start again. */
   readonly isRestartError?: true
+  /** It says that found output differs from the files, which qualifies any verdict. */
+  readonly isDispute?: true
   /** Set on a warning about faults: the one that it quotes. */
   readonly fault?: ClusterFault
   /** The gate says the same among its reasons or notes. */

@@ -58,6 +58,8 @@ interface OutputBase {
   readonly mayBeIncomplete?: boolean
   /** The host that printed the output, if a prompt or a command line such as `nodetool -h` names it. */
   readonly host?: string | undefined
+  /** It shows how the cluster runs now. Only the workspace can tell (`markPresentOutput`). */
+  readonly isPresent?: true
 }
 
 /** Output that describes nodes, keyspaces or the cluster as a whole. */

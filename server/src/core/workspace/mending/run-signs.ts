@@ -1,8 +1,7 @@
 /** Finds what shows that a cluster has run. Beside such a sign, nobody can say that it is not deployed. */
 
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { replacementProperties } from '../../model/cluster/seed-map.ts'
-import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { findReplacement } from '../../model/node/replacement.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { Span } from '../../source/span.ts'
 import { isTableStatement } from '../../syntax/cql/syntax-tree.ts'
@@ -18,7 +17,7 @@ export function findRunSign(cluster: Cluster): RunSign | undefined {
   const toSign = (kind: RunSign['kind'], span: Span | undefined) => span && { kind, span: resolveOrigin(span) }
   return (
     toSign('saved-output', findSavedOutput(cluster)) ??
-    toSign('replacement', findReplacement(cluster)) ??
+    toSign('replacement', findReplaceOption(cluster)) ??
     toSign('table-id', findTableId(cluster))
   )
 }
@@ -26,12 +25,10 @@ export function findRunSign(cluster: Cluster): RunSign | undefined {
 const findSavedOutput = ({ observed, schemas }: Cluster): Span | undefined =>
   observed?.outputs[0]?.span ?? schemas.find(({ isSchemaDump }) => isSchemaDump)?.statements[0]?.span
 
-function findReplacement({ nodes, templates }: Cluster): Span | undefined {
-  const flags = [...nodes, ...templates].flatMap(node =>
-    replacementProperties.flatMap(name => getJvmFacts(node).properties.get(name) ?? []),
-  )
+function findReplaceOption({ nodes, templates }: Cluster): Span | undefined {
+  const flags = [...nodes, ...templates].flatMap(node => findReplacement(node) ?? [])
   // A template may only be prepared for a later replacement.
-  return flags.find(({ value, placeholder }) => value !== '' && !placeholder)?.span
+  return flags.find(({ target }) => target !== undefined)?.span
 }
 
 function findTableId({ schemas }: Cluster): Span | undefined {

@@ -1,0 +1,119 @@
+/**
+ * The one comparison of a cluster's files with its saved output, in members and replication.
+ *
+ * Present output shows how the cluster runs now, so a difference from it is drift. Output that is only found in the
+ * workspace is from an unknown past, so either side may be the right one, and neither overrules the other.
+ */
+
+import { getReplicationKey, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import { knownValue } from '../../source/fact.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getRingReplication } from '../client/workload.ts'
+import type { Cluster, Difference, DifferenceSubject, Keyspace, MemberCount } from '../cluster/cluster.ts'
+import { isMarkedNode } from '../cluster/marked-new.ts'
+import type { Node } from '../node/node.ts'
+import { compareMemberCounts, findRingApart, listNonMembers } from './cluster-membership.ts'
+import { listLeftOutMembers } from './left-out-members.ts'
+import { listObservedKeyspaces } from './observed-keyspaces.ts'
+
+export type DifferenceOf<K extends Difference['kind']> = Difference & { readonly kind: K }
+
+export const compareWithOutput = (cluster: Cluster): readonly Difference[] =>
+  cluster.observed ? [...compareMembers(cluster), ...compareKeyspaces(cluster)] : []
+
+export const listDifferences = <K extends Difference['kind']>(
+  { differences = [] }: Cluster,
+  ...kinds: readonly K[]
+): readonly DifferenceOf<K>[] =>
+  differences.filter((difference): difference is DifferenceOf<K> => kinds.includes(difference.kind as K))
+
+/** Lists the differences from found output, among the keyspaces that a question `covers`. */
+export const listDisputes = (
+  { differences = [] }: Cluster,
+  covers: (keyspace: string) => boolean = () => true,
+): readonly Difference[] =>
+  differences.filter(
+    difference => difference.isFound && (!('keyspace' in difference) || covers(difference.keyspace.name)),
+  )
+
+function compareMembers(cluster: Cluster): readonly Difference[] {
+  const { members, areMembersPresent } = cluster.observed!
+  const span = members[0]?.views[0]?.output.span
+  if (!span) return []
+
+  const isFound = !areMembersPresent
+  const subjects: readonly DifferenceSubject[] = [
+    ...listOnlyInFiles(cluster).map(node => ({ kind: 'only-in-files', node }) as const),
+    ...listLeftOutMembers(cluster).map(
+      ({ node, isReplaced }) => ({ kind: 'only-in-output', node, isSetAside: isFound || isReplaced }) as const,
+    ),
+    ...cluster.nodes.filter(hasOtherAddress).map(node => ({ kind: 'moved', node }) as const),
+    ...compareMemberCounts(cluster)
+      .filter(count => hasOtherCount(cluster, count))
+      .map(count => ({ kind: 'count', count }) as const),
+  ]
+  return subjects.map(subject => ({ ...subject, span, isFound }))
+}
+
+/** A node that foretell.yaml calls new agrees with output that lacks it. One in another ring is reported as that. */
+function listOnlyInFiles(cluster: Cluster): readonly Node[] {
+  const lists = cluster.observed!.outputs.filter(({ kind }) => kind === 'status' || kind === 'ring')
+  if (lists.length > 0 && lists.every(({ mayBeIncomplete }) => mayBeIncomplete)) return []
+  return listNonMembers(cluster).filter(node => !isMarkedNode(node) && !findRingApart(cluster, node))
+}
+
+/** The address of a container or a pod is often not the one in its files. */
+function hasOtherAddress({ observed, addresses, deployed }: Node): boolean {
+  const own = knownValue(addresses.effectiveBroadcast)
+  const saved = observed?.isMember ? normalizeIpAddress(observed.address ?? '') : undefined
+  return !deployed?.container && own !== undefined && saved !== undefined && !observed!.aliases.includes(own)
+}
+
+/** Down members that earlier pods left behind, and pods in a ring of their own, explain another count. */
+const hasOtherCount = ({ observed }: Cluster, { declared, members, leftovers }: MemberCount): boolean =>
+  leftovers.length === 0 &&
+  (members.length > declared.length || (members.length < declared.length && !observed!.separateRings))
+
+function compareKeyspaces(cluster: Cluster): readonly Difference[] {
+  const { outputs, hasAllKeyspaces } = cluster.observed!
+  const lists = outputs.filter(output => 'keyspaces' in output).filter(({ keyspaces }) => keyspaces.length > 0)
+  const savedByName = new Map(listObservedKeyspaces(cluster).map(keyspace => [keyspace.name, keyspace]))
+
+  return listDeclaredKeyspaces(cluster).flatMap((keyspace): Difference | [] => {
+    const saved = savedByName.get(keyspace.name)
+    const sources = saved ? lists.filter(list => list.keyspaces.some(({ name }) => name.value === saved.name)) : lists
+    const isFound = !sources.some(({ isPresent }) => isPresent)
+    if (saved)
+      return hasOtherMap(keyspace, saved)
+        ? { kind: 'replication', keyspace, saved, span: saved.statement, isFound }
+        : []
+    return hasAllKeyspaces && !keyspace.isSystem
+      ? { kind: 'absent-keyspace', keyspace, span: lists[0]!.span, isFound }
+      : []
+  })
+}
+
+/** Leaves out the statements that DESCRIBE printed into a file of saved output. */
+export function listDeclaredKeyspaces({ keyspaces, observed }: Cluster): readonly Keyspace[] {
+  const isInOutput = ({ statement }: Keyspace) => {
+    const { file, start } = resolveOrigin(statement)
+    return observed?.outputs.some(({ span }) => span.file === file && span.start <= start && start < span.end)
+  }
+  return keyspaces.filter(keyspace => !keyspace.isObserved && !isInOutput(keyspace))
+}
+
+/** An unknown map differs from none. */
+export function hasOtherMap(a: Keyspace, b: Keyspace): boolean {
+  const [first, second] = [getRingReplication(a), getRingReplication(b)]
+  return first !== undefined && second !== undefined && !hasSameMap(first, second)
+}
+
+export const hasSameMap = (a: RingReplication, b: RingReplication): boolean => getMapKey(a) === getMapKey(b)
+
+/** A datacenter with RF 0 is the same as one that is not listed. */
+function getMapKey(replication: RingReplication): string {
+  if (replication.kind === 'simple') return getReplicationKey(replication)
+  const rfByDatacenter = new Map([...replication.rfByDatacenter].filter(([, { total }]) => total > 0))
+  return getReplicationKey({ ...replication, rfByDatacenter })
+}
