@@ -239,6 +239,9 @@ describe('a client with one contact point', () => {
 
   test.each([
     ['rolling-restart', '--node a4'],
+    ['rolling-restart', ''],
+    ['client-encryption', '--to on'],
+    ['upgrade', '--to 5.0'],
     ['change-address', '--node a4 --to 10.20.1.9'],
   ])('is named before %s stops that node', (name, options) => {
     expect(getWork(planWith(state, name, options))).toMatch(/a4 is the only contact point of client app.*drain/s)

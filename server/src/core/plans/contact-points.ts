@@ -1,6 +1,7 @@
 /** The clients that can start only through one node, and the step that gives them another before that node leaves. */
 
 import { unique } from '../collections/lists.ts'
+import { joinSentences } from '../format/message-template.ts'
 import type { Client } from '../model/client/client.ts'
 import { listContactNodes } from '../model/client/contact-nodes.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -8,18 +9,31 @@ import type { Node } from '../model/node/node.ts'
 import { draftContactPointMove } from './client-edits.ts'
 import { createPlanFileDrafts } from './file-drafts.ts'
 import { formatNodes } from './name-lists.ts'
-import type { PlanClusterState, PlanStep } from './procedure.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep } from './procedure.ts'
 
 /** Lists the clients whose contact points lead to no other node. */
-export function listDependentClients({ clients, nodes }: Cluster, node: string): readonly Client[] {
+function listDependentClients({ clients, nodes }: Cluster, node: string): readonly Client[] {
   return clients.filter(client => {
     const [first, second] = listContactNodes(nodes, client)
     return first?.name === node && !second && !client.hasUnknownContactPoints
   })
 }
 
-export const formatClients = (clients: readonly Client[]): string =>
+const formatClients = (clients: readonly Client[]): string =>
   formatNodes(unique(clients.map(({ name }) => name)), 'client')
+
+/** Warns of the clients that cannot start while one of these nodes is out of service. */
+export function listContactPointWarnings(cluster: Cluster, nodes: readonly Node[]): readonly PlanPrecondition[] {
+  return nodes.flatMap(({ name }) => {
+    const clients = listDependentClients(cluster, name)
+    if (clients.length === 0) return []
+    const description = joinSentences(
+      `Node ${name} is the only contact point of ${formatClients(clients)}.`,
+      'A client cannot start while its contact points are down, so give it a second one first.',
+    )
+    return { description }
+  })
+}
 
 /** Creates the step that replaces a leaving node as a contact point, or no step if every client has another one. */
 export function listContactPointSteps({ cluster }: PlanClusterState, { name }: Node): readonly PlanStep[] {

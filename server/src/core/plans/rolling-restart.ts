@@ -8,7 +8,7 @@ import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import type { Node } from '../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../model/node/node.ts'
 import { noFailoverNote } from '../reports/restart-document.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
@@ -18,6 +18,7 @@ import { describeRoleOnset, nameViews, stateAuthReplication } from '../simulatio
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
 import { describeRequestLevel } from '../simulation/wording/operation-nouns.ts'
 import { compareNaturally } from '../strings/compare-strings.ts'
+import { listContactPointWarnings } from './contact-points.ts'
 import { createPlanFileDrafts, type PlanFileDrafts } from './file-drafts.ts'
 import { sortNaturally } from './name-lists.ts'
 import { nodetoolCommands } from './operator-commands.ts'
@@ -110,9 +111,11 @@ export function listRestartPreconditions(state: PlanClusterState, datacenter?: s
     ({ level, clientDatacenter }) =>
       datacenter === undefined || clientDatacenter === datacenter || !level.startsWith('LOCAL_'),
   )
+  const nodes = state.cluster.nodes.filter(node => datacenter === undefined || getNodeDatacenter(node) === datacenter)
   return [
     { description: 'Every node is up (UN).', verifyWith: nodetoolCommands.status },
     { ...predictRestart(state, interruptedWorkloads), topic: 'prediction' },
+    ...listContactPointWarnings(state.cluster, nodes),
   ]
 }
 

@@ -12,7 +12,7 @@ import { buildFailureReport } from '../reports/failure-report.ts'
 import { buildFailureTimeline } from '../simulation/recovery/failure-timeline.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { parseFailure } from '../simulation/scenario/failure-targets.ts'
-import { formatClients, listDependentClients } from './contact-points.ts'
+import { listContactPointWarnings } from './contact-points.ts'
 import { nodetoolCommands } from './operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStepAction } from './procedure.ts'
 
@@ -42,16 +42,11 @@ export function buildOutagePrecondition(
 }
 
 /** Lists the preconditions of a step during which one node serves no client. */
-export function listNodeOutagePreconditions(state: PlanClusterState, { name }: Node): readonly PlanPrecondition[] {
-  const outage = buildOutagePrecondition(state, `node ${name}`, [`node:${name}`])
-  const clients = listDependentClients(state.cluster, name)
-  if (clients.length === 0) return [outage]
-
-  const description = joinSentences(
-    `Node ${name} is the only contact point of ${formatClients(clients)}.`,
-    'A client cannot start while its contact points are down, so give it a second one first.',
-  )
-  return [outage, { description }]
+export function listNodeOutagePreconditions(state: PlanClusterState, node: Node): readonly PlanPrecondition[] {
+  return [
+    buildOutagePrecondition(state, `node ${node.name}`, [`node:${node.name}`]),
+    ...listContactPointWarnings(state.cluster, [node]),
+  ]
 }
 
 /** Lists the preconditions of a step during which a host keeps running, but has no tunnel. */
