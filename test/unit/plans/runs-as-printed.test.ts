@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { replicatedSystemKeyspaces } from '../../../server/src/core/catalog/cql-replication.ts'
+import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
 import { allProcedures } from '../../../server/src/core/plans/all-procedures.ts'
 import { isContainer } from '../../../server/src/core/plans/deployed/platform.ts'
 import type { Plan } from '../../../server/src/core/plans/plan.ts'
@@ -220,6 +221,13 @@ describe('a client with one contact point', () => {
     expect(plan.steps[0]!.title).toBe('Give client app another contact point')
     expect(plan.steps[0]!.files).toMatchObject([{ path, text: formatConfig('"10.20.1.1:9042"') }])
     expect(getWork(plan)).not.toContain('no working contact point')
+  })
+
+  test('is a skipped step in the review of an edit that only removes the node', () => {
+    const paths = ['dc1/a4/cassandra.yaml', 'dc1/a4/cassandra-rackdc.properties']
+    const edited = state.snapshot.withTexts(new Map(paths.map(removed => [removed, undefined])))
+    const [procedure] = buildChangeReport(state.snapshot, edited, undefined).procedures
+    expect(procedure!.steps.map(step => step.state)).toEqual(['missing', 'done'])
   })
 
   test('needs no step if another node leaves, or if it has a second one', () => {

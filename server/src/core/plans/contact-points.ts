@@ -12,7 +12,7 @@ import { formatNodes } from './name-lists.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep } from './procedure.ts'
 
 /** Lists the clients whose contact points lead to no other node. */
-function listDependentClients({ clients, nodes }: Cluster, node: string): readonly Client[] {
+function listDependentClients({ clients, nodes }: Pick<Cluster, 'clients' | 'nodes'>, node: string): readonly Client[] {
   return clients.filter(client => {
     const [first, second] = listContactNodes(nodes, client)
     return first?.name === node && !second && !client.hasUnknownContactPoints
@@ -45,8 +45,12 @@ export function listContactPointSteps({ cluster }: PlanClusterState, { name }: N
       title: `Give ${formatClients(clients)} another contact point`,
       guarantee: 'as before',
       edit(state) {
+        // After an edit that removes the node and skips this step, the client no longer belongs to the cluster.
+        const current = state.snapshot.clients.filter(({ id }) => clients.some(client => client.id === id))
+        const pending = listDependentClients({ clients: current, nodes: cluster.nodes }, name)
+
         const drafts = createPlanFileDrafts(state)
-        draftContactPointMove(drafts, state.cluster, listDependentClients(state.cluster, name), name)
+        draftContactPointMove(drafts, cluster, pending, name)
         return drafts.contents
       },
       actions: () => [
