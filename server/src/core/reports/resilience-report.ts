@@ -33,6 +33,7 @@ import { selectBarredHosts } from '../simulation/verdict/cluster-faults.ts'
 import { canOverturn } from '../simulation/verdict/doubts.ts'
 import type { UnstatedFact } from '../simulation/verdict/missing-facts.ts'
 import type { MovedTraffic } from '../simulation/verdict/moved-traffic.ts'
+import { applyOverruling } from '../simulation/verdict/overruled-tunnels.ts'
 import { type ClusterRestartPlan, getRestartPlan } from '../simulation/verdict/restart-plan.ts'
 import { computeScorecard, type Scorecard } from '../simulation/verdict/scorecard.ts'
 import { formatFailureTarget } from '../simulation/wording/unit-names.ts'
@@ -141,7 +142,7 @@ export function* buildResilienceReportTask(
   yield* snapshot.check()
   for (const selected of selection.value)
     pages.push({
-      ...(yield* analyzeCluster(selected, request)),
+      ...(yield* analyzeCluster(snapshot, selected, request)),
       missing: requestFacts(snapshot, selected.original, selected),
     })
   const clusters = pages.map(page => addFailureAdvice(reportCluster(page), () => searchScorecard(page, page.scorecard)))
@@ -214,6 +215,7 @@ export function limitResilienceRows({ report, pages }: ResilienceReportResult, m
 }
 
 function* analyzeCluster(
+  snapshot: Snapshot,
   selected: SelectedScenario,
   request: ResilienceRequest,
 ): Task<Omit<ResilienceTextReportData, 'missing'>> {
@@ -247,7 +249,7 @@ function* analyzeCluster(
     rows,
     representatives,
     workloads,
-    restartPlan: getRestartPlan(original, toScenarioOptions(request), filter.ignoredKeyspaces),
+    restartPlan: getRestartPlan(applyOverruling(original, snapshot), toScenarioOptions(request), filter.ignoredKeyspaces),
     assuming: unique(assuming),
   }
 }

@@ -18,6 +18,7 @@ import type { RequestSelection } from '../simulation/requests/select-requests.ts
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
 import { buildScenario, type Scenario, type ScenarioOptions } from '../simulation/scenario/scenario.ts'
 import { type AssessedCluster, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
+import { applyOverruling } from '../simulation/verdict/overruled-tunnels.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { assumeKeyspaces } from './assume-keyspaces.ts'
 import { addSavedErrors } from './diagnosis/saved-errors.ts'
@@ -70,7 +71,9 @@ export function selectScenarios(files: Snapshot, request: ScenarioRequest): Resu
   const clusters = matching.value.filter(cluster => !(hasKeyspace && isIdleContainer(cluster)))
   const keyspaceError = checkKeyspace(clusters, request)
   if (keyspaceError) return keyspaceError
-  const scenarios = clusters.map(original => buildScenario(original, toScenarioOptions(request)))
+  const scenarios = clusters.map(original =>
+    buildScenario(applyOverruling(original, snapshot), toScenarioOptions(request)),
+  )
   const selection = parseSelection(request, scenarios)
   if (!selection.ok) return selection
   return ok(

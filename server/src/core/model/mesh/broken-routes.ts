@@ -48,14 +48,19 @@ export function cutUnprovenRoutes(
     traced.matrix[index] === routeCodes.none ? routeCodes.none : route,
   )
   const groupByNodes = new Map(groups.map(({ nodes }, index) => [nodes, index]))
-  for (const { sources, targets, kind } of faults)
-    for (const source of sources)
-      for (const target of targets) {
+  const listBrokenRoutes = ({ sources, targets, kind }: RouteFault): readonly number[] =>
+    [...sources].flatMap(source =>
+      [...targets].flatMap(target => {
         const [a, b] = [groupByNodes.get(source.nodes)!, groupByNodes.get(target.nodes)!]
         const indexes = [a * groups.length + b, b * groups.length + a]
-        if (kind === 'loop' || indexes.some(index => isBrokenRoute(traced.matrix[index]!)))
-          for (const index of indexes) matrix[index] = routeCodes.none
-      }
+        return kind === 'loop' || indexes.some(index => isBrokenRoute(traced.matrix[index]!)) ? indexes : []
+      }),
+    )
+
+  // The overruled faults come first, so that another fault of the same route still cuts it.
+  for (const fault of faults.toSorted((a, b) => Number(!a.isOverruled) - Number(!b.isOverruled)))
+    for (const index of listBrokenRoutes(fault))
+      matrix[index] = fault.isOverruled ? assumed.matrix[index]! : routeCodes.none
   return { ...assumed, matrix }
 }
 
@@ -86,8 +91,11 @@ export function explainBrokenRoutes(
   return [
     ...findRouteFaults({ mesh, ...omitUndefined({ formerGateways: cluster.formerGateways }) }, ends, listPairs()),
     ...groups.flatMap(group => findLoop(mesh, group, groups) ?? []),
-  ]
+  ].map(fault => (isHostOverruled(mesh, fault.host) ? { ...fault, isOverruled: true } : fault))
 }
+
+export const isHostOverruled = ({ overruled }: Mesh, host: MeshHost): boolean =>
+  overruled !== undefined && host.interfaces.some(({ peers }) => peers.some(peer => overruled.has(peer)))
 
 function toRouteEnd({ nodes, site }: NodeGroup, host: MeshHost | undefined): RouteEnd | undefined {
   const address = nodes[0] && findInternodeAddress(nodes[0])

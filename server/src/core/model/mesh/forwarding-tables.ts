@@ -116,10 +116,13 @@ function computeNextHops(
 
   const longestMatch = new Int32Array(addresses.size).fill(-1)
   for (const iface of interfaces) {
+    // Something that the files do not show, such as a routing daemon, adds the routes of an overruled section.
+    const unseen = iface.peers.flatMap(peer => (mesh.overruled?.has(peer) ? peer.prefixes : []))
+    const routes = [...listInterfaceRoutes(iface), ...unseen.map(({ prefix }) => prefix)]
     const lengths = fillByLongestPrefix(
       new Int32Array(addresses.size).fill(-1),
       addresses,
-      listInterfaceRoutes(iface).map(prefix => [prefix, prefix.length] as const),
+      routes.map(prefix => [prefix, prefix.length] as const),
     )
     const noPeerHop = hasUnknownAllowedIps([iface]) ? specialNextHops.unknown : specialNextHops.dropped
     const peers = sourcePeers.get(iface)!

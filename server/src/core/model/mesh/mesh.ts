@@ -113,6 +113,8 @@ export interface Mesh {
   readonly lanAddresses: readonly IpAddress[]
   /** The saved output of `wg show`, for the interfaces that have one. */
   readonly observed: ReadonlyMap<MeshInterface, WireGuardOutput>
+  /** The sections whose faults the user has overruled. Only a copy for simulations has it. */
+  readonly overruled?: ReadonlySet<MeshPeer>
   readonly config: ProjectConfig
 }
 

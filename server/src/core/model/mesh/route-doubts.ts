@@ -57,10 +57,12 @@ function createUncertaintyTest(mesh: Mesh): (peer: MeshPeer) => boolean {
           active === iface && (isInterfaceRejected(mesh, standby) || !hasSameRoutes(standby, active)),
       ),
   )
+  const isOverruled = (peer: MeshPeer): boolean => [peer, peer.reverse].some(end => end && mesh.overruled?.has(end))
   return peer =>
-    isUncertain(peer.iface) ||
-    assessTunnel(mesh, peer) === 'uncertain' ||
-    findEndpointProblem(peer)?.kind === 'inside-tunnel'
+    !isOverruled(peer) &&
+    (isUncertain(peer.iface) ||
+      assessTunnel(mesh, peer) === 'uncertain' ||
+      findEndpointProblem(peer)?.kind === 'inside-tunnel')
 }
 
 /** Removes the routes that use a selected section, and lists the sections that some route has reached. */

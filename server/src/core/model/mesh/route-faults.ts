@@ -59,6 +59,8 @@ export interface RouteFault {
   readonly restsOn?: SitePlacement | undefined
   /** No gateway is involved: `host` and `next` are the two nodes. */
   readonly isDirect: boolean
+  /** The user says that the route works. */
+  readonly isOverruled?: true
 }
 
 export interface BrokenPair {

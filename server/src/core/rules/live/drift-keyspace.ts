@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'keyspace that differs between your CQL files and the running cluster',
   description: joinParagraphs(
     joinSentences(

@@ -31,6 +31,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'ring with another number of members than the deployment',
   description: joinParagraphs(
     'Reports saved nodetool output that lists more or fewer members than the files declare pods or containers.',

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'configured node that is not a member of the running cluster',
   description: joinSentences(
     'Reports a node that has configuration files, but is not in the running cluster.',

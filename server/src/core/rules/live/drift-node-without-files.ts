@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'running node without configuration files',
   description: joinSentences(
     'Reports a node of the running cluster that has no configuration files in the checked folder.',

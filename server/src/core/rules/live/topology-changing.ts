@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs', 'breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'topology change in progress',
   description: joinParagraphs(
     joinSentences(

@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'node that joins without bootstrapping',
   description: joinSentences(
     'Reports `auto_bootstrap: false` on a node that is not a seed.',

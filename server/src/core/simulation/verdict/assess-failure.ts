@@ -76,13 +76,20 @@ export function prepareAssessment(
   const expected = listExpectedRequests(scenario.cluster, selection)
   const listAssumptions = () => [...scenario.assuming, ...listClusterAssumptions(scenario.cluster, workspace.joins)]
   const listMisplacements = lazy(() => workspace.findings?.flatMap(({ misplacements = [] }) => misplacements) ?? [])
+  const doubts = listDoubts(scenario, { selection, expected }, workspace)
+  const isUnread = (path: string): boolean =>
+    doubts.some(doubt => doubt.reason === 'not-analyzed' && doubt.entries.some(({ file }) => file === path))
+
   return {
     scenario,
     selection,
     expected,
     listAssumptions,
     listFaults: lazy(() =>
-      listClusterFaults(scenario.cluster, workspace.faults?.standing ?? [], expected.coversKeyspace),
+      listClusterFaults(scenario.cluster, workspace.faults?.standing ?? [], expected.coversKeyspace).map(fault => ({
+        ...fault,
+        isInUnreadFile: isUnread(fault.span.file.path),
+      })),
     ),
     findMisplacement: keyspace => findMisplacement(listMisplacements(), scenario.cluster, keyspace),
     findOtherReading: () =>
@@ -91,7 +98,7 @@ export function prepareAssessment(
           otherReading &&
           entities.some(entity => 'cluster' in entity && entity.cluster?.name === scenario.cluster.name),
       )?.otherReading,
-    doubts: listDoubts(scenario, { selection, expected }, workspace),
+    doubts,
   }
 }
 

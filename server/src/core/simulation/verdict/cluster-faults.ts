@@ -27,6 +27,8 @@ export interface ClusterFault extends Fault {
   readonly isInEffect: boolean
   /** The nodes that it is proven to keep from starting, as the files name them. */
   readonly unstartable: readonly Node[]
+  /** The verdict lacks a part of its file, and would still lack it once the fault is overruled. */
+  readonly isInUnreadFile?: boolean
 }
 
 /** `cluster` is the simulated one. The faults of other clusters, and of keyspaces that are not asked, are left out. */
@@ -77,6 +79,16 @@ export const listUnstartableHosts = (faults: readonly ClusterFault[]): readonly 
 export function isOverruled(cluster: Cluster, { standing, overruled }: WorkspaceFaults, rule: string): boolean {
   const isAlike = (fault: Fault): boolean => fault.rule === rule && isOwn(cluster, fault)
   return overruled.some(isAlike) && !standing.some(isAlike)
+}
+
+/** Lists the [Peer] sections that have a fault which concerns the cluster. That of a whole interface is in all. */
+export function listFaultyPeers(cluster: Cluster, faults: readonly Fault[]): readonly MeshPeer[] {
+  return listClusterFaults(cluster, faults).flatMap(({ reach }) => {
+    const iface = reach.kind === 'tunnel' && findInterface(cluster.mesh!, reach.span, reach.entities)
+    if (!iface) return []
+    const named = listNamedPeers(iface, reach)
+    return named.length > 0 && !reach.isRejected ? named : iface.peers
+  })
 }
 
 const isOwn = (cluster: Cluster, fault: Fault): boolean => fault.cluster?.name === cluster.name
@@ -177,12 +189,7 @@ function findTunnelEnds(
   // If wg rejects one line, the whole interface stays down, whichever peer the line is about.
   const tunnels = entities.flatMap(entity => (entity.kind === 'tunnel' ? [entity.hosts.map(({ name }) => name)] : []))
   const ownTunnels = tunnels.filter(ends => ends.every(end => end === host.name || routers.has(end)))
-  const isInSection = ({ file, start, end }: Span): boolean =>
-    file === span.file && start <= span.start && span.start < end
-  const peers = iface.peers.filter(
-    ({ section }) =>
-      isInSection(section.block) || entities.some(other => other.kind === 'peer' && other.peer === section),
-  )
+  const peers = listNamedPeers(iface, { span, entities })
   const isAboutOthers = tunnels.length + peers.length > 0 && ownTunnels.length === 0 && !peers.some(leadsToCluster)
   // The peer of a member without files looks like that of a laptop once the mistake has taken its address.
   const isCutOff = getKnowledge(cluster).routes.hostsWithFaults.some(({ name }) => name === host.name)
@@ -190,6 +197,18 @@ function findTunnelEnds(
 
   const others = ownTunnels.flat().filter(end => end !== host.name)
   return host.node ? { owners: [host.node], others } : { owners: [], others: [host.name, ...others] }
+}
+
+function listNamedPeers(
+  { peers }: MeshInterface,
+  { span, entities }: { readonly span: Span; readonly entities: readonly Entity[] },
+): readonly MeshPeer[] {
+  const isInSection = ({ file, start, end }: Span): boolean =>
+    file === span.file && start <= span.start && span.start < end
+  return peers.filter(
+    ({ section }) =>
+      isInSection(section.block) || entities.some(other => other.kind === 'peer' && other.peer === section),
+  )
 }
 
 /** systemd-networkd keeps the routes of an interface in another file than its peers. */

@@ -15,6 +15,10 @@ import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import { rankValues } from '../../model/cluster/rank-values.ts'
 import { findIslands } from '../../model/cluster/seed-groups.ts'
 import { listUncoveredSeeds } from '../../model/cluster/uncovered-seeds.ts'
+import { isHostOverruled } from '../../model/mesh/broken-routes.ts'
+import { assessTunnel } from '../../model/mesh/handshakes.ts'
+import type { Mesh } from '../../model/mesh/mesh.ts'
+import { isInterfaceDown } from '../../model/mesh/node-faults.ts'
 import type { RouteEnd, RouteFault } from '../../model/mesh/route-faults.ts'
 import { broadcastsLoopback } from '../../model/node/loopback-seeds.ts'
 import type { ExpectedRequest } from '../requests/workload-requests.ts'
@@ -102,7 +106,9 @@ function listSeedDoubts(cluster: PreparedCluster): readonly NetworkDoubt[] {
 
 /** A member without a WireGuard file is taken to be reachable, but not from a host whose own file rules that out. */
 export function listTunnelDoubts(cluster: Cluster): readonly NetworkDoubt[] {
-  const nodes = getKnowledge(cluster).routes.hostsWithFaults.map(({ name }) => name)
+  const nodes = getKnowledge(cluster).routes.hostsWithFaults.flatMap(host =>
+    isHostOverruled(cluster.mesh!, host) ? [] : host.name,
+  )
   return nodes.length > 0 ? [{ reason: 'faulty-tunnels', nodes }] : []
 }
 
@@ -137,13 +143,17 @@ function listMeshSplitDoubts(cluster: Cluster, requests: readonly ExpectedReques
   )
 
   return [
-    ...faults.map(({ fault }) => ({ reason: 'broken-route', cluster, fault }) as const),
-    ...unexplained.map(
+    ...faults.flatMap(({ fault }) => (fault.isOverruled ? [] : ({ reason: 'broken-route', cluster, fault } as const))),
+    ...(hasOverruledBreak(cluster.mesh!) ? [] : unexplained).map(
       names =>
         ({ reason: 'split-datacenters', names, isProven: proven.some(pair => pair.join() === names.join()) }) as const,
     ),
   ]
 }
+
+/** Checks for a tunnel that does not come up according to the files, although the user says that it does. */
+const hasOverruledBreak = (mesh: Mesh): boolean =>
+  [...(mesh.overruled ?? [])].some(peer => assessTunnel(mesh, peer) === 'fails' || isInterfaceDown(mesh, peer.iface))
 
 /** Lists the pairs of datacenters between which no two nodes can communicate. */
 const listSplitDatacenters = memoizeWithKey(

@@ -32,9 +32,15 @@ export function summarizeFaults(faults: readonly ClusterFault[]): string {
   return nodes.length > 0 ? msg`${nodes} will not start again` : `${locateFault(faults[0]!)} has a problem`
 }
 
-/** A refusal also says the way out. */
+/** A refusal also says the way out, and whether that is enough. */
 export const describeRefusals = (faults: readonly ClusterFault[]): readonly string[] =>
-  describeFaults(faults).map(({ first, says }) => `${says} ${offerSuppression(first)}.`)
+  describeFaults(faults).map(({ first, says }) =>
+    joinSentences(
+      says,
+      `${offerSuppression(first)}.`,
+      first.isInUnreadFile && 'The check will still fail until that file is fully analyzed.',
+    ),
+  )
 
 function describeAlike(faults: readonly ClusterFault[]): string {
   const nodes = unique(faults.flatMap(({ unstartable }) => unstartable))
