@@ -5,12 +5,15 @@
  * An error is a fault unless its rule says otherwise, so that a new rule needs no entry anywhere.
  */
 
+import { memoize, memoizeByKey } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { copyCluster } from '../model/cluster/copy-cluster.ts'
 import type { Entity } from '../model/entity.ts'
 import { type Fault, type FaultReach, noFaults, type WorkspaceFaults } from '../model/fault.ts'
 import { indexNodesByFile, type Node } from '../model/node/node.ts'
+import { listOutsideHosts } from '../model/observed/cluster-membership.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type FindingEffect, severities, severityByEffect } from '../rules/rule.ts'
 import { getOriginPath } from '../source/rendered-file.ts'
@@ -146,9 +149,23 @@ function createFaults(
     const preventsStart = reach.kind !== 'requests' && stopsNodes(origin)
     const isStartupError = preventsStart && isOwn && severity === 'error'
     const endsWithJoin = origin.endsWithJoin === true
-    return { rule, headline, span, cluster, reach, preventsStart, isStartupError, endsWithJoin }
+    const needsNonMember = !!cluster && reach.kind !== 'requests' && sparesMembers(cluster, origin.rule)
+    return { rule, headline, span, cluster, reach, preventsStart, isStartupError, endsWithJoin, needsNonMember }
   })
 }
+
+const dropOutsideHosts = memoize((cluster: Cluster): Cluster => {
+  const outside = new Set(listOutsideHosts(cluster))
+  return outside.size > 0 ? copyCluster(cluster, { nodes: cluster.nodes.filter(node => !outside.has(node)) }) : cluster
+})
+
+/** Asks the rule again, because a finding about nodes that disagree does not say whether the members do. */
+const sparesMembers = memoizeByKey((cluster: Cluster, id: string): boolean => {
+  const [members, rule] = [dropOutsideHosts(cluster), ruleById.get(id)]
+  if (members === cluster || members.nodes.length === 0) return false
+  if (rule?.scope === 'datacenter') return members.datacenters.every(own => [...rule.check(own)].length === 0)
+  return rule?.scope === 'cluster' && [...rule.check(members)].length === 0
+})
 
 const stopsNodes = ({ effect, preventsStart }: RawFinding): boolean => preventsStart === true || effect === 'refuses'
 

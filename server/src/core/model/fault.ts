@@ -33,6 +33,8 @@ export interface Fault {
   readonly isStartupError: boolean
   /** It ends once the nodes have joined the ring. */
   readonly endsWithJoin: boolean
+  /** Its rule compares nodes, and finds nothing among those that saved output shows as members. */
+  readonly needsNonMember: boolean
   /** A baseline hides the finding from `check`. Unlike a suppression, it does not say that the finding is wrong. */
   readonly isBaselined: boolean
 }

@@ -249,7 +249,11 @@ function* analyzeCluster(
     rows,
     representatives,
     workloads,
-    restartPlan: getRestartPlan(applyOverruling(original, snapshot), toScenarioOptions(request), filter.ignoredKeyspaces),
+    restartPlan: getRestartPlan(
+      applyOverruling(original, snapshot),
+      toScenarioOptions(request),
+      filter.ignoredKeyspaces,
+    ),
     assuming: unique(assuming),
   }
 }

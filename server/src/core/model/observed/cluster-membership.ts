@@ -32,6 +32,14 @@ export function listNonMembers(cluster: Cluster): readonly Node[] {
   return nodes.filter(node => !node.observed?.isMember && isComparable(node))
 }
 
+/**
+ * Lists the non-members whose files no member can start with. Beside a member without files, they may be its own with
+ * a mistyped address.
+ */
+export const listOutsideHosts = memoize((cluster: Cluster): readonly Node[] =>
+  listObservedNodes(cluster).some(isOnlyObserved) ? [] : listNonMembers(cluster),
+)
+
 /** Checks whether the output lacks the whole datacenter of a pod or container. */
 export function hasNotStarted(node: Node, members: readonly ObservedNode[]): boolean {
   const name = getNodeDatacenter(node)

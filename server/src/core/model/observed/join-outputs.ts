@@ -5,7 +5,9 @@
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { keepBest, unique } from '../../collections/lists.ts'
 import type { ProjectConfig } from '../../project-config/project-config.ts'
+import { knownValue } from '../../source/fact.ts'
 import { allAspects, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { KeyspaceRecord } from '../../syntax/saved-output/saved-output.ts'
@@ -122,7 +124,32 @@ function matchNodes(declared: readonly Node[], { nodes }: MergedOutputs): Readon
       matches.set(node, observed)
       matched.add(observed)
     }
+
+  // A copied host has the address of its original, which is still that member.
+  const unmatched = declared.filter(node => !matches.has(node))
+  const claims = unmatched.flatMap(node =>
+    listNodeKeys(node).flatMap(key => (getKeyKind(key) === 'ip' ? { node, key } : [])),
+  )
+  for (const [key, rivals] of groupBy(claims, ({ key }) => key)) {
+    const observed = observedByKey.get(key)
+    if (!observed || matched.has(observed)) continue
+    const owner = findOwner(unique(rivals.map(({ node }) => node)), observed)
+    if (!owner || matches.has(owner)) continue
+    matches.set(owner, observed)
+    matched.add(observed)
+  }
   return matches
+}
+
+/** Finds the only one of several nodes that has the member's place, or else its number, as db3 has for 10.0.0.13. */
+function findOwner(rivals: readonly Node[], { datacenter, rack, address }: ObservedNode): Node | undefined {
+  const [owner, tied] = keepBest(
+    rivals,
+    ({ location }) =>
+      knownValue(location.datacenter) === datacenter?.value && knownValue(location.rack) === rack?.value,
+    ({ name }) => address?.endsWith(/[1-9]\d{0,2}$/.exec(name)?.[0] ?? ' ') === true,
+  )
+  return tied ? undefined : owner
 }
 
 interface OutputGroup {

@@ -3,6 +3,7 @@ import { bulletList, joinParagraphs, joinSentences } from '../../format/message-
 import { namePlan, text } from '../../format/text.ts'
 import { listUsedNodes } from '../../model/client/client-routing.ts'
 import { getClientEncryption } from '../../model/node/encryption.ts'
+import { hasNotJoined } from '../../model/observed/cluster-membership.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 import { checkClients, locateSetting, selectEffect, unlessSetInCode } from '../shared/client-checks.ts'
@@ -100,7 +101,7 @@ spring:
       yield {
         span: locateSetting(client, usesTls),
         effect: selectEffect({ isDefault: usesTls.kind === 'absent', isTotal }),
-        warnsOfOutage: used.every(node => nodes.includes(node) || !node.yaml),
+        warnsOfOutage: used.every(node => nodes.includes(node) || !node.yaml || hasNotJoined(cluster, node)),
         basis: [usesTls],
         ...(isEnabled
           ? {

@@ -12,6 +12,7 @@ export default defineRule({
   scope: 'node',
   effects: ['breaks-later'],
   certainty: 'proven',
+  warnsOfOutage: false,
   fixGround: 'repair',
   title: 'replace_address still set in the JVM options',
   description: 'Reports `-Dcassandra.replace_address` in the JVM options of a node.',

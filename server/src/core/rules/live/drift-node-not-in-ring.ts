@@ -1,9 +1,11 @@
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findReplacement } from '../../model/node/replacement.ts'
+import { isOnlyObserved, listNonMembers, listObservedNodes } from '../../model/observed/cluster-membership.ts'
 import { listDifferences } from '../../model/observed/differences.ts'
-import { knownValue } from '../../source/fact.ts'
+import { type Fact, knownValue } from '../../source/fact.ts'
 import { defineRule, type ViolationText } from '../rule.ts'
 import { reportDifference } from '../shared/output-differences.ts'
 
@@ -12,6 +14,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['breaks-later'],
   certainty: 'proven',
+  affects: 'its-nodes',
   warnsOfOutage: false,
   title: 'configured node that is not a member of the running cluster',
   description: joinSentences(
@@ -67,11 +70,28 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
       yield reportDifference(cluster, difference, {
         span: (address.kind === 'known' && address.span) || node.span,
         ...describeAbsence(node, address.kind === 'known' && seeds.has(address.value)),
+        warnsOfOutage: !difference.isFound && mayBeMistyped(cluster, node),
         entities: [node],
       })
     }
   },
 })
+
+/** Checks whether these may be the files of a member in the same rack, which would restart with the wrong address. */
+function mayBeMistyped(cluster: Cluster, node: Node): boolean {
+  const withoutFiles = listObservedNodes(cluster).filter(isOnlyObserved)
+  // With more such members, the files show only some of the hosts.
+  if (withoutFiles.length > listNonMembers(cluster).length || findReplacement(node)?.stage === 'pending') return false
+
+  const mayEqual = (own: Fact<string>, saved: Fact<string>): boolean =>
+    own.kind !== 'known' || own.value === knownValue(saved)
+  return withoutFiles.some(
+    ({ location, observed }) =>
+      observed!.state === 'up' &&
+      mayEqual(node.location.datacenter, location.datacenter) &&
+      mayEqual(node.location.rack, location.rack),
+  )
+}
 
 function describeAbsence(node: Node, isSeed: boolean): ViolationText {
   const { target, stage } = findReplacement(node) ?? {}

@@ -1,5 +1,6 @@
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { type EndpointSeed, findEndpointSeeds } from '../../model/cluster/endpoint-seeds.ts'
 import { formatSeedEntry } from '../../model/cluster/seed-map.ts'
 import { listUncoveredSeeds } from '../../model/cluster/uncovered-seeds.ts'
@@ -95,11 +96,16 @@ seed_provider:
                   message: `the WireGuard interface of node ${node.name}`,
                 },
               ],
+        endsWithJoin: isOutsideRing(cluster, address),
         entities: [nodeSettingEntity(node, noun === 'seed' ? 'seeds' : address)],
         relatedEntities: [node],
       }
   },
 })
+
+/** A seed that is a member must be reached for its replicas too. */
+const isOutsideRing = ({ observed }: Cluster, address: string): boolean =>
+  observed?.hasAllMembers === true && !observed.members.some(({ aliases }) => aliases.includes(address))
 
 function describeEndpointSeeds(node: Node, seeds: readonly EndpointSeed[]): Violation {
   const hosts = seeds.map(({ entry }) => entry.value.host)
@@ -120,6 +126,7 @@ function describeEndpointSeeds(node: Node, seeds: readonly EndpointSeed[]): Viol
       span: findFactSpan(target.addresses.listen) ?? target.span,
       message: `node ${target.name} listens here`,
     })),
+    endsWithJoin: true,
     entities: [nodeSettingEntity(node, 'seeds')],
     relatedEntities: [node],
     fixes: () => [{ title: action, safe: false, edits }],

@@ -34,7 +34,7 @@ import { type ExpectedRequest, findTriedClient, listOmittedDefaults } from '../r
 import { createNodeFailure, getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
 import type { LoginScenario } from '../scenario/login-scenario.ts'
 import type { Scenario } from '../scenario/scenario.ts'
-import { type ClusterFault, listClusterFaults } from './cluster-faults.ts'
+import { type ClusterFault, listRunningFaults } from './cluster-faults.ts'
 import {
   canOverturn,
   type Doubt,
@@ -86,7 +86,7 @@ export function prepareAssessment(
     expected,
     listAssumptions,
     listFaults: lazy(() =>
-      listClusterFaults(scenario.cluster, workspace.faults?.standing ?? [], expected.coversKeyspace).map(fault => ({
+      listRunningFaults(scenario.cluster, workspace.faults?.standing ?? [], expected.coversKeyspace).map(fault => ({
         ...fault,
         isInUnreadFile: isUnread(fault.span.file.path),
       })),

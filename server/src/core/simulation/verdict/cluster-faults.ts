@@ -15,7 +15,7 @@ import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
 import type { StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import type { Node } from '../../model/node/node.ts'
 import { isOnlyListed } from '../../model/node/node-draft.ts'
-import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
+import { isOnlyObserved, listOutsideHosts } from '../../model/observed/cluster-membership.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Span } from '../../source/span.ts'
 import { listRouters } from '../mesh/routers.ts'
@@ -44,6 +44,43 @@ export function listClusterFaults(
     return isCovered ? { ...fault, hosts: [], isInEffect: true, unstartable: [] } : []
   })
 }
+
+/**
+ * Like `listClusterFaults`, but for a question about the cluster as it runs. Saved output shows which hosts and
+ * keyspaces it has, and a fault of any other cannot affect a member, a gateway or a client.
+ */
+export const listRunningFaults = (
+  cluster: Cluster,
+  faults: readonly Fault[],
+  isAsked?: (keyspace: string) => boolean,
+): readonly ClusterFault[] => listClusterFaults(cluster, faults, isAsked).filter(fault => !isOutside(cluster, fault))
+
+function isOutside(cluster: Cluster, { reach, needsNonMember, cluster: declared }: Fault): boolean {
+  if (needsNonMember) return true
+  if (reach.kind === 'requests')
+    return reach.clients.length === 0 && reach.keyspaces.every(name => isAbsentKeyspace(cluster, name))
+  if (reach.kind !== 'tunnel' || !declared) return false
+
+  // A member's own file may still take a member's route away, whichever host the finding is about.
+  const { node, name } = findInterface(cluster.mesh!, reach.span, reach.entities)!.host
+  return node !== undefined && listOutsideHosts(declared).includes(node) && !listRouters(cluster).has(name)
+}
+
+/** A keyspace that a client needs is about to be created. */
+function isAbsentKeyspace(cluster: Cluster, name: string): boolean {
+  const { observed, keyspaces, clients, config } = cluster
+  return (
+    observed?.hasAllKeyspaces === true &&
+    !keyspaces.some(other => other.name === name) &&
+    !config.workloads.some(({ keyspace }) => keyspace === name) &&
+    !clients.some(client => listClientKeyspaces(cluster, client).includes(name))
+  )
+}
+
+const listClientKeyspaces = (cluster: Cluster, client: Client): readonly (string | undefined)[] => [
+  knownValue(client.keyspace),
+  ...listStatementKeyspaces(cluster, client),
+]
 
 /** Lists the faults in the files of a mesh that no cluster uses. */
 export function listMeshFaults({ hosts }: StandaloneMesh, faults: readonly Fault[]): readonly Fault[] {
@@ -101,9 +138,7 @@ function concernsRequests(
   // Saved output shows the replication that a keyspace really has, whatever its scripts say.
   const isSettled = (name: string): boolean => cluster.keyspaces.some(other => other.name === name && other.isObserved)
   const usesAsked = (client: Client): boolean =>
-    [knownValue(client.keyspace), ...listStatementKeyspaces(cluster, client)].some(
-      name => name === undefined || isAsked(name),
-    )
+    listClientKeyspaces(cluster, client).some(name => name === undefined || isAsked(name))
   return (
     clients.some(usesAsked) || keyspaces.some(name => (isAsked(name) || name === authKeyspaceName) && !isSettled(name))
   )

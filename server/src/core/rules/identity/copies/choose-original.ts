@@ -35,6 +35,7 @@ export function chooseOriginal(
   const likely = keepBest(
     sharing,
     node => !copies.has(node),
+    node => node.observed?.isMember === true,
     // A line that was edited shows that the user means another address.
     node => readHostLines(node).filter(line => line.value === value).length,
     node => !isContradictedByPeers(cluster, node),
