@@ -5,13 +5,15 @@
  * `--restarts`, `--plans` and `--data` select parts of the lab. `--small` runs every eighth edit, and runs the plans
  * only on the first version. `--skip=repair` and `--skip=rebuild` leave those commands out of the plans of `--data`, to
  * show that the lab then finds missing rows. `--disk` runs only the last part of `--data`, which predicts a load.
- * `--upgrade` follows the advice for an upgrade from 4.1 to the first version.
+ * `--upgrade` follows the advice for an upgrade from 4.1 to the first version. `--rebuild` runs the rebuilds that
+ * `diff` prints.
  */
 import { isSince, parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import { withNodes } from './cassandra-node.ts'
 import { runDataLab } from './data-lab.ts'
 import { runDiskLab } from './disk-lab.ts'
 import { runPlanLab } from './plan-lab.ts'
+import { runRebuildLab } from './rebuild-lab.ts'
 import { type ExperimentReporter, runRestartLab } from './restart-lab.ts'
 import { runUpgradeLab } from './upgrade-lab.ts'
 
@@ -19,7 +21,7 @@ const args = process.argv.slice(2)
 const versions = args.filter(arg => !arg.startsWith('--'))
 const isSmall = args.includes('--small')
 const skippedOperation = args.find(arg => arg.startsWith('--skip='))?.slice('--skip='.length)
-const allParts = ['--restarts', '--plans', '--data', '--disk', '--upgrade']
+const allParts = ['--restarts', '--plans', '--data', '--disk', '--upgrade', '--rebuild']
 const parts = allParts.some(part => args.includes(part)) ? args : allParts
 let [observed, mismatches] = [0, 0]
 
@@ -34,6 +36,7 @@ for (const version of versions) {
   if (parts.includes('--upgrade') && version === versions[0] && isSince(parseCassandraVersion(version)!.series, '5.0'))
     await withNodes(() => runUpgradeLab(version, observe))
   if (isSmall && version !== versions[0]) continue
+  if (parts.includes('--rebuild')) await withNodes(() => runRebuildLab(version, observe))
   if (parts.includes('--plans')) await withNodes(() => runPlanLab(version, observe))
   if (parts.includes('--data')) await withNodes(() => runDataLab(version, observe, { isSmall, skippedOperation }))
   if (parts.includes('--data') || parts.includes('--disk')) await withNodes(() => runDiskLab(version, observe))
