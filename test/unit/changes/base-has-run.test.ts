@@ -53,3 +53,21 @@ ${replicate("'dc1': 3, 'dc2': 3")}`)
     '`nodetool rebuild -ks system_auth -- dc1`',
   ])
 })
+
+describe('a datacenter that system_auth omits', () => {
+  const logins = '#- */*/cassandra.yaml (patch)\nauthenticator: PasswordAuthenticator\n'
+  const roles = (rf: number) => `#- db/002_roles.cql\n${define('ALTER', 'system_auth', `'dc1': ${rf}`)}`
+  const review = (edit: string) =>
+    reviewFixture(`#- cassandra: 5.0\n${cluster}${logins}${roles(3)}#- edit\n#- cluster: 2x3\n${logins}${edit}`)
+
+  test('does not make Cassandra reject the statement that has run', () => {
+    const { text, report } = review('')
+    expect(text).not.toMatch(/reject/)
+    expect(report.added.filter(({ severity }) => severity === 'error')).toEqual([])
+    expect(text).toContain('Keyspace system_auth has no replicas in datacenter dc2')
+  })
+
+  test('makes it reject an edited statement', () => {
+    expect(review(roles(2)).text).toContain('will reject this statement')
+  })
+})

@@ -10,17 +10,22 @@ import { parseCql } from '../syntax/cql/parser.ts'
 import { isNumberedSql } from '../syntax/cql/schema-candidates.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
 
-/** `newPaths` are the scripts that a `diff` puts after those of its base. A plan's stand-ins come last too. */
+/**
+ * The options say which scripts a `diff` puts after those of its base, and which before its new datacenters. A plan's
+ * stand-ins come last too.
+ */
 export const readNumberedScripts = (
   files: readonly ParsedFile[],
-  newPaths?: ReadonlySet<string>,
+  { newScripts, baseMembers }: WorkspaceOptions,
 ): readonly ParsedFile[] =>
-  markOwnSteps(readSqlMigrations(files)).map(parsed =>
-    parsed.kind === 'cql' && (newPaths?.has(parsed.file.path) || isStandInPath(parsed.file.path))
-      ? { ...parsed, isNew: true }
-      : parsed,
-  )
+  markOwnSteps(readSqlMigrations(files)).map(parsed => {
+    if (parsed.kind !== 'cql') return parsed
+    const { path } = parsed.file
+    const ordered: ParsedCql = newScripts?.has(path) || isStandInPath(path) ? { ...parsed, isNew: true } : parsed
+    return baseMembers?.earlierScripts.has(path) ? { ...ordered, predatesDatacenters: true } : ordered
+  })
 
 const parseAsCql = memoize((file: SourceFile) => parseCql(file))
 

@@ -325,7 +325,7 @@ function takeSnapshot(
 /** Revises files whose meaning depends on the files around them. */
 function applyFileContext(files: readonly ParsedFile[], options: WorkspaceOptions): readonly ParsedFile[] {
   if (options.isolated) return assembleNetworkConfigs(files, true)
-  const ordered = markMountedFiles(readNumberedScripts(markPresentOutput(files, options), options.newScripts))
+  const ordered = markMountedFiles(readNumberedScripts(markPresentOutput(files, options), options))
   return applyImageScripts(applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(ordered))))
 }
 

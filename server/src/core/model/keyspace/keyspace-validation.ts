@@ -72,28 +72,26 @@ export function findKeyspaceErrors(
   const otherErrorKeys = version.candidates
     .filter(series => series !== version.series)
     .map(series => new Set(validate(series).map(getErrorKey)))
-  const isSuperseded = execution.statement.span.file !== keyspace.statement.file
+  const { file } = execution.statement.span
+  const hasRun =
+    file !== keyspace.statement.file ||
+    keyspace.cluster?.schemas.some(script => script.predatesDatacenters && script.file === file) === true
   return validate(version.series).filter(
     error =>
-      !predatesDatacenter(error, keyspace.cluster, isSuperseded) &&
+      !predatesDatacenter(error, keyspace.cluster, hasRun) &&
       otherErrorKeys.every(keys => keys.has(getErrorKey(error))),
   )
 }
 
 /**
  * Checks whether the statement ran before a datacenter existed, so that nothing was missing from it at the time. This
- * holds if the datacenter is only just joining, or if a later migration has replaced the statement.
+ * holds if the datacenter is only just joining, if a later migration has replaced the statement, or if the base of a
+ * `diff` shows it.
  */
-function predatesDatacenter(
-  { kind, text }: KeyspaceError,
-  cluster: Cluster | undefined,
-  isSuperseded: boolean,
-): boolean {
+function predatesDatacenter({ kind, text }: KeyspaceError, cluster: Cluster | undefined, hasRun: boolean): boolean {
   const datacenter = cluster?.datacenters.find(({ name }) => name === text)
   return (
-    kind === 'system-auth-without-datacenter' &&
-    datacenter !== undefined &&
-    (isSuperseded || isMarkedDatacenter(datacenter))
+    kind === 'system-auth-without-datacenter' && datacenter !== undefined && (hasRun || isMarkedDatacenter(datacenter))
   )
 }
 

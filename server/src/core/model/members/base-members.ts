@@ -2,8 +2,8 @@
 
 import { groupBy } from '../../collections/group-by.ts'
 import { knownValue } from '../../source/fact.ts'
-import { getSpanKey } from '../../source/span.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import { getSpanKey, getSpanText } from '../../source/span.ts'
+import type { Cluster, Datacenter } from '../cluster/cluster.ts'
 import { isStatedNode } from '../cluster/cluster.ts'
 import { findOwnAddress } from '../node/host-drafts.ts'
 import { getNodeDatacenter, type Node } from '../node/node.ts'
@@ -16,14 +16,17 @@ export interface BaseMembers {
   readonly vacated: ReadonlySet<string>
   /** The paths of edited rack files that stated members started with, and that now differ from foretell.yaml. */
   readonly rackFiles: ReadonlySet<string>
+  /** The paths of the scripts that replicated system_auth before the edit added a datacenter. */
+  readonly earlierScripts: ReadonlySet<string>
 }
 
 export const getMemberKey = ({ name, span }: ListedMember): string => `${name} ${getSpanKey(span)}`
 
-/** Returns undefined if foretell.yaml hides nothing. */
+/** Returns undefined if the base shows nothing that the edited files do not. */
 export function findBaseMembers(before: readonly Cluster[], after: readonly Cluster[]): BaseMembers | undefined {
   const stated = after.filter(cluster => cluster.stated)
-  if (stated.length === 0) return undefined
+  const earlierScripts = new Set(after.flatMap(cluster => listEarlierScripts(before, cluster)))
+  if (stated.length + earlierScripts.size === 0) return undefined
 
   const vacated = new Set(stated.flatMap(cluster => listStandIns(before, cluster)).map(getMemberKey))
 
@@ -36,7 +39,17 @@ export function findBaseMembers(before: readonly Cluster[], after: readonly Clus
   const edited = rivals.filter(({ path, text }) => (oldTexts.get(path) ?? text) !== text)
   const rackFiles = new Set(edited.map(({ path }) => path))
 
-  return vacated.size + rackFiles.size > 0 ? { vacated, rackFiles } : undefined
+  return vacated.size + rackFiles.size + earlierScripts.size > 0 ? { vacated, rackFiles, earlierScripts } : undefined
+}
+
+/** Cassandra rejects a replication of system_auth that omits a datacenter, but only one that exists at the time. */
+function listEarlierScripts(before: readonly Cluster[], cluster: Cluster): readonly string[] {
+  const origin = before.find(({ name }) => name === cluster.name)
+  const [old, current] = [origin, cluster].map(some => some?.keyspaces.find(({ name }) => name === 'system_auth'))
+  if (!origin || !old || !current || getSpanText(old.statement) !== getSpanText(current.statement)) return []
+
+  const isAdded = ({ name }: Datacenter): boolean => origin.datacenters.every(other => other.name !== name)
+  return cluster.datacenters.some(isAdded) ? [current.statement.file.path] : []
 }
 
 const isOnlyStated = (node: Node): boolean => isStatedNode(node) && isOnlyListed(node.draft)

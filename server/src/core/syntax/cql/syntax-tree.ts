@@ -159,6 +159,8 @@ export interface ParsedCql {
   readonly isOwnStep?: true
   /** In a `diff`, it has an ALTER KEYSPACE that the base lacks, so it runs after the scripts of the base. */
   readonly isNew?: true
+  /** In a `diff`, it ran before the datacenters that the edit adds had nodes. */
+  readonly predatesDatacenters?: true
   /**
    * Unresolved merge conflicts. Syntax errors depend on the Cassandra version and are found in validation/cql/grammar.
    */
