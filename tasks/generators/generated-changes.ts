@@ -27,22 +27,26 @@ result on a pull request. This is the comment for a renamed rack:
 
 ${renderExampleComment()}
 
+### WireGuard
+
+A host that is added, removed, moved or gets a new key is one change, with its steps and the files that the edit missed.
+In the editor, one fix carries a new key or endpoint to those files, or removes a retired peer. Other tunnel edits say
+which reload, route or restart they need.
+
 ### Edits that are not analyzed
 
 Foretell compares nodes, versions, cassandra.yaml, JVM options, WireGuard, the schema, data volumes, images and operator
-resources. It lists other edits that concern a cluster as [not analyzed](cli.md#coverage), for you to review. Harmless
-edits, such as a label that nothing uses, are left out.
+resources. It lists other edits that could affect a cluster as [not analyzed](cli.md#coverage).
 
 ### CQL migrations
 
-Foretell runs new [migrations](migrations.md) on top of the schema of the base revision. Rollback scripts are listed,
-but not reviewed. Replication changes go through the same [data-safety check](#data-safety) as plans.
+Foretell runs new [migrations](migrations.md) on the base's schema, whose statements have all run. Rollback scripts are
+not reviewed. Replication changes get the [data-safety check](#data-safety) of plans.
 
 A plain \`CREATE\` in a file without a number is read as the intended schema, so its edits are reviewed as if you
 had run the matching \`ALTER\`. A statement that deletes data [needs a confirming comment](rules/change.md#changedata-dropped).
 
-An upgrade is checked against the base's schema, or saved \`DESCRIBE\` output. A table with a removed compaction class
-needs an \`ALTER\` first: editing its \`CREATE\` is not enough.`
+An upgrade is checked against the base's schema, or saved \`DESCRIBE\` output.`
 
 const planSection = `## Plan a change
 

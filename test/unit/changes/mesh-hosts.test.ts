@@ -124,6 +124,26 @@ describe('a new endpoint', () => {
   })
 })
 
+describe('a node with a new address', () => {
+  const readdressed = { ...db4, address: '10.20.1.24' }
+  const edit = (host: Host) =>
+    `${formatMesh([db1, db2, db3, host])}#- dc1/db4/cassandra.yaml (patch)\nlisten_address: ${host.address}\nrpc_address: ${host.address}\n`
+
+  test('is one change of the mesh, with its plan', () => {
+    const { changes, text } = review(edit(readdressed))
+    expect(changes.filter(change => change.startsWith('wireguard'))).toHaveLength(1)
+    expect(text).toContain('`foretell plan change-address --node db4 --to 10.20.1.24`')
+  })
+
+  test('and a replace option is a new machine, whose key needs no rotation', () => {
+    const option = `#- dc1/db4/jvm-server.options\n-Dcassandra.replace_address_first_boot=${db4.address}\n`
+    const { text } = review(edit({ ...readdressed, secret: rekeyed.secret }) + option)
+    expect(text).toContain('Host db4 takes the place of the dead machine in the mesh.')
+    expect(text).toMatch(/Deploy the edit to hosts db1, db2 and db3\..*\nStart the tunnel on host db4/)
+    expect(text).not.toMatch(/rotate-key|change-address/)
+  })
+})
+
 describe('a new host', () => {
   test('is one change, and its file is analyzed', () => {
     const { changes, text, report } = review(formatMesh([...hosts, web]))

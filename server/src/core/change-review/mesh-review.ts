@@ -22,7 +22,8 @@ export function addTunnelSteps(changes: readonly RevisionChange[]): readonly Rev
 
 /** Hosts that come or go together need one reload, and so do the other edits of the same nodes. */
 function getBatch(change: MeshChange): MeshChange | string {
-  const kind = change.hostChanges[0]?.kind
+  const { kind, isReplacement } = change.hostChanges[0] ?? {}
+  if (isReplacement) return change
   if (kind) return kind === 'added' || kind === 'removed' ? kind : change
   return JSON.stringify([change.takesEffect, change.nodes.map(({ name }) => name)])
 }
@@ -44,11 +45,19 @@ function describeHosts(changes: readonly HostChange[]): string | undefined {
   }
 
   const behind = unique(missed.map(({ iface }) => iface.host.name))
-  const predicate =
-    first.kind === 'removed'
-      ? `${names.length > 1 ? 'are' : 'is'} removed from the mesh`
-      : formatList(changes.map(describeNewValue), changes.length)
-  return joinSentences(`${subject} ${predicate}.`, behind.length > 0 && describeMissedFiles(behind))
+  return joinSentences(
+    `${subject} ${describeEvent(changes, names.length)}.`,
+    behind.length > 0 && describeMissedFiles(behind),
+  )
+}
+
+function describeEvent(changes: readonly HostChange[], count: number): string {
+  const { kind, isReplacement, before, name } = changes[0]!
+  if (kind === 'removed') return `${count > 1 ? 'are' : 'is'} removed from the mesh`
+  if (!isReplacement) return formatList(changes.map(describeNewValue), changes.length)
+
+  const old = before!.host.name
+  return `takes the place of ${old === name ? 'the dead machine' : old} in the mesh`
 }
 
 const describeMissedFiles = (hosts: readonly string[]): string =>

@@ -1,11 +1,12 @@
 /** Says how to apply an edit of WireGuard files to running hosts. */
 
-import type { HostChange } from '../changes/host-changes.ts'
+import { findRotationPlan, type HostChange } from '../changes/host-changes.ts'
 import type { MeshChange } from '../changes/mesh-changes.ts'
 import type { TunnelEdit } from '../changes/tunnel-edits.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
+import { formatPlanOffer, type PlanLink } from '../format/plan-link.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatIpPrefix, type IpPrefix, prefixContains } from '../ip/ip-network.ts'
 import type { MeshInterface } from '../model/mesh/mesh.ts'
@@ -20,15 +21,39 @@ export function listTunnelSteps(changes: readonly MeshChange[]): readonly string
   const select = (kind: HostChange['kind']) => hosts.filter(host => host.kind === kind)
   const edits = changes.flatMap(change => change.edits)
 
+  // A replacement starts with its new file, so only its peers reload.
+  const [first] = hosts
+  if (first?.isReplacement) {
+    const ofPeers = edits.filter(({ interfaces }) => interfaces.after !== first.after)
+    return [...describeDeployment(ofPeers), ...describeArrivals([first])]
+  }
+
+  const plan = hosts.length === 1 ? findAddressPlan(first!) : undefined
+  if (plan)
+    return [`Cassandra must be stopped while its address changes. ${formatPlanOffer({ links: [plan], delays: [] })}.`]
+
   return [
     ...describeDepartures(select('removed')),
     ...unique(select('moved').map(({ name }) => `Make sure that ${name} can be reached at its new endpoint.`)),
     ...describeDeployment(edits),
-    ...select('rekeyed').map(
-      ({ name }) => `Do that on all hosts at once. A tunnel of ${name} is down until both ends have switched.`,
-    ),
+    ...select('rekeyed').map(describeSwitch),
     ...describeArrivals(select('added')),
   ]
+}
+
+/** The plan is for a node that listens on the address that changes. */
+function findAddressPlan({ kind, before, after, values }: HostChange): PlanLink | undefined {
+  const [from, to] = [before, after].map(iface => iface?.node && knownValue(iface.node.addresses.effectiveBroadcast))
+  if (kind !== 'readdressed' || from !== values!.from || to !== values!.to) return undefined
+  return { procedure: 'change-address', options: { node: before!.node!.name, to } }
+}
+
+function describeSwitch(host: HostChange): string {
+  const plan = findRotationPlan(host)
+  return joinSentences(
+    `Reload all these hosts at once, because a tunnel of ${host.name} is down until both ends have its new key.`,
+    plan && `${formatPlanOffer({ links: [plan], delays: [] })}.`,
+  )
 }
 
 /** A node that loses its tunnels can no longer hand over its data. */

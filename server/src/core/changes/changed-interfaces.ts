@@ -7,10 +7,13 @@ import type { Node } from '../model/node/node.ts'
 import { type ChangedCluster, findNodeInOldRevision, type ModelComparison } from './comparison.ts'
 import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys.ts'
 import type { ModelRevision } from './model-revision.ts'
+import { findPendingReplacement } from './replacements.ts'
 
 export interface MeshMatch extends MatchResult<MeshInterface> {
   /** The nodes of the old revision that the new one still has, with or without a WireGuard file. */
   readonly keptNodes?: ReadonlySet<Node>
+  /** The nodes of the new revision that take the place of a dead one. */
+  readonly replacements?: ReadonlySet<Node>
 }
 
 /** Matches the interfaces of a cluster. The result is empty unless both revisions have a mesh, and it has changed. */
@@ -29,7 +32,12 @@ export const matchInterfaces: (change: ChangedCluster) => MeshMatch = memoize(ch
     // A host whose key is kept elsewhere has only this when its folder is renamed.
     ({ addresses }) => addresses.map(({ address }) => formatIpAddress(address)).join() || undefined,
   ])
-  return { ...match, keptNodes: new Set(change.nodes.map(({ before }) => before)) }
+  const replaced = change.nodes.filter(({ after }) => findPendingReplacement(change, after))
+  return {
+    ...match,
+    keptNodes: new Set(change.nodes.map(({ before }) => before)),
+    replacements: new Set(replaced.map(({ after }) => after)),
+  }
 })
 
 /** Matches the interfaces of the meshes that no cluster uses. */

@@ -37,6 +37,8 @@ export interface HostChange extends Host {
   readonly edits: readonly TunnelEdit[]
   /** The sections that still describe the old host. For a new host, its own sections that lack a counterpart. */
   readonly missed: readonly MeshPeer[]
+  /** It is a new machine in the place of a dead node, so it has no running tunnel to keep. */
+  readonly isReplacement: boolean
 }
 
 /** A host with the edits of its own [Interface], and of the sections that describe it. */
@@ -63,11 +65,14 @@ export const listHostChanges = memoize((match: MeshMatch): readonly HostChange[]
   return hosts.flatMap(host => {
     const finders = [findAddition, findRemoval, findNewKey, findMoves, findNewAddress]
     const { name, before, after } = host
-    return finders.flatMap(find => find(host, all) ?? []).map(change => ({ name, before, after, ...change }))
+    const isReplacement = after?.node !== undefined && match.replacements?.has(after.node) === true
+    return finders
+      .flatMap(find => find(host, all) ?? [])
+      .map(change => ({ name, before, after, isReplacement, ...change }))
   })
 })
 
-type Found = Omit<HostChange, keyof Host>
+type Found = Omit<HostChange, keyof Host | 'isReplacement'>
 
 function listEditedHosts(match: MeshMatch): readonly EditedHost[] {
   const successors = new Map(match.pairs.map(({ before, after }) => [before, after]))
@@ -233,8 +238,9 @@ function findNewAddress(host: EditedHost, all: Sections): Found | undefined {
   }
 }
 
-/** The plan supports a host with one interface of wg-quick. */
-export function findRotationPlan({ kind, before }: HostChange): PlanLink | undefined {
-  const isSupported = kind === 'rekeyed' && before?.host.interfaces.length === 1 && !before.file.managed
+/** The plan supports a running host with one interface of wg-quick. */
+export function findRotationPlan({ kind, before, isReplacement }: HostChange): PlanLink | undefined {
+  const isSupported =
+    kind === 'rekeyed' && !isReplacement && before?.host.interfaces.length === 1 && !before.file.managed
   return isSupported ? { procedure: 'rotate-key', options: { node: before.host.name } } : undefined
 }

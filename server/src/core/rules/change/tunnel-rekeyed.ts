@@ -159,7 +159,7 @@ PersistentKeepalive = 25
 `,
   *check(change) {
     for (const host of listHostChanges(matchInterfaces(change)).filter(({ kind }) => kind === 'rekeyed')) {
-      yield reportRotation(host)
+      if (!host.isReplacement) yield reportRotation(host)
       // With the private key in the files, mesh/wrong-public-key proves which sections are wrong.
       if (host.after?.publicKey === undefined) yield* reportOldKeys(host)
     }
