@@ -7,8 +7,10 @@ import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
 import { allProcedures } from '../../../server/src/core/plans/all-procedures.ts'
 import type { PlanClusterState } from '../../../server/src/core/plans/procedure.ts'
+import { createRunningNodes, formatDescribeCluster, formatStatus } from '../../support/saved-outputs.ts'
 import { share } from '../../support/test-size.ts'
 import { unwrap } from '../../support/unwrap.ts'
+import { reviewFixture } from '../changes/review-fixture.ts'
 import { loadTwoDatacenters, requirePlan } from './plan-fixtures.ts'
 import { procedureCases } from './procedure-cases.ts'
 
@@ -33,6 +35,15 @@ describe.each(share(procedureCases.filter(({ isRoundTrip }) => !isRoundTrip)))(
           matches.filter(({ isOutOfOrder }) => isOutOfOrder).map(({ explanation }) => explanation),
           plan.steps[index]!.title,
         ).toEqual([])
+      }
+    })
+
+    test('never names a finished step as the next one', () => {
+      for (const index of editingSteps) {
+        const { procedures } = diffStates(states[index]!, states[index + 1]!)
+        const finished = plan.steps.slice(0, index + 1).map(({ title }) => title)
+        const ahead = procedures.flatMap(({ steps }) => steps.filter(({ state }) => state === 'later'))
+        expect(ahead.filter(({ title }) => finished.includes(title))).toEqual([])
       }
     })
 
@@ -63,4 +74,37 @@ test('says what the cluster tolerates after the step that an edit is, and after 
   const edited = snapshot.withTexts(new Map([[path, text.replace(/(shop .*'frankfurt': )3/, '$12')]]))
   const { steps } = buildChangeReport(snapshot, edited, undefined).procedures[0]!
   expect(steps.filter(({ tolerance }) => tolerance.length > 0).map(({ state }) => state)).toEqual(['done'])
+})
+
+test('a warning that a later step ends says to go on, instead of undoing the step', () => {
+  const start = loadTwoDatacenters()
+  const { steps } = requirePlan('remove-datacenter', { datacenter: 'frankfurt' }, start)
+  const warnings = steps
+    .flatMap(({ after }, index) => diffStates(steps[index - 1]?.after ?? start, after).added)
+    .filter(({ rule, severity }) => severity === 'warning' && !rule.startsWith('change/'))
+  expect(warnings.map(({ rule }) => rule)).toEqual([
+    'replication/system-keyspace-not-per-datacenter',
+    'seeds/datacenter-without-seed',
+  ])
+  for (const { help } of warnings) expect(help).toMatch(/^If you are following the remove-datacenter plan, go on/)
+})
+
+test('old output does not show that the step for its system keyspaces was skipped', () => {
+  const nodes = createRunningNodes(['UN', 'UN', 'UN']).map((node, index) => ({
+    ...node,
+    address: `10.20.1.1${index + 1}`,
+  }))
+  const description = formatDescribeCluster(nodes, {}, 'prod').replaceAll(
+    'NetworkTopologyStrategy {dc1=',
+    'SimpleStrategy {replication_factor=',
+  )
+  const { report } = reviewFixture(`#- cluster: 1x3
+#- schema.cql
+CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 3};
+#- saved.txt
+${formatStatus(nodes)}${description}#- edit
+#- cluster: 2x3
+`)
+  expect(report.savedOutputs).toEqual(['saved.txt'])
+  expect(report.procedures).toMatchObject([{ name: 'add-datacenter', isOutOfOrder: false }])
 })

@@ -17,6 +17,7 @@ import { copySavedOutput, copyUnreadableFiles, listFindingsHiddenByAlignment } f
 import { compareRevisions, compareSnapshots, type RevisionComparison } from '../workspace/compare-revisions.ts'
 import { markNewKeyspaces } from '../workspace/new-keyspaces.ts'
 import { markOldStatements } from '../workspace/old-statements.ts'
+import { markPassingFindings } from '../workspace/passing-findings.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { addTunnelSteps } from './mesh-review.ts'
 import { describeSeedChange } from './seed-change.ts'
@@ -80,9 +81,10 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
   const changes = addTunnelSteps(listRevisionChanges(comparison)).map(change =>
     describeSeedChange(addUpgradeSteps(change, comparison), comparison),
   )
+  const added = markNewKeyspaces(markOldStatements(compared.added, comparison), comparison)
   return {
     ...compared,
-    added: markNewKeyspaces(markOldStatements(compared.added, comparison), comparison),
+    added: markPassingFindings(added, procedures.flat(), after),
     changes: markStoppedScripts(changes, compared.added),
     procedures: procedures.flat(),
     aligned: { before, after },

@@ -34,7 +34,7 @@ export function listSkippedBootstraps(change: ChangedCluster): readonly SkippedB
 }
 
 /** Without a schema, a datacenter is assumed to hold data, unless foretell.yaml says that it is still being built. */
-function mayHoldData({ datacenters, keyspaces }: Cluster, name: string): boolean {
+export function mayHoldData({ datacenters, keyspaces }: Cluster, name: string): boolean {
   const datacenter = datacenters.find(candidate => candidate.name === name)
   if (datacenter && isMarkedDatacenter(datacenter)) return false
   const factors = keyspaces.filter(({ isSystem }) => !isSystem).map(getReplicationFactors)

@@ -5,16 +5,24 @@
  * files, so its status is inferred from its position between the other steps.
  */
 
+import { lazy, memoize } from '../cache/memoize.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import { isOperatorManaged } from '../changes/deployment/match-operators.ts'
 import { listReplicationRisks } from '../changes/replication-risks.ts'
+import { mayHoldData } from '../changes/skipped-bootstraps.ts'
 import { unique } from '../collections/lists.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { renderText } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { copyCluster } from '../model/cluster/copy-cluster.ts'
+import { isNameBeingAdded } from '../model/cluster/marked-new.ts'
+import { collectSeedNodes } from '../model/cluster/seed-map.ts'
+import { getNodeDatacenter } from '../model/node/node.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { allProcedures } from './all-procedures.ts'
+import { applyStepEdit } from './apply-step-edit.ts'
 import { type CandidateProcedure, listCandidateProcedures } from './candidate-procedures.ts'
 import type { PlanClusterState, PlanStep } from './procedure.ts'
 import { describeClientTolerance, getClientResilienceRows } from './step-tolerance.ts'
@@ -27,6 +35,8 @@ export interface RecognizedProcedure {
   /** Whether the edit skips steps, or combines steps with later ones. */
   readonly isOutOfOrder: boolean
   readonly steps: readonly RecognizedStep[]
+  /** Returns the files with the edits of the remaining steps, unless there are none or they cannot be written. */
+  readonly getEndState: () => Snapshot | undefined
 }
 
 export interface RecognizedStep {
@@ -53,7 +63,20 @@ export function recognizeProcedures(
 ): readonly RecognizedProcedure[] {
   return listCandidateProcedures(change)
     .filter(({ name }) => isApplicable(name, change))
+    .concat(listLeavingDatacenters(change))
     .flatMap(candidate => matchProcedure(candidate, change, before, after) ?? [])
+}
+
+/** Before the nodes of a datacenter leave, and after its data has, the plan takes them out of the seed lists. */
+function listLeavingDatacenters({ before, after }: ChangedCluster): readonly CandidateProcedure[] {
+  const hasSeed = (cluster: Cluster, name: string): boolean =>
+    [...(collectSeedNodes(cluster, cluster.nodes) ?? [])].some(seed => getNodeDatacenter(seed) === name)
+  return after.datacenters
+    .filter(({ name }) =>
+      [before, after].every(cluster => !mayHoldData(cluster, name) && !isNameBeingAdded(cluster, name)),
+    )
+    .filter(({ name }) => hasSeed(before, name) && !hasSeed(after, name))
+    .map(({ name }) => ({ name: 'remove-datacenter', request: { hosts: [], datacenter: name } }))
 }
 
 function isApplicable(name: string, { before, keyspaces }: ChangedCluster): boolean {
@@ -82,8 +105,8 @@ function matchProcedure(
   before: Snapshot,
   after: Snapshot,
 ): RecognizedProcedure | undefined {
-  const oldState: PlanClusterState = { snapshot: before, cluster: change.before }
-  const newState: PlanClusterState = { snapshot: after, cluster: change.after }
+  const oldState: PlanClusterState = { snapshot: before, cluster: omitOldKeyspaces(change.before) }
+  const newState: PlanClusterState = { snapshot: after, cluster: omitOldKeyspaces(change.after) }
   const result = allProcedures.find(procedure => procedure.name === name)?.plan(request, oldState)
   if (!result?.ok) return undefined
 
@@ -122,7 +145,25 @@ function matchProcedure(
     explanation: explainMatch(steps, outline.steps, isOutOfOrder),
     isOutOfOrder,
     steps,
+    getEndState: lazy(() => applySteps(outline.steps.slice(isDone.lastIndexOf(true) + 1), newState)),
   }
+}
+
+/** A plan alters a keyspace that only saved output has without a file, so old output cannot show that it did not. */
+const omitOldKeyspaces = memoize((cluster: Cluster): Cluster => {
+  const keyspaces = cluster.keyspaces.filter(({ isObserved }) => !isObserved)
+  const isKept = keyspaces.length === cluster.keyspaces.length || cluster.observed?.areMembersPresent
+  return isKept ? cluster : copyCluster(cluster, { keyspaces })
+})
+
+function applySteps(steps: readonly PlanStep[], start: PlanClusterState): Snapshot | undefined {
+  let state = start
+  for (const { edit } of steps) {
+    const applied = edit && applyStepEdit(state, edit(state), [])
+    if (applied && !applied.ok) return undefined
+    state = applied?.value.after ?? state
+  }
+  return state.snapshot === start.snapshot ? undefined : state.snapshot
 }
 
 /** Assigns a stage number to each step. Consecutive combinable steps share a stage. */

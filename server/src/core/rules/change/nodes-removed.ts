@@ -5,11 +5,13 @@ import type { ChangedCluster } from '../../changes/comparison.ts'
 import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import { findEditedSize } from '../../changes/list-changes.ts'
+import { mayHoldData } from '../../changes/skipped-bootstraps.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { mentionPlan } from '../../format/commands.ts'
 import { code, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
-import { text } from '../../format/text.ts'
+import { namePlanLink, type Text, text } from '../../format/text.ts'
+import type { Datacenter } from '../../model/cluster/cluster.ts'
 import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
 import { getReplicationFactors } from '../../model/keyspace/replication-factors.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -178,8 +180,15 @@ function describeManualRemoval(change: ChangedCluster): ViolationText {
       removed.some(({ deployed }) => deployed?.container?.statefulSet) &&
         'Kubernetes only deletes the pods, so the decommission must come before this edit.',
     ),
-    help: datacenter ? referToPlan({ procedure: 'remove-datacenter', options: { dc: datacenter.name } }) : directHelp,
+    help: datacenter ? adviseOnDatacenter(datacenter, isDead) : directHelp,
   }
+}
+
+/** Once the base keeps no data in the datacenter, this edit is the last step of the plan. */
+function adviseOnDatacenter({ name, cluster }: Datacenter, isDead: boolean): Text {
+  const link = { procedure: 'remove-datacenter', options: { dc: name } }
+  if (isDead || mayHoldData(cluster, name)) return referToPlan(link)
+  return text`Decommission these nodes before you apply this edit, as ${namePlanLink(link)} says`
 }
 
 function findKeyspaceWithoutQuorum({ before, removed }: ChangedCluster): string | undefined {
