@@ -191,7 +191,8 @@ describe('a retired host', () => {
 
 describe('an edit of a tunnel', () => {
   const addRange = (range: string, file = formatFile(db1, hosts, true)) => file.replace('1.12/32', `1.12/32, ${range}`)
-  const withTable = (table: string) => formatFile(db1, hosts, true).replace('MTU', `Table = ${table}\nMTU`)
+  const withTable = (table: string) =>
+    formatFile(db1, hosts, true).replace('MTU', `Table = ${table}\nMTU`).replace('11/24', '11/32')
 
   test.each([
     [
@@ -215,7 +216,7 @@ describe('an edit of a tunnel', () => {
   ])('follows Table = %s', (table, step) => {
     const base = `#- cluster: 1x4\n${formatMesh(hosts)}${withTable(table)}`
     const { report } = reviewFixture(`${base}#- edit\n${addRange('10.40.0.0/16', withTable(table))}`)
-    expect(report.changes[0]!.steps!.join('\n')).toContain(step)
+    expect(report.changes[0]!.steps).toEqual([expect.stringContaining('Reload'), expect.stringContaining(step)])
   })
 
   test('needs no route inside the tunnel network', () => {

@@ -8,7 +8,7 @@ import { unique } from '../collections/lists.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatPlanOffer, type PlanLink } from '../format/plan-link.ts'
 import { formatList } from '../format/text-format.ts'
-import { formatIpPrefix, type IpPrefix, prefixContains } from '../ip/ip-network.ts'
+import { formatIpPrefix, type IpPrefix, isSamePrefix, prefixContains } from '../ip/ip-network.ts'
 import type { MeshInterface } from '../model/mesh/mesh.ts'
 import { isRoutedDynamically, listInterfaceRoutes, routesAllowedIps } from '../model/mesh/mesh-routes.ts'
 import { formatEnableCommand, formatHosts, formatTunnelUnit } from '../plans/sync-tunnels.ts'
@@ -124,21 +124,21 @@ function describeRestart(interfaces: readonly MeshInterface[]): string {
 /** Lists the ranges of an edited section that need a route in one revision, and have none in the other. */
 function listOwnRoutes({ change, interfaces, peer }: TunnelEdit, side: 'before' | 'after'): readonly IpPrefix[] {
   const other = interfaces[side === 'after' ? 'before' : 'after']
-  const isUnrouted = (prefix: IpPrefix) => !listRoutes(other).some(route => prefixContains(route, prefix))
+  const isUnrouted = (prefix: IpPrefix) => !listInterfaceRoutes(other).some(route => prefixContains(route, prefix))
 
   // systemd-networkd and netplan list their routes apart from the peers.
   if (!peer) return (interfaces[side].file.managed?.routes ?? []).map(({ value }) => value).filter(isUnrouted)
   if ((change.option !== 'peer' && change.option !== 'AllowedIPs') || isRoutedDynamically(interfaces[side])) return []
-  return (peer[side]?.prefixes ?? []).map(({ prefix }) => prefix).filter(isUnrouted)
+  // Where the ranges bring no routes, they take none away either.
+  if (side === 'before' && knownValue(other.file.interface.table) === 'off') return []
+  return (peer[side]?.prefixes ?? [])
+    .map(({ prefix }) => prefix)
+    .filter(prefix => isUnrouted(prefix) && !allows(other, prefix))
 }
 
-const listRoutes = (iface: MeshInterface): readonly IpPrefix[] => [
-  ...listInterfaceRoutes(iface),
-  // With a Table of its own, wg-quick puts the ranges there.
-  ...(knownValue(iface.file.interface.table) === 'off'
-    ? []
-    : iface.peers.flatMap(peer => peer.prefixes.map(({ prefix }) => prefix))),
-]
+/** A range that an interface allows in both revisions keeps its route, in whichever table that is. */
+const allows = ({ peers }: MeshInterface, range: IpPrefix): boolean =>
+  peers.some(({ prefixes }) => prefixes.some(({ prefix }) => isSamePrefix(prefix, range)))
 
 function describeRoutes(edits: readonly TunnelEdit[]): readonly string[] {
   // An interface that cannot be reloaded is restarted, which sets its routes.

@@ -165,7 +165,8 @@ function reportLeftoverPeers(host: HostChange, { nodes }: Cluster): readonly Vio
   const leadsToNode = missed.some(({ prefixes }) =>
     prefixes.some(({ prefix }) => addresses.some(address => prefixContains(prefix, address))),
   )
-  const condition = before?.node || leadsToNode ? 'only after the node has left the ring' : 'only if it needs no tunnel'
+  const leaver = before && !before.node ? 'the nodes behind it have' : 'the node has'
+  const condition = before?.node || leadsToNode ? `only after ${leaver} left the ring` : 'only if it needs no tunnel'
   const title = `Remove peer ${name} from all hosts, ${condition}`
 
   return reportMissedPeers(host, {
