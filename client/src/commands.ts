@@ -182,6 +182,7 @@ const menu = [
   { label: '$(clippy) Diagnose error or nodetool output…', command: 'foretell.analyzeNodetoolOutput' },
   { label: '$(checklist) Plan a change…', command: 'foretell.planChange' },
   { label: '$(rocket) This cluster has never run…', command: 'foretell.markUndeployed' },
+  { label: '$(versions) Set Cassandra version…', command: 'foretell.setCassandraRelease' },
   { label: '$(ellipsis) More commands…', command: 'workbench.action.quickOpen', text: '>Foretell: ' },
 ]
 

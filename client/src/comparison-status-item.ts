@@ -1,4 +1,4 @@
-/** Status bar item that shows the base of the comparison, and why it is red. Clicking it selects another base. */
+/** Status bar item that shows the base while anything differs from it, and why it is red. A click selects another. */
 import * as vscode from 'vscode'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
 import type { CompareResponse } from './server-requests.ts'
@@ -7,13 +7,16 @@ export function createComparisonStatusItem() {
   const item = vscode.window.createStatusBarItem('foretell.comparison', vscode.StatusBarAlignment.Left, -1)
   item.name = 'Foretell Comparison'
   item.command = 'foretell.compareWithBranch'
+  let isRed = false
   return {
-    show(base: string | undefined, { problem, verdict, groups }: CompareResponse) {
-      if (base === undefined) return item.hide()
-      const harm = groups.find(({ kind }) => kind === 'refused' || kind === 'loses-data')
+    show(base: string | undefined, { problem, verdict, groups, alarm }: CompareResponse) {
+      // It turns red only once typing has paused, and then stays red through further keystrokes.
+      const harm = alarm && (isRed || !alarm.isEarly) ? alarm : undefined
+      isRed = harm !== undefined
+      if (base === undefined || (groups.length === 0 && problem === undefined)) return item.hide()
+
       const comparing = `${problem === undefined ? 'Comparing' : 'Cannot compare'} with ${base}`
-      const edits = new Set(harm?.rows.map(row => (row.at ? `${row.at.range.start.line} ${row.at.uri}` : row))).size
-      const text = harm ? `${harm.title}: ${pluralize(edits, 'edit')} since ${base}` : comparing
+      const text = harm ? `${harm.title}: ${pluralize(harm.edits, 'edit')} since ${base}` : comparing
       const summary = (problem ?? verdict).replaceAll('`', '')
       const color = harm ? 'error' : problem !== undefined && 'warning'
       item.text = `$(${color || 'git-compare'}) ${text}`

@@ -14,16 +14,15 @@ export async function fixUndeployedCluster(client: BaseLanguageClient, answer: U
   )
   if (preview.problem !== undefined) return void vscode.window.showWarningMessage(preview.problem)
 
-  const [first = '', ...others] = preview.lines
-  if (!preview.edit)
-    return void vscode.window.showInformationMessage(first, { modal: others.length > 0, detail: others.join('\n') })
+  const { lines, summary = '' } = preview
+  if (!preview.edit) return void vscode.window.showInformationMessage(`${lines[0]} ${summary}`)
 
   // VS Code would save a refactoring and close its files, after which Undo takes back only the edit of the open one.
   const edit = await client.protocol2CodeConverter.asWorkspaceEdit(preview.edit)
   const documents = await Promise.all(edit.entries().map(([uri]) => vscode.workspace.openTextDocument(uri)))
   const texts = documents.map(document => document.getText())
   const diff = await showDiff(edit, documents)
-  const isAccepted = await askToApply(preview.lines).finally(diff.close)
+  const isAccepted = await askToApply(summary).finally(diff.close)
   if (!isAccepted) return
 
   // The edit is for the files as they were shown, and other programs can change them while the question is open.
@@ -36,17 +35,10 @@ export async function fixUndeployedCluster(client: BaseLanguageClient, answer: U
 }
 
 /** A dialog would cover the diff, and a notification would disappear while the user reads it. */
-async function askToApply(lines: readonly string[]): Promise<boolean> {
-  const [apply, list] = ['Apply the fixes', 'List the fixes, and those that are left to you']
-  const choice = await vscode.window.showQuickPick([apply, list, 'Cancel'], {
-    title: `Apply the fixes in this diff? ${lines.at(-1)}`,
-    ignoreFocusOut: true,
-  })
-  if (choice !== list) return choice === apply
-
-  const [first = '', ...others] = lines
-  await vscode.window.showInformationMessage(first, { modal: true, detail: others.join('\n') })
-  return askToApply(lines)
+async function askToApply(summary: string): Promise<boolean> {
+  const apply = { label: 'Apply the fixes', detail: summary }
+  const options = { title: 'Apply the fixes in this diff?', ignoreFocusOut: true }
+  return (await vscode.window.showQuickPick<vscode.QuickPickItem>([apply, { label: 'Cancel' }], options)) === apply
 }
 
 const title = 'Fixes for a cluster that has never run'

@@ -36,6 +36,13 @@ const settings = {
   'accessibility.verbosity.editor': false,
 }
 
+const keybindings = [
+  { key: 'f9', command: 'foretell.showClusterMap' },
+  // A comparison that finds nothing shows nothing, but these keys tell whether it has run.
+  { key: 'shift+f9', command: 'workbench.action.quickOpen', args: '>compared', when: 'foretell.comparing' },
+  { key: 'shift+f9', command: 'workbench.action.quickOpen', args: '>not yet', when: '!foretell.comparing' },
+]
+
 /**
  * @param {ReturnType<typeof import('./install-tools.mjs').installTools>} tools
  * @param {{ cache: string, vsix: string }} options
@@ -49,7 +56,7 @@ export async function startEditor(tools, { cache, vsix }) {
   const setUserSettings = given =>
     writeFileSync(join(userData, 'User/settings.json'), JSON.stringify({ ...settings, ...given }))
   setUserSettings({})
-  writeFileSync(join(userData, 'User/keybindings.json'), '[{ "key": "f9", "command": "foretell.showClusterMap" }]')
+  writeFileSync(join(userData, 'User/keybindings.json'), JSON.stringify(keybindings))
   const own = ['--user-data-dir', userData, '--extensions-dir', extensions, '--config', join(userData, 'config.yaml')]
   const env = ownEnvironment(userData)
   const installed = spawnSync(tools.node, [tools.codeServer, ...own, '--install-extension', vsix], {
@@ -140,6 +147,32 @@ function driver(page) {
     async showMap() {
       await quickInput.waitFor({ state: 'hidden' })
       await page.keyboard.press('F9')
+    },
+    /** Waits until the first comparison with HEAD has finished. */
+    async waitForComparison() {
+      const input = quickInput.locator('input[type=text]').first()
+      const deadline = Date.now() + 120_000
+      for (let answer; answer !== '>compared'; ) {
+        if (Date.now() > deadline) throw new Error('nothing was compared with HEAD')
+        await quickInput.waitFor({ state: 'hidden' })
+        await page.keyboard.press('Shift+F9')
+        answer = await input.waitFor().then(() => input.inputValue())
+        await page.keyboard.press('Escape')
+      }
+    },
+    /**
+     * Saves all files. VS Code opens the tab of an edited file up to a second late, and Save All skips a file without
+     * one. The badge of the Explorer counts such files too.
+     */
+    async saveAll() {
+      const badge = page.locator('.activitybar [aria-label*="unsaved file"]').first()
+      await page.waitForFunction(() => {
+        const label = document.querySelector('.activitybar [aria-label*="unsaved file"]')?.getAttribute('aria-label')
+        return document.querySelectorAll('.tab.dirty').length >= Number(label?.match(/(\d+) unsaved/)?.[1] ?? 0)
+      })
+      await pick('>File: Save All Files', 'File: Save All Files')
+      await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
+      await badge.waitFor({ state: 'detached' })
     },
     /** Selects a change in the wizard by its name. */
     async planChange(name) {

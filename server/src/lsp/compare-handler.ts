@@ -26,6 +26,7 @@ import { hasFileText, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
 import { getFilesSnapshot } from './analysis.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
+import { findAlarm } from './comparison-alarm.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
 import { addChanges, groupDiagnosticsByUri } from './diagnostics.ts'
 import { isJustSaved } from './just-saved.ts'
@@ -179,8 +180,10 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
   if (session.base === base) setChanges(session, changes)
   const countLenses = ({ file, start }: Span) =>
     listLensLines(snapshot, file.path).filter(line => line === offsetToPosition(file, start).line).length
+  const alarm = findAlarm(session, snapshot, groups)
 
   return {
+    ...(alarm && { alarm }),
     markdown: renderChangeMarkdown(report, path => path, 'editor'),
     verdict: summarizeChangeReport(report),
     files: listChangeDiagnostics(session, changes),

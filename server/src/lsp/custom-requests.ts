@@ -240,6 +240,13 @@ export interface CompareResponse {
   /** The changes, grouped by when they take effect on running clusters, with the worst group first. */
   readonly groups: readonly ChangeGroupItem[]
   readonly lenses: readonly ChangeLensItem[]
+  /** Set if edits stop a node or lose data, and only the comparison shows that. */
+  readonly alarm?: {
+    readonly title: string
+    readonly edits: number
+    /** The user is still typing, so the next response may have none. */
+    readonly isEarly: boolean
+  }
   /** The URIs of the `.git` folders, where a client can watch for commits. Not set if Git was not consulted. */
   readonly gitFolders?: readonly string[]
 }

@@ -5,7 +5,7 @@ import type { Task } from '../core/control-flow/task.ts'
 import { getLinkTarget, type SourceFile } from '../core/source/source-file.ts'
 import { createSpan } from '../core/source/span.ts'
 import type { TextEdit } from '../core/source/text-edit.ts'
-import { describeMending, describeRefusal } from '../core/workspace/mending/describe-mending.ts'
+import { describeMending, describeRefusal, summarizeMending } from '../core/workspace/mending/describe-mending.ts'
 import { type FixedFileChange, mendCluster } from '../core/workspace/mending/mend-cluster.ts'
 import { selectMendingScope } from '../core/workspace/mending/mending-scope.ts'
 import { getAnalysis, getFilesSnapshot } from './analysis.ts'
@@ -60,7 +60,11 @@ function* handleMend(session: LanguageServerSession, cluster: string | undefined
     return changedResponse
 
   const edit = changes.length > 0 ? toWorkspaceEdit(changes.map(toEdit), toUri) : undefined
-  return { lines: describeMending(mending, false, path => path), ...(edit && { edit }) }
+  return {
+    lines: describeMending(mending, false, path => path),
+    summary: summarizeMending(mending),
+    ...(edit && { edit }),
+  }
 }
 
 /** Several links to one file must not get the edit several times. */

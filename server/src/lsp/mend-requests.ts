@@ -20,6 +20,8 @@ export interface MendResponse {
   readonly clusters?: readonly string[]
   /** Lists the fixes of the edit, and those that are left to the user. */
   readonly lines: readonly string[]
+  /** What a diff of the edit does not show: a caution, and the findings that remain. */
+  readonly summary?: string
   readonly edit?: WorkspaceEdit
 }
 

@@ -57,7 +57,8 @@ export async function changes({ editor, folder, step, picture, whatIf, verdict, 
   })
 
   await step('Set Cassandra Version… is taken up at once', async () => {
-    await runCommand('Foretell: Set Cassandra Version…')
+    await page.locator('.statusbar-item', { hasText: '6 nodes' }).click()
+    await quickInput.locator('.monaco-list-row', { hasText: 'Set Cassandra version' }).click()
     await quickInput.locator('.monaco-list-row', { hasText: '3.11' }).first().click()
     await problem('Cassandra 3.11').waitFor()
     await picture('release')
@@ -89,8 +90,7 @@ export async function changes({ editor, folder, step, picture, whatIf, verdict, 
     await picture('rename')
     await page.locator('.monaco-dialog-box .monaco-button', { hasText: /^Rename$/ }).click()
     await word('berlin').waitFor()
-    await runCommand('File: Save All Files')
-    await page.waitForFunction(() => !document.querySelector('.tab.dirty'))
+    await editor.saveAll()
     const racks = readdirSync(join(folder, 'frankfurt')).map(node =>
       readFileSync(join(folder, 'frankfurt', node, 'cassandra-rackdc.properties'), 'utf8'),
     )

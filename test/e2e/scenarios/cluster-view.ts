@@ -174,8 +174,7 @@ export async function planWizard({ editor, folder, step, picture, status, whatIf
     await page.locator('.bulk-edit-panel .monaco-button', { hasText: 'Apply' }).click()
     await page.locator('.tab', { hasText: 'Plan: change-factor' }).click()
     await plan.getByText('The edits were applied').waitFor()
-    await runCommand('File: Save All Files')
-    await page.locator('.tab.dirty').waitFor({ state: 'detached' })
+    await editor.saveAll()
     assert.match(readFileSync(join(folder, migration), 'utf8'), /'frankfurt': 2/)
   })
   await step('the checklist keeps its ticks after a reload', async () => {

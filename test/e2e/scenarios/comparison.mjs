@@ -43,7 +43,7 @@ export async function comparison({ editor, step, picture, whatIf, verdict, statu
   await step('the fix writes the old value, and the tree follows before the file is saved', async () => {
     await word('row7').waitFor({ state: 'detached' })
     await rowOf(page, 'Rejected at the next start').waitFor({ state: 'detached' })
-    await runCommand('File: Save All Files')
+    await editor.saveAll()
     await runCommand('View: Close All Editors')
   })
   await step('the panel shows before and after, until the comparison is cleared', async () => {
@@ -54,7 +54,8 @@ export async function comparison({ editor, step, picture, whatIf, verdict, statu
     await whatIf.locator('[aria-label^="LOCAL_QUORUM from frankfurt: works →"] .on-base').first().waitFor()
     await whatIf.locator('.compared').waitFor()
     await picture('before-and-after')
-    await runCommand('Foretell: Stop Comparing')
+    await page.locator('.statusbar-item', { hasText: 'Comparing with main' }).click()
+    await quickInput.locator('.monaco-list-row', { hasText: 'Stop comparing' }).click()
     await whatIf.locator('.compared').waitFor({ state: 'detached' })
     await rowOf(page, 'Moves data').waitFor({ state: 'hidden' })
   })

@@ -36,13 +36,6 @@ export async function run({ editor, folder, step, status, picture, verdict, what
     await filter.fill('')
   }
 
-  /** A file that a fix has changed gets its tab up to a second later, and only files with a tab are saved. */
-  const saveAll = async (): Promise<void> => {
-    await page.waitForTimeout(1500)
-    await runCommand('File: Save All Files')
-    await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
-  }
-
   /** Replaces the rest of a line, from where the saved file has `old`. */
   const retype = async (path: string, old: string, text: string): Promise<void> => {
     const lines = readFileSync(join(folder, 'hosts', path), 'utf8').split('\n')
@@ -56,7 +49,7 @@ export async function run({ editor, folder, step, status, picture, verdict, what
   }
 
   await step('five copies are one cluster, and each has one error', async () => {
-    await status('Comparing with HEAD')
+    await editor.waitForComparison()
     for (const { name } of copies) cpSync(join(folder, 'hosts/por1'), join(folder, 'hosts', name), { recursive: true })
     await status('6 nodes in 1 datacenter')
     await runCommand('Problems: Focus on Problems View')
@@ -83,7 +76,7 @@ export async function run({ editor, folder, step, status, picture, verdict, what
     await picture('quick-fix')
     await page.keyboard.press('Enter')
     await waitForProblem('Host far1 still has the PrivateKey of por1')
-    await saveAll()
+    await editor.saveAll()
   })
 
   await step('Apply fix finishes the other four, and with their own keys they lack only an endpoint', async () => {
@@ -101,7 +94,7 @@ export async function run({ editor, folder, step, status, picture, verdict, what
       await picture(`${name}-before-fix`)
       await fault.getByRole('button', { name: 'Apply fix' }).click()
       await waitForProblem(`Host ${name} still has the PrivateKey of por1`)
-      await saveAll()
+      await editor.saveAll()
       await runCommand('View: Close All Editors')
       await retype(`${name}/wg0.conf`, original!.privateKey, privateKey)
     }
@@ -126,7 +119,7 @@ export async function run({ editor, folder, step, status, picture, verdict, what
     await picture('rack')
     await page.keyboard.press('Enter')
     await page.locator('.view-line', { hasText: 'rack=r2' }).waitFor()
-    await saveAll()
+    await editor.saveAll()
 
     commitAll(folder)
     await problems.first().waitFor({ state: 'detached' })

@@ -206,7 +206,7 @@ export async function unrelatedProject({ editor, folder, step, status, picture }
     writeK8ssandra(`${folder}-later`)
     renameSync(`${folder}-later`, join(folder, 'db'))
     await status('3 nodes')
-    await status('since HEAD')
+    await status('HEAD')
     assert.equal(await page.locator(statusItemSelector).count(), 2)
     assert.equal(countServers(), 1)
   })

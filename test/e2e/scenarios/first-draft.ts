@@ -84,15 +84,13 @@ export async function run({ editor, folder, step, status, whatIf }: Stage): Prom
   await step('the answer is remembered, and no error or warning is left without a commit', async () => {
     await runCommand('Foretell: Fix a Cluster That Has Never Run')
     await choose('Apply the fixes')
-    // Save All skips an edited file until VS Code has opened its tab, and the fixes edit eight.
-    await page.locator('.tab.dirty').nth(7).waitFor({ state: 'attached' })
-    await runCommand('File: Save All Files')
-    await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
+    await page.locator('.tab.dirty').first().waitFor()
+    await editor.saveAll()
     await problems.first().waitFor({ state: 'detached' })
 
     await page.reload()
     await answer.waitFor({ timeout: 120_000 })
-    await status('Comparing with HEAD')
+    await editor.waitForComparison()
   })
 
   await step('one click withdraws the answer, and an error of the comparison offers it again', async () => {
@@ -104,7 +102,7 @@ export async function run({ editor, folder, step, status, whatIf }: Stage): Prom
     await page.keyboard.press('ArrowDown')
     await page.keyboard.press('Enter')
     await dialog.getByRole('button', { name: 'It Has Never Run' }).click()
-    await status('Comparing with HEAD')
+    await page.locator('.statusbar-item', { hasText: 'HEAD' }).waitFor({ state: 'hidden' })
   })
 
   await step('the map is green while the answer holds, and offers the question once it is withdrawn', async () => {
@@ -123,7 +121,7 @@ export async function run({ editor, folder, step, status, whatIf }: Stage): Prom
   await step('another cluster keeps the errors of the comparison', async () => {
     editOtherCluster(folder)
     await status('7 nodes')
-    await runCommand('File: Save All Files')
+    await editor.saveAll()
     await status('Rejected at the next start: 1 edit')
     await answer.waitFor()
   })

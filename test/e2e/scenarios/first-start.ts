@@ -27,12 +27,6 @@ export async function run({ editor, folder, step, status, picture, whatIf }: Sta
   const answer = page.locator('.statusbar-item', { hasText: 'has never run' })
   const choose = (name: string) => page.locator('.quick-input-list .monaco-list-row', { hasText: name }).click()
 
-  const saveAll = async (): Promise<void> => {
-    await page.locator('.tab.dirty').first().waitFor()
-    await runCommand('File: Save All Files')
-    await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
-  }
-
   await step('the first host is one node', async () => {
     writeFromPage(folder, 'hosts/')
     await openFile('hosts/db1/cassandra.yaml')
@@ -80,7 +74,8 @@ export async function run({ editor, folder, step, status, picture, whatIf }: Sta
     await page.locator('.multiDiffEditor .view-line', { hasText: 'seeds' }).first().waitFor()
     await picture('diff')
     await choose('Apply the fixes')
-    await saveAll()
+    await page.locator('.tab.dirty').first().waitFor()
+    await editor.saveAll()
     await page.locator('#status\\.problems[aria-label^="Warnings: 1"]').waitFor()
     await problems.filter({ hasText: 'does not encrypt' }).waitFor()
     await picture('fixed')

@@ -96,12 +96,12 @@ function copyFromPage(name: string, folder: string): void {
   writeFileSync(join(folder, name), blocks.find(block => block.split('\n')[0]!.endsWith(` ${name}`))!)
 }
 
-export async function mendRoute({ editor, step, status, picture, resizePanel, verdict, whatIf }: Stage): Promise<void> {
+export async function mendRoute({ editor, step, picture, resizePanel, verdict, whatIf }: Stage): Promise<void> {
   const viewport = editor.page.viewportSize()!
   const fault = whatIf.locator('main[aria-busy="false"] .step.fault')
 
   await step('the missing route is marked on the map', async () => {
-    await status('Comparing with HEAD')
+    await editor.waitForComparison()
     await editor.runCommand('View: Toggle Primary Side Bar Visibility')
     await editor.showMap()
     await fault.waitFor()
@@ -113,8 +113,7 @@ export async function mendRoute({ editor, step, status, picture, resizePanel, ve
   await step('Apply fix gives a green OK', async () => {
     await fault.getByRole('button', { name: 'Apply fix' }).click()
     await verdict('ok')
-    await editor.runCommand('File: Save All Files')
-    await editor.page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
+    await editor.saveAll()
     await picture('mended-route')
   })
 }

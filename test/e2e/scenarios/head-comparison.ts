@@ -25,7 +25,8 @@ export async function headComparison({ editor, folder, step, picture, status }: 
     await trust.first().waitFor()
     assert.equal(await statusItem.count(), 0)
     await trust.first().click()
-    await status('Comparing with HEAD')
+    await editor.waitForComparison()
+    assert.equal(await statusItem.count(), 0)
     await page.keyboard.press('Escape')
   })
   await step('the warning appears as the edit is typed', async () => {
@@ -39,8 +40,7 @@ export async function headComparison({ editor, folder, step, picture, status }: 
     await picture('typed')
   })
   await step('the base follows a commit and a checkout', async () => {
-    await runCommand('File: Save All Files')
-    await page.locator('.tab.dirty').waitFor({ state: 'detached' })
+    await editor.saveAll()
     await lens.waitFor()
     commitAll(folder)
     await lens.waitFor({ state: 'detached' })
@@ -51,6 +51,8 @@ export async function headComparison({ editor, folder, step, picture, status }: 
     await lens.waitFor({ state: 'detached' })
   })
   await step('the status bar item stops the comparison', async () => {
+    await statusItem.waitFor({ state: 'hidden' })
+    git(folder, 'reset', '--quiet', '--soft', 'HEAD~')
     await statusItem.click()
     await quickInput.locator('.monaco-list-row', { hasText: 'Stop comparing' }).click()
     await statusItem.waitFor({ state: 'hidden' })

@@ -30,11 +30,11 @@ async function retype({ editor, folder }: Stage, [path, before, old, typed]: rea
 }
 
 export async function run(stage: Stage): Promise<void> {
-  const { editor, step, picture, status } = stage
+  const { editor, step, picture } = stage
   const { page, openFile, runCommand } = editor
   const rows = page.locator('.markers-panel .monaco-list-row')
   const problems = rows.filter({ has: page.locator('.codicon-error, .codicon-warning, .codicon-info') })
-  await status('Comparing with HEAD')
+  await editor.waitForComparison()
   await runCommand('Problems: Focus on Problems View')
   for (const [index, mistake] of mistakes.entries()) {
     const [path, before, , typed, expected] = mistake

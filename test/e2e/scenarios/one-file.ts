@@ -100,7 +100,7 @@ const mistakes = [
 export async function helpInView({ editor, step, picture, status, folder, whatIf }: Stage): Promise<void> {
   const { page, runCommand } = editor
   await status('6 nodes')
-  await page.getByText('Comparing with HEAD').waitFor()
+  await editor.waitForComparison()
   for (const [path, right, wrong, help] of mistakes)
     await step(`the hover of ${wrong} fits`, async () => {
       const original = readFileSync(join(folder, path), 'utf8')
@@ -112,7 +112,7 @@ export async function helpInView({ editor, step, picture, status, folder, whatIf
       await editor.goTo(`${lines.length}:${lines.at(-1)!.length}`)
       await page.locator('.squiggly-warning, .squiggly-error').first().waitFor()
       // The comparison adds its lines to the hover.
-      await page.waitForTimeout(4000)
+      await status('HEAD')
       await runCommand('Show or Focus Hover')
       await page.locator('.monaco-hover', { hasText: help }).first().waitFor()
       await picture(path.split('.').at(-1)!)
@@ -124,5 +124,6 @@ export async function helpInView({ editor, step, picture, status, folder, whatIf
       }
       await runCommand('View: Close All Editors')
       writeFileSync(join(folder, path), original)
+      await page.locator('.statusbar-item', { hasText: 'HEAD' }).waitFor({ state: 'hidden' })
     })
 }

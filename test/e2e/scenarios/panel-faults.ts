@@ -23,7 +23,7 @@ export async function mendWithButtons(stage: Stage, checkAccessibility: () => Pr
   await step('each cause is marked on its node, tunnel or keyspace', async () => {
     await status('6 nodes')
     // The first comparison with HEAD makes an open panel simulate again.
-    await status('Comparing with HEAD')
+    await editor.waitForComparison()
     await editor.runCommand('View: Toggle Primary Side Bar Visibility')
     await editor.showMap()
     await verdict('fail', 'Mistakes in the files')
@@ -85,6 +85,5 @@ async function applyFixes({ editor, folder, step, picture, verdict, whatIf }: St
   })
 
   // The next scenario could not leave a window with unsaved files.
-  await editor.runCommand('File: Save All Files')
-  await page.locator('.tab.dirty').first().waitFor({ state: 'detached' })
+  await editor.saveAll()
 }

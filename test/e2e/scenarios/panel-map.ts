@@ -39,7 +39,7 @@ export function writeMesh(folder: string): void {
 async function openAlone({ editor, status, whatIf }: Stage, nodes: string): Promise<void> {
   await status(nodes)
   // The first comparison with HEAD makes an open panel simulate again.
-  await status('Comparing with HEAD')
+  await editor.waitForComparison()
   await editor.runCommand('View: Toggle Primary Side Bar Visibility')
   await editor.showMap()
   await whatIf.locator('.scorecard .kind').first().waitFor()

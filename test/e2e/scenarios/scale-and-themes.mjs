@@ -23,7 +23,7 @@ export async function whatIfPage(stage, asked) {
     const start = Date.now()
     await page.locator('.statusbar-item[id^="foretell."]', { hasText: `${nodes} nodes` }).waitFor({ timeout: 120_000 })
     // The first comparison with HEAD makes an open page simulate again, and dims its answer meanwhile.
-    await page.locator('.statusbar-item', { hasText: 'Comparing with HEAD' }).waitFor({ timeout: 120_000 })
+    await editor.waitForComparison()
     const judged = Date.now()
     await editor.showMap()
     await runCommand('View: Toggle Primary Side Bar Visibility')

@@ -26,7 +26,7 @@ session.execute("SELECT du FROM loans WHERE member = 1")
   'cassandra.ts': 'export const port=9042\n',
 })
 
-export async function codeAlone({ editor, folder, step, picture, status }: Stage): Promise<void> {
+export async function codeAlone({ editor, folder, step, picture }: Stage): Promise<void> {
   const { page, openFile, goTo, runCommand } = editor
   const underline = page.locator('.squiggly-warning, .squiggly-error').first()
   await step('opening a file that imports a driver brings its warning', async () => {
@@ -52,7 +52,7 @@ export async function codeAlone({ editor, folder, step, picture, status }: Stage
   })
   await step("it formats a node's file that appears later", async () => {
     writeFileSync(join(folder, 'cassandra-rackdc.properties'), 'dc = porto\nrack=r1\n')
-    await status('Comparing with HEAD')
+    await editor.waitForComparison()
     await openFile('cassandra-rackdc.properties')
     await runCommand('Format Document')
     await page.locator('.view-line', { hasText: 'dc=porto' }).waitFor()

@@ -10,6 +10,8 @@ export interface Stage {
     goTo(position: string): Promise<void>
     openQuickFix(title: string): Promise<void>
     runCommand(title: string): Promise<void>
+    waitForComparison(): Promise<void>
+    saveAll(): Promise<void>
     showMap(): Promise<void>
     planChange(name: string): Promise<void>
     openFile(path: string): Promise<void>

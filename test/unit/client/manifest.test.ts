@@ -53,6 +53,18 @@ describe('extension manifest', () => {
     expect(hidden).toEqual(expect.arrayContaining(names.split(' ').map(name => `foretell.${name}`)))
   })
 
+  test.each([
+    ['add node', 'planChange'],
+    ['rotate key', 'planChange'],
+    ['replication', 'planChange'],
+    ['node down', 'simulate'],
+    ['first start', 'markUndeployed'],
+  ])('the palette finds "%s"', (words, name) => {
+    const isIt = ({ command }: { command: string }) => command === `foretell.${name}`
+    expect(contributes.commands.find(isIt).title).toContain(words)
+    expect(contributes.menus.commandPalette.find(isIt).when).not.toBe('false')
+  })
+
   test('gives no schema to the YAML extension, which would report each mistake in foretell.yaml again', () => {
     expect(contributes.yamlValidation).toBeUndefined()
   })

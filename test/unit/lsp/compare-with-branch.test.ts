@@ -182,3 +182,23 @@ test('publishes diagnostics for an edit while the base is still being read', asy
   finishRead()
   expect((await comparison).groups[0]?.kind).toBe('refused')
 })
+
+test('only what the comparison alone shows raises an alarm', async () => {
+  lsp = await startLspSession(baseFiles, { host: { readRevision: filesAt } })
+  const yamlPath = 'dc1/db13/cassandra.yaml'
+  const compareWith = async (path: string, text: string) => {
+    await lsp.open(path, text)
+    const response = await lsp.request<CompareResponse>(compareRequest, { base: 'main' })
+    await lsp.close(path)
+    return response
+  }
+
+  const { alarm } = await compareWith(rackdcPath, 'dc=dc1\nrack=r9\n')
+  expect(alarm).toEqual({ title: 'Rejected at the next start', edits: 1, isEarly: false })
+
+  const yaml = baseFiles[yamlPath]!
+  for (const text of [`${yaml}phi_conv`, `${yaml}phi_conv: 1\n`, yaml.replace(/(?<=endpoint_snitch: ).*/, 'Goss')]) {
+    const response = await compareWith(yamlPath, text)
+    expect([response.groups[0]?.kind, response.alarm], text).toEqual(['refused', undefined])
+  }
+})

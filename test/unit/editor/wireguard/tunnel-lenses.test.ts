@@ -1,4 +1,4 @@
-/** The lens of a peer says what the loss of its tunnel does. */
+/** A peer has a lens if requests need its tunnel, and the interface has one for the others. */
 import { expect, test } from 'vitest'
 import { buildSnapshot } from '../../../support/check.ts'
 import { getCodeLenses } from '../../../support/code-lenses.ts'
@@ -15,7 +15,14 @@ function listTitles(level: string): readonly string[] {
   return getCodeLenses(snapshot, path).map(({ title }) => title)
 }
 
-test('a tunnel to another datacenter matters only to a level that crosses it', () => {
-  expect(listTitles('LOCAL_QUORUM')).toContain('Without the tunnel to db4: requests succeed')
+test('tunnels that no request needs share one lens', () => {
+  expect(listTitles('LOCAL_QUORUM')).toEqual([
+    'Simulate outage of node db1…',
+    'Without one of its 5 tunnels: requests succeed',
+  ])
+})
+
+test('a tunnel to another datacenter has a lens for a level that crosses it', () => {
   expect(listTitles('QUORUM')).toContainEqual(expect.stringMatching(/^Without the tunnel to db4: shop partly fails/))
+  expect(listTitles('QUORUM')).not.toContain('Without one of its 5 tunnels: requests succeed')
 })

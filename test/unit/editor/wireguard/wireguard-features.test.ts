@@ -117,7 +117,7 @@ describe('annotations and outline', () => {
       getCodeLenses(snapshot, path).map(({ title, command }) => `${title} ${JSON.stringify(command?.arguments[0])}`),
     ).toEqual([
       'Simulate outage of node db1… {"lose":["node:db1"],"cluster":"prod"}',
-      'Simulate outage of the tunnel to db2… {"lose":["tunnel:db1/db2"],"cluster":"prod"}',
+      'Simulate outage of a tunnel… {"lose":["tunnel:db1/db2"],"cluster":"prod"}',
     ])
   })
   test('the outline shows host names and no secrets', () => {

@@ -33,8 +33,8 @@ export function getWireGuardInlayHints(snapshot: Snapshot, path: string): readon
 }
 
 /**
- * Returns a lens on each [Peer] section that forms a tunnel to another host, and a lens for the
- * outage of the file's node, or of its gateway if the host does not run Cassandra.
+ * Returns a lens for the outage of the file's node, or of its gateway if the host does not run Cassandra, and the
+ * lenses of its tunnels.
  */
 export function getWireGuardCodeLenses(snapshot: Snapshot, path: string): readonly CodeLens[] {
   const entry = getInterfacesByPath(snapshot).get(path)

@@ -48,15 +48,23 @@ export function describeMending(mending: Mending, isApplied: boolean, formatPath
     const steps = applied.filter(step => step.ground === ground)
     return list(`Foretell ${verb} ${count(steps)} ${purpose}:`, steps)
   })
-  const ofTunnels = applied.filter(({ editsTunnel }) => editsTunnel).length
-  const share = applied.length === 1 ? 'this fix' : `${ofTunnels} of these fixes`
   return [
     ...(applied.length === 0 ? ['Foretell found no fix that it can apply.'] : byGround),
-    ...(ofTunnels > 0 ? [`WireGuard gets ${share}, so take care if the tunnels run already.`] : []),
+    ...warnOfTunnels(mending),
     ...list(`Foretell leaves ${count(skipped)} for you to decide:`, skipped),
     ...(isCutShort ? ['One run applies only so many fixes. Run it again for the others.'] : []),
     describeRemaining(mending, isApplied),
   ]
+}
+
+/** What a diff of the fixes does not show. */
+export const summarizeMending = (mending: Mending): string =>
+  [...warnOfTunnels(mending), describeRemaining(mending, false)].join(' ')
+
+function warnOfTunnels({ applied }: Mending): readonly string[] {
+  const count = applied.filter(({ editsTunnel }) => editsTunnel).length
+  const share = applied.length === 1 ? 'this fix' : `${count} of these fixes`
+  return count > 0 ? [`WireGuard gets ${share}, so take care if the tunnels run already.`] : []
 }
 
 function describeRemaining({ remaining: { errors, warnings } }: Mending, isApplied: boolean): string {
