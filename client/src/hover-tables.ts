@@ -7,7 +7,8 @@ export function padHoverTables(hover: vscode.Hover | null | undefined): vscode.H
   return hover
 }
 
+/** A cell may still wrap after a comma and before a reason, because VS Code cuts off a table that is too wide. */
 const padRow = (line: string): string =>
   line.startsWith('| ') && !line.startsWith('| ---')
-    ? line.replace(/(?<![|,]) (?!\|)/g, '&nbsp;').replaceAll(' | ', '&emsp;| ')
+    ? line.replace(/(?<![|,]) (?!\||\(because)/g, '&nbsp;').replaceAll(' | ', '&emsp;| ')
     : line

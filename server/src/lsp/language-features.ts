@@ -48,7 +48,8 @@ function registerCursorHandlers(
   const completions = createLspResolveCache<CompletionItem>()
 
   connection.onHover(params =>
-    withAnalysis('hover', params, null, ({ snapshot, path, offset, known, listShownFindings, bindCommand }) => {
+    withAnalysis('hover', params, null, context => {
+      const { snapshot, path, offset, known, listShownFindings, bindCommand } = context
       const isWhole = 'isWhole' in params
       const toUri =
         hasClientCommands() && !isWhole ? (command: EditorCommand) => toCommandUri(bindCommand(command)) : undefined
@@ -57,6 +58,7 @@ function registerCursorHandlers(
         findings: listShownFindings(offset),
         known,
         toUri,
+        toFileUri: context.toUri,
         details,
         isWhole,
       })

@@ -27,6 +27,8 @@ export interface LayeredHover extends Hover {
    * The hover has the replicas that requests need. Findings about them add only their help.
    */
   readonly explainsQuorum?: true
+  /** The place of a finding elsewhere that explains the numbers. It becomes the first link. */
+  readonly cause?: Span
   /** The keyspace that the hover is about. Its remedy is shown even if the finding is elsewhere. */
   readonly keyspace?: Keyspace
 }

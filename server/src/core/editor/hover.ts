@@ -12,6 +12,7 @@ import type { Keyspace } from '../model/cluster/cluster.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { completeKeyspace, needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
+import { toFilePlace } from '../reports/broken-tunnels.ts'
 import { renderKeyspaceHover, renderUnsimulatedHover } from '../reports/keyspace/keyspace-hover.ts'
 import { answerForKeyspace } from '../reports/keyspace/level-in-use.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
@@ -55,6 +56,7 @@ export interface HoverOptions {
   readonly findings?: readonly Finding[]
   /** Without it, the editor cannot run commands, and the hover has no links. */
   readonly toUri?: ((command: EditorCommand) => string) | undefined
+  readonly toFileUri?: (path: string) => string | undefined
   /** The command that shows this hover with `isWhole`. */
   readonly details?: EditorCommand
   /** Leaves nothing out beside a finding. */
@@ -68,7 +70,7 @@ export function getHover(
   snapshot: Snapshot,
   path: string,
   offset: number,
-  { findings = [], known = 'findings', toUri, details, isWhole }: HoverOptions = {},
+  { findings = [], known = 'findings', toUri, toFileUri, details, isWhole }: HoverOptions = {},
 ): Hover | undefined {
   const hover = (known === 'file' ? findEarlyHover : findHover)(snapshot, path, offset)
   const span = hover?.span ?? findings[0]?.span
@@ -95,12 +97,25 @@ export function getHover(
     findings.length === 0
       ? [markdown, background, ...advice]
       : [advice.join(isWhole ? '\n\n' : '  \n'), ...(isShortened ? brief : [markdown, background])]
-  const footer = renderLink && [...links, ...more].map(({ title, command }) => renderLink(title, command)).join(' · ')
+  const footer = renderLink && joinLinks(linkToCause(hover?.cause, toFileUri), [...links, ...more], renderLink)
   return {
     span,
     markdown: redactMessage(joinHover(paragraphs, footer, chooseBreak(hover, isShortened ? advice.length : 0))),
   }
 }
+
+function linkToCause(cause: Span | undefined, toFileUri: HoverOptions['toFileUri']): string | undefined {
+  if (!cause) return undefined
+  const { file, shortFile, line } = toFilePlace(cause)
+  const uri = toFileUri?.(file)
+  return uri && `[Open ${escapeMarkdownText(shortFile)}:${line}](<${uri}#L${line}>)`
+}
+
+const joinLinks = (
+  first: string | undefined,
+  links: NonNullable<LayeredHover['links']>,
+  render: LinkRenderer,
+): string => [first, ...links.map(({ title, command }) => render(title, command))].filter(Boolean).join(' · ')
 
 const joinHover = (
   paragraphs: readonly (string | undefined)[],

@@ -5,6 +5,7 @@ import { computeQuorum, isConsistencyLevel } from '../../analysis/requests/consi
 import { formatBold } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { formatDatacenterSize, getDatacenterSize } from '../../model/cluster/cluster-extent.ts'
+import { listBrokenClusterTunnels } from '../../reports/broken-tunnels.ts'
 import { formatMajority } from '../../reports/keyspace/explain-quorum.ts'
 import { renderLevelNeeds } from '../../reports/keyspace/level-tables.ts'
 import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -79,6 +80,9 @@ function renderReplicationFactorHover(
   const cluster = findKeyspaceAtOffset(snapshot, file.path, key.span.start)?.cluster
   const datacenter = cluster?.datacenters.find(({ name }) => name === key.text)
   const quorum = computeQuorum(rf)
+  const isLocal = (host: string): boolean => datacenter?.nodes.some(({ name }) => name === host) !== false
+  const hasBrokenTunnel =
+    rf > quorum && cluster && listBrokenClusterTunnels(cluster).some(({ ends }) => ends.every(isLocal))
   const replicas = `**${pluralize(rf, 'replica')}** of each row`
   const size = datacenter && getDatacenterSize(cluster!, datacenter.name)
   const extent = size?.isExact
@@ -86,7 +90,7 @@ function renderReplicationFactorHover(
     : `which takes ${pluralize(rf, 'node')} or more`
   return [
     datacenter ? `${replicas} in datacenter ${formatBold(datacenter.name)} (${extent})` : replicas,
-    `A quorum is a majority, ${formatMajority(rf)}, so ${rf === quorum ? 'none' : rf - quorum} can be down.`,
+    `A quorum is a majority, ${formatMajority(rf)}, so ${rf === quorum ? 'none' : rf - quorum} can be down${hasBrokenTunnel ? ' once the broken tunnels work' : ''}.`,
   ].join('  \n')
 }
 

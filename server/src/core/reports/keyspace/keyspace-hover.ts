@@ -19,6 +19,7 @@ import { describeDoubts } from '../../simulation/wording/doubt-messages.ts'
 import { describeTrafficMove } from '../../simulation/wording/summary-lines.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
 import { describeWeakestPoint } from '../../simulation/wording/weakest-point.ts'
+import type { Span } from '../../source/span.ts'
 import { describeNeeds, groupRequirements } from './explain-quorum.ts'
 import type { KeyspaceTolerance } from './level-in-use.ts'
 import {
@@ -41,6 +42,7 @@ import {
   renderOutageTable,
 } from './outage-table.ts'
 import { describeOverlap } from './read-after-write.ts'
+import { findUnreachableReplicas, type UnreachableReplicas } from './unreachable-replicas.ts'
 import { findOtherCause, isWeak, summarizeFaultsBeside } from './weakest-failure.ts'
 
 export interface QuorumHover {
@@ -48,6 +50,8 @@ export interface QuorumHover {
   readonly background?: string
   /** Stands for the background where a finding takes its room. */
   readonly summary?: string
+  /** The place of the finding that costs a replica, or that the warning is about. */
+  readonly cause?: Span
 }
 
 /** `maxRows` is exceeded only for levels in use that fail. */
@@ -60,9 +64,10 @@ export function renderKeyspaceHover(answer: KeyspaceTolerance, maxRows = 3): Quo
   const outcomes = listLevelOutcomes(answer, unit, notes || isWeak(answer) ? Math.min(2, maxRows) : maxRows)
   const [needs, ...otherNeeds] = describeNeeds(level, required, toQuorumSubject(survival))
   const neededNodes = describeNeededNodes(subject.scenario.cluster, [])
+  const unreachable = findUnreachableReplicas(answer)
   const lead = joinSentences(
     formatBold(needs ?? `${level} is in use.`),
-    describeWeakness(answer),
+    unreachable ? describeUnreachable(answer, unreachable) : describeWeakness(answer),
     ...otherNeeds.map(escapeMarkdownText),
     neededNodes && `*Foretell assumed that ${escapeMarkdownText(neededNodes)}.*`,
   )
@@ -72,12 +77,23 @@ export function renderKeyspaceHover(answer: KeyspaceTolerance, maxRows = 3): Quo
     describeOverlap(keyspace, [...all, ...subject.expected.requests], { levels: levels.map(used => used.level) })
   const used = outcomes.filter(({ isUsed }) => isUsed).map(outcome => `${outcome.level} ${drawOutcome(outcome)}`)
   const faults = summarizeFaultsBeside(answer)
-  const warning = faults && `**WARN** ${escapeMarkdownText(faults)}.`
+  const warning = faults && !unreachable?.fault && `**WARN** ${escapeMarkdownText(faults)}.`
+  const cause = unreachable?.fault ?? (faults ? subject.listFaults()[0] : undefined)
   return {
+    ...(cause && { cause: cause.span }),
     markdown: [warning, lead, notes].filter(Boolean).join('  \n'),
     background: [renderOutageTable(answer, unit, outcomes), overlap].filter(Boolean).join('\n\n'),
     summary: msg`${unit && !answer.unit && `With ${nameUnit(answer, unit)} down: `}${used.join(' · ')}`,
   }
+}
+
+function describeUnreachable(answer: KeyspaceTolerance, { up, reachable, fault }: UnreachableReplicas): string {
+  const start = answer.unit ? `Without ${nameUnit(answer, answer.unit)}` : 'Now'
+  const reached = reachable === 0 ? 'none' : `only ${reachable}`
+  return joinSentences(
+    msg`${start}, ${up} [is|are] up, but ${reached} can be reached through the tunnels.`,
+    fault && `${renderMarkdownText(fault.headline)}.`,
+  )
 }
 
 function describeWeakness(answer: KeyspaceTolerance): string | undefined {

@@ -43,7 +43,7 @@ export function* findWeakness(subject: AssessedCluster): Task<Weakness> {
 }
 
 /** Outcomes are cached by the identity of their failure. */
-const resolveUnit = memoizeWithKey(
+export const resolveUnit = memoizeWithKey(
   (scenario: Scenario, unit: FailureUnit | undefined) => {
     const { topology, network } = getClusterAnalysisInput(scenario.cluster)
     return addDownNodes(scenario, unit ? resolveFailureUnits(topology, network, [unit]).failure : noFailure)
