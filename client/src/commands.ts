@@ -45,7 +45,9 @@ export function registerCommands(
 
   return [
     command('foretell.simulate', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
-      argument === undefined ? askForFailure(client, whatIf) : simulateFailure(whatIf, argument),
+      argument === undefined || 'asksLayout' in argument
+        ? askForFailure(client, whatIf)
+        : simulateFailure(whatIf, argument),
     ),
     command('foretell.saveReport', whatIf.save),
     command('foretell.showKeyspace', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>

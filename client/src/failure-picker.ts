@@ -83,10 +83,10 @@ async function answer(
   return similar.length > 0 ? similar : [{ label: `$(info) ${problem}`, alwaysShow: true }]
 }
 
-/** A node for development tolerates no failure, so the question is what production looks like. */
+/** The few nodes in the files tolerate no failure, so the question is what production looks like. */
 async function pickLayout(
   layouts: readonly ProductionLayout[],
-  hasCluster: boolean,
+  isWholeCluster: boolean,
 ): Promise<WhatIfSelection | undefined> {
   const rows: readonly Row[] = [
     ...layouts.map(({ title, replication }) => ({
@@ -94,9 +94,9 @@ async function pickLayout(
       description: replication,
       opens: { lose: [], replication },
     })),
-    ...(hasCluster ? [{ label: 'As in the files', description: 'one node', opens: { lose: [] } }] : []),
+    ...(isWholeCluster ? [{ label: 'As in the files', description: 'one node', opens: { lose: [] } }] : []),
   ]
-  const placeHolder = 'Your queries are simulated on assumed nodes. You can change the replication on the map.'
+  const placeHolder = 'Foretell assumes the nodes that your files lack. You can change the replication on the map.'
   return (await vscode.window.showQuickPick(rows, { title: 'What does production look like?', placeHolder }))?.opens
 }
 
@@ -106,8 +106,8 @@ export async function pickFailure(
   document: string | undefined,
 ): Promise<WhatIfSelection | undefined> {
   const targets = await requestFailureTargets(client, { document })
-  const { layouts } = await requestClusterMaps(client, { document })
-  if (layouts) return pickLayout(layouts, targets.length > 0)
+  const { layouts, lacksNodes } = await requestClusterMaps(client, { document })
+  if (layouts) return pickLayout(layouts, targets.length > 0 && !lacksNodes)
   if (targets.every(({ cluster }) => cluster === targets[0]!.cluster)) return { lose: [] }
 
   const picker = Object.assign(vscode.window.createQuickPick<Row>(), {

@@ -367,7 +367,7 @@ function select(
   message: Extract<MessageFromWhatIfPage, { kind: 'lose' }>,
 ): Promise<void> {
   const { kind: _, ...selection } = message
-  const changesMap = (['replication', 'values', 'trial'] as const).some(
+  const changesMap = (['cluster', 'replication', 'values', 'trial'] as const).some(
     key => JSON.stringify(selection[key]) !== JSON.stringify(state.selection[key]),
   )
   if (changesMap) state.smallestFailure = undefined

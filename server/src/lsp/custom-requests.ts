@@ -122,8 +122,10 @@ export interface SimulateResponse {
 export type WhatIfParams = WhatIfQuestion & PastedOutputParams
 
 export interface ClusterMapsResponse {
-  /** Set if the files show only what developers run: common replications to try instead. */
+  /** Set if the files show only what developers run, or too few nodes: common replications to try instead. */
   readonly layouts?: readonly ProductionLayout[]
+  /** Set beside `layouts` if the nodes in the files are a part of production. */
+  readonly lacksNodes?: true
   readonly clusters: readonly ClusterMap[]
   /** Tells the user why `output` cannot be used, and what to paste instead. */
   readonly problem?: string

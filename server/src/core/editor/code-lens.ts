@@ -9,6 +9,7 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
 import { getResolvedSeedMap } from '../model/cluster/seed-map.ts'
 import type { Node } from '../model/node/node.ts'
+import { assumeLayout, lacksLayout } from '../reports/production-layouts.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
@@ -48,6 +49,7 @@ function listLenses(snapshot: Snapshot, path: string, base: Snapshot | undefined
   const nodes = snapshot.nodes.filter(node => node.files.some(file => file.path === path))
   const cluster =
     nodes.length === 1 && listSimulatedClusters(snapshot).find(candidate => candidate.nodes.includes(nodes[0]!))
+  if (cluster && parsed.kind === 'cassandra-yaml') lenses.push(...createLayoutLens(cluster, nodes[0]!, path))
   // There is nothing to simulate in a single-node cluster.
   if (!cluster || cluster.nodes.length < 2) return lenses
   if (parsed.kind === 'rackdc') lenses.push(...createRackDcLenses(cluster, nodes[0]!, path))
@@ -108,6 +110,16 @@ function createDeclarationLens(
       ? `Simulate outage of node ${first.name}…`
       : `Simulate outage of one of these ${nodes.length} nodes…`
   return [{ span, title, command: createSimulateCommand(cluster, `node:${first.name}`) }]
+}
+
+/** The only file of a larger cluster. VS Code first asks what production looks like. */
+function createLayoutLens(cluster: Cluster, node: Node, path: string): readonly CodeLens[] {
+  const span = findNodeSpan(node, path)
+  if (!span || cluster.nodes.length > 1 || !lacksLayout(cluster)) return []
+
+  const question = { lose: [`node:${node.name}`], cluster: cluster.name, asksLayout: true }
+  const argument = assumeLayout({ clusters: [cluster] }, question)
+  return [{ span, title: 'Simulate failure…', command: { name: 'foretell.simulate', arguments: [argument] } }]
 }
 
 function createNodeLenses(cluster: Cluster, node: Node, path: string): readonly CodeLens[] {

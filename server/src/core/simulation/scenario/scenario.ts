@@ -49,7 +49,7 @@ import {
 /** Not a valid CQL name, so it cannot collide with a real keyspace. */
 export const assumedKeyspaceName = '(assumed)'
 
-const assumedFactor = 3
+export const assumedFactor = 3
 
 export interface ScenarioOptions {
   /**
