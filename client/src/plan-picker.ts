@@ -111,7 +111,10 @@ function createChoiceList({ question, details, value: earlier }: WizardPrompt, s
   list.canSelectMany = isMultiple
   list.items = items
   if (isMultiple) list.selectedItems = items.filter(({ picked }) => picked)
-  else if (earlier !== undefined) list.activeItems = items.filter(({ value }) => value === earlier)
+  else if (items.some(({ value }) => value === earlier))
+    list.activeItems = items.filter(({ value }) => value === earlier)
+  else if (earlier && example !== undefined)
+    list.items = [{ value: earlier, label: earlier, description: 'Use this value' }, ...items]
   if (example !== undefined)
     list.onDidChangeValue(text => {
       const value = text.trim()

@@ -12,7 +12,7 @@ export interface WizardPrompt {
   readonly question: PlanQuestion
   /** A second line for each choice, by value. It can be searched too. */
   readonly details?: ReadonlyMap<string, string>
-  /** The user's earlier answer, after going back or after an error. */
+  /** The user's earlier answer to this question, or else its suggestion. */
   readonly value: string | undefined
   readonly error: string | undefined
   readonly canGoBack: boolean
@@ -42,8 +42,9 @@ interface Answer {
 
 interface WizardState {
   readonly history: readonly Answer[]
-  /** The answer that was just taken back, and the reason if the server rejected it. */
-  readonly undone?: Answer | undefined
+  /** The answers that were taken back, the latest first. */
+  readonly undone: readonly Answer[]
+  /** Why the server rejected the latest of them. */
   readonly error?: string
 }
 
@@ -61,7 +62,7 @@ export async function runPlanWizard(host: WizardHost, preset: WizardAnswers): Pr
   const { clusters } = await host.request(preset.document ? { document: preset.document } : {})
   if (clusters.length === 0)
     return void (await host.showProblem('No Cassandra cluster was found. Open the folder with its configuration.', []))
-  for (let state: WizardState | undefined = { history: [] }; state; ) {
+  for (let state: WizardState | undefined = { history: [], undone: [] }; state; ) {
     const params = toPlanParams(preset, state)
     if (params.cluster === undefined && clusters.length > 1) {
       state = await ask(host, state, buildClusterPrompt(clusters))
@@ -88,14 +89,21 @@ function toPlanParams(preset: WizardAnswers, { history }: WizardState): PlanPara
   }
 }
 
-const goBack = ({ history }: WizardState): WizardState => ({ history: history.slice(0, -1), undone: history.at(-1) })
+const goBack = ({ history, undone }: WizardState): WizardState => ({
+  history: history.slice(0, -1),
+  undone: [...history.slice(-1), ...undone],
+})
 
 async function ask(host: WizardHost, state: WizardState, prompt: Prompt): Promise<WizardState | undefined> {
   const { history, undone, error } = state
-  const earlier = undone?.question.id === prompt.question.id ? undone.value : undefined
+  const earlier = undone.find(({ question }) => question.id === prompt.question.id)?.value ?? prompt.question.suggestion
   const value = await host.ask({ ...prompt, value: earlier, error, canGoBack: history.length > 0 })
   if (value === undefined) return undefined
-  return value === back ? goBack(state) : { history: [...history, { question: prompt.question, value }] }
+  if (value === back) return goBack(state)
+
+  // Another procedure asks other things under the same ids, such as `to`.
+  const isOtherProcedure = prompt.question.id === 'procedure' && value !== earlier
+  return { undone: isOtherProcedure ? [] : undone, history: [...history, { question: prompt.question, value }] }
 }
 
 /** `override` is the question with which the user can get the plan despite the problem. */
@@ -112,7 +120,8 @@ async function resolveProblem(
   // Back comes first, so that Enter never accepts a loss of data.
   const button = await host.showProblem(problem, [...(last || override ? ['Back'] : []), ...choices.keys()])
   const value = choices.get(button ?? '')
-  if (override && value !== undefined) return { history: [...state.history, { question: override, value }] }
+  if (override && value !== undefined)
+    return { undone: state.undone, history: [...state.history, { question: override, value }] }
   return last && button === 'Back' ? goBack(state) : undefined
 }
 

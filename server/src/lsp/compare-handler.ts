@@ -22,6 +22,7 @@ import { withLineEndsOf } from '../core/source/line-ends.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import { hasSameContents, type SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
+import { placePastedOutput } from '../core/workspace/pasted-output.ts'
 import { hasFileText, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
 import { getFilesSnapshot } from './analysis.ts'
@@ -170,8 +171,11 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
   const { host, base, main } = session
   if (!base) return emptyCompareResponse
 
-  const snapshot = getFilesSnapshot(session)
-  const report = yield* getChangeReport(getBaseSnapshot(session)!, host.today())(snapshot)
+  // Pasted output shows the cluster that runs, and is no edit, so both sides get it.
+  const { paste } = session
+  const addPaste = (files: Snapshot) => (paste ? placePastedOutput(files, paste.text).snapshot : files)
+  const snapshot = addPaste(getFilesSnapshot(session))
+  const report = yield* getChangeReport(addPaste(getBaseSnapshot(session)!), host.today())(snapshot)
   const groups = groupChanges({ ...report, added: foldConsequences(report.added) })
 
   // A span in the base's text of a file does not match the current lines.

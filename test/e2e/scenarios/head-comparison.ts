@@ -25,9 +25,10 @@ export async function headComparison({ editor, folder, step, picture, status }: 
     await trust.first().waitFor()
     assert.equal(await statusItem.count(), 0)
     await trust.first().click()
+    await page.locator('.statusbar-item', { hasText: 'Restricted Mode' }).waitFor({ state: 'hidden' })
+    await page.keyboard.press('Escape')
     await editor.waitForComparison()
     assert.equal(await statusItem.count(), 0)
-    await page.keyboard.press('Escape')
   })
   await step('the warning appears as the edit is typed', async () => {
     await openFile(rackdc)

@@ -97,6 +97,16 @@ test('validates each detail of a new node when it is entered', async () => {
   expect(title).toContain('db14')
 })
 
+test('suggests the next name and address, and keeps every answer that was taken back', async () => {
+  lsp = await startLspSession(createTwoDcFiles())
+  const preset = { procedure: 'add-node', dc: 'dc1' }
+  const suggested = await run(['1', 'db24', '10.20.1.4'], preset)
+  expect(suggested.prompts.map(({ value }) => value)).toEqual(['1', 'db24', '10.20.1.4', 'r1'])
+
+  const { prompts } = await run(['1', 'zeta', '10.20.1.77', back, back, 'eta'], preset)
+  expect(prompts.slice(-3).map(({ value }) => value)).toEqual(['10.20.1.77', 'zeta', '10.20.1.77'])
+})
+
 test('a tree item limits the procedures and answers its question', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const { prompts, title } = await run(['rolling-restart'], { cluster: 'prod', node: 'db13' })

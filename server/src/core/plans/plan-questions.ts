@@ -10,6 +10,7 @@ import { normalizeIpAddress } from '../ip/ip-network.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { needsAddresses } from './deployed/adapt-plan.ts'
 import { getPlatform } from './deployed/platform.ts'
+import { type HostContext, suggestHostAddress, suggestHostName } from './host-suggestions.ts'
 import { describePlanError, type PlanError } from './plan-error.ts'
 import { isValidName } from './plan-request.ts'
 import type {
@@ -32,6 +33,8 @@ export interface PlanQuestion {
   readonly isMultiple?: boolean
   /** An example of a typed answer. If there are choices too, the user may select one or type another value. */
   readonly example?: string
+  /** A likely answer, which is filled in or highlighted. */
+  readonly suggestion?: string | undefined
 }
 
 /** Yields each question, and receives its answer. Returns early with an error if an answer is invalid. */
@@ -94,7 +97,8 @@ const maxNewHosts = 100
 const nameRule = 'Use only letters, digits, dots, hyphens and underscores.'
 
 function* askHosts(option: HostsOption, cluster: Cluster, datacenter: string | undefined): Interview<NewHost[]> {
-  const count = yield { id: 'count', prompt: `Enter the number of ${option.noun}s to add`, example: '3' }
+  const suggestion = option.noun === 'node' && !cluster.datacenters.some(({ name }) => name === datacenter) ? '3' : '1'
+  const count = yield { id: 'count', prompt: `Enter the number of ${option.noun}s to add`, example: '3', suggestion }
   if (!/^[1-9]\d{0,2}$/.test(count) || Number(count) > maxNewHosts)
     return err(`Enter a number from 1 to ${maxNewHosts}.`)
   const hosts: NewHost[] = []
@@ -104,12 +108,6 @@ function* askHosts(option: HostsOption, cluster: Cluster, datacenter: string | u
     hosts.push(result.value)
   }
   return ok(hosts)
-}
-
-interface HostContext {
-  readonly datacenter: string | undefined
-  /** The hosts that the user has already described. */
-  readonly earlier: readonly NewHost[]
 }
 
 function* askHost({ noun }: HostsOption, cluster: Cluster, context: HostContext): Interview<NewHost> {
@@ -129,7 +127,10 @@ function* askHost({ noun }: HostsOption, cluster: Cluster, context: HostContext)
     ...(existing?.racks ?? []).map(({ name, nodes }) => [name, pluralize(nodes.length, 'node')] as const),
   ])
   const choices = [...racks].map(([value, description]) => ({ value, description }))
+  const countNodes = ({ name, nodes }: NonNullable<typeof existing>['racks'][number]): number =>
+    nodes.length + context.earlier.filter(({ rack }) => rack === name).length
   const rackQuestion: PlanQuestion = {
+    suggestion: existing?.racks.toSorted((a, b) => countNodes(a) - countNodes(b))[0]?.name,
     id: `rack ${number}`,
     prompt: `${choices.length > 0 ? 'Select or enter' : 'Enter'} the rack of ${subject}`,
     example: 'rack1',
@@ -151,16 +152,25 @@ function* askHost({ noun }: HostsOption, cluster: Cluster, context: HostContext)
   return ok({ ...identity.value, ...omitUndefined({ rack }), ...(endpoint === '' ? {} : { endpoint }) })
 }
 
-function* askIdentity(noun: string, cluster: Cluster, { earlier, datacenter }: HostContext): Interview<NewHost> {
+function* askIdentity(noun: string, cluster: Cluster, context: HostContext): Interview<NewHost> {
+  const { earlier, datacenter } = context
+  // The series of the nodes says nothing about a gateway.
+  const suggest = (guess: typeof suggestHostName) => (noun === 'node' ? guess(cluster, context) : undefined)
   const number = earlier.length + 1
-  const name = yield { id: `name ${number}`, prompt: `Enter the name of new ${noun} ${number}`, example: 'db7' }
+  const name = yield {
+    id: `name ${number}`,
+    prompt: `Enter the name of new ${noun} ${number}`,
+    example: 'db7',
+    suggestion: suggest(suggestHostName),
+  }
   if (!isValidName(name)) return err(`Invalid ${noun} name. ${nameRule}`)
   // The files of a new node may already exist, if the user plans the remaining steps again.
   const others = cluster.datacenters.flatMap(({ name, nodes }) => (name === datacenter ? [] : nodes))
   if ([...others, ...earlier].some(other => other.name === name)) return err(`The name ${name} is already in use.`)
   if (!needsAddresses(cluster)) return ok({ name, address: '' })
   const prompt = `Enter the ${cluster.mesh ? 'tunnel' : 'IP'} address of ${noun} ${name}`
-  const address = normalizeIpAddress(yield { id: `address ${number}`, prompt, example: '10.20.3.11' })
+  const suggestion = suggest(suggestHostAddress)
+  const address = normalizeIpAddress(yield { id: `address ${number}`, prompt, example: '10.20.3.11', suggestion })
   if (address === undefined) return err('Enter an IPv4 or IPv6 address, without a prefix length or a port.')
   const owner =
     cluster.nodes.find(node => node.name !== name && node.knownAddresses.includes(address)) ??
