@@ -24,7 +24,7 @@ export async function run({ editor, step, picture, status, whatIf, resizePanel }
   })
 
   await step('without a layout, the map still has three nodes', async () => {
-    await whatIf.getByRole('button', { name: 'Reset' }).click()
+    await whatIf.getByRole('button', { name: 'End trial' }).click()
     await whatIf.getByRole('button', { name: /^datacenter west/ }).waitFor({ state: 'detached' })
     await whatIf
       .getByRole('button', { name: /^node / })
