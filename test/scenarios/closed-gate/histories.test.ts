@@ -4,6 +4,7 @@ import {
   edit,
   type Files,
   getAddress,
+  getKey,
   listRefusals,
   writeCluster,
   writeHost,
@@ -167,4 +168,23 @@ test('a keyspace that a client needs is not dropped', async () => {
     'foretell.yaml': 'workloads: [{ keyspace: audit, read: LOCAL_QUORUM }]\n',
   }
   expect(await refuse(files)).toHaveLength(3)
+})
+
+test.each([
+  ['a member', 3, ['db1', 'db2', 'db3']],
+  ['a laptop', 101, []],
+  ['a retired host', 4, []],
+])('`wg show` with a dead tunnel to %s', async (_, peer, refused) => {
+  const files = edit(mesh, 'hosts/db2/wg0.conf', text => text + writePeer(101) + writePeer(4))
+  const output = `interface: wg0
+  listening port: 51820
+
+peer: ${getKey(peer)}
+  endpoint: 198.51.100.${peer}:51820
+  allowed ips: ${getAddress(peer)}/32
+  latest handshake: 14 minutes, 9 seconds ago
+  transfer: 2.10 MiB received, 3.40 MiB sent
+  persistent keepalive: every 25 seconds
+`
+  expect(await refuse({ ...files, 'hosts/db2/wg-show.txt': output })).toEqual(refused)
 })

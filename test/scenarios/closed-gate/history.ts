@@ -9,7 +9,7 @@ export type Files = Readonly<Record<string, string>>
 const getDatacenter = (host: number) => (host < 10 ? 'oslo' : 'rome')
 const getRack = (host: number) => `r${((host % 10) + 2) % 3}`
 export const getAddress = (host: number) => `10.7.0.${host}`
-const getKey = (host: number) => createHash('sha256').update(`host ${host}`).digest('base64')
+export const getKey = (host: number) => createHash('sha256').update(`host ${host}`).digest('base64')
 
 export const writePeer = (host: number, allowed = `${getAddress(host)}/32`) => `
 # ${host < 100 ? `db${host}` : `laptop${host}`}

@@ -8,16 +8,20 @@
 import { memoize, memoizeByKey } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
+import { formatIpAddress } from '../ip/ip-network.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { copyCluster } from '../model/cluster/copy-cluster.ts'
 import type { Entity } from '../model/entity.ts'
 import { type Fault, type FaultReach, noFaults, type WorkspaceFaults } from '../model/fault.ts'
+import { isHostPrefix } from '../model/mesh/mesh-queries.ts'
+import { findObservedPeer } from '../model/mesh/observed-interfaces.ts'
 import { indexNodesByFile, type Node } from '../model/node/node.ts'
 import { listOutsideHosts } from '../model/observed/cluster-membership.ts'
+import type { ObservedNode } from '../model/observed/observed.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { type FindingEffect, severities, severityByEffect } from '../rules/rule.ts'
 import { getOriginPath } from '../source/rendered-file.ts'
-import { getSpanKey } from '../source/span.ts'
+import { getSpanKey, type Span } from '../source/span.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
 import type { EntityResolver } from './entity-names.ts'
 import { type Finding, isErrorOrWarning, type RawFinding } from './finding.ts'
@@ -186,6 +190,9 @@ function listReaches(finding: RawFinding, context: FaultContext): readonly Pick<
   if (context.isWireGuardFile(span.file.path))
     return only({ kind: 'tunnel', span, entities, isRejected: effect === 'refuses' })
 
+  const observed = context.clusters.flatMap(other => listObservedTunnels(other, span))
+  if (observed.length > 0) return observed
+
   // Where nodes disagree, the finding names the minority, but either side may be the one that is cut off.
   const { scope, affects } = ruleById.get(rule) ?? {}
   const isNarrow = scope === 'file' || scope === 'node' || affects === 'its-nodes' || stopsNodes(finding)
@@ -193,6 +200,21 @@ function listReaches(finding: RawFinding, context: FaultContext): readonly Pick<
   if (nodes.length > 0) return only({ kind: 'nodes', nodes })
   const ofFile = cluster ? [] : listFileReaches(getOriginPath(span), context.clusters)
   return ofFile.length > 0 ? ofFile : only({ kind: 'cluster' })
+}
+
+/** Places a finding in the output of `wg show`. That a member is down explains its tunnels, and is simulated. */
+function listObservedTunnels(cluster: Cluster, at: Span): readonly Pick<Fault, 'cluster' | 'reach'>[] {
+  const peer = cluster.mesh && findObservedPeer(cluster.mesh, at)
+  if (!peer) return []
+  const isDown = ({ address, state }: ObservedNode): boolean =>
+    state === 'down' && peer.prefixes.some(({ prefix }) => isHostPrefix(prefix) && formatIpAddress(prefix) === address)
+  if (cluster.observed?.members.some(isDown)) return []
+  return [
+    {
+      cluster,
+      reach: { kind: 'tunnel', span: peer.section.header, entities: [], isRejected: false, isObserved: true },
+    },
+  ]
 }
 
 function findKeyspaceName(entity: Entity | undefined): string | undefined {

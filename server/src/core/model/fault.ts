@@ -16,6 +16,8 @@ export type FaultReach =
       readonly span: Span
       readonly entities: readonly Entity[]
       readonly isRejected: boolean
+      /** `wg show` has it down now, so it needs no restart to take effect. */
+      readonly isObserved?: true
     }
   | { readonly kind: 'requests'; readonly clients: readonly Client[]; readonly keyspaces: readonly string[] }
 

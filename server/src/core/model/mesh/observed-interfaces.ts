@@ -3,9 +3,10 @@ import { groupBy } from '../../collections/group-by.ts'
 import { knownValue } from '../../source/fact.ts'
 import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import { dirName } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { WireGuardOutput } from '../../syntax/saved-output/saved-output.ts'
-import type { Mesh, MeshInterface } from './mesh.ts'
+import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 
 export function listWireGuardOutputs(files: readonly ParsedFile[]): readonly WireGuardOutput[] {
   return files.flatMap(parsed =>
@@ -44,6 +45,14 @@ export function matchWireGuardOutputs(
     if (iface && new Set(candidates.map(({ publicKey }) => publicKey?.value)).size === 1)
       matches.set(iface, candidates.findLast(({ isIncomplete }) => !isIncomplete) ?? candidates.at(-1)!)
   return matches
+}
+
+/** Finds the section of a file for the peer whose record in saved output contains a span. */
+export function findObservedPeer({ observed }: Mesh, { file, start }: Span): MeshPeer | undefined {
+  const [iface, output] =
+    [...observed].find(([, { span }]) => span.file === file && span.start <= start && start < span.end) ?? []
+  const record = output?.peers.findLast(({ span }) => span.start <= start)
+  return record && iface!.peers.find(({ section }) => knownValue(section.publicKey) === record.publicKey.value)
 }
 
 function mayDescribe({ interfaceName, publicKey, peers }: WireGuardOutput, iface: MeshInterface): boolean {

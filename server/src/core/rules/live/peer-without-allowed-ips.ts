@@ -8,7 +8,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  warnsOfOutage: false,
+  warnsOfOutage: true,
   title: 'running WireGuard peer without allowed IPs',
   description: 'Reports a peer that has `allowed ips: (none)` in saved `wg show` output.',
   rationale: joinSentences(

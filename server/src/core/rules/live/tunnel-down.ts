@@ -14,7 +14,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  warnsOfOutage: false,
+  warnsOfOutage: true,
   title: 'WireGuard tunnel whose handshakes have stopped',
   description: joinParagraphs(
     joinSentences(

@@ -8,7 +8,7 @@ export default defineRule({
   scope: 'file',
   effects: ['breaks-later'],
   certainty: 'proven',
-  warnsOfOutage: false,
+  warnsOfOutage: true,
   title: 'WireGuard tunnel without a handshake',
   description: joinParagraphs(
     'Reports a peer in saved `wg show` output that has never completed a handshake, although packets were sent to it.',

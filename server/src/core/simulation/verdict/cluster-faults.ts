@@ -159,7 +159,8 @@ function placeOnHosts(
   // Saved output shows that the nodes work with the files that they started with. Without it, a node that is up still
   // cannot have a fault that keeps it from starting. It can lack its tunnel, though.
   const isRunning = cluster.nodes.some(({ observed }) => observed?.isMember)
-  const isInEffect = !isRunning && (!fault.preventsStart || reach.kind === 'tunnel')
+  const isInEffect =
+    reach.kind === 'tunnel' ? !isRunning || reach.isObserved === true : !isRunning && !fault.preventsStart
   const unstartable = fault.isStartupError ? owners.filter(node => indexDeclaredNodes(cluster).has(node)) : []
   return { ...fault, hosts, isInEffect, unstartable }
 }
