@@ -34,6 +34,12 @@ test.each<[string, string, readonly string[], boolean]>([
   ['TLS on one node, while all run', healthy + tlsOnOne + savedOutput, [], false],
   ['a node that will not start', healthy + patch('db2', 'num_tokns: 4'), ['db1', 'db3'], false],
   ['a node on loopback', healthy + loopback, [], false],
+  [
+    'a node on loopback, which is no sign that the output is old',
+    healthy + patch('db3', 'listen_address: localhost\nrpc_address: 10.20.1.13') + savedOutput,
+    ['db1', 'db2'],
+    false,
+  ],
   ['a client on the storage port', healthy + withDriver('orders'), [], false],
   ['a client on the storage port, while all run', healthy + withDriver('orders') + savedOutput, [], false],
   ['one wrong contact point of two', healthy + withDriver('orders', [7000, 9042]), everyNode, true],

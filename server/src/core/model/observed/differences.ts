@@ -6,7 +6,7 @@
  */
 
 import { getReplicationKey, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
-import { normalizeIpAddress } from '../../ip/ip-network.ts'
+import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { getRingReplication } from '../client/workload.ts'
@@ -48,7 +48,7 @@ function compareMembers(cluster: Cluster): readonly Difference[] {
     ...listLeftOutMembers(cluster).map(
       ({ node, isReplaced }) => ({ kind: 'only-in-output', node, isSetAside: isFound || isReplaced }) as const,
     ),
-    ...cluster.nodes.filter(hasOtherAddress).map(node => ({ kind: 'moved', node }) as const),
+    ...cluster.nodes.filter(node => hasOtherAddress(node, cluster)).map(node => ({ kind: 'moved', node }) as const),
     ...compareMemberCounts(cluster)
       .filter(count => hasOtherCount(cluster, count))
       .map(count => ({ kind: 'count', count }) as const),
@@ -64,11 +64,18 @@ function listOnlyInFiles(cluster: Cluster): readonly Node[] {
 }
 
 /** The address of a container or a pod is often not the one in its files. */
-function hasOtherAddress({ observed, addresses, deployed }: Node): boolean {
+function hasOtherAddress({ observed, addresses, deployed }: Node, { nodes }: Cluster): boolean {
   const own = knownValue(addresses.effectiveBroadcast)
   const saved = observed?.isMember ? normalizeIpAddress(observed.address ?? '') : undefined
-  return !deployed?.container && own !== undefined && saved !== undefined && !observed!.aliases.includes(own)
+  if (deployed?.container || own === undefined || saved === undefined) return false
+
+  // A single member cannot have moved to loopback or to the other IP version, where the rest could not reach it.
+  const isCutOff = isLoopback(own) !== isLoopback(saved) || own.includes(':') !== saved.includes(':')
+  return !observed!.aliases.includes(own) && !(isCutOff && nodes.some(isUnmoved))
 }
+
+const isUnmoved = ({ observed, addresses }: Node): boolean =>
+  observed?.isMember === true && observed.aliases.includes(knownValue(addresses.effectiveBroadcast) ?? '')
 
 /** Down members that earlier pods left behind, and pods in a ring of their own, explain another count. */
 const hasOtherCount = ({ observed }: Cluster, { declared, members, leftovers }: MemberCount): boolean =>
