@@ -8,8 +8,7 @@ import { code, joinSentences } from '../format/message-template.ts'
 import { parseIpAddress, prefixContains } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import type { Node } from '../model/node/node.ts'
-import { findReloadCommand } from '../rules/shared/tunnel-reload.ts'
-import { knownValue } from '../source/fact.ts'
+import { findReloadCommand, formatRoute } from '../rules/shared/tunnel-reload.ts'
 import { formatNodes } from './name-lists.ts'
 import type { PlanStepAction } from './procedure.ts'
 
@@ -66,13 +65,11 @@ export function formatHosts(interfaces: readonly MeshInterface[]): string {
 export function listRouteActions(peers: readonly MeshInterface[], to: string): readonly PlanStepAction[] {
   const address = parseIpAddress(to)!
   const unrouted = peers.filter(({ addresses }) => !addresses.some(({ network }) => prefixContains(network, address)))
-  const getTable = ({ file }: MeshInterface) => knownValue(file.interface.table) ?? 'auto'
-  const groups = groupBy(unrouted, iface => `${getTable(iface)} ${iface.interfaceName}`)
+  const groups = groupBy(unrouted, iface => formatRoute(iface, to) ?? iface.interfaceName)
   return [...groups.values()].map((group): PlanStepAction => {
-    const [table, device] = [getTable(group[0]!), quoteShellWord(group[0]!.interfaceName)]
+    const [route, device] = [formatRoute(group[0]!, to), quoteShellWord(group[0]!.interfaceName)]
     const verify = `${code(`ip route get ${to}`)} must show ${code(`dev ${device}`)}.`
-    if (table === 'off') return { kind: 'do', instruction: `Add a route to ${to} on ${formatHosts(group)}.`, verify }
-    const route = `${to} dev ${device}${table === 'auto' ? '' : ` table ${quoteShellWord(table)}`}`
+    if (!route) return { kind: 'do', instruction: `Add a route to ${to} on ${formatHosts(group)}.`, verify }
     const undo = `On ${formatHosts(group)}, run ${code(`ip route del ${route}`)}.`
     return { kind: 'run', on: formatHosts(group), command: `ip route replace ${route}`, verify, undo }
   })
