@@ -50,13 +50,21 @@ An upgrade is checked against the base's schema, or saved \`DESCRIBE\` output.`
 
 const planSection = `## Plan a change
 
-\`foretell plan\` prints the steps of a procedure for your cluster. It applies each step to a copy of the files in memory,
-and then checks and simulates the result. It changes no file and runs no command. To raise an RF in samples/lost-quorum:
+Edit the files, and ask for the steps:
+
+    foretell plan                      # plan the edit since HEAD
+    foretell plan --base v12           # plan the edits since the deployed revision
+
+Foretell generates the steps from the base, simulates each, and says which of your files must not be deployed yet.
+Several changes become one plan. An edit that no step covers is named, and gets no ✓.
+
+You can also name a procedure before you edit. \`foretell plan --help\` lists them all. In samples/lost-quorum:
 
     foretell plan change-factor --keyspace carts --dc east,west --to 3
 
-Other procedures add, replace or remove nodes and datacenters, upgrade Cassandra, enable TLS or logins, and change seeds,
-addresses or tunnels. \`foretell plan --help\` has an example of each.
+Add \`--write\` to make the file edits of the next step. It needs committed files, deletes none, and runs no command.
+After you commit a step, the same command prints the same plan, because files do not show which commands have run. It
+looks back until another change of the cluster, and names its base.
 
 A plan gets a ✓ only if every file was analyzed, requests work with all nodes up, and no step risks data, disk space or
 availability, brings an error or has an unmet precondition. The headline names any tolerance that the plan gives up. A node that
@@ -68,8 +76,7 @@ placeholders such as \`\${DB7_PUBLIC_KEY}\`. To go back, follow the Undo of each
 ### Plans for each kind of deployment
 
 Plans have the edits and commands for plain hosts, Ansible, Docker Compose, StatefulSets, K8ssandra and cass-operator.
-If a step cannot be written to a template or manifest, the plan names what to change. Review your own edit with
-\`foretell diff\`. A procedure that your operator does not allow is declined with the reason.
+If a step cannot be written to a template or manifest, the plan names what to change. A procedure that your operator does not allow is declined with the reason.
 
 A container without a fixed address needs none in \`--new\`, as in \`--new cass4=,rack1\`. An operator names its pods and
 fills its racks in turn, so \`--new a --new b\` adds two nodes.

@@ -233,15 +233,16 @@ export const commandTable = {
     examples: ['foretell replicas --keyspace shop --key 42 --type int'],
   },
   plan: {
-    synopsis: 'PROCEDURE [PATH]',
+    synopsis: '[PROCEDURE] [PATH]',
     summary: 'Plan a change to a running cluster',
     description:
-      'Prints a step-by-step procedure for your cluster. Each step lists its file edits, commands and conditions. ' +
+      'Prints the steps that deploy your edit safely, or those of a procedure that you name. Each step lists its file edits, commands and conditions. ' +
       'Foretell simulates each step and shows which client requests will succeed after it.',
     maxPositionals: 2,
-    requiredArgument: 'procedure',
     listFirstArguments: () => allProcedures.map(({ name }) => name),
     options: {
+      base: value('REF|DIR', 'Git revision or folder that is deployed. The default is HEAD'),
+      write: flag('With a procedure, make the file edits of its next step. Earlier edits must be committed'),
       to: value('VALUE', 'New value, such as a version or a port. Each procedure below shows an example'),
       dc: value('NAME', 'Datacenter to change'),
       node: value('NAME', 'Node to change'),
@@ -265,7 +266,7 @@ export const commandTable = {
       ...workspaceOptions,
     },
     listSections: listProcedures,
-    examples: ['foretell plan upgrade --to 5.0 --format markdown'],
+    examples: ['foretell plan', 'foretell plan upgrade --to 5.0 --format markdown'],
   },
   tokens: {
     synopsis: '--nodes N',

@@ -7,7 +7,13 @@ import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReport, type ChangeReport } from '../core/change-review/change-report.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { revealFindings } from '../core/findings/quiet-findings.ts'
-import { escapeCiCommands, stringifyCiSafeJson } from '../core/format/escape.ts'
+import {
+  escapeCiCommands,
+  escapeControlCharacters,
+  quoteShellWord,
+  stringifyCiSafeJson,
+} from '../core/format/escape.ts'
+import { code } from '../core/format/message-template.ts'
 import { formatUntouchedNotes } from '../core/reports/coverage-text.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
@@ -53,7 +59,8 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
 
   const failsRun = ({ severity }: Finding) => meetsSeverityThreshold(severity, failOn)
   const shown = { ...report, added: revealFindings(report.added, failsRun) }
-  const text = isSilent ? '' : printInFormat({ report: shown, base, missing, format, verbose }, formatPath, host)
+  const body = isSilent ? '' : printInFormat({ report: shown, base, missing, format, verbose }, formatPath, host)
+  const text = body + printPlanCommand(shown, values, positionals)
   // The github format consists of workflow commands, and escapes the text inside them.
   const safeText = format === 'github' ? text : escapeCiCommands(text)
   const writeFailed = writeReport(safeText, values['output-file'], host)
@@ -61,6 +68,21 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
   if (incomplete || writeFailed) return 2
   if (report.added.some(failsRun)) return 1
   return getCoverageStatus(report.coverage, values['require-complete'])
+}
+
+/** A help that names `foretell plan` lacks the base and the folder, and is not shown if its finding is folded. */
+function printPlanCommand(
+  { added }: ChangeReport,
+  { base, format }: CliCommandOptions<'diff'>,
+  paths: readonly string[],
+): string {
+  const words = [...(base === undefined ? [] : [`--base ${quoteShellWord(base)}`]), ...paths.map(quoteShellWord)]
+  const isNeeded =
+    (format === 'pretty' || format === 'markdown') &&
+    added.some(({ plan, causedBy }) => plan?.isTyped && (words.length > 0 || causedBy))
+  return isNeeded
+    ? `\nTo get the steps of this edit, run ${code(escapeControlCharacters(['foretell plan', ...words].join(' ')))}.\n`
+    : ''
 }
 
 /** Compares a directory with a base, which is HEAD by default. Throws a UsageError if either side cannot be opened. */

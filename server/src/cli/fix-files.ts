@@ -62,7 +62,8 @@ export function applyFixes(
 
   let attempt = fix(canEdit)
   for (;;) {
-    const obstacles = findObstacles(attempt.changes, workspace, write ? host : undefined)
+    const fixed = { root: workspace.root, snapshot: workspace.workspace.snapshot() }
+    const obstacles = findObstacles(attempt.changes, fixed, write ? host : undefined)
     if (obstacles.length === 0) break
     for (const [path, reason] of obstacles) failures.set(path, reason)
     workspace.updateFiles(attempt.changes.map(({ before }) => before))
@@ -162,13 +163,15 @@ function selectSafeFixes(findings: readonly Finding[], canEdit: (file: SourceFil
 
 type PathAndReason = readonly [path: string, reason: string]
 
-/** Lists the changed files that must not be written. Without a host, the state of the disk is not considered. */
-function findObstacles(
+/**
+ * Lists the changed files that must not be written. The snapshot has the changes. Without a host, the state of the disk
+ * is not considered.
+ */
+export function findObstacles(
   changes: readonly FixedFileChange[],
-  { root, workspace }: LoadedWorkspace,
+  { root, snapshot }: Pick<LoadedWorkspace, 'root' | 'snapshot'>,
   host: CliHost | undefined,
 ): readonly PathAndReason[] {
-  const snapshot = workspace.snapshot()
   const omitted = new Set(snapshot.omitted.skipped.map(({ file }) => file))
   // An input that no cluster uses is still checked by itself.
   for (const { file } of snapshot.inputs) omitted.delete(file)
@@ -187,22 +190,22 @@ function findObstacles(
   })
 }
 
-function undoChanges(
+export function undoChanges(
   written: readonly FixedFileChange[],
-  workspace: LoadedWorkspace,
+  workspace: Pick<LoadedWorkspace, 'root'>,
   host: CliHost,
 ): readonly PathAndReason[] {
   const reversed = written.map(({ before, after }) => ({ before: after, after: before }))
   return writeChanges(reversed, workspace, host).map(([path, reason]) => [
     path,
-    `its fixes could not be undone: ${reason}`,
+    `its edits could not be undone: ${reason}`,
   ])
 }
 
 /** Writes each real file once, however many links lead to it. Returns the paths that could not be written. */
-function writeChanges(
+export function writeChanges(
   changes: readonly FixedFileChange[],
-  { root }: LoadedWorkspace,
+  { root }: Pick<LoadedWorkspace, 'root'>,
   host: CliHost,
 ): readonly PathAndReason[] {
   return [...groupBy(changes, ({ before }) => getLinkTarget(before)).values()].flatMap(sameFile => {

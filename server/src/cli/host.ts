@@ -90,12 +90,22 @@ export interface CliHost {
   isOutsideGit?(root: string, path: string): boolean
   /** Checks whether Git sees a file with this text as new or modified. Its path is relative to `root`. */
   isJustSaved?(root: string, file: SourceFile): boolean
+  /** Checks whether a commit had a text in one of these files, whose paths are relative to `root`. */
+  wasInFiles?(root: string, paths: readonly string[], text: string): boolean
+  /** Checks whether Git ignores a file, which need not exist. `path` is relative to `root`. */
+  isIgnored?(root: string, path: string): boolean
+  /** Lists the last commits that changed the working directory. */
+  listCommits?(): CommitHistory
+  /** `path` is relative to the working directory. */
+  isFolder?(path: string): boolean
   /** Returns a value that is equal for all paths of one file, including links. Undefined if the file does not exist. */
   getFileId(root: string, path: string): string | undefined
   /** Returns the reason why an existing file cannot be edited without side effects, or undefined if it can. */
   validateEditable(root: string, path: string): string | undefined
   /** Writes a file atomically. If `expectedText` is given, writes only if the file still contains that text. */
   writeFile(root: string, path: string, text: string, expectedText?: string): FileAccessError | undefined
+  /** Creates a file that does not exist, with mode 0600 if it `isPrivate`. Returns the function that removes it. */
+  createFile?(root: string, path: string, text: string, isPrivate: boolean): Result<() => void>
   /** Resolves folders against the working directory. A read-only host has none. */
   readonly clusterWriter?: ClusterWriter | undefined
   /**
@@ -128,7 +138,16 @@ export interface CliHost {
   startMcpServer(directory: string): Promise<void>
 }
 
+export interface CommitHistory {
+  /** The newest comes first. Its changed paths are relative to the working directory. */
+  readonly commits: readonly { readonly parent: string; readonly paths: readonly string[] }[]
+  /** The list ends because the clone lacks the earlier commits. */
+  readonly isShallow: boolean
+}
+
 export interface ComparisonCliHosts {
+  /** The commit of a base that is a Git revision. */
+  readonly commit?: string
   readonly before: CliHost
   readonly after: CliHost
   /** Files of the revision whose contents are unavailable. Neither they nor their current versions can be assessed. */

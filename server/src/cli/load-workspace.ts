@@ -169,6 +169,7 @@ const askGit = (root: string, host: CliHost): WorkspaceOptions => ({
   // Piped text may come from anywhere.
   isOutsideGit: path => !host.pipedInput && host.isOutsideGit?.(root, path) === true,
   isJustSaved: memoize((file: SourceFile) => host.isJustSaved?.(root, file) === true),
+  wasInFiles: (paths, text) => host.wasInFiles?.(root, paths, text) === true,
 })
 
 /** Throws a UsageError if it is unclear which cluster has never run, or if a file shows that it has. */

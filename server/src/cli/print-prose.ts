@@ -1,6 +1,8 @@
-/** Terminal output of the paragraphs and lists in a rule's documentation. */
+/** Terminal output of the paragraphs and lists, such as those in a rule's documentation. */
 import type { ProseBlock } from '../core/help/page-blocks.ts'
+import type { CliHost } from './host.ts'
 import { printWithHangingIndent, wrapText } from './print-document.ts'
+import { createTerminalLayout, replaceControlCharacters } from './terminal-text.ts'
 
 export function printProseBlock(block: ProseBlock, width: number): readonly string[] {
   if (block.kind === 'text') return wrapText(block.text, width)
@@ -9,3 +11,6 @@ export function printProseBlock(block: ProseBlock, width: number): readonly stri
     return printWithHangingIndent(marker, marker.length, item, width)
   })
 }
+
+export const printProse = (text: string, { terminal }: CliHost): string =>
+  `${wrapText(replaceControlCharacters(text), createTerminalLayout(terminal).width).join('\n')}\n`

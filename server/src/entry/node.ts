@@ -22,6 +22,7 @@ import { readWorkspaceFile, walkFiles } from './disk-files.ts'
 import { describeFileError } from './file-errors.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
 import { resolveGitBase } from './git-base.ts'
+import { wasInFiles } from './git-history.ts'
 import { isJustSaved } from './just-saved.ts'
 import { FrameWriter, validateLspFraming } from './lsp-streams.ts'
 import { readFilesAtRevision } from './revision-host.ts'
@@ -176,6 +177,11 @@ serveLsp(connect, (connection, client) => {
     resolveRevision,
     isOutsideGit: isUriOutsideGit,
     isJustSaved: (uri, text) => uri.startsWith('file:') && isJustSaved(fileURLToPath(uri), text),
+    wasInFiles: (uris, text) =>
+      wasInFiles(
+        uris.flatMap(uri => (uri.startsWith('file:') ? fileURLToPath(uri) : [])),
+        text,
+      ),
     savePage,
     findPackageFile,
     toDiskPath: uri => (uri.startsWith('file:') ? fileURLToPath(uri) : undefined),

@@ -2,7 +2,7 @@
 
 import type { CliHost, FileAccessError } from '../cli/host.ts'
 import { runCommandLine } from '../cli/main.ts'
-import { err } from '../core/control-flow/result.ts'
+import { err, ok } from '../core/control-flow/result.ts'
 import { createNodeJsCliHost } from './node-host.ts'
 import { resolveRealPath } from './real-paths.ts'
 import { validateInsideFolder } from './workspace-boundary.ts'
@@ -34,8 +34,13 @@ function createSandboxedHost(root: string, streams: Pick<CliHost, 'write' | 'wri
     startMcpServer: async () => undefined,
   })
 
+  return confineHost(host, root, root)
+}
+
+/** `workingFolder` is that of the host. */
+function confineHost(host: CliHost, root: string, workingFolder: string): CliHost {
   const validatePath = (base: string, path: string): FileAccessError | undefined => {
-    const reason = validateInsideFolder(root, resolveRealPath(root, base, path))
+    const reason = validateInsideFolder(root, resolveRealPath(workingFolder, base, path))
     return reason === undefined ? undefined : { path, reason }
   }
 
@@ -57,7 +62,18 @@ function createSandboxedHost(root: string, streams: Pick<CliHost, 'write' | 'wri
       return error ? err(error) : host.readLog(path, request)
     },
     writeFile: (_, path) => ({ path, reason: 'the MCP server is read-only' }),
+    createFile: () => err('the MCP server is read-only'),
     clusterWriter: undefined,
+    openComparison: (base, path) => {
+      const isBaseFolder = host.isFolder?.(base) === true
+      const error = validatePath('', path) ?? (isBaseFolder ? validatePath('', base) : undefined)
+      const hosts = error ? err(error) : host.openComparison(base, path)
+      if (!hosts.ok) return hosts
+
+      const confine = (side: CliHost, folder: string) => confineHost(side, root, resolveRealPath(workingFolder, folder))
+      const { before, after } = hosts.value
+      return ok({ ...hosts.value, before: confine(before, isBaseFolder ? base : path), after: confine(after, path) })
+    },
     resolveWorkspaceRoot: path => {
       const folder = host.resolveWorkspaceRoot(path)
       return validatePath('', folder) ? '' : folder

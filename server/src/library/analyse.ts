@@ -10,8 +10,12 @@ import { toolVersion } from '../cli/tool-version.ts'
 import { lazy } from '../core/cache/memoize.ts'
 import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
+import { planEdit } from '../core/change-review/edit-plan/plan-edit.ts'
 import type { Result } from '../core/control-flow/result.ts'
 import { sketchCluster, sketchScenario } from '../core/new-cluster/sketch.ts'
+import { findNamedRequest } from '../core/plans/named-plan.ts'
+import { buildEmptyPlanReport, buildPlanReport, type PlanReport } from '../core/plans/plan-report.ts'
+import type { PlanOptions } from '../core/plans/plan-request.ts'
 import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
 import {
@@ -69,7 +73,7 @@ export interface Options {
   readonly captures?: readonly string[]
 }
 
-export type { CheckReport, FailureReport, NodesReport, ResilienceReport }
+export type { CheckReport, FailureReport, NodesReport, PlanReport, ResilienceReport }
 
 /** The public name of the option `strict` is `promise`. */
 type PublicRequest<R extends CoreResilienceRequest> = Omit<R, 'strict'> & { readonly promise?: R['strict'] }
@@ -84,6 +88,14 @@ export interface SketchOption {
   readonly sketch?: string | undefined
 }
 
+/** The options of a procedure have the names of their flags, such as `dc` and `to`. */
+export interface PlanRequest extends PlanOptions {
+  /** The files that are deployed. Without them, the analyzed files are, and a procedure is needed. */
+  readonly base?: Iterable<File> | undefined
+  readonly procedure?: string | undefined
+  readonly cluster?: string | undefined
+}
+
 export interface Analysis {
   readonly check: CheckReport
   /**
@@ -95,6 +107,8 @@ export interface Analysis {
   simulate(request: FailureRequest & SketchOption): FailureReport
   /** Reports the smallest failures that make each keyspace unavailable. Throws a RangeError for an unknown name. */
   resilience(request?: ResilienceRequest & SketchOption): ResilienceReport
+  /** Plans the edit from `base` to the analyzed files, or a procedure. Throws a RangeError if there is no plan. */
+  plan(request: PlanRequest): PlanReport
   /**
    * Diagnoses an error message or a log, as `foretell explain --format markdown` does. Returns undefined if the text is
    * not recognized. Throws a RangeError for an invalid replication.
@@ -167,12 +181,28 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
       ),
     simulate: request => unwrap(buildFailureReport(...selectInput(request))).report,
     resilience: (request = {}) => unwrap(buildResilienceReport(...selectInput(request))).report,
+    plan: request => plan(request, snapshot, options.today ?? today(), createSnapshot),
     explain(text, { replication } = {}) {
       unwrap(selectScenarios(snapshot, { replication }))
       const document = explainText(text, snapshot, { replication })
       return document && renderMarkdown(document)
     },
   }
+}
+
+function plan(
+  { base, procedure, cluster, ...options }: PlanRequest,
+  snapshot: Snapshot,
+  date: string,
+  createSnapshot: (files: readonly File[]) => Snapshot,
+): PlanReport {
+  if (!base && procedure === undefined) throw new RangeError('A plan needs option base or procedure.')
+  const named = procedure === undefined ? undefined : unwrap(findNamedRequest(procedure, options))
+  const deployed = base ? createSnapshot([...base].map(removeByteOrderMark)) : snapshot
+
+  const result = unwrap(planEdit(deployed, snapshot, { named, cluster, today: date }))
+  const report = result.kind === 'plan' ? buildPlanReport(result.plan) : buildEmptyPlanReport(result.text)
+  return { ...report, coverage: snapshot.coverage }
 }
 
 function requireUndeployed(snapshot: Snapshot, cluster: string | undefined): UndeployedStatement {

@@ -51,10 +51,16 @@ export function applyChanges(session: LanguageServerSession): void {
   session.openYamlPaths = openPaths
   const askHost = (uri: string | undefined) => uri !== undefined && session.host.isOutsideGit?.(uri) === true
   const isOutsideGit = (path: string) => askHost(pathToUri(session.roots, path))
+  const wasInFiles = (paths: readonly string[], text: string) =>
+    session.host.wasInFiles?.(
+      paths.flatMap(path => pathToUri(session.roots, path) ?? []),
+      text,
+    ) === true
   const options = session.areOptionsStale
     ? {
         today,
         isOutsideGit,
+        wasInFiles,
         isJustSaved: (file: SourceFile) => isJustSaved(session, file),
         openPaths,
         undeployed: session.undeployed,

@@ -53,6 +53,8 @@ export interface LanguageServerHost {
   isOutsideGit?(uri: string): boolean
   /** Checks whether Git sees a file with this text as new or modified. Not available without a file system. */
   isJustSaved?(uri: string, text: string): boolean
+  /** Checks whether a commit had a text in one of these files. Not available without a file system. */
+  wasInFiles?(uris: readonly string[], text: string): boolean
   /**
    * Writes a page to a file that the editor can open. Resolves to its URI, or to undefined on failure. Not available
    * without a file system.

@@ -63,12 +63,18 @@ const optionInputKeys: readonly (readonly [option: string, key: string])[] = [
   ['--select', 'select'],
   ['--ignore', 'ignore'],
   ['--settings', 'settings'],
+  ['--base', 'base'],
+  ['--to', 'to'],
+  ['--dc', 'dc'],
+  ['--node', 'node'],
+  ['--new', 'new'],
 ]
 
 const flagInputKeys: readonly (readonly [flag: string, key: string])[] = [
   ['--verbose', 'verbose'],
   ['--all-up', 'allUp'],
   ['--not-deployed', 'notDeployed'],
+  ['--dead', 'dead'],
 ]
 
 /** Options that take several values as one comma-separated argument. */
@@ -88,6 +94,7 @@ function buildArgv(command: string, args: Readonly<Record<string, unknown>>): re
     ...flags,
     ...options,
     '--',
+    ...toStringArray(args.procedure),
     ...toStringArray(args.paths),
     ...toStringArray(args.path),
   ]
@@ -172,6 +179,29 @@ export const mcpTools: readonly ToolDefinition[] = [
       'be restarted together. For a WireGuard mesh without Cassandra, shows the single points of failure.',
     input: { path, ...scenarioInputs, ...workspaceInputs, format },
     toArgv: args => buildArgv('resilience', args),
+  },
+  {
+    name: 'plan',
+    title: 'Plan a change to a running cluster',
+    description:
+      'Shows the steps that deploy the uncommitted edit safely: their order, their commands, and which files must ' +
+      'not be deployed yet. Call it after you edit the nodes, replication, settings or tunnels of a running cluster. ' +
+      'Given a procedure, shows the steps of that instead. Changes no file, and runs no command.',
+    input: {
+      path: optionalString('Folder, relative to the workspace root. Defaults to the whole workspace.'),
+      base: optionalString('The Git revision that is deployed, if that is not HEAD.'),
+      procedure: optionalString('Such as add-node, change-factor or upgrade. An unknown name lists them all.'),
+      to: optionalString('For a procedure, the new value, such as an RF or a version.'),
+      dc: optionalString('For a procedure, the datacenter.'),
+      node: optionalString('For a procedure, the node.'),
+      keyspace: optionalString('For a procedure, the keyspace.'),
+      new: optionalStrings('For a procedure, the hosts to add, each as NAME=ADDRESS,RACK[,ENDPOINT].'),
+      dead: z.optional(z.boolean().check(z.describe('For remove-datacenter: its nodes are down for good.'))),
+      verbose,
+      ...workspaceInputs,
+      format,
+    },
+    toArgv: args => buildArgv('plan', args),
   },
   {
     name: 'explain',

@@ -123,7 +123,7 @@ describe('the edited line shows what the user means', () => {
   test('an endpoint that no file has is a placeholder, and that is a warning', () => {
     const fixed = applyFirstFix(writeDraft(() => true, { namesPeers: true }))
     expect(fixed['hosts/far1/wg0.conf']).toContain('Endpoint = <address-of-por1>:51820')
-    expect(analyze(fixed).findings.find(({ rule }) => rule === 'wireguard/unfilled-values')?.severity).toBe('warning')
+    expect(analyze(fixed).findings.find(({ rule }) => rule === 'wireguard/unfilled-values')?.severity).toBe('error')
   })
 
   test('the bulk fix replaces a stale line that has a comment, and leaves the peers of a copied key alone', async () => {

@@ -84,10 +84,10 @@ describe('tunnels', () => {
   const inDb2 = (pattern: RegExp, replacement: string) => (text: string, path: string) =>
     path === 'dc1/db2/wg0.conf' ? text.replace(pattern, replacement) : text
 
-  test('hold the start back while a placeholder is left', () => {
+  test('hold the start back while a warning is a fault', () => {
     expect(describeStart(mesh).steps).toHaveLength(1)
-    expect(describeStart(mesh, inDb2(/Endpoint.*/, 'Endpoint = <address-of-db1>:51820')).steps[0]).toMatch(
-      /^Do not start the cluster yet, because dc1\/db2\/wg0\.conf:\d+ has a problem .* suppress wireguard\/unfilled-values\.$/,
+    expect(describeStart(mesh, inDb2(/AllowedIPs = /, 'AllowedIPs = +')).steps[0]).toMatch(
+      /^Do not start the cluster yet, because dc1\/db2\/wg0\.conf:\d+ has a problem .* suppress wireguard\/needs-newer-tools\.$/,
     )
   })
 

@@ -29,6 +29,7 @@ describe('MCP tools on a sample', () => {
     nodes: [{ settings: ['num_tokens'] }, /Setting num_tokens/],
     simulate: [{ lose: ['dc:us-east'], for: '6h' }, /us-east/],
     resilience: [{ level: 'LOCAL_QUORUM' }, /Outages that keyspace orders survives/],
+    plan: [{ procedure: 'rolling-restart' }, /restart every node/],
     explain: [{ rule: 'seeds/too-few' }, /seeds\/too-few/],
   }
   test.each(Object.entries(toolCases))('%s returns the output of its CLI command', async (name, [args, expected]) => {

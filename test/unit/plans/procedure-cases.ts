@@ -24,8 +24,17 @@ const madridHosts = [1, 2, 3].map(n => ({
 }))
 
 const db7 = { name: 'db7', address: '10.20.1.14', rack: 'r1', endpoint: '198.51.100.14' }
-const withFourthAmsterdamNode = () =>
-  requirePlan('add-node', { datacenter: 'amsterdam', hosts: [db7] }, loadTwoDatacenters()).steps.at(-1)!.after
+const keyOfDb7 = `${'db7'.padEnd(42, 'x')}A=`
+
+function withFourthAmsterdamNode(): PlanClusterState {
+  const { after } = requirePlan('add-node', { datacenter: 'amsterdam', hosts: [db7] }, loadTwoDatacenters()).steps.at(
+    -1,
+  )!
+  const files = [...after.snapshot.parsed.values()].map(({ file }) => file)
+  return createClusterState(
+    files.map(({ path, text }) => ({ path, text: text.replace('${DB7_PUBLIC_KEY}', keyOfDb7) })),
+  )
+}
 
 const withoutAuthentication = () =>
   loadTwoDatacenters('5.0', [

@@ -206,13 +206,3 @@ test('matches hosts in any folder by address if a hook sets the key', () => {
   const unrelatedFolders = mesh.replace('#- db2/wg0.conf', '#- vpn/other/wg0.conf')
   expect(listFindings('mesh', unrelatedFolders)).toEqual(inBothFiles)
 })
-
-test('the fix replaces every secret key of a file with a hook', () => {
-  const mesh = exampleMesh(2, { 1: { peers: { 2: { PresharedKey: 'foretellExampleKeyOfDb4///////////////////A=' } } } })
-  const [fix] = getFindings('security/committed-key', mesh)[0]!.fixes()
-  expect(fix!.edits.map(({ newText }) => newText)).toEqual([
-    `PostUp = wg set %i private-key /etc/wireguard/%i.key
-PostUp = wg set %i peer kJvsj6pTHg3MuqEW78dRvLixqTvFmZooGUgpnzbEgB8= preshared-key /etc/wireguard/%i-peer1.psk`,
-    '',
-  ])
-})

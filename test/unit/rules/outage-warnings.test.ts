@@ -94,9 +94,9 @@ datastax-java-driver {
 })
 
 test.each([
-  ['a host', {}, false, ['warning', true]],
+  ['a host', {}, false, ['error', true]],
   ['an example', { PrivateKey: '<private-key>' }, false, ['info', false]],
-  ['a node whose private key is filled in later', { PrivateKey: '<private-key>' }, true, ['warning', true]],
+  ['a node whose private key is filled in later', { PrivateKey: '<private-key>' }, true, ['error', true]],
 ])('a drafted peer of %s', (_, lines, isNode, expected) => {
   const mesh = exampleMesh(2, { 1: { interface: lines, peers: { 2: { PublicKey: '<public-key-of-db2>' } } } }, isNode)
   expect(assess('wireguard/unfilled-values', mesh)).toEqual(expected)

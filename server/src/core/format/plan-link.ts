@@ -12,6 +12,8 @@ export interface PlanLink {
   readonly racks?: readonly string[]
   /** The keyspace uses SimpleStrategy, so the plan takes no datacenter. */
   readonly isForWholeRing?: true
+  /** The files have the edit, so the command finds the procedure and its options by itself. */
+  readonly isTyped?: true
   /** Set if the workspace has several clusters. */
   readonly cluster?: string
 }
@@ -45,7 +47,8 @@ const placeholdersByProcedure: Readonly<Record<string, Placeholders>> = {
   upgrade: { to: 'VERSION' },
 }
 
-export const formatPlanCommand = (link: PlanLink): string => `foretell plan ${formatPlanArguments(link)}`
+export const formatPlanCommand = (link: PlanLink): string =>
+  link.isTyped ? 'foretell plan' : `foretell plan ${formatPlanArguments(link)}`
 
 /** Formats the arguments with a placeholder for each option that the plan needs, and that the link leaves undecided. */
 function formatPlanArguments({ procedure, options, racks, cluster, isForWholeRing }: PlanLink): string {

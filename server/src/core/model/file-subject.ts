@@ -7,6 +7,7 @@ import type { ProjectConfigFileReference } from '../project-config/project-confi
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { Client } from './client/client.ts'
 import type { TableCatalog } from './keyspace/table-catalog.ts'
+import type { PlaceholderInContext } from './mesh/placeholders.ts'
 import type { SetupProblem } from './setup/setup-problem.ts'
 
 export interface FileSubject {
@@ -22,6 +23,8 @@ export interface FileSubject {
   readonly filledElsewhere?: readonly string[] | undefined
   /** Set for a WireGuard file that lacks only keys, in a mesh in which no host's file has a private key. */
   readonly hasAssumedKeys?: boolean | undefined
+  /** Foretell's placeholders in a WireGuard file of a mesh, if it has any. */
+  readonly placeholders?: readonly PlaceholderInContext[] | undefined
   /** The MTU of the underlay network, from foretell.yaml. */
   readonly underlayMtu?: number | undefined
   /** For a foretell.yaml, the files that it references and that could not be read, each with the reason. */

@@ -2,16 +2,12 @@
 
 import { getReplicaLayout } from '../changes/replica-layout.ts'
 import { keepBest } from '../collections/lists.ts'
-import { code, msg } from '../format/message-template.ts'
-import { formatList } from '../format/text-format.ts'
+import { msg } from '../format/message-template.ts'
 import { type Cluster, hasKnownNodes, listClustersWithNodes, unnamedDatacenter } from '../model/cluster/cluster.ts'
 import { canSimulate, completeCluster, growCluster } from '../model/cluster/complete-cluster.ts'
 import { countAllNodes } from '../model/cluster/exact-counts.ts'
-import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import type { MapReplicas } from '../model/keyspace/map-replicas.ts'
-import type { RfByDatacenter } from '../model/keyspace/plain-factors.ts'
 import { splitList } from '../strings/split-list.ts'
-import { listKeyspacesQuery } from './data-preconditions.ts'
 import { nodetoolCommands } from './operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanRequest, Procedure } from './procedure.ts'
 import { findKeyspace } from './replication-edits.ts'
@@ -69,17 +65,4 @@ export function checkNodeCount(cluster: Cluster, rf: number, datacenter?: string
   return count === undefined
     ? { description, verifyWith: nodetoolCommands.status }
     : { description: `${description} It has ${count}.`, isMet: count >= rf }
-}
-
-/** An ALTER KEYSPACE takes the replicas from every datacenter that it omits, and the files may not name them all. */
-export function checkPresentFactors(
-  cluster: Cluster,
-  keyspace: string,
-  factors: RfByDatacenter,
-): readonly PlanPrecondition[] {
-  const present = [...factors].map(([name, rf]) => `RF ${rf} in ${name}`)
-  const description = `Keyspace ${code(keyspace)} has ${formatList(present, present.length)}, and no other replicas.`
-  return isClusterComplete(cluster) && !cluster.stated && !findKeyspace(cluster, keyspace)?.stated
-    ? []
-    : [{ description, query: listKeyspacesQuery }]
 }

@@ -11,6 +11,8 @@ import { getClientEncryption, getInternodeEncryption } from '../model/node/encry
 import { getNodeDatacenter, type Node } from '../model/node/node.ts'
 import { getBooleanSetting, getClassSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
+import { isContainer } from './deployed/platform.ts'
+import { sortNaturally } from './name-lists.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
 import { findKeyspace, findRfByDatacenter, getRfIn } from './replication-edits.ts'
 
@@ -29,7 +31,7 @@ export function listCandidateProcedures(change: ChangedCluster): readonly Candid
   ]
 }
 
-const createCandidate = (name: string, request: Partial<PlanRequest>): CandidateProcedure => ({
+export const createCandidate = (name: string, request: Partial<PlanRequest>): CandidateProcedure => ({
   name,
   request: { hosts: [], ...request },
 })
@@ -58,7 +60,10 @@ function listDatacenterCandidates({ before, after, added, removed }: ChangedClus
     ...[...newNames]
       .filter(name => !oldNames.has(name))
       .map(datacenter =>
-        createCandidate('add-datacenter', { ...selectKeyspaces(datacenter), hosts: listNewHosts(datacenter, added) }),
+        createCandidate('add-datacenter', {
+          ...selectKeyspaces(datacenter),
+          hosts: listNewHosts(datacenter, added, after),
+        }),
       ),
     // Later steps of the same procedure, in which the nodes already exist and the cluster starts to rely on them.
     ...[...newNames]
@@ -72,13 +77,21 @@ function listDatacenterCandidates({ before, after, added, removed }: ChangedClus
   ]
 }
 
-function listNewHosts(datacenter: string, nodes: readonly Node[]): readonly NewHost[] {
-  return nodes.flatMap(node => {
-    const address = knownValue(node.addresses.effectiveBroadcast)
+function listNewHosts(datacenter: string, nodes: readonly Node[], cluster: Cluster): readonly NewHost[] {
+  return sortNaturally(nodes).flatMap(node => {
+    // A container may get its address only when it starts.
+    const address = knownValue(node.addresses.effectiveBroadcast) ?? (isContainer(node) ? '' : undefined)
     const rack = knownValue(node.location.rack)
     if (getNodeDatacenter(node) !== datacenter || address === undefined) return []
-    return [{ name: node.name, address, ...omitUndefined({ rack }) }]
+    return withEndpoint({ name: node.name, address, ...omitUndefined({ rack }) }, cluster)
   })
+}
+
+/** Adds the address at which the peers of a new host call it. */
+export function withEndpoint(host: NewHost, { mesh }: Cluster): NewHost {
+  const peers = mesh?.interfaces.flatMap(iface => iface.peers) ?? []
+  const endpoint = peers.find(peer => peer.remote?.host.name === host.name && peer.endpoint)?.endpoint?.host
+  return { ...host, ...omitUndefined({ endpoint }) }
 }
 
 function listNodeCandidates(change: ChangedCluster): readonly CandidateProcedure[] {
@@ -94,32 +107,27 @@ function listNodeCandidates(change: ChangedCluster): readonly CandidateProcedure
   )
   const decommissioned = removed.filter(node => newNames.has(getNodeDatacenter(node) ?? ''))
   return [
-    ...grown.map(datacenter => createCandidate('add-node', { datacenter, hosts: listNewHosts(datacenter, added) })),
-    ...decommissioned
-      .slice(0, maxCandidatesPerProcedure)
-      .map(({ name, observed }) =>
-        createCandidate(observed?.state === 'down' ? 'remove-node' : 'decommission', { node: name }),
-      ),
+    ...grown.map(datacenter =>
+      createCandidate('add-node', { datacenter, hosts: listNewHosts(datacenter, added, after) }),
+    ),
+    ...decommissioned.map(({ name, observed }) =>
+      createCandidate(observed?.state === 'down' ? 'remove-node' : 'decommission', { node: name }),
+    ),
     ...replacements.flatMap(({ node, dead, obstacle }) => {
       const to = knownValue(node.addresses.effectiveBroadcast)
       return obstacle === 'inherited'
         ? []
         : createCandidate('replace-node', { node: dead!.name, ...omitUndefined({ to }) })
     }),
-    ...nodePairs
-      .flatMap(pair => {
-        const [from, to] = [pair.before, pair.after].map(node => knownValue(node.addresses.effectiveBroadcast))
-        const keepsDisk = !findPendingReplacement(change, pair.after) && !findMissingOption(change, pair)
-        return from !== undefined && to !== undefined && from !== to && keepsDisk
-          ? [createCandidate('change-address', { node: pair.before.name, to })]
-          : []
-      })
-      .slice(0, maxCandidatesPerProcedure),
+    ...nodePairs.flatMap(pair => {
+      const [from, to] = [pair.before, pair.after].map(node => knownValue(node.addresses.effectiveBroadcast))
+      const keepsDisk = !findPendingReplacement(change, pair.after) && !findMissingOption(change, pair)
+      return from !== undefined && to !== undefined && from !== to && keepsDisk
+        ? [createCandidate('change-address', { node: pair.before.name, to })]
+        : []
+    }),
   ]
 }
-
-/** The limit for candidates of one procedure. Further candidates would be similar. */
-const maxCandidatesPerProcedure = 3
 
 /** One plan changes the RF of a keyspace in all its datacenters. */
 function listReplicationCandidates({ keyspaces }: ChangedCluster): readonly CandidateProcedure[] {
@@ -134,7 +142,6 @@ function listReplicationCandidates({ keyspaces }: ChangedCluster): readonly Cand
         to: changes.map(({ after }) => after).join(),
       })
     })
-    .slice(0, maxCandidatesPerProcedure)
 }
 
 /**

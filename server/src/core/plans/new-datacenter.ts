@@ -14,7 +14,7 @@ import { findJoiningNodes } from '../simulation/scenario/joining-nodes.ts'
 import { splitList } from '../strings/split-list.ts'
 import { listDatacenterNodes, listNames } from './data-commands.ts'
 import { type NewNode, validateNodeCopyable } from './new-node-files.ts'
-import type { PlanError } from './plan-error.ts'
+import { createValueError, type PlanError } from './plan-error.ts'
 import type { OptionChoice, PlanAnswers, PlanClusterState, PlanRequest } from './procedure.ts'
 import { listSimpleKeyspaces, spreadFactors, validateDatacentersKnown } from './procedures/change-strategy.ts'
 import { findKeyspace, findRfByDatacenter, getRfIn } from './replication-edits.ts'
@@ -32,6 +32,7 @@ export interface NewDatacenter {
   readonly converted: FactorsByKeyspace
   /** The keyspaces that the new datacenter gets, with their replication in the existing datacenters. */
   readonly replicated: FactorsByKeyspace
+  readonly requestedRfs: ReadonlyMap<string, number>
   /** The keyspaces that it does not get. */
   readonly omitted: readonly string[]
   /** The existing datacenters that a rebuild could copy from. */
@@ -67,6 +68,8 @@ export function resolveNewDatacenter(request: PlanRequest, state: PlanClusterSta
   const candidates = new Map([...known, ...converted])
   const replicated = selectKeyspaces(request, cluster, candidates, sources)
   if (!replicated.ok) return replicated
+  const requestedRfs = parseRfs(request, [...replicated.value.keys()], cluster)
+  if (!requestedRfs.ok) return requestedRfs
 
   return ok({
     start: cluster,
@@ -81,9 +84,27 @@ export function resolveNewDatacenter(request: PlanRequest, state: PlanClusterSta
     nodeNames: [...existing, ...listNames(newHosts)],
     converted,
     replicated: replicated.value,
+    requestedRfs: requestedRfs.value,
     omitted: listNames(cluster.keyspaces).filter(name => !replicated.value.has(name)),
     sources: listNames(sources),
   })
+}
+
+/** `to` has one RF for all selected keyspaces, or one for each of `keyspace`. */
+function parseRfs(
+  { keyspace, to }: PlanRequest,
+  selected: readonly string[],
+  cluster: Cluster,
+): Result<ReadonlyMap<string, number>, PlanError> {
+  if (to === undefined) return ok(new Map())
+  const isOwn = (name: string) => findKeyspace(cluster, name)?.isSystem === false
+  const [names, rfs] = [keyspace === undefined ? selected.filter(isOwn) : splitList(keyspace), splitList(to)]
+
+  const isValid =
+    rfs.every(rf => /^[1-9]\d{0,2}$/.test(rf)) && (rfs.length === 1 || (!!keyspace && rfs.length === names.length))
+  return isValid
+    ? ok(new Map(names.map((name, index) => [name, Number(rfs[index] ?? rfs[0])])))
+    : err(createValueError(to, 'Expected one replication factor, or one for each keyspace.'))
 }
 
 function listSources(cluster: Cluster, excluded: string): readonly Datacenter[] {

@@ -8,6 +8,7 @@ import { code, joinSentences } from '../format/message-template.ts'
 import { formatIpAddress, type IpPrefix, parseIpPrefix } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import { formatNamedPeer, suggestPeerSection } from '../model/mesh/mesh-queries.ts'
+import { formatHostPlaceholder } from '../model/mesh/placeholders.ts'
 import { getNodeDatacenter, type Node } from '../model/node/node.ts'
 import { findPrivateKeyFile, getUsualKeyFile, hasInlineKey } from '../rules/shared/tunnel-reload.ts'
 import { knownValue } from '../source/fact.ts'
@@ -24,10 +25,6 @@ import {
   formatTunnelUnit,
   listRouteActions,
 } from './sync-tunnels.ts'
-
-/** Formats a placeholder such as `${DB7_PUBLIC_KEY}`. */
-export const formatHostPlaceholder = (host: string, suffix: string) =>
-  `\${${host.toUpperCase().replace(/[^A-Z0-9]+/g, '_')}_${suffix}}`
 
 /**
  * Returns the interfaces of the Cassandra nodes if each has a [Peer] section for every other one. Returns undefined for

@@ -9,14 +9,9 @@ import { code, joinSentences } from '../format/message-template.ts'
 import { renderOn } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
-import { findRecoveryStep, type Plan, type PlannedStep } from './plan.ts'
-import {
-  describeOutline,
-  findStepProblem,
-  listSummarizedResults,
-  type PlanSummaryLine,
-  summarizePlan,
-} from './plan-summary.ts'
+import type { EditDescription } from './edit-description.ts'
+import { findRecoveryStep, type Plan, type PlannedStep, type PlanSummaryLine, type StepEditState } from './plan.ts'
+import { describeOutline, findStepProblem, listSummarizedResults, summarizePlan } from './plan-summary.ts'
 import type { PlanPrecondition } from './procedure.ts'
 import { hasIrreversibleAction } from './step-actions.ts'
 import { describeStepEdits } from './step-edits.ts'
@@ -50,13 +45,18 @@ export function buildPlanPage(plan: Plan, { isVerbose = false } = {}): PlanPage 
   const firstRestart = plan.steps.findIndex(({ actions }) => actions.some(({ kind }) => kind === 'restart'))
   const steps = plan.steps.map((step, index): PlanStepPage => {
     const problem = findStepProblem(step)
+    const state = plan.progress?.states[index] ?? 'open'
     return {
-      title: step.title,
+      title: step.title + titleSuffixes[state],
       ...(problem && { problem }),
       isIrreversible: hasIrreversibleAction(step.actions),
       lines: [
         ...buildPreconditionLines(plan.steps, index, isVerbose),
-        ...buildWorkLines(step, edits[index]!, index > firstRestart ? firstRestart + 1 : undefined),
+        ...buildWorkLines(
+          step,
+          listOpenEdits(edits[index]!, state),
+          index > firstRestart ? firstRestart + 1 : undefined,
+        ),
         ...buildResultLines(plan, index),
         ...(isVerbose || step.hasCaution ? [{ label: 'Risk', kind: 'text', text: step.outOfOrder } as const] : []),
         ...buildUndoLines(step, edits[index]!),
@@ -72,6 +72,19 @@ export function buildPlanPage(plan: Plan, { isVerbose = false } = {}): PlanPage 
     steps: shortenRepeatedLines(steps),
     isVerbose,
   }
+}
+
+const titleSuffixes: { readonly [S in StepEditState]: string } = {
+  open: '',
+  'partly made': ' (its edit is partly made)',
+  made: ' (its edit is made)',
+  overtaken: '',
+}
+
+/** A migration that the files are past would take their replication back. */
+function listOpenEdits(edits: readonly EditDescription[], state: StepEditState): readonly EditDescription[] {
+  if (state === 'made') return [{ where: 'Your files have this edit.', changes: [], isManual: false }]
+  return state === 'overtaken' ? edits.filter(({ migrationPath }) => migrationPath === undefined) : edits
 }
 
 function formatPrecondition({ description, isMet, verifyWith }: PlanPrecondition): string {

@@ -5,6 +5,7 @@
 
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
+import type { Coverage } from '../source/not-analyzed.ts'
 import { toOneBasedRange } from '../source/one-based-range.ts'
 import { containsSecret } from '../source/redact-secrets.ts'
 import { describeUndo, describeVerification } from './action-wording.ts'
@@ -35,7 +36,28 @@ export function buildPlanReport(plan: Plan) {
     summary: summarizePlan(plan, edits),
     outline: describeOutline(plan),
     notes,
-    steps: steps.map((step, index) => toStepJson(step, edits[index]!, index >= firstValid)),
+    steps: steps.map((step, index) => ({
+      ...toStepJson(step, edits[index]!, index >= firstValid),
+      ...omitUndefined({ editState: plan.progress?.states[index] }),
+    })),
+  }
+}
+
+export type PlanReport = ReturnType<typeof buildPlanReport> & { readonly coverage: Coverage }
+
+/** The report for an edit that needs no steps. `text` says why. */
+export function buildEmptyPlanReport(text: string): ReturnType<typeof buildPlanReport> {
+  const summary = [{ kind: 'to do', text } as const]
+  return {
+    version: 1,
+    name: 'edit',
+    cluster: '',
+    title: 'No steps',
+    why: '',
+    summary,
+    outline: '',
+    notes: [],
+    steps: [],
   }
 }
 
@@ -131,6 +153,6 @@ function toActionJson(action: PlanStepAction) {
 }
 
 /** Returns true if a text contains no secret. A placeholder that is filled in later is not a secret. */
-function isFreeOfSecrets(text: string): boolean {
+export function isFreeOfSecrets(text: string): boolean {
   return text.split('\n').every(line => /\$\{[A-Z][A-Z0-9_]*\}/.test(line) || !containsSecret(line))
 }

@@ -1,13 +1,14 @@
 /** Parses the options that describe a planned change. The command line and the editor use the same options. */
 import { omitUndefined } from '../collections/omit-undefined.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
+import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { parseIpAddress } from '../ip/ip-network.ts'
 import { splitList } from '../strings/split-list.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
 
 /** The options of `foretell plan` that describe the change. */
-interface PlanOptions {
+export interface PlanOptions {
   readonly to?: string | undefined
   readonly dc?: string | undefined
   readonly node?: string | undefined
@@ -40,6 +41,19 @@ export function toPlanRequest(options: PlanOptions): Result<PlanRequest> {
     ...(options.dead ? { isDead: true } : {}),
     ...(options['accept-data-loss'] ? { acceptsDataLoss: true } : {}),
   })
+}
+
+/** Formats the arguments of `foretell plan` that give this request. */
+export function formatPlanRequest(
+  procedure: string,
+  { keyspace, datacenter: dc, node, to, hosts }: PlanRequest,
+): string {
+  const values = Object.entries(omitUndefined({ keyspace, dc, node, to }))
+  const added = hosts.map(({ name, address, rack = '', endpoint = '' }) => {
+    const parts = [address, rack, endpoint]
+    return ['new', `${name}=${parts.slice(0, parts.findLastIndex(Boolean) + 1).join()}`] as const
+  })
+  return [procedure, ...[...values, ...added].map(([key, value]) => `--${key} ${quoteShellWord(value)}`)].join(' ')
 }
 
 export const isValidName = (name: string): boolean => /^\w[\w.-]*$/.test(name)

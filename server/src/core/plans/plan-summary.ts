@@ -13,7 +13,7 @@ import { listGapsAffecting, outageAspects } from '../source/not-analyzed.ts'
 import type { EditChange, EditDescription } from './edit-description.ts'
 import { formatNames, formatNodes } from './name-lists.ts'
 import { listNextSteps } from './next-steps.ts'
-import { findRecoveryStep, type Plan, type PlannedStep } from './plan.ts'
+import { findRecoveryStep, type Plan, type PlannedStep, type PlanSummaryLine } from './plan.ts'
 import { hasIrreversibleAction, listRestartedNodes } from './step-actions.ts'
 import {
   describeClientTolerance,
@@ -22,11 +22,6 @@ import {
   getClientResilienceRows,
   mayFailWithAllNodesUp,
 } from './step-tolerance.ts'
-
-export interface PlanSummaryLine {
-  readonly kind: 'good' | 'bad' | 'unknown' | 'to do'
-  readonly text: string
-}
 
 interface StepProblem {
   readonly kind: 'bad' | 'unknown'
@@ -140,11 +135,12 @@ export function summarizePlan(plan: Plan, edits: readonly (readonly EditDescript
 
   // A line with a check mark names the loss itself.
   const loss = results[0]!.kind === 'good' ? '' : describeLoss(plan, 'This plan')
-  const placeholders = listNewPlaceholders(edits.flat())
+  const placeholders = listNewPlaceholders(edits.filter((_, index) => plan.progress?.states[index] !== 'made').flat())
   const toDo = `Fill in ${formatNames(placeholders)} in the edits.`
   return [
     ...results,
     ...(loss === '' ? [] : [{ kind: 'to do' as const, text: loss }]),
+    ...(plan.progress?.lines.filter(({ kind }) => kind === 'to do') ?? []),
     ...listReadLevelChanges(plan),
     ...listDeadNodeWarnings(plan),
     ...(placeholders.length > 0 ? [{ kind: 'to do' as const, text: toDo }] : []),
@@ -157,6 +153,7 @@ function summarizeProblems(plan: Plan): readonly PlanSummaryLine[] {
   const lines = [
     ...stepProblems.flatMap(problem => summarizeProblem(problem, plan.steps)),
     ...summarizeFailingRequests(plan),
+    ...(plan.progress?.lines.filter(({ kind }) => kind !== 'to do') ?? []),
   ]
   return lines.toSorted((a, b) => Number(b.kind === 'bad') - Number(a.kind === 'bad'))
 }

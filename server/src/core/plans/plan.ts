@@ -21,7 +21,24 @@ export interface Plan {
   readonly surface: Surface
   readonly start: PlanClusterState
   readonly steps: readonly PlannedStep[]
+  /** Set if the plan was compared with files that may have its edits. */
+  readonly progress?: {
+    /** For each step that has edits. */
+    readonly states: readonly (StepEditState | undefined)[]
+    readonly lines: readonly PlanSummaryLine[]
+  }
 }
+
+/** A step is `overtaken` if the files have the edit of a later one in its place. It says nothing about commands. */
+export type StepEditState = 'open' | 'partly made' | 'made' | 'overtaken'
+
+export interface PlanSummaryLine {
+  readonly kind: 'good' | 'bad' | 'unknown' | 'to do'
+  readonly text: string
+}
+
+export const hasEdits = ({ files, pendingEdits, manualEdits = [] }: PlannedStep): boolean =>
+  files.length + pendingEdits.length + manualEdits.length > 0
 
 export interface PlannedStep {
   readonly title: string

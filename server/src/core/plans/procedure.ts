@@ -24,6 +24,8 @@ export interface PlanClusterState {
   readonly cluster: Cluster
   /** Set while a plan is generated for deployed nodes. Their rendered files can then be edited like any others. */
   readonly overrides?: DeploymentOverrides
+  /** An earlier plan has written all placeholders, so the operator will have filled them in. */
+  readonly hasPlannedPlaceholders?: boolean
   /** Set if the files lack nodes: the size of each datacenter, which the operator has to check. */
   readonly assumedSizes?: MapReplicas | undefined
 }
@@ -58,7 +60,7 @@ export interface PlanPrecondition<W extends Wording = string> {
 }
 
 export type PlanStepAction = PlanActionContent & {
-  readonly purpose?: 'pause-repairs' | 'reload-seeds' | 'reload-tunnels' | 'rewrite-sstables'
+  readonly purpose?: 'pause-repairs' | 'reload-seeds' | 'reload-tunnels' | 'rewrite-sstables' | 'save-output'
   /** How to tell that the action worked. For a restart, this is in addition to the check that the nodes are back. */
   readonly verify?: string
   /** What to do if the action fails. */
@@ -101,8 +103,11 @@ export interface RestartInstruction {
 export interface PlanStep {
   /** In the imperative, and unique within the procedure. */
   readonly title: string
-  /** The step only maintains the seed lists or the JVM option of a replacement, as an operator does by itself. */
-  readonly purpose?: 'seeds' | 'replace-option'
+  /**
+   * The step only maintains the seed lists or the JVM option of a replacement, as an operator does by itself. Or it
+   * deploys an edit that the user has typed, and that the plan does not have.
+   */
+  readonly purpose?: 'seeds' | 'replace-option' | 'typed-edit'
   readonly preconditions?: (before: PlanClusterState) => readonly PlanPrecondition<Wording>[]
   readonly edit?: (before: PlanClusterState) => FileTextByPath
   /** Lists the actions to take, in order, once the files of the step are in place. */
@@ -155,6 +160,8 @@ export interface PlanRequest {
   readonly acceptsDataLoss?: boolean
   /** Omits the steps that rest on an assumed default, because a change review cannot see whether they were done. */
   readonly ignoresAssumptions?: boolean
+  /** The nodes whose typed edit needs a restart. */
+  readonly editedNodes?: readonly string[]
   /** The host IDs that saved output shows, by node. */
   readonly hostIds?: ReadonlyMap<string, string>
 }

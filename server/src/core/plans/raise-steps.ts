@@ -4,7 +4,7 @@ import { assessReplicationChange, type Raise } from '../changes/safe-replication
 import { joinSentences, msg } from '../format/message-template.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
-import { checkNodeCount, checkPresentFactors } from './assumed-nodes.ts'
+import { checkNodeCount } from './assumed-nodes.ts'
 import { stableRingPrecondition } from './cluster-checks.ts'
 import { buildRepairAction } from './data-commands.ts'
 import { noRepairPrecondition } from './data-preconditions.ts'
@@ -33,7 +33,6 @@ export const createRaiseStep = (keyspace: string, { datacenter, rf, before, afte
   guarantee: 'any one node',
   preconditions: ({ cluster }) => [
     checkNodeCount(cluster, rf, datacenter),
-    ...(typeof before === 'number' ? [] : checkPresentFactors(cluster, keyspace, before)),
     stableRingPrecondition,
     noRepairPrecondition,
     ...listAssumedReadPreconditions(cluster, [keyspace]),

@@ -10,6 +10,7 @@ import type { ChangedCluster } from '../changes/comparison.ts'
 import { isOperatorManaged } from '../changes/deployment/match-operators.ts'
 import { listReplicationRisks } from '../changes/replication-risks.ts'
 import { mayHoldData } from '../changes/skipped-bootstraps.ts'
+import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { renderText } from '../format/text.ts'
@@ -56,12 +57,16 @@ export interface RecognizedStep {
   readonly tolerance: readonly string[]
 }
 
+/** Further candidates of one procedure would be similar. */
+const maxCandidatesPerProcedure = 3
+
 export function recognizeProcedures(
   before: Snapshot,
   after: Snapshot,
   change: ChangedCluster,
 ): readonly RecognizedProcedure[] {
-  return listCandidateProcedures(change)
+  return [...groupBy(listCandidateProcedures(change), ({ name }) => name).values()]
+    .flatMap(alike => alike.slice(0, maxCandidatesPerProcedure))
     .filter(({ name }) => isApplicable(name, change))
     .concat(listLeavingDatacenters(change))
     .flatMap(candidate => matchProcedure(candidate, change, before, after) ?? [])

@@ -5,6 +5,7 @@ import { groupBy } from '../collections/group-by.ts'
 import type { Fault } from '../model/fault.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { listRestartRefusals } from '../reports/restart-errors.ts'
+import unfilledValuesRule from '../rules/wireguard/unfilled-values.ts'
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
 import { type ClusterFault, listClusterFaults } from '../simulation/verdict/cluster-faults.ts'
 import type { PlannedStep } from './plan.ts'
@@ -23,9 +24,12 @@ function listAlike(state: PlanClusterState, fault: Fault): readonly Fault[] {
   return (indexFaults(state).get(getKey(fault)) ?? []).filter(other => listNames(other).some(name => names.has(name)))
 }
 
-function listFaults({ snapshot, cluster }: PlanClusterState): readonly ClusterFault[] {
+function listFaults({ snapshot, cluster, hasPlannedPlaceholders }: PlanClusterState): readonly ClusterFault[] {
   const running = getRunningCluster(cluster)
-  return listClusterFaults(running, snapshot.faults.standing, listExpectedRequests(running).coversKeyspace)
+  const faults = snapshot.faults.standing.filter(
+    ({ rule }) => !hasPlannedPlaceholders || rule !== unfilledValuesRule.id,
+  )
+  return listClusterFaults(running, faults, listExpectedRequests(running).coversKeyspace)
 }
 
 /**

@@ -75,8 +75,8 @@ export function listTunnelOutagePreconditions(
 }
 
 /**
- * Puts actions that cut off a running node between commands that turn its clients away and let them back. The node would
- * otherwise keep coordinating their requests, which time out.
+ * Puts actions that cut off a running node between commands that turn its clients away and let them back. The node
+ * would otherwise keep coordinating their requests, which time out.
  */
 export function withoutClients({ name }: Node, actions: readonly PlanStepAction[]): readonly PlanStepAction[] {
   const enable = 'nodetool enablebinary'

@@ -12,7 +12,7 @@ export interface RenameTarget {
   readonly span: Span
   readonly name: string
   /** The kind of entity. The consistency check after a rename uses it to distinguish equal names. */
-  readonly kind: 'address' | 'cluster' | 'datacenter' | 'key' | 'keyspace' | 'node' | 'rack'
+  readonly kind: 'address' | 'cluster' | 'datacenter' | 'key' | 'keyspace' | 'node' | 'placeholder' | 'rack'
   /** The scope of the name: its cluster, or the datacenter for a rack. */
   readonly scope: object | undefined
   /** The effect of the rename on a running system, if it does not follow from the kind alone. */

@@ -72,7 +72,7 @@ export function describeFirstStart(
     describeEmptyData(cluster),
     ...describeClients(cluster),
   ]
-  // Some faults are only warnings, such as a placeholder that a fix has left for a key.
+  // Some faults are only warnings, such as a line that only a newer wg accepts.
   const [fault] = listClusterFaults(cluster, snapshot.faults.standing, () => true)
   const steps = [
     fault && `Do not start the cluster yet, because ${blameFault(fault)}. ${offerSuppression(fault)}.`,

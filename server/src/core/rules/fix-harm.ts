@@ -56,6 +56,8 @@ export type FixHarm = (
   /** `objects` are worded to follow "deletes": `keyspace shop`. */
   | { readonly kind: 'deletes-data'; readonly objects: readonly string[] }
   | { readonly kind: 'copies-error' }
+  /** The edit deletes the only copy of a key or a password. */
+  | { readonly kind: 'loses-secret' }
 ) & {
   /** The harm does not depend on anything unknown, so the fix is not offered. */
   readonly isCertain?: boolean

@@ -23,6 +23,7 @@ import { getProjectConfig } from '../project-config/foretell-yaml.ts'
 import { getOriginPath, listOriginFiles } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { listPlaceholders } from './placeholders.ts'
 import { indexSecretsFilledElsewhere, listPathsWithAssumedKeys } from './withheld-secrets.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
@@ -48,7 +49,7 @@ export function createFileSubjects(
   const problemsByPath = groupByPath(isolated ? [] : findSetupProblems(model, files))
   const findTables = createCatalogFinder(files, model, isolated, cache)
   const filledByPath = indexSecretsFilledElsewhere(model)
-  const keylessPaths = listPathsWithAssumedKeys(model)
+  const describeTunnel = createTunnelContext(model, files, options)
 
   for (const parsed of files) {
     const { path } = parsed.file
@@ -68,9 +69,7 @@ export function createFileSubjects(
     const setupProblems = problemsByPath.get(path)
     const tables = findTables(parsed)
     const isInKeyspace = placed.has(getSequence(path))
-    const isOutsideGit = hasKeyOutsideGit(parsed, options)
-    const hasAssumedKeys = keylessPaths.has(path)
-    const context = { isOutsideGit, hasAssumedKeys, isInKeyspace, tables, clients, setupProblems, undefinedVariables }
+    const context = { ...describeTunnel(parsed), isInKeyspace, tables, clients, setupProblems, undefinedVariables }
 
     const inputs = [
       ...Object.values(context),
@@ -99,6 +98,16 @@ export function createFileSubjects(
 
   cache.endGeneration()
   return subjects
+}
+
+function createTunnelContext(model: Model, files: readonly ParsedFile[], options: WorkspaceOptions) {
+  const keylessPaths = listPathsWithAssumedKeys(model)
+  const placeholdersByPath = groupBy(listPlaceholders(model.meshes, files, options), ({ span }) => span.file.path)
+  return (parsed: ParsedFile): Partial<FileSubject> => ({
+    isOutsideGit: hasKeyOutsideGit(parsed, options),
+    hasAssumedKeys: keylessPaths.has(parsed.file.path),
+    placeholders: placeholdersByPath.get(parsed.file.path),
+  })
 }
 
 /**
@@ -168,7 +177,7 @@ function groupClientsByProblemPath(model: Model): ReadonlyMap<string, readonly C
 /** Returns the subject for an edited version of its file, or undefined if the subject has spans in the old text. */
 export function replaceSubjectFile(subject: FileSubject, parsed: ParsedFile): FileSubject | undefined {
   if (subject.parsed === parsed) return subject
-  return subject.unreadableFiles?.length || subject.undefinedVariables || subject.clients
+  return subject.unreadableFiles?.length || subject.undefinedVariables || subject.clients || subject.placeholders
     ? undefined
     : { ...subject, parsed, tables: subject.tables && replaceCatalogFile(subject.tables, parsed) }
 }

@@ -37,7 +37,7 @@ const listWithheldWords = memoize((parsed: ParsedFile): readonly string[] => {
 
 const markMounted = memoize((parsed: ParsedFile): ParsedFile => ({ ...parsed, isMounted: true }))
 
-const listReplacingLines = memoize(
+export const listReplacingLines = memoize(
   ({ text }: SourceFile): readonly string[] => text.match(/\b(?:sed|perl|awk) [^\n]{1,300}/g) ?? [],
 )
 

@@ -14,6 +14,7 @@ import type { Snapshot } from '../../workspace/snapshot.ts'
 import { findUnexpectedRenameChange } from './consistency-check.ts'
 import { prepareEntityRename } from './entity.ts'
 import { describeKeyspaceRename } from './keyspace-notes.ts'
+import { preparePlaceholderRename } from './placeholder.ts'
 import { preparePublicKeyRename } from './public-key.ts'
 import { isSavedRecord, removeSavedRecords } from './saved-records.ts'
 
@@ -36,6 +37,7 @@ export function prepareRename(snapshot: Snapshot, path: string, offset: number):
       'This file records a running cluster, so Foretell never edits it. Rename the name where it is configured.',
     )
   return (
+    preparePlaceholderRename(snapshot, path, offset) ??
     preparePublicKeyRename(snapshot, path, offset) ??
     prepareAddressRename(snapshot, path, offset) ??
     prepareEntityRename(snapshot, path, offset)

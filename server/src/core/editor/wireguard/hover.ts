@@ -19,6 +19,7 @@ import {
   usesSmallestLinkMtu,
 } from '../../model/mesh/mesh-mtu.ts'
 import { findUncoveredAddresses, formatInterfaceName, getTunnelOuterIpVersion } from '../../model/mesh/mesh-queries.ts'
+import { listPossiblePlaceholders } from '../../model/mesh/placeholders.ts'
 import { doPresharedKeysMatch, formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -120,6 +121,15 @@ function describeNarrowestPath(mesh: Mesh, peers: readonly MeshPeer[]): string |
 
 function describeTunnelStatus(mesh: Mesh, peer: MeshPeer, reversePeer: MeshPeer | undefined): string {
   const remoteName = escapeMarkdownText(formatInterfaceName(peer.remote!))
+  // One placeholder anywhere in a file keeps its interface down.
+  const isOpen = ({ placeholder, withheld }: WireGuardSetting) => placeholder && !withheld
+  const unfilled = [peer.iface, peer.remote!].find(
+    ({ file }, index) =>
+      listPossiblePlaceholders(file).length > 0 || [peer, reversePeer][index]?.section.settings.some(isOpen),
+  )
+  if (unfilled)
+    return `The tunnel cannot come up until the placeholders in the file of host ${escapeMarkdownText(formatInterfaceName(unfilled))} are filled in.`
+
   if (!reversePeer)
     return peer.matchedBy === 'key' && peer.iface.publicKey !== undefined
       ? `The tunnel will not come up, because host ${remoteName} does not list this host as a peer.`

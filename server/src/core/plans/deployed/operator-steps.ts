@@ -128,7 +128,9 @@ function dropOperatorWork(step: PlannedStep): readonly PlannedStep[] {
   const actions = step.actions.filter(action => !isDropped(action))
   const files = managesKeyspaces ? step.files.flatMap(file => dropStatements(file, step.actions, actions)) : step.files
   const isEmpty = pendingEdits.length + files.length === 0 && step.result.dataRisks.length === 0
-  return step.purpose !== undefined && isEmpty ? [] : [{ ...step, files, pendingEdits, actions }]
+  return step.purpose !== undefined && step.purpose !== 'typed-edit' && isEmpty
+    ? []
+    : [{ ...step, files, pendingEdits, actions }]
 }
 
 /** Removes the statements of the actions that are not kept from a new migration, and the file if it has no others. */

@@ -23,7 +23,7 @@ import {
 
 export function adaptStepToPlatform(step: PlannedStep, { name, start }: Plan): PlannedStep {
   const { cluster } = step.after
-  const hasEdits = step.files.length + step.pendingEdits.length > 0
+  const hasEdits = step.files.length + step.pendingEdits.length > 0 || step.purpose === 'typed-edit'
   const preconditions = [...step.preconditions]
   const editsRunningPods = step.actions.some(
     action => action.data?.kind === 'replace' || (reloadsContainerSeeds(action, cluster) && name !== 'change-seeds'),

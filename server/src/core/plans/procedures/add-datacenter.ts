@@ -63,7 +63,7 @@ import { listStrategySteps } from './change-strategy.ts'
 export const addDatacenterProcedure: Procedure = {
   name: 'add-datacenter',
   summary: 'Add a datacenter and stream the existing data to it',
-  optionHint: '--keyspace selects the keyspaces',
+  optionHint: '--keyspace selects the keyspaces, and --to their RFs',
   usage: '--dc madrid --new db7=10.20.3.11,r1 --new db8=10.20.3.12,r2 …',
   keywords: 'expand, region, rebuild, multi-DC, disaster recovery',
   options: [
@@ -131,9 +131,11 @@ export const addDatacenterProcedure: Procedure = {
   },
 }
 
-/** The new datacenter gets the highest replication factor of the keyspace, limited by its number of nodes. */
-function addNewDatacenter({ datacenter, nodeNames }: NewDatacenter, factors: RfByDatacenter): RfByDatacenter {
-  const rf = factors.get(datacenter) || Math.min(nodeNames.length, Math.max(...factors.values()))
+/** By default, the new datacenter gets the highest RF of the keyspace, limited by its number of nodes. */
+function addNewDatacenter(params: NewDatacenter, name: string, factors: RfByDatacenter): RfByDatacenter {
+  const { datacenter, nodeNames, requestedRfs } = params
+  const rf =
+    factors.get(datacenter) || requestedRfs.get(name) || Math.min(nodeNames.length, Math.max(...factors.values()))
   return new Map([...factors, [datacenter, rf]])
 }
 
@@ -147,7 +149,9 @@ function listSafeguards(params: NewDatacenter): readonly ReadSafeguard[] {
     const replication = toRingReplication(omitDatacenter(factors, datacenter))
     const reads = keyspace.reads.filter(read => read.origin === 'declared' || read.datacenter !== datacenter)
     const keyspaces = new Map([[name, { ...keyspace, replication, reads }]])
-    return findReadSafeguard({ ...layout, datacenterByNode, keyspaces }, name, [addNewDatacenter(params, factors)])
+    return findReadSafeguard({ ...layout, datacenterByNode, keyspaces }, name, [
+      addNewDatacenter(params, name, factors),
+    ])
   })
 }
 
@@ -259,7 +263,7 @@ const createStartStep = (
 function computeNewReplication(params: NewDatacenter, cluster: Cluster): FactorsByKeyspace {
   const entries = [...params.replicated].map(
     ([name, factors]) =>
-      [name, addNewDatacenter(params, findRfByDatacenter(findKeyspace(cluster, name)) ?? factors)] as const,
+      [name, addNewDatacenter(params, name, findRfByDatacenter(findKeyspace(cluster, name)) ?? factors)] as const,
   )
   return new Map(entries)
 }

@@ -63,6 +63,7 @@ export function createTunnelStep({ cluster }: PlanClusterState, subject: string,
   if (!findFullMeshInterfaces(cluster.mesh))
     return {
       ...step,
+      purpose: 'typed-edit',
       actions: () => [
         {
           kind: 'do',

@@ -25,7 +25,6 @@ import { mayStoreIn } from '../../model/keyspace/residency.ts'
 import { findJoiningNodes } from '../../simulation/scenario/joining-nodes.ts'
 import { splitList } from '../../strings/split-list.ts'
 import { refuseAbandonedKeyspaces } from '../abandoned-keyspaces.ts'
-import { checkPresentFactors } from '../assumed-nodes.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
 import { buildCleanupAction, buildRebuildAction, buildRepairAction, listDatacenterNodes } from '../data-commands.ts'
 import { createValueError, type PlanError } from '../plan-error.ts'
@@ -343,8 +342,7 @@ function listLoweringSteps(change: FactorChange, start: Cluster, isOneOfSeveral:
     {
       title: `Lower the RF of keyspace ${name} in datacenter ${datacenter} to ${rf}`,
       guarantee: 'any one node',
-      preconditions: ({ cluster }) => [
-        ...checkPresentFactors(cluster, name, before),
+      preconditions: () => [
         stableRingPrecondition,
         { description: 'The repair has just finished, and no node has been down since the repair started.' },
       ],

@@ -13,6 +13,7 @@ import {
   schemaAgreementPrecondition,
   stableRingPrecondition,
 } from '../cluster-checks.ts'
+import { formatNodes } from '../name-lists.ts'
 import type { PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
 import { createDatacenterOption, createNodeOption } from '../procedure-options.ts'
 import {
@@ -43,6 +44,8 @@ export const rollingRestartProcedure: Procedure = {
     const { label, nodes } = selection.value
     const { sequentialReason } = getRestartPlan(cluster)
     const groups = nodes.length === 1 ? [selection.value] : groupNodesByDatacenter(cluster, nodes)
+    const purpose = request.editedNodes && ({ purpose: 'typed-edit' } as const)
+    const steps = groups.map((group, index) => ({ ...createRestartStep(group, index === 0), ...purpose }))
     return ok({
       title: `Restart ${label}`,
       isRationaleBackground: true,
@@ -53,7 +56,7 @@ export const rollingRestartProcedure: Procedure = {
               nodes.length > 1 && 'The nodes of one batch can be down together.',
             )
           : `The nodes restart one at a time, because ${sequentialReason}.`,
-      steps: [preparationStep, ...groups.map((group, index) => createRestartStep(group, index === 0)), completionStep],
+      steps: [preparationStep, ...steps, completionStep],
     })
   },
 }
@@ -64,6 +67,10 @@ interface NodeSelection {
 }
 
 function selectNodes(request: PlanRequest, { nodes, datacenters }: Cluster): Result<NodeSelection> {
+  const edited = nodes.filter(({ name }) => request.editedNodes?.includes(name))
+  if (edited.length > 0)
+    return ok({ label: edited.length < nodes.length ? formatNodes(edited) : 'every node', nodes: edited })
+
   if (request.node !== undefined && request.datacenter !== undefined)
     return err('rolling-restart takes either --dc or --node, but not both.')
   if (request.node !== undefined) {

@@ -120,7 +120,25 @@ function addSaveAction(steps: readonly PlannedStep[], start: Cluster, { files }:
     return steps
 
   const instruction = msg`Save the output in ${paths} again, so that it shows the cluster after this plan.`
-  return steps.with(-1, { ...last, actions: [...last.actions, { kind: 'do', instruction, undo: [] }] })
+  return steps.with(-1, {
+    ...last,
+    actions: [...last.actions, { kind: 'do', instruction, undo: [], purpose: 'save-output' }],
+  })
+}
+
+/**
+ * Completes the steps of several plans, of which only the first was generated with the saved output of `cluster`. The
+ * others continue from its stand-in files.
+ */
+export function joinSavedOutputPlans([first, ...later]: readonly Plan[], cluster: Cluster): readonly PlannedStep[] {
+  const steps = [
+    ...first!.steps.map(step => ({
+      ...step,
+      actions: step.actions.filter(({ purpose }) => purpose !== 'save-output'),
+    })),
+    ...later.flatMap(plan => plan.steps.map(step => describeStandInEdits(step, cluster))),
+  ]
+  return addSaveAction(steps, first!.start.cluster, getSavedState(getRunningCluster(cluster), false)!)
 }
 
 function listSavedStateNotes({ nodes, version }: Cluster, state: SavedState): readonly string[] {

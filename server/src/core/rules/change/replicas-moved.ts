@@ -18,7 +18,7 @@ import { sumBy } from '../../collections/lists.ts'
 import { mentionPlan } from '../../format/commands.ts'
 import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { formatCleanup, formatRepair } from '../../format/nodetool-phrases.ts'
-import { bulletTexts, joinTextParagraphs, text, type Wording } from '../../format/text.ts'
+import { bulletTexts, joinTextParagraphs, namePlanLink, text, type Wording } from '../../format/text.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
@@ -191,7 +191,11 @@ function adviseOnSteps(pair: BeforeAfter<Keyspace>, safety: ReplicationSafety): 
   const linkSimple = cluster && isClusterComplete(cluster) ? linkStrategyPlan : linkSimplePlan
   const plan = typeof factors === 'number' ? linkSimple(name, factors) : linkFactorPlan(name, resized)
   const conditions = listSafetyConditions([safety]).map(condition => `. ${condition}`)
-  return text`${referToPlan(plan)}${conditions.join('')}`
+
+  // That plan leaves SimpleStrategy, which the edit does not.
+  const isOtherChange = plan.procedure === 'change-strategy'
+  const advice = isOtherChange ? text`Revert the edit, and follow ${namePlanLink(plan)}` : referToPlan(plan)
+  return text`${advice}${conditions.join('')}`
 }
 
 /** Reports nodes whose rack has changed and that will start despite the change. */

@@ -17,7 +17,7 @@ export default defineRule({
     'Each step of a procedure is safe only after all nodes have finished the previous step. If one edit has several ' +
     'steps, a node applies them all before the other nodes have finished the first.',
   remedy: joinTextParagraphs(
-    numberTexts('Revert the edit.', text`Run ${nameCommand('plan')} to get the steps.`, 'Make one edit for each step.'),
+    numberTexts(text`Run ${nameCommand('plan')} to get the steps.`, 'Deploy one edit for each step.'),
   ),
   sources: ['Foretell: comparison of the edit with the steps of each procedure'],
   supersededBy: [

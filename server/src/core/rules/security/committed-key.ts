@@ -1,12 +1,10 @@
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { settingEntity } from '../../model/entity.ts'
-import { knownValue } from '../../source/fact.ts'
 import { findFileKey } from '../../source/key-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import type { ManagedInterface, ParsedWireGuard, WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
-import { defineRule, type Fix, type Violation } from '../rule.ts'
-import { deleteLines, insertLinesBelow, replaceSpan } from '../shared/line-edits.ts'
+import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { hookReloadWarning } from '../shared/tunnel-reload.ts'
 
 export default defineRule({
@@ -51,7 +49,7 @@ export default defineRule({
 #- wg0.conf
 [Interface]
 PrivateKey = foretellExampleKeyOfDb1///////////////////A=
-#            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[security/committed-key]: knows
+#            ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[security/committed-key]: knows
 Address = 10.20.1.11/24
 ListenPort = 51820
 MTU = 1420
@@ -76,7 +74,7 @@ AllowedIPs = 10.20.1.12/32
 Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 PresharedKey = foretellExampleKeyOfDb4///////////////////A=
-#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ 💡 warning[security/committed-key]: 1 preshared key is
+#              ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[security/committed-key]: 1 preshared key is
 `,
     `
 #- outside-git
@@ -97,10 +95,6 @@ ListenPort = 51820
 MTU = 1420
 PostUp = wg set %i private-key /etc/wireguard/private.key
 `,
-  fixed: {
-    replace: 'PrivateKey = foretellExampleKeyOfDb1///////////////////A=',
-    with: 'PostUp = wg set %i private-key /etc/wireguard/%i.key',
-  },
   *check({ parsed, isOutsideGit }) {
     for (const violation of findKeys(parsed)) yield isOutsideGit ? { ...violation, ...outsideGit } : violation
   },
@@ -112,7 +106,6 @@ const outsideGit: Partial<Violation> = {
   headline: 'This file contains a secret key',
   detail: 'The folder is in no Git repository, so the key may be known only to this host.',
   help: 'Let only its owner read the file, and remove the key from any copy that you commit or share',
-  fixes: () => [],
 }
 
 function* findKeys(parsed: ParsedFile): Generator<Violation> {
@@ -127,7 +120,7 @@ function* findKeys(parsed: ParsedFile): Generator<Violation> {
 
   if (parsed.kind !== 'wireguard') return
   const { privateKey } = parsed.interface
-  const fixes = () => (parsed.managed ? [replaceKeysWithPaths(parsed, parsed.managed)] : replaceKeysWithHooks(parsed))
+  // There is no fix, because the file may hold the only copy of its keys.
   const presharedSpans = parsed.peers.flatMap(({ presharedKey }) =>
     presharedKey.kind === 'known' && !presharedKey.value.isZero ? [presharedKey.value.span] : [],
   )
@@ -145,7 +138,6 @@ function* findKeys(parsed: ParsedFile): Generator<Violation> {
       help: 'Generate a new key on the host, load it from a file, and give its public key to every peer',
       related: toRelatedLocations(presharedSpans),
       entities: [settingEntity(parsed, 'PrivateKey')],
-      fixes,
     }
   } else if (presharedSpans.length > 0) {
     yield {
@@ -158,7 +150,6 @@ function* findKeys(parsed: ParsedFile): Generator<Violation> {
           : 'Generate new keys, and load each from a file outside the repository at both ends of its tunnel',
       related: toRelatedLocations(presharedSpans.slice(1)),
       entities: [settingEntity(parsed, 'PresharedKey')],
-      fixes,
     }
   }
 
@@ -176,59 +167,6 @@ function* findKeys(parsed: ParsedFile): Generator<Violation> {
 function describeKeyFile({ managed }: ParsedWireGuard, key: string): string {
   if (managed?.tool === 'netplan') return 'You can load a key from a file by replacing the key with the file path.'
   return `You can load a key from a file with ${managed ? `\`${key}File=\`` : 'a PostUp hook'}.`
-}
-
-/** Builds a fix that replaces every secret key with the path of a file, which systemd-networkd and netplan accept. */
-function replaceKeysWithPaths({ interface: iface, peers }: ParsedWireGuard, { tool, name }: ManagedInterface): Fix {
-  const secrets = [
-    { secret: iface.privateKey, settings: iface.settings, suffix: '.key' },
-    ...peers
-      .toReversed()
-      .map(({ presharedKey, settings }, i) => ({ secret: presharedKey, settings, suffix: `-peer${i + 1}.psk` })),
-  ]
-  const edits = secrets.flatMap(({ secret, settings, suffix }) => {
-    const setting = secret.kind === 'known' && settings.find(({ valueSpan }) => valueSpan === secret.value.span)
-    if (!setting) return []
-    // The user systemd-network reads the file, and /etc/wireguard is usually closed to it.
-    const path = `/etc/systemd/network/${name}${suffix}`
-    return tool === 'netplan'
-      ? replaceSpan(setting.valueSpan, path)
-      : replaceSpan(setting.lineSpan, `${setting.key}File=${path}`)
-  })
-  return {
-    title: `Load the ${edits.length === 1 ? 'key from a file' : 'keys from files'} on the host`,
-    safe: false,
-    edits,
-  }
-}
-
-/** Builds a fix that replaces every secret key in the file with a hook that reads the key from a file on the host. */
-function replaceKeysWithHooks({ interface: iface, peers }: ParsedWireGuard): readonly Fix[] {
-  const peerHooks = peers.flatMap((peer, i) => buildPeerHook(peer, i + 1))
-  const hasPrivateKey = iface.privateKey.kind === 'known' && !iface.privateKey.value.isZero
-  const privateKey = hasPrivateKey ? iface.settings.findLast(({ key }) => key === 'PrivateKey') : undefined
-  const hooks = [
-    ...(privateKey ? ['PostUp = wg set %i private-key /etc/wireguard/%i.key'] : []),
-    ...peerHooks.map(({ hook }) => hook),
-  ]
-  const header = iface.headers[0]
-  if (hooks.length === 0 || !header) return []
-  const title = hooks.length === 1 ? 'Load the key from a file' : 'Load the keys from files'
-  const hookEdit = privateKey ? replaceSpan(privateKey.lineSpan, hooks.join('\n')) : insertLinesBelow(header, ...hooks)
-  return [
-    {
-      title: `${title} on the host with PostUp`,
-      safe: false,
-      edits: [hookEdit, ...peerHooks.map(({ line }) => deleteLines(line))],
-    },
-  ]
-}
-
-function buildPeerHook({ publicKey, presharedKey, settings }: WireGuardPeer, peerNumber: number) {
-  const key = knownValue(publicKey)
-  const line = settings.findLast(setting => setting.key === 'PresharedKey')?.lineSpan
-  if (key === undefined || !line || presharedKey.kind !== 'known' || presharedKey.value.isZero) return []
-  return [{ line, hook: `PostUp = wg set %i peer ${key} preshared-key /etc/wireguard/%i-peer${peerNumber}.psk` }]
 }
 
 function toRelatedLocations(spans: readonly Span[]) {

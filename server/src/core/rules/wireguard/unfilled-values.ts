@@ -1,7 +1,8 @@
 import { unique } from '../../collections/lists.ts'
-import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { bulletList, code, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { fileEntity } from '../../model/entity.ts'
-import { findDraftPlaceholders } from '../../model/mesh/peer-draft.ts'
+import { canHaveTwins, listPossiblePlaceholders, type PlaceholderInContext } from '../../model/mesh/placeholders.ts'
+import { getSpanText } from '../../source/span.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import {
   findUnfilledWireGuardValues,
@@ -27,7 +28,10 @@ export default defineRule({
       'Template files are not reported, because their values are filled in later.',
       'A file without a real private key is an example or a cleaned copy, so it gets only an info unless a node uses it.',
       'If all hosts lack their private keys, the missing keys of the nodes are a warning.',
-      'The placeholders that a quick fix or completion has left get a warning.',
+    ),
+    joinSentences(
+      'A placeholder of Foretell, such as `<public-key-of-db9>`, is an error.',
+      'So is `${DB9_PUBLIC_KEY}`, if other hosts have real values, the file has no other variable, and nothing renders it.',
     ),
     'A word in place of a key, such as `REDACTED`, counts as a secret that was left out on purpose, unless:',
     bulletList(
@@ -104,36 +108,42 @@ Endpoint = 192.0.2.2:51820
 PersistentKeepalive = 25
 `,
   fixed: { replace: 'PrivateKey = NONE', with: 'PostUp = wg set %i private-key /etc/wireguard/%i.key' },
-  *check({ parsed, belongsToNode, filledElsewhere, hasAssumedKeys }) {
+  *check({ parsed, belongsToNode, filledElsewhere, hasAssumedKeys, placeholders }) {
     // A template is meant to be filled in.
     if (parsed.kind !== 'wireguard' || parsed.template) return
+
+    // Without its mesh, a file does not show whether a variable is Foretell's.
+    const own = placeholders ?? listPossiblePlaceholders(parsed).filter(({ isVariable }) => !isVariable)
     const rejected = findUnfilledWireGuardValues(parsed, filledElsewhere)
-    const values =
-      rejected.length > 0
-        ? rejected
-        : findDraftPlaceholders(parsed).map(({ key, valueSpan }) => ({ key, span: valueSpan, empty: false }))
+    const values = [...own.map(({ setting: { key }, span }) => ({ key, span, empty: false })), ...rejected]
     const [first, ...rest] = values
     if (!first) return
     const terms = getWireGuardTerms(parsed)
     const keys = unique(values.map(({ key }) => terms.key(key)))
     const outcome = `${terms.program} will reject ${parsed.managed?.tool === 'systemd-networkd' ? 'the stand-in' : 'this file'}`
     // An example may have placeholders of the same form, and then has one for its private key too.
-    const draftEffect = isCleanedCopy(parsed) && !belongsToNode ? 'informs' : 'breaks-later'
+    const isExample = isCleanedCopy(parsed) && !belongsToNode && !own.some(({ isVariable }) => isVariable)
+    const isOwn = own.length > 0 && !isExample
+    const otherEffect = rejected.length === 0 ? 'informs' : chooseEffect(parsed, belongsToNode, hasAssumedKeys)
+    const shared = isOwn ? placeholders?.find(canHaveTwins) : undefined
 
     yield {
       span: first.span,
-      effect: rejected.length === 0 ? draftEffect : chooseEffect(parsed, belongsToNode, hasAssumedKeys),
+      effect: isOwn ? 'refuses' : otherEffect,
       ...(rejected.length === 0 && { warnsOfOutage: true }),
       headline:
         values.length === keys.length
           ? msg`${keys} [is|are] not filled in, so ${outcome}`
           : msg`${values.length} values (${keys}) are not filled in, so ${outcome}`,
-      help: chooseHelp(parsed, values),
+      help: shared && shared.listTwins().length > 1 ? describeTwins(shared) : chooseHelp(parsed, values),
       related: rest
         .slice(0, 20)
         .map(({ span, key }) => ({ span, message: msg`${terms.key(key)} is also not filled in` })),
       entities: [fileEntity(parsed.file)],
-      fixes: () => (lacksOnlyPrivateKey(values) && !parsed.managed ? [buildKeyHookFix(parsed, first)] : []),
+      fixes: () =>
+        lacksOnlyPrivateKey(values) && !parsed.managed
+          ? [buildKeyHookFix(parsed, first)]
+          : buildCopyFix(placeholders ?? []),
     }
   },
 })
@@ -164,6 +174,20 @@ function chooseHelp({ managed }: ParsedWireGuard, values: readonly UnfilledWireG
     return 'Delete the line if the peer has no preshared key, or else fill in the same key'
   const help = `Fill in the ${values.length === 1 ? 'value' : 'values'}`
   return optional.length > 0 ? `${help}, but delete the PresharedKey line if the peer has none` : help
+}
+
+const describeTwins = ({ span }: PlaceholderInContext): string =>
+  `Put the new value in place of ${code(getSpanText(span))} in one file, and its fix copies that to the others`
+
+function buildCopyFix(placeholders: readonly PlaceholderInContext[]): readonly Fix[] {
+  const known = placeholders.filter(({ findValue }) => findValue() !== undefined)
+  if (known.length === 0) return []
+
+  const names = known.map(({ span }) => getSpanText(span))
+  const edits = known.flatMap(({ listTwins, findValue }) =>
+    listTwins().map(({ span }) => replaceSpan(span, findValue()!)),
+  )
+  return [{ title: msg`Fill in ${names} everywhere, as in the other files`, safe: true, edits }]
 }
 
 function buildKeyHookFix(parsed: ParsedWireGuard, { span }: UnfilledWireGuardValue): Fix {

@@ -98,7 +98,7 @@ export function compareFindings(
   }
 }
 
-/** A fix leaves a placeholder on purpose where no file has the value, so the warning about it is no side effect. */
+/** A fix leaves a placeholder on purpose where no file has the value, so the error about it is no side effect. */
 const isAboutDraft = ({ rule, warnsOfOutage }: Finding): boolean =>
   rule === 'wireguard/unfilled-values' && warnsOfOutage === true
 

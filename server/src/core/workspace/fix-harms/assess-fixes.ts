@@ -19,11 +19,14 @@ import type { Snapshot } from '../snapshot.ts'
 import { type ErrorLines, indexErrorLines } from './copied-errors.ts'
 import { listEditedNodes, mayChangeIdentity, type NodeSources } from './edited-nodes.ts'
 import { findCaution } from './fix-cautions.ts'
+import { deletesOnlyCopy, type SecretSources } from './lost-secrets.ts'
 import { assessLateBootstrap, assessStoredValue, listNodeHarms, type NodeHarmContext } from './node-harms.ts'
 import { listRunHarms, listScriptHarms } from './script-harms.ts'
 
 export interface HarmContext extends Pick<NodeHarmContext, 'findDeployed'> {
-  readonly snapshot: NodeSources & Pick<Snapshot, 'joins' | 'configs' | 'getFallbackVersion' | 'clusters' | 'findFile'>
+  readonly snapshot: NodeSources &
+    SecretSources &
+    Pick<Snapshot, 'joins' | 'configs' | 'getFallbackVersion' | 'clusters' | 'findFile'>
   readonly names: EntityResolver
   readonly errorLines: ErrorLines
   /** Checks whether the fix may change the identity of a node, and its rule has too many such fixes in the file. */
@@ -65,6 +68,8 @@ function listFixHarms(edits: readonly TextEdit[], finding: RawFinding, context: 
   const isInScript = ({ span }: TextEdit) => snapshot.joins.getKind(span.file) === 'cql'
   const others = edits.filter(edit => !isInScript(edit))
   if (errorLines.isCopiedBy(others, finding)) return [{ kind: 'copies-error', isCertain: true }]
+  if (deletesOnlyCopy(others, snapshot)) return [{ kind: 'loses-secret', isCertain: true }]
+
   const cluster = finding.entities[0] && names.findCluster(finding.entities[0])
   return [
     ...listNodeHarms(listEditedNodes(others, snapshot), others, toNodeContext(context)),

@@ -80,6 +80,8 @@ export function describeHarms(harms: readonly [FixHarm, ...FixHarm[]]): HarmWord
       }
     case 'deletes-data':
       return { effect: `lets the script delete ${formatList(harm.objects)}` }
+    case 'loses-secret':
+      return { effect: 'deletes the only copy of a secret, so save that first' }
     case 'copies-error':
       return { otherwise: () => 'Correct the error on the other nodes first, and do not copy their value' }
   }

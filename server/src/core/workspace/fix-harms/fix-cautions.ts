@@ -15,7 +15,6 @@ const rulesByCaution: Readonly<Record<Exclude<FixCaution, 'deletes-data' | 'gues
   'locks-out': [
     'mesh/leaks-around-the-tunnel',
     // The tunnel needs a key file that may not exist, or loses the peers that were added while it ran.
-    'security/committed-key',
     'wireguard/missing-private-key',
     'wireguard/rewritten-at-down',
     'wireguard/unfilled-values',

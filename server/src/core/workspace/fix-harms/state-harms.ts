@@ -14,7 +14,12 @@ export const stateAllHarms = (findings: readonly Finding[], { isFork }: Workspac
   isFork ? findings : findings.map(finding => stateHarms(finding))
 
 /** All other harms need a node that has run, or a script that was applied. */
-const harmsOfNewClusters: readonly FixHarm['kind'][] = ['breaks-residency', 'deletes-data', 'copies-error']
+const harmsOfNewClusters: readonly FixHarm['kind'][] = [
+  'breaks-residency',
+  'deletes-data',
+  'copies-error',
+  'loses-secret',
+]
 
 /** A caller that knows more than the files can state the harms again, without those that it rules out. */
 export function stateHarms(finding: Finding, mayOccur: (harm: FixHarm) => boolean = () => true): Finding {

@@ -1,0 +1,59 @@
+/** Generates the plan of a procedure that the user has named, for the cluster that its request is about. */
+
+import { err, ok, type Result } from '../control-flow/result.ts'
+import type { Surface } from '../format/text.ts'
+import { createUnknownNameError } from '../help/unknown-name.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { describeMissingCluster } from '../reports/coverage-text.ts'
+import type { Snapshot } from '../workspace/snapshot.ts'
+import { allProcedures } from './all-procedures.ts'
+import { selectPlanClusters } from './assumed-nodes.ts'
+import { generatePlan, type Plan } from './generate-plan.ts'
+import type { PlanError } from './plan-error.ts'
+import { type PlanOptions, toPlanRequest } from './plan-request.ts'
+import type { PlanRequest, Procedure } from './procedure.ts'
+
+export interface NamedPlanRequest {
+  readonly procedure: Procedure
+  readonly request: PlanRequest
+}
+
+export function findNamedRequest(name: string, options: PlanOptions): Result<NamedPlanRequest> {
+  const procedure = allProcedures.find(other => other.name === name)
+  if (!procedure) return createUnknownNameError('procedure', name, allProcedures)
+  const request = toPlanRequest(options)
+  return request.ok ? ok({ procedure, request: request.value }) : request
+}
+
+export function selectPlanCluster(
+  { procedure, request }: NamedPlanRequest,
+  snapshot: Snapshot,
+  name: string | undefined,
+): Result<Cluster> {
+  const { clusters } = snapshot
+  if (clusters.length === 0) return err(describeMissingCluster(snapshot.coverage))
+  const named = clusters.filter(cluster => name === undefined || cluster.name === name)
+  if (named.length === 0) return createUnknownNameError('cluster', name!, clusters)
+
+  const [cluster, ...others] = selectPlanClusters(procedure, request, named)
+  if (!cluster)
+    return err(
+      'No Cassandra cluster was found. This plan needs the real nodes, so add their files or the output of `nodetool status`.',
+    )
+  const names = [cluster, ...others].map(match => match.name).join(', ')
+  return others.length > 0
+    ? err(`The files describe several clusters. Choose one with --cluster: ${names}`)
+    : ok(cluster)
+}
+
+export function generateNamedPlan(
+  named: NamedPlanRequest,
+  snapshot: Snapshot,
+  clusterName: string | undefined,
+  surface?: Surface,
+): Result<Plan, PlanError> {
+  const cluster = selectPlanCluster(named, snapshot, clusterName)
+  return cluster.ok
+    ? generatePlan(named.procedure, named.request, { snapshot, cluster: cluster.value }, surface)
+    : cluster
+}
