@@ -59,6 +59,8 @@ function parseTarget(target: string): (cluster: PlanCluster) => readonly string[
   if (target === 'each live node') return cluster => listLiveNodes(cluster).map(({ name }) => name)
   const names = /^nodes? (db\d.*)$/.exec(target)?.[1]
   if (names !== undefined) return () => splitNames(names)
+  const [, others, exception] = /^(.+) except (db\d)$/.exec(target) ?? []
+  if (others) return cluster => parseTarget(others)(cluster).filter(name => name !== exception)
   const match = /^each node(?: of datacenters? (dc\d.*))?$/.exec(target)
   if (!match) throw notUnderstood('target', target)
   return ({ files }) =>
@@ -110,7 +112,7 @@ type InstructionHandler = (cluster: PlanCluster, captures: readonly string[], in
 
 const instructions: readonly (readonly [RegExp, InstructionHandler])[] = [
   [
-    /^Start Cassandra on node (\w+)\. .*empty data directories, and `auto_bootstrap: false`/,
+    /^Start Cassandra on node (\w+)(?: with empty data directories\.$|\. .*empty data directories, and `auto_bootstrap: false`)/,
     (cluster, [name]) => startEmptyNode(cluster, name!, []),
   ],
   [

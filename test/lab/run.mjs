@@ -13,6 +13,7 @@
  * `--gate`: a rolling restart that the gate drives, under load, instead (gate-lab.ts).
  * `--fixes`: the advice for mistakes that were deployed instead (fix-lab.ts).
  * `--repairs`: the help for a higher RF on more nodes than replicas instead (repair-lab.ts).
+ * `--edit`: the plan of a typed edit instead (edit-lab.ts).
  * `--checklist`: repairs that start together, and a clock that is behind, instead (checklist-lab.ts).
  * `--small` leaves out the slow link and the slowest partition.
  * `--changes`: edits and plans instead (changes-lab.ts). Signals reach it, so that it can end its nodes.
@@ -83,6 +84,7 @@ if (process.argv.includes('--logs')) process.exit(await run('log-lab', [], relea
 if (process.argv.includes('--gate')) process.exit(await run('gate-lab', [], releases))
 if (process.argv.includes('--fixes')) process.exit(await run('fix-lab', [], process.argv.slice(2)))
 if (process.argv.includes('--repairs')) process.exit(await run('repair-lab', [], releases))
+if (process.argv.includes('--edit')) process.exit(await run('edit-lab', [], releases))
 if (process.argv.includes('--checklist')) process.exit(await run('checklist-lab', [], releases))
 if (onlyLatency) process.exit(await run('latency-lab', [], releases))
 const killed = onlyTunnels ? 0 : await run('lab', [], releases)
