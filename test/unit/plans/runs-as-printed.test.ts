@@ -33,12 +33,19 @@ function listDeployedPlans() {
 function listSketchedPlans() {
   const single = buildCluster({ nodes: [3], racks: 3, keyspaces: { shop: 1 } })
   const regional = buildCluster({ nodes: [3, 3], racks: 3, keyspaces: { shop: [3, 0], events: [0, 1] } })
+  const readsAtOne = buildCluster({
+    nodes: [3, 3],
+    keyspaces: { shop: [3, 0] },
+    workloads: ['{keyspace: shop, read: ONE, clients: [dc1]}'],
+  })
   const gateways = createClusterState(readSampleFiles('site-gateways'))
   return [
     planWith(single, 'change-strategy', '--to 3'),
     planWith(single, 'add-datacenter', '--dc dc2 --new b1=10.20.2.1,r1'),
     planWith(regional, 'change-factor', '--keyspace events --dc dc1,dc2 --to 3'),
     planWith(regional, 'add-datacenter', '--dc dc3 --new c1=10.20.3.1,r1 --keyspace shop,events'),
+    planWith(readsAtOne, 'change-factor', '--keyspace shop --dc dc2 --to 3'),
+    planWith(single, 'decommission', '--node a1'),
     planWith(regional, 'remove-datacenter', '--dc dc2'),
     planWith(gateways, 'add-node', '--dc east --new db10=10.1.0.14,r1'),
     planWith(gateways, 'replace-node', '--node db2'),
@@ -154,11 +161,13 @@ describe('every plan', () => {
   test('reports before a step what the review of its edit would, or has the steps that the review asks for', () => {
     const stepsByRule: Readonly<Record<string, RegExp>> = {
       'change/client-port-moved': /Connect the clients to datacenter/,
+      'change/datacenter-added': /change the reads of .*nodetool rebuild/s,
       'change/datacenter-dropped': /set the local datacenter to/,
       'change/login-at-once': /Roll out the user name and password/,
       'change/nodes-removed': /nodetool (decommission|removenode)|decommissions/,
       'change/replicas-dropped': /nodetool repair/,
       'change/replicas-moved': /nodetool (repair|rebuild)|no data moves/,
+      'change/seeds-replaced': /nodetool reloadseeds/,
       'change/tolerance-lost': /will tolerate 0/,
     }
     for (const { label, plan, page } of plans)
@@ -168,8 +177,10 @@ describe('every plan', () => {
         for (const { rule, severity, headline } of added) {
           if (!rule.startsWith('change/') || severity === 'info' || severity === 'hint') continue
           const text = [...page.summary.map(line => line.text), plan.rationale, getWork(plan)].join('\n')
-          if (stepsByRule[rule]) expect(text, `${label}: ${rule}`).toMatch(stepsByRule[rule])
-          else expect(preconditions.map(({ description }) => description).join(), label).toContain(headline)
+          const isReported = preconditions.some(({ description }) => description.includes(headline))
+          // Beside the steps that carry it out, the advice of a review would have the operator do it twice.
+          expect(isReported, `${label}: ${rule}`).toBe(!stepsByRule[rule])
+          if (!isReported) expect(text, `${label}: ${rule}`).toMatch(stepsByRule[rule]!)
         }
       }
   })

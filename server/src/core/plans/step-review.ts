@@ -13,12 +13,14 @@ import type { PlanPrecondition } from './procedure.ts'
  */
 const rulesAboutOrder: ReadonlySet<string> = new Set([
   'change/client-port-moved',
+  'change/datacenter-added',
   'change/datacenter-dropped',
   'change/disk-overfilled',
   'change/login-at-once',
   'change/nodes-removed',
   'change/replicas-dropped',
   'change/replicas-moved',
+  'change/seeds-replaced',
   'change/tolerance-lost',
 ])
 
