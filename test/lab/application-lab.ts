@@ -6,7 +6,7 @@
  *
  * Requires pip, and what lab.ts requires.
  */
-import { execFile, execFileSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { rmSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { promisify } from 'node:util'
@@ -21,6 +21,7 @@ import {
 } from './failure-cluster.ts'
 import { executeCql } from './native-protocol.ts'
 import { measureWithRetries, simulate } from './predictions.ts'
+import { installPythonDriver } from './python-driver.ts'
 
 const index = 'CREATE INDEX ON nts22.t (v)'
 
@@ -66,7 +67,7 @@ print(json.dumps([f.__code__.co_firstlineno + 1 for f in [save, claim, claim_loc
 `
 
 const home = resolve('.cache/lab/application')
-const packages = resolve('.cache/lab/python-driver')
+const packages = installPythonDriver()
 
 /** Returns whether the lines are the same, for the application in one datacenter. */
 async function compareLines({ version, killed }: FailureCluster, datacenter: string): Promise<boolean> {
@@ -98,15 +99,6 @@ const steps = [
 ]
 
 rmSync(home, { recursive: true, force: true })
-execFileSync('python3', [
-  '-m',
-  'pip',
-  'install',
-  '--quiet',
-  '--upgrade',
-  `--target=${packages}`,
-  'cassandra-driver==3.30.1',
-])
 const results: boolean[] = []
 await withNodes(async () => {
   const cluster = await startFailureCluster(process.argv[2] ?? '5.0.9', join(home, 'nodes'))

@@ -8,6 +8,7 @@
  * `--joining`: a joining node that is killed instead (joining-lab.ts).
  * `--new`: the files of `foretell new` behind real gateways instead (new-cluster-lab.ts).
  * `--new-mesh`: a mesh of `foretell new` that is reloaded and gets a node instead (new-mesh-lab.ts).
+ * `--rotate-key`: that plan under the load of a real driver instead (rotate-key-lab.ts).
  * `--first-start`: a draft from which each edit is left out in turn instead (first-start-lab.ts).
  * `--logs`: what `explain` says about the logs of real starts instead (log-lab.ts).
  * `--gate`: a rolling restart that the gate drives, under load, instead (gate-lab.ts).
@@ -79,6 +80,7 @@ if (['--authentication', '--views'].some(part => process.argv.includes(part)))
 if (process.argv.includes('--joining')) process.exit(await run('joining-lab', [], releases))
 if (process.argv.includes('--new')) process.exit(await runTunnels('new-cluster-lab'))
 if (process.argv.includes('--new-mesh')) process.exit(await runTunnels('new-mesh-lab'))
+if (process.argv.includes('--rotate-key')) process.exit(await runTunnels('rotate-key-lab'))
 if (process.argv.includes('--first-start')) process.exit(await runTunnels('first-start-lab'))
 if (process.argv.includes('--logs')) process.exit(await run('log-lab', [], releases))
 if (process.argv.includes('--gate')) process.exit(await run('gate-lab', [], releases))
