@@ -38,12 +38,13 @@ describe.each(share(procedureCases.filter(({ isRoundTrip }) => !isRoundTrip)))(
       }
     })
 
-    test('never names a finished step as the next one', () => {
+    test('never names a finished step as the next one, and never says to revert a step', () => {
       for (const index of editingSteps) {
-        const { procedures } = diffStates(states[index]!, states[index + 1]!)
+        const { procedures, added } = diffStates(states[index]!, states[index + 1]!)
         const finished = plan.steps.slice(0, index + 1).map(({ title }) => title)
         const ahead = procedures.flatMap(({ steps }) => steps.filter(({ state }) => state === 'later'))
         expect(ahead.filter(({ title }) => finished.includes(title))).toEqual([])
+        expect(added.map(({ help }) => help).filter(help => help.includes('Revert'))).toEqual([])
       }
     })
 
