@@ -52,8 +52,8 @@ const planSection = `## Plan a change
 
 Edit the files, and ask for the steps:
 
-    foretell plan                      # plan the edit since HEAD
-    foretell plan --base v12           # plan the edits since the deployed revision
+    foretell plan                      # since HEAD
+    foretell plan --base v12           # since the deployed revision
 
 Foretell generates the steps from the base, simulates each, and says which of your files must not be deployed yet.
 Several changes become one plan. An edit that no step covers is named, and gets no ✓.
@@ -67,16 +67,15 @@ After you commit a step, the same command prints the same plan, because files do
 looks back until another change of the cluster, and names its base.
 
 A plan gets a ✓ only if every file was analyzed, requests work with all nodes up, and no step risks data, disk space or
-availability, brings an error or has an unmet precondition. The headline names any tolerance that the plan gives up. A node that
-is down is an unmet precondition, unless the plan replaces or removes it.
+availability, brings an error or has an unmet precondition. The headline names any tolerance that the plan gives up. Every node
+must be up, unless the plan replaces or removes it.
 
-In a step, ✗ marks an unmet precondition, and ☐ one to check yourself, such as a warning of \`diff\` about its edit. Fill in
-placeholders such as \`\${DB7_PUBLIC_KEY}\`. To go back, follow the Undo of each step in reverse.
+In a step, ✗ marks an unmet precondition, and ☐ one to check yourself. To go back, follow each Undo in reverse.
 
 ### Plans for each kind of deployment
 
 Plans have the edits and commands for plain hosts, Ansible, Docker Compose, StatefulSets, K8ssandra and cass-operator.
-If a step cannot be written to a template or manifest, the plan names what to change. A procedure that your operator does not allow is declined with the reason.
+If a step cannot be written to a template or manifest, the plan names what to change. What an operator forbids is declined.
 
 A container without a fixed address needs none in \`--new\`, as in \`--new cass4=,rack1\`. An operator names its pods and
 fills its racks in turn, so \`--new a --new b\` adds two nodes.

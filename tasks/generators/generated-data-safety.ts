@@ -17,11 +17,11 @@ The consistency levels are those that \`resilience\` shows, and otherwise LOCAL_
 \`system_auth\`. Writes made during a plan are assumed to reach every replica. After a node has died, stale reads cannot
 be avoided until the repair, so the check only requires that the plan has one.
 
-Plans add the steps that they need to pass this check, such as raising the clients' read level for a while. If dead
-nodes had the only replica of some data, a plan stops unless you pass \`--accept-data-loss\`.
+Plans add the steps that this check needs, such as a higher read level. If dead nodes had the only replica of some
+data, a plan stops unless you pass \`--accept-data-loss\`.
 
 When you add a datacenter, a keyspace that is in only some datacenters is left out, unless you list it in \`--keyspace\`.
-A plan never edits a CQL script, because the script has already run. It adds the next migration instead.
+A plan adds the next migration, and never edits one that has run.
 
 ### Disk space
 
@@ -31,6 +31,5 @@ tokens, the forecast spreads the data evenly. Snapshots and the commit log are n
 
 ### Tunnels for new hosts
 
-In a WireGuard mesh, a plan that adds a host writes its tunnel file and [Peer] sections. Its commands generate the key,
-reload each peer without dropping a tunnel, add the routes that a reload omits, and enable the tunnel at boot. It verifies
-the tunnel before Cassandra starts.`
+In a WireGuard mesh, a plan that adds a host writes its tunnel files, generates its key, and reloads the peers with
+their routes.`
