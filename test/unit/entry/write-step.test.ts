@@ -31,6 +31,16 @@ test('each call writes one step, once the one before is committed and filled in'
   expect((await repository.foretell('check')).status).toBe(0)
 })
 
+test('a new datacenter is written to its end, past the step that removes its mark', async () => {
+  const repository = await createRepository('east:3', '--network', 'none')
+  const command = 'plan add-datacenter --dc west --new db4=10.2.0.11,r1 --write'.split(' ')
+  for (const step of [2, 3, 4, 5]) {
+    expect((await repository.foretell(...command)).output).toContain(`Wrote the edits of step ${step} `)
+    repository.commit()
+  }
+  expect((await repository.foretell(...command)).output).toContain('No step has edits left')
+})
+
 test('a new tunnel file is private, and its filled-in key is neither shown nor asked to be committed', async () => {
   const repository = await createRepository('east:3')
   await repository.foretell(...addNode)

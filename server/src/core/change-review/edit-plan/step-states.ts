@@ -22,13 +22,19 @@ interface ComparedStep {
   readonly gaps: readonly Difference[]
 }
 
+/** The step that adds nodes marks them in foretell.yaml, and a later one removes the mark. */
+const isRemovedMark = ({ id, change }: Difference, { changes, gaps }: ComparedPlan, index: number): boolean =>
+  change.kind === 'stated' &&
+  changes[index]!.some(other => other.change.kind === 'node-added') &&
+  !gaps.at(-1)!.some(gap => gap.id === id)
+
 const listSteps = (parts: readonly ComparedPlan[]): readonly ComparedStep[] =>
   parts.flatMap(part =>
     part.plan.steps.map((step, index) => ({
       step,
       part,
       units: unique(part.changes[index]!.map(({ unitId }) => unitId)),
-      gaps: part.gaps[index]!,
+      gaps: part.gaps[index]!.filter(gap => !isRemovedMark(gap, part, index)),
     })),
   )
 
