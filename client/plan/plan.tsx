@@ -1,45 +1,95 @@
 /**
- * The page that shows a plan as a checklist, with only the current step expanded. It keeps the plan and the ticked
- * items in the webview's state.
+ * The page that shows a plan as a checklist, with only the current step expanded. It keeps the plan, the ticked
+ * items and the entered values, except private keys, in the webview's state.
  */
 
 import { type ComponentChildren, type JSX, render } from 'preact'
 import { useState } from 'preact/hooks'
+import { type FilledValues, fillValues } from '../../server/src/core/format/fill-values.ts'
+import type { MissingValue } from '../../server/src/lsp/custom-requests.ts'
 import { Prose } from '../panel/parts/basics.tsx'
 import { buildChecklist, type ChecklistItem } from './checklist.ts'
-import type { MessageFromPlanPage, MessageToPlanPage, SavedPlan } from './messages.ts'
+import { Fields } from './fields.tsx'
+import type { FillResult, MessageFromPlanPage, MessageToPlanPage, SavedPlan } from './messages.ts'
+
+interface PageState {
+  readonly plan: SavedPlan
+  readonly ticked: readonly string[]
+  readonly values?: FilledValues
+}
 
 declare function acquireVsCodeApi(): {
   postMessage(message: MessageFromPlanPage): void
-  getState(): { readonly ticked: readonly string[] } | undefined
-  setState(state: { readonly plan: SavedPlan; readonly ticked: readonly string[] }): void
+  getState(): PageState | undefined
+  setState(state: PageState): void
 }
 
 const editor = acquireVsCodeApi()
 const main = document.querySelector('main')!
-const initiallyTicked = new Set(editor.getState()?.ticked)
+const saved = editor.getState()
+const initiallyTicked = new Set(saved?.ticked)
+
+let plan: SavedPlan
+let currentStep: HTMLDetailsElement | undefined
+/** By placeholder. A refusal keeps the value that was accepted before it. */
+const results: Record<string, FillResult> = Object.fromEntries(
+  Object.entries(saved?.values ?? {}).map(([placeholder, value]) => [placeholder, { value }]),
+)
 
 window.addEventListener('message', ({ data }: MessageEvent<MessageToPlanPage>) => {
-  if (data.kind === 'outcome') showOutcome(data.step, data.outcome)
-  if (data.kind !== 'plan') return
-  const saveState = () =>
-    editor.setState({ plan: data.plan, ticked: [...main.querySelectorAll('input:checked')].map(({ id }) => id) })
+  if (data.kind === 'outcome') {
+    showOutcome(data.step, data.outcome)
+    if (data.isApplied) finishEdits(data.step)
+  } else if (data.kind === 'filled') {
+    const { placeholder, problem, value = results[placeholder]?.value, files = 0 } = data
+    results[placeholder] = { problem, files, ...(value !== undefined && { value }) }
+  } else if (data.kind === 'plan') plan = data.plan
+  else return
 
-  // The browser keeps the state of the checkboxes and steps, so a plan is drawn once.
-  render(null, main)
-  render(<Plan {...data.plan} />, main)
-
-  let current = showProgress(undefined)
-  main.onchange = () => {
-    saveState()
-    const previous = current
-    current = showProgress(previous)
-    // The checkbox that had the focus is now hidden.
-    if (previous && current && current !== previous && !previous.open) current.querySelector('summary')!.focus()
-  }
-  saveState()
+  // The browser keeps the state of the checkboxes and steps, which drawing again leaves alone.
+  render(<Plan {...plan} />, main)
+  update()
 })
+main.onchange = update
 editor.postMessage({ kind: 'ready' })
+
+function update(): void {
+  const ticked = [...main.querySelectorAll('input:checked')].map(({ id }) => id)
+  editor.setState({ plan, ticked, values: getValues('public') })
+
+  const previous = currentStep
+  currentStep = showProgress(previous)
+  // The checkbox that had the focus is now hidden.
+  if (previous && currentStep && currentStep !== previous && !previous.open)
+    currentStep.querySelector('summary')!.focus()
+}
+
+function getValues(extent: 'all' | 'public'): FilledValues {
+  const fields = (plan.page.fields ?? []).filter(({ key }) => extent === 'all' || key !== 'PrivateKey')
+  return Object.fromEntries(
+    fields.flatMap(({ placeholder }) => {
+      const value = results[placeholder]?.value
+      return value === undefined ? [] : [[placeholder, value]]
+    }),
+  )
+}
+
+function enterValue(field: MissingValue, value: string): void {
+  const other = plan.page.fields?.find(
+    ({ host, key }) => host === field.host && key !== field.key && key !== 'Endpoint',
+  )
+  const [previous, partner] = [field, other].map(some => some && results[some.placeholder]?.value)
+  editor.postMessage({ kind: 'fill', entered: { field, value, previous, partner } })
+}
+
+function finishEdits(step: number): void {
+  for (const box of main.querySelectorAll<HTMLInputElement>(`.edit[id^="item-${step}-"]`)) box.checked = true
+
+  // A value that was entered while the preview was open is not in those edits.
+  const values = getValues('all')
+  for (const field of plan.page.fields ?? [])
+    if (values[field.placeholder]) enterValue(field, values[field.placeholder]!)
+}
 
 /** Marks the finished steps, and returns the first step that is not. When that changes, it is expanded. */
 function showProgress(previous: HTMLDetailsElement | undefined): HTMLDetailsElement | undefined {
@@ -108,13 +158,20 @@ function Plan({ page, markdown }: SavedPlan): JSX.Element {
           <Prose text={text} />
         </p>
       ))}
+      {!!page.fields?.length && <Fields fields={page.fields} results={results} onEnter={enterValue} />}
       <p class="progress">
         <progress max={page.steps.length} aria-label="Finished steps" />
         <b id="progress" role="status" />
         <span>{page.outline}</span>
       </p>
       {page.steps.map((step, index) => (
-        <Step key={index} step={step} number={index + 1} isEditable={page.editableSteps.includes(index + 1)} />
+        <Step
+          key={index}
+          step={step}
+          number={index + 1}
+          isEditable={page.editableSteps.includes(index + 1)}
+          isMade={!!page.madeSteps?.includes(index + 1)}
+        />
       ))}
     </>
   )
@@ -137,9 +194,11 @@ interface StepProps {
   readonly step: PlanPage['steps'][number]
   readonly number: number
   readonly isEditable: boolean
+  /** The files have its edits. */
+  readonly isMade: boolean
 }
 
-function Step({ step: { title, problem, isIrreversible, lines }, number, isEditable }: StepProps): JSX.Element {
+function Step({ step: { title, problem, isIrreversible, lines }, number, isEditable, isMade }: StepProps): JSX.Element {
   const items = buildChecklist(lines.filter(({ label }) => label !== 'Undo'))
   const undo = buildChecklist(lines.filter(({ label }) => label === 'Undo'))
   const lastEdit = isEditable ? items.findLastIndex(({ label }) => label === 'Edit') : -1
@@ -160,7 +219,7 @@ function Step({ step: { title, problem, isIrreversible, lines }, number, isEdita
       </summary>
       <ul class="checklist">
         {items.map((item, index) => (
-          <Item key={index} item={item} id={`item-${number}-${index}`}>
+          <Item key={index} item={item} id={`item-${number}-${index}`} isDone={isMade && item.label === 'Edit'}>
             {index === lastEdit && <PreviewButton step={number} />}
           </Item>
         ))}
@@ -183,14 +242,22 @@ function Step({ step: { title, problem, isIrreversible, lines }, number, isEdita
 interface ItemProps {
   readonly item: ChecklistItem
   readonly id: string
+  readonly isDone: boolean
   readonly children: ComponentChildren
 }
 
-function Item({ item, id, children }: ItemProps): JSX.Element {
+function Item({ item, id, isDone, children }: ItemProps): JSX.Element {
   const { label, status, text } = item
   return (
     <li class={status}>
-      {status === 'task' && <input type="checkbox" id={id} defaultChecked={initiallyTicked.has(id)} />}
+      {status === 'task' && (
+        <input
+          type="checkbox"
+          id={id}
+          class={label === 'Edit' ? 'edit' : undefined}
+          defaultChecked={saved ? initiallyTicked.has(id) : isDone}
+        />
+      )}
       {status === 'note' && <span />}
       {status !== 'task' && status !== 'note' && <StatusSymbol status={status} />}
       <b>{label}</b>
@@ -215,17 +282,19 @@ const Commands = ({ commands, diff }: ChecklistItem): JSX.Element => (
       <pre class="diff">
         {diff.map(({ kind, text }, index) => (
           <span key={index} class={kind}>
-            {text}
+            {fillValues(text, getValues('public'))}
           </span>
         ))}
       </pre>
     )}
-    {commands.map((command, index) => (
-      <div key={index} class="command">
-        <pre>{command}</pre>
-        <CopyButton label="Copy" text={command} />
-      </div>
-    ))}
+    {commands
+      .map(command => fillValues(command, getValues('public')))
+      .map((command, index) => (
+        <div key={index} class="command">
+          <pre>{command}</pre>
+          <CopyButton label="Copy" text={command} />
+        </div>
+      ))}
   </>
 )
 
@@ -246,7 +315,7 @@ function CopyButton({ label, text }: { readonly label: string; readonly text: st
 function PreviewButton({ step }: { readonly step: number }): JSX.Element {
   const preview = (): void => {
     showOutcome(step, 'Review the edits in the Refactor Preview panel, and select Apply.')
-    editor.postMessage({ kind: 'preview', step })
+    editor.postMessage({ kind: 'preview', step, values: getValues('all') })
   }
   return (
     <div class="preview">

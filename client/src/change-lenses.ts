@@ -1,4 +1,4 @@
-/** Code lenses on the changed lines of a comparison: the effect on running nodes, and reverts. */
+/** Code lenses on the changed lines of a comparison: the effect on running nodes, its plan, and reverts. */
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
@@ -8,6 +8,11 @@ import type { ChangeLensItem } from './server-requests.ts'
 
 const applyFixCommand = 'foretell.applyChangeFix'
 type LineFix = ChangeLensItem['fixes'][number]
+
+const toMainCommand = ({ title, rule, plan }: ChangeLensItem): vscode.Command =>
+  plan
+    ? { title: `${title}: show the steps…`, command: 'foretell.openPlan', arguments: [plan] }
+    : { title, command: 'foretell.explainRule', arguments: [rule] }
 
 export function createChangeLensProvider(client: BaseLanguageClient) {
   const changed = new vscode.EventEmitter<void>()
@@ -39,10 +44,7 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
       provideCodeLenses: document =>
         // A line shows its first effect, and a fix if there is room. They stay until the next result.
         [...groupBy(getLines(document), ({ range }) => range.start.line).values()].flatMap(([line]) =>
-          [
-            { title: line!.title, command: 'foretell.explainRule', arguments: [line!.rule] },
-            ...line!.fixes.map(toCommand),
-          ]
+          [toMainCommand(line!), ...line!.fixes.map(toCommand)]
             .slice(0, line!.room)
             .map(command => new vscode.CodeLens(toVsCodeRange(line!), command)),
         ),

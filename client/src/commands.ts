@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, Location, Position } from 'vscode-languageclient'
+import { editPlanName } from '../../server/src/core/format/plan-link.ts'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type { PlanToOpen, WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
 import { openTreeItemFiles } from './cluster-tree.ts'
@@ -72,8 +73,7 @@ export function registerCommands(
     command('foretell.planChangeFor', async (item?: ClusterTreeNode) => plan(item)),
     command('foretell.openPlan', async ({ link, answers, cluster, document }: PlanToOpen & WorkspaceParams) =>
       runPlanChangeCommand(client, plans, {
-        ...answers,
-        procedure: link.procedure,
+        ...(link.isTyped ? { procedure: editPlanName } : { ...answers, procedure: link.procedure }),
         ...(cluster && { cluster }),
         ...(document && { document }),
       }),

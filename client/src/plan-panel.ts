@@ -2,12 +2,14 @@
  * Hosts the checklist of a plan in a webview panel. The checklist does not follow later edits, because the operator may
  * be halfway through it.
  */
+
 import * as vscode from 'vscode'
 import type { WorkspaceEdit as LspWorkspaceEdit } from 'vscode-languageclient'
-import type { MessageFromPlanPage, MessageToPlanPage, SavedPlan } from '../plan/messages.ts'
+import type { EnteredValue } from '../../server/src/lsp/custom-requests.ts'
+import type { FillResult, MessageFromPlanPage, MessageToPlanPage, SavedPlan } from '../plan/messages.ts'
 import type { WizardResult } from './plan-wizard.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import { requestPlan } from './server-requests.ts'
+import { requestFillValue, requestPlan } from './server-requests.ts'
 
 const viewType = 'foretell.plan'
 
@@ -25,12 +27,18 @@ export function createPlanPanels(server: LanguageServerController, extensionUri:
     webview.onDidReceiveMessage(async (message: MessageFromPlanPage) => {
       if (message.kind === 'ready') post({ kind: 'plan', plan })
       else if (message.kind === 'copy') await vscode.env.clipboard.writeText(message.text)
-      else {
-        const outcome = await previewStepEdits(server, plan, message.step).catch(error => {
+      else if (message.kind === 'fill') {
+        const result = await writeValue(server, message.entered).catch(error => {
+          server.client.error('A value of a plan could not be written', error, false)
+          return { problem: 'The value was not written. See the Foretell log for details.' }
+        })
+        post({ kind: 'filled', placeholder: message.entered.field.placeholder, ...result })
+      } else {
+        const outcome = await previewStepEdits(server, plan, message).catch(error => {
           server.client.error('The edits of a plan could not be applied', error, false)
           return 'The edits could not be applied. See the Foretell log for details.'
         })
-        post({ kind: 'outcome', step: message.step, outcome })
+        post({ kind: 'outcome', step: message.step, outcome, isApplied: outcome === appliedMessage })
       }
     })
 
@@ -59,13 +67,33 @@ export function createPlanPanels(server: LanguageServerController, extensionUri:
   }
 }
 
+async function writeValue(
+  { client, whenAnalyzed }: LanguageServerController,
+  entered: EnteredValue,
+): Promise<FillResult> {
+  await whenAnalyzed()
+  const { problem, value, edit } = await requestFillValue(client, entered)
+  if (value === undefined) return { problem }
+  if (edit && !(await vscode.workspace.applyEdit(await client.protocol2CodeConverter.asWorkspaceEdit(edit))))
+    return { problem: 'The files could not be edited.' }
+  return { value, files: Object.keys(edit?.changes ?? {}).length }
+}
+
+const appliedMessage = 'The edits were applied to the workspace. Deploy them as this step describes.'
+
 /** Shows the edits of a step in the refactor preview. Resolves to a message that says what happened. */
-async function previewStepEdits(server: LanguageServerController, plan: SavedPlan, step: number): Promise<string> {
+async function previewStepEdits(
+  server: LanguageServerController,
+  plan: SavedPlan,
+  { step, values }: Extract<MessageFromPlanPage, { kind: 'preview' }>,
+): Promise<string> {
   await server.whenAnalyzed()
   const titles = plan.page.steps.map(({ title }) => title)
-  const { next, page } = await requestPlan(server.client, { ...plan.params, step: titles[step - 1]! })
+  const { next, page } = await requestPlan(server.client, { ...plan.params, values, step: titles[step - 1]! })
   if (!next || next.title !== titles[step - 1]) {
-    const pending = page?.steps.find(({ lines }) => lines.some(({ label }) => label === 'Edit'))
+    const pending = page?.steps.find(
+      ({ lines }, index) => !page.madeSteps?.includes(index + 1) && lines.some(({ label }) => label === 'Edit'),
+    )
     const pendingStep = titles.indexOf(pending?.title ?? '') + 1
     return pendingStep > 0 && pendingStep < step
       ? `Finish step ${pendingStep} first. The files do not have its edits yet.`
@@ -74,7 +102,7 @@ async function previewStepEdits(server: LanguageServerController, plan: SavedPla
   const edit = await server.client.protocol2CodeConverter.asWorkspaceEdit(next.edit)
   requirePreview(edit, `Step ${step}: ${next.title}`, next.edit)
   return (await vscode.workspace.applyEdit(edit, { isRefactoring: true }))
-    ? 'The edits were applied to the workspace. Deploy them as this step describes.'
+    ? appliedMessage
     : 'The edits were not applied.'
 }
 

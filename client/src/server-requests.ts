@@ -47,6 +47,7 @@ const migrateMethod: typeof requests.migrateToVersionRequest = 'foretell/migrate
 const mendMethod: typeof mendRequest = 'foretell/fixUndeployed'
 const statementMethod: typeof statementRequest = 'foretell/prepareUndeployed'
 const setStatementMethod: typeof setStatementRequest = 'foretell/setUndeployed'
+const fillValueMethod: typeof requests.fillValueRequest = 'foretell/fillValue'
 const planMethod: typeof requests.planRequest = 'foretell/plan'
 const compareMethod: typeof requests.compareRequest = 'foretell/compare'
 const initialConfigMethod: typeof requests.initialConfigRequest = 'foretell/initialConfig'
@@ -137,6 +138,13 @@ export function sendStatement(client: BaseLanguageClient, statement: StatementRe
 
 export function requestPlan(client: BaseLanguageClient, params: requests.PlanParams): Promise<requests.PlanResponse> {
   return client.sendRequest(planMethod, params)
+}
+
+export function requestFillValue(
+  client: BaseLanguageClient,
+  params: requests.EnteredValue,
+): Promise<requests.FillValueResponse> {
+  return client.sendRequest(fillValueMethod, params)
 }
 
 export function requestNewCluster(client: BaseLanguageClient, params: NewClusterParams): Promise<NewClusterResponse> {

@@ -198,6 +198,7 @@ const scenarios = {
   'stated-cluster': { write: writeSchema, settings: { 'git.enabled': true }, run: stateTheCluster },
   'schema-one-host': { write: copyOf('samples/one-host'), settings: forPictures, run: gettingStarted },
   readme: { write: copyOf('samples/site-gateways'), run: mendRoute },
+  'running-mesh': { ...(await loadSources('test/e2e/scenarios/running-mesh.ts')) },
   'production-file': { ...(await loadSources('test/e2e/scenarios/production-file.ts')) },
   'broken-quorum': { ...(await loadSources('test/e2e/scenarios/broken-quorum.ts')) },
   'schema-production': { write: writeDevelopmentSchema, run: askAboutProduction },

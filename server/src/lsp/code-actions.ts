@@ -14,7 +14,7 @@ import { unique } from '../core/collections/lists.ts'
 import type { QuickFix } from '../core/editor/editor-types.ts'
 import { getSuppressionActions } from '../core/editor/hide-findings.ts'
 import { getQuickFixes, nameFindings } from '../core/editor/quick-fix.ts'
-import { getRemedyActions } from '../core/editor/remedy-actions.ts'
+import { findEditPlan, getRemedyActions } from '../core/editor/remedy-actions.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
@@ -71,6 +71,7 @@ export function getCodeActions(
       return diagnostic ? [diagnostic] : []
     }
 
+    if (canExplain) actions.push(...offerEditPlan(request, range, context))
     if (canRenameFiles) actions.push(...findingsInRange.flatMap(finding => toRename(finding, request)))
     const remedies = getRemedyActions(snapshot, findingsInRange)
     // A remedy says what it gives up, so it replaces a fix that makes the same edits.
@@ -129,6 +130,20 @@ function listMendActions(
   if (!isInvoked || countMendable(snapshot, snapshot.findings).count === 0) return []
   const title = 'Fix a cluster that has never run… (Foretell)'
   return [{ title, kind: mendActionKind, command: { title, command: mendCommand } }]
+}
+
+/** The steps come before any fix that takes the edit back. */
+function offerEditPlan(
+  { listChanges, snapshot, bindCommand }: LspRequestContext,
+  range: Span,
+  { diagnostics }: CodeActionContext,
+): readonly CodeAction[] {
+  const [plan] = listFindingsInRange(listChanges(), range).flatMap(finding => findEditPlan(snapshot, finding) ?? [])
+  if (!plan) return []
+
+  const title = 'Plan: Show the steps for this edit…'
+  const command = toLspCommand(title, bindCommand({ name: 'foretell.openPlan', arguments: [plan] }))
+  return [{ title, kind: CodeActionKind.QuickFix, isPreferred: true, diagnostics, command }]
 }
 
 /** An error of the comparison holds only for a cluster that has run. */

@@ -14,6 +14,7 @@ import { type FoldedChanges, foldChanges } from '../core/change-review/fold-chan
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { listCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
+import { findEditPlan } from '../core/editor/remedy-actions.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { renderMessage } from '../core/format/compose-message.ts'
@@ -203,15 +204,15 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
         }
       }),
     })),
-    lenses: buildChangeLenses(groups).flatMap(({ span, fixes, ...lens }) => {
+    lenses: buildChangeLenses(groups).flatMap(({ span, fixes, finding, ...lens }) => {
       const location = findLocation(span)
+      const plan = findEditPlan(snapshot, finding)
       const edits = fixes.flatMap(({ title, edits }) => {
         const edit = toWorkspaceEdit(edits, main.toUri)
         return edit ? [{ title, edit }] : []
       })
-      return location
-        ? [{ ...lens, ...location, fixes: edits, room: Math.max(0, maxLensesPerLine - countLenses(span)) }]
-        : []
+      const room = Math.max(plan ? 1 : 0, maxLensesPerLine - countLenses(span))
+      return location ? [{ ...lens, ...location, ...(plan && { plan }), fixes: edits, room }] : []
     }),
   }
 }

@@ -34,7 +34,9 @@ import {
   type ExplainRuleResponse,
   explainRuleRequest,
   type FailureTargetItem,
+  type FillValueResponse,
   failureTargetsRequest,
+  fillValueRequest,
   initialConfigRequest,
   type MigrateResponse,
   migrateToVersionRequest,
@@ -51,6 +53,7 @@ import {
   whatIfRequest,
 } from './custom-requests.ts'
 import { runLspPageCommand } from './editor-commands.ts'
+import { failedFillResponse, handleFillValue } from './fill-value-handler.ts'
 import {
   findJsonStringProperty,
   parseCompareParams,
@@ -67,7 +70,8 @@ import { failedMigrateResponse, handleMigrate } from './migrate-handler.ts'
 import { getSketchSnapshot, handleNewCluster } from './new-cluster-handler.ts'
 import { type NewClusterResponse, newClusterRequest } from './new-cluster-requests.ts'
 import { failedPasteResponse, handlePaste } from './paste-handler.ts'
-import { failedPlanResponse, handlePlanRequest, type RecentPlans, renderRestartPlans } from './plan-handler.ts'
+import type { RecentPlans } from './plan-edits.ts'
+import { failedPlanResponse, handlePlanRequest, renderRestartPlans } from './plan-handler.ts'
 import type { LspRequestRunner } from './request-runner.ts'
 import { getCurrentSnapshot, setUndeployed } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
@@ -227,13 +231,23 @@ function registerUndeployedHandlers(connection: Connection, runner: LspRequestRu
 }
 
 function registerPlanHandler(connection: Connection, { withWorkspace }: LspRequestRunner): void {
+  connection.onRequest(fillValueRequest, (params: unknown) =>
+    withWorkspace<FillValueResponse>('filling in a value', params, failedFillResponse, session =>
+      handleFillValue(session, params),
+    ),
+  )
+
   const recentPlans: RecentPlans = new LruCache(8)
   connection.onRequest(
     planRequest,
     (params: unknown): PlanResponse =>
       withWorkspace('plan', params, failedPlanResponse, session =>
         handlePlanRequest(
-          getAnalysis(session),
+          {
+            ...getAnalysis(session),
+            base: session.base && { name: session.base.name, snapshot: getBaseSnapshot(session)! },
+            today: session.host.today(),
+          },
           parsePlanParams(params),
           path => session.main.toUri(path) ?? pathToUri(session.roots, path),
           recentPlans,

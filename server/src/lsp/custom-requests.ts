@@ -8,7 +8,9 @@
 import type { Diagnostic, WorkspaceEdit } from 'vscode-languageserver'
 import type { FailureKind } from '../core/analysis/network/failure-kinds.ts'
 import type { ChangeGroup } from '../core/change-review/change-groups.ts'
+import type { EnteredValue, MissingValue } from '../core/editor/missing-values.ts'
 import type { PlanToOpen } from '../core/editor/remedy-actions.ts'
+import type { FilledValues } from '../core/format/fill-values.ts'
 import type { PlanPage } from '../core/plans/plan-page.ts'
 import type { PlanQuestion } from '../core/plans/plan-questions.ts'
 import type { ClusterMap } from '../core/reports/cluster-map.ts'
@@ -32,6 +34,8 @@ export const clusterMapsRequest = 'foretell/clusterMaps'
 export const smallestFailureRequest = 'foretell/smallestLoss'
 export const migrateToVersionRequest = 'foretell/migrateToRelease'
 export const planRequest = 'foretell/plan'
+/** Takes an `EnteredValue`. */
+export const fillValueRequest = 'foretell/fillValue'
 export const compareRequest = 'foretell/compare'
 export const initialConfigRequest = 'foretell/initialConfig'
 export const stateFactsRequest = 'foretell/stateFacts'
@@ -172,10 +176,10 @@ export interface MigrateResponse {
   readonly markdown: string
 }
 
-export type { PlanPage, PlanQuestion, PlanToOpen }
+export type { EnteredValue, MissingValue, PlanPage, PlanQuestion, PlanToOpen }
 
 export interface PlanParams extends WorkspaceParams {
-  /** The procedure's name. Without it, the response only lists the procedures. */
+  /** The procedure's name, or `edit` for the edits since the base of the comparison. Without it, the response only lists the procedures. */
   readonly name?: string
   /** The options in command line syntax: `--dc madrid --new db7=10.20.3.11,r1`. */
   readonly options?: string
@@ -186,6 +190,8 @@ export interface PlanParams extends WorkspaceParams {
    * that step, the response has only its edit, in `next`. Otherwise the plan is generated again from the current files.
    */
   readonly step?: string
+  /** The values that `foretell/fillValue` has accepted. The edit in `next` has them in place of their placeholders. */
+  readonly values?: FilledValues
   readonly cluster?: string
 }
 export interface ProcedureItem {
@@ -210,8 +216,15 @@ export interface PlanResponse {
   readonly markdown: string
   /** The next question. If `problem` is set too, the question confirms that the user wants the plan anyway. */
   readonly question?: PlanQuestion
-  /** The checklist as data. `editableSteps` has the numbers of the steps whose edits Foretell can apply. */
-  readonly page?: PlanPage & { readonly editableSteps: readonly number[]; readonly coverage: Coverage }
+  /** The checklist as data. */
+  readonly page?: PlanPage & {
+    /** The numbers of the steps whose edits Foretell can apply. */
+    readonly editableSteps: readonly number[]
+    /** The numbers of the steps whose edits the files have. */
+    readonly madeSteps?: readonly number[]
+    readonly fields?: readonly MissingValue[]
+    readonly coverage: Coverage
+  }
   /** The first step whose file changes have not been applied yet. */
   readonly next?: {
     readonly number: number
@@ -219,6 +232,13 @@ export interface PlanResponse {
     readonly files: number
     readonly edit: WorkspaceEdit
   }
+}
+
+/** The request does not apply the edit, which is missing if no file has the placeholder yet. */
+export interface FillValueResponse {
+  readonly problem?: string
+  readonly value?: string
+  readonly edit?: WorkspaceEdit
 }
 
 export interface CompareParams {
@@ -266,6 +286,8 @@ export interface ChangeLensItem extends LspFileLocation {
   readonly title: string
   readonly rule: string
   readonly fixes: readonly { readonly title: string; readonly edit: WorkspaceEdit }[]
+  /** Set if the edit needs steps. */
+  readonly plan?: PlanToOpen
   /** The number of lenses that fit beside the ordinary ones of the line. */
   readonly room: number
 }

@@ -138,10 +138,14 @@ export function parsePlanParams(value: unknown): PlanParams {
   const [name, options, cluster, step] = ['name', 'options', 'cluster', 'step'].map(key =>
     findJsonStringProperty(value, key),
   )
-  const answers = isRecord(value) && isRecord(value.answers) ? Object.entries(value.answers) : undefined
-  const textAnswers = answers?.filter((entry): entry is [string, string] => typeof entry[1] === 'string')
+  const [answers, values] = ['answers', 'values'].map(key => {
+    const record = isRecord(value) ? value[key] : undefined
+    const isText = (entry: [string, unknown]): entry is [string, string] => typeof entry[1] === 'string'
+    return isRecord(record) ? Object.fromEntries(Object.entries(record).filter(isText)) : undefined
+  })
   return {
-    ...(textAnswers ? { answers: Object.fromEntries(textAnswers) } : {}),
+    ...(answers && { answers }),
+    ...(values && { values }),
     ...(name === undefined ? {} : { name }),
     ...(options === undefined ? {} : { options }),
     ...(step === undefined ? {} : { step }),

@@ -3,8 +3,7 @@
 import { type CancellationToken, type Connection, MessageType, ShowMessageNotification } from 'vscode-languageserver'
 import type { Task } from '../core/control-flow/task.ts'
 import { getLinkTarget, type SourceFile } from '../core/source/source-file.ts'
-import { createSpan } from '../core/source/span.ts'
-import type { TextEdit } from '../core/source/text-edit.ts'
+import { replaceChangedLines } from '../core/source/text-edit.ts'
 import { describeMending, describeRefusal, summarizeMending } from '../core/workspace/mending/describe-mending.ts'
 import { type FixedFileChange, mendCluster } from '../core/workspace/mending/mend-cluster.ts'
 import { selectMendingScope } from '../core/workspace/mending/mending-scope.ts'
@@ -59,7 +58,13 @@ function* handleMend(session: LanguageServerSession, cluster: string | undefined
   )
     return changedResponse
 
-  const edit = changes.length > 0 ? toWorkspaceEdit(changes.map(toEdit), toUri) : undefined
+  const edit =
+    changes.length > 0
+      ? toWorkspaceEdit(
+          changes.map(({ before, after }) => replaceChangedLines(before, after.text)),
+          toUri,
+        )
+      : undefined
   return {
     lines: describeMending(mending, false, path => path),
     summary: summarizeMending(mending),
@@ -74,21 +79,6 @@ const isFirstLink = (file: SourceFile, changes: readonly FixedFileChange[]): boo
     changes.find(({ before }) => before.path === getLinkTarget(file)) ??
     changes.find(({ before }) => getLinkTarget(before) === getLinkTarget(file))
   )?.before === file
-
-/** Replaces the lines from the first that differs to the last, so that cursors and marks elsewhere stay. */
-function toEdit({ before, after }: FixedFileChange): TextEdit {
-  const [oldLines, newLines] = [before, after].map(({ text }) => text.split(/(?<=\n)/)) as [string[], string[]]
-  const shared = Math.min(oldLines.length, newLines.length)
-  let [head, tail] = [0, 0]
-  while (head < shared && oldLines[head] === newLines[head]) head++
-  while (head + tail < shared && oldLines.at(-1 - tail) === newLines.at(-1 - tail)) tail++
-
-  const getOffset = (lineCount: number) => oldLines.slice(0, lineCount).join('').length
-  return {
-    span: createSpan(before, getOffset(head), getOffset(oldLines.length - tail)),
-    newText: newLines.slice(head, newLines.length - tail).join(''),
-  }
-}
 
 /** For editors without the Foretell extension: asks as its command does, and then applies the edit. */
 export async function runMendCommand(

@@ -1,9 +1,14 @@
-/** Handler for `foretell/plan`, which returns the plan of a procedure and the file edits of its next step. */
+/** Handler for `foretell/plan`, which returns the plan of a procedure or of an edit, and the file edits of its next step. */
 
-import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
 import { LruCache } from '../core/cache/lru-cache.ts'
+import { draftNextStep } from '../core/change-review/edit-plan/next-step.ts'
+import { planEdit } from '../core/change-review/edit-plan/plan-edit.ts'
+import { type Revision, resumePlan } from '../core/change-review/edit-plan/resume-plan.ts'
 import { keepBest } from '../core/collections/lists.ts'
+import { ok } from '../core/control-flow/result.ts'
+import { listPlanValues } from '../core/editor/missing-values.ts'
 import { escapeControlCharacters, renderMarkdownText } from '../core/format/escape.ts'
+import { editPlanName } from '../core/format/plan-link.ts'
 import type { Surface } from '../core/format/text.ts'
 import { type Cluster, hasKnownNodes } from '../core/model/cluster/cluster.ts'
 import { canSimulate } from '../core/model/cluster/complete-cluster.ts'
@@ -11,7 +16,8 @@ import { getKnowledge } from '../core/model/cluster/knowledge.ts'
 import { allProcedures, describeProcedure } from '../core/plans/all-procedures.ts'
 import { selectPlanClusters } from '../core/plans/assumed-nodes.ts'
 import { generatePlan } from '../core/plans/generate-plan.ts'
-import type { Plan, PlannedFileChange, PlannedStep } from '../core/plans/plan.ts'
+import type { NamedPlanRequest } from '../core/plans/named-plan.ts'
+import type { Plan } from '../core/plans/plan.ts'
 import { describePlanError } from '../core/plans/plan-error.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
@@ -19,11 +25,12 @@ import { findDataLossQuestion, findNextQuestion } from '../core/plans/plan-quest
 import { parsePlanRequest } from '../core/plans/plan-request.ts'
 import type { Procedure } from '../core/plans/procedure.ts'
 import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
-import type { Snapshot } from '../core/workspace/snapshot.ts'
+import { hasEdits } from '../core/reports/what-if/ask-what-if.ts'
 import type { PlanParams, PlanResponse, ProcedureItem } from './custom-requests.ts'
+import { type EditTarget, findStepEdit, listStepEdits, type RecentPlans } from './plan-edits.ts'
 import { findStaleProblem } from './stale-files.ts'
 import type { Analysis } from './synced-workspace.ts'
-import { toLspRange, type UriResolver } from './to-lsp.ts'
+import type { UriResolver } from './to-lsp.ts'
 
 export const failedPlanResponse: PlanResponse = {
   problem: 'The plan could not be generated. See the Foretell log for details.',
@@ -32,97 +39,112 @@ export const failedPlanResponse: PlanResponse = {
   markdown: '',
 }
 
-interface StepEdits extends Pick<PlannedStep, 'title' | 'files'> {
-  readonly isManual: boolean
+export interface PlanInput extends Analysis {
+  /** The base of the comparison, which the cluster is taken to run. */
+  readonly base?: Revision | undefined
+  readonly today?: string
 }
 
-/**
- * The edits of the plans that the user may be working through, by request. A plan that is generated halfway can lack
- * later steps: once a dead seed is out of the seed lists, nothing shows that its replacement should be a seed again.
- */
-export type RecentPlans = LruCache<string, readonly StepEdits[]>
-
-/** Returns the edit of a step if its files are as the plan expects, and the edits of all earlier steps are made. */
-function findStepEdit(
-  steps: readonly StepEdits[],
-  title: string,
-  { parsed }: Snapshot,
-  toUri: UriResolver,
-): PlanResponse['next'] {
-  const index = steps.findIndex(step => step.title === title)
-  const step = steps[index]
-  const isPending = ({ path, before }: PlannedFileChange) => parsed.get(path)?.file.text === before?.text
-  if (!step || step.isManual || !step.files.every(isPending)) return undefined
-  if (steps.slice(0, index).some(({ files, isManual }) => isManual || files.some(isPending))) return undefined
-  const edit = toPlanEdit(step.files, toUri)
-  return edit && { number: index + 1, title, files: step.files.length, edit }
+const editItem: ProcedureItem = {
+  name: editPlanName,
+  summary: 'Deploy the edits that you have made',
+  title: 'Deploy the edits that you have made',
+  usage: '',
+  keywords: 'the steps for your changes to the files',
+  selects: [],
+  isApplicable: true,
 }
+
+const noBaseProblem =
+  'Foretell cannot see your edit without the deployed files. Run the command "Compare with Branch…" to select them.'
 
 /** Generates a plan, and the edit of the first step that has one. Without a name, only lists the procedures. */
 export function handlePlanRequest(
-  analysis: Analysis,
-  {
-    name,
-    options = '',
-    answers,
-    step,
-    cluster: clusterName,
-    surface = 'editor',
-  }: PlanParams & { readonly surface?: Surface },
+  input: PlanInput,
+  params: PlanParams & { readonly surface?: Surface },
   toUri: UriResolver,
   recentPlans: RecentPlans,
 ): PlanResponse {
-  const { snapshot } = analysis
+  const { name, answers, step, values = {}, cluster: clusterName, surface = 'editor' } = params
+  const { snapshot, base } = input
   const procedure = allProcedures.find(candidate => candidate.name === name)
   const clusters = keepBest(snapshot.clusters.filter(canSimulate), hasKnownNodes)
   const named = snapshot.clusters.filter(other => other.name === (clusterName ?? clusters[0]?.name))
   const [cluster] = procedure ? selectPlanClusters(procedure, {}, named) : named
 
   const listing = {
-    procedures: allProcedures.map(procedure => toProcedureItem(procedure, cluster)),
+    procedures: [
+      ...(base && hasEdits(base.snapshot, snapshot) ? [editItem] : []),
+      ...allProcedures.map(procedure => toProcedureItem(procedure, cluster)),
+    ],
     clusters: clusters.map(cluster => cluster.name),
     markdown: '',
   }
-  const problem = findStaleProblem(analysis)
+  const problem = findStaleProblem(input)
   if (problem) return { ...listing, problem }
   if (name === undefined) return listing
 
   // A step of a plan that is under way gets its edit from the remembered plan, because a new one may lack the step.
   const key = JSON.stringify([name, clusterName, answers])
-  const next = step === undefined ? undefined : findStepEdit(recentPlans.get(key) ?? [], step, snapshot, toUri)
+  const target = { snapshot, toUri, values }
+  const remembered = recentPlans.get(key) ?? []
+  const next = findStepEdit(
+    remembered,
+    remembered.findIndex(({ title }) => title === step),
+    target,
+  )
   if (next) return { ...listing, next }
 
-  if (!procedure) return { ...listing, problem: `Unknown procedure "${name}".` }
-  if (!cluster) return { ...listing, problem: 'No Cassandra cluster was found.' }
+  const outcome =
+    name === editPlanName
+      ? planOwnEdit(input, clusterName, surface)
+      : planProcedure(input, { procedure, cluster }, { ...params, surface })
+  if (!('plan' in outcome)) return { ...listing, ...outcome }
 
-  // Without the wizard's answers, the options come in the syntax of the command line.
-  if (!answers) {
-    const request = parsePlanRequest(options)
-    const result = request.ok ? generatePlan(procedure, request.value, { snapshot, cluster }, surface) : request
-    if (!result.ok) return { ...listing, problem: describePlanError(result.error, 'flags') }
-    return { ...listing, ...describePlan(result.value, snapshot, toUri) }
-  }
+  if (answers && step === undefined) recentPlans.set(key, listStepEdits(outcome.plan))
+  return { ...listing, ...describePlan(outcome, target) }
+}
+
+interface GeneratedPlan {
+  readonly plan: Plan
+  readonly named?: NamedPlanRequest
+}
+
+type PlanOutcome = GeneratedPlan | Pick<PlanResponse, 'problem' | 'question'>
+
+function planOwnEdit({ snapshot, base, today }: PlanInput, cluster: string | undefined, surface: Surface): PlanOutcome {
+  if (!base) return { problem: noBaseProblem }
+  const result = planEdit(base.snapshot, snapshot, { cluster, surface, today })
+  if (!result.ok) return { problem: result.error }
+  return result.value.kind === 'plan' ? { plan: result.value.plan } : { problem: result.value.text }
+}
+
+function planProcedure(
+  { snapshot, base, today }: PlanInput,
+  { procedure, cluster }: { readonly procedure: Procedure | undefined; readonly cluster: Cluster | undefined },
+  { name, options = '', answers, surface }: PlanParams & { readonly surface: Surface },
+): PlanOutcome {
+  if (!procedure) return { problem: `Unknown procedure "${name}".` }
+  if (!cluster) return { problem: 'No Cassandra cluster was found.' }
 
   // The wizard sends all its answers each time, and gets the next question until none is left.
-  const state = findNextQuestion(procedure, cluster, answers)
-  if (!state.ok) return { ...listing, problem: state.error }
-  if ('question' in state.value) return { ...listing, question: state.value.question }
+  const state = answers && findNextQuestion(procedure, cluster, answers)
+  if (state && !state.ok) return { problem: state.error }
+  if (state && 'question' in state.value) return state.value
 
-  const result = generatePlan(procedure, state.value.request, { snapshot, cluster }, surface)
-  if (result.ok && step === undefined)
-    recentPlans.set(
-      key,
-      result.value.steps.map(({ title, files, pendingEdits }) => ({ title, files, isManual: pendingEdits.length > 0 })),
-    )
-  if (result.ok) return { ...listing, ...describePlan(result.value, snapshot, toUri) }
+  // Without the wizard's answers, the options come in the syntax of the command line.
+  const request = state && 'request' in state.value ? ok(state.value.request) : parsePlanRequest(options)
+  if (!request.ok) return { problem: describePlanError(request.error, 'flags') }
+
+  // If the files have some edits of the plan already, it starts before them.
+  const named = { procedure, request: request.value }
+  const started = base && resumePlan(named, snapshot, [base], { cluster: cluster.name, surface, today }).plan
+  const result = started ? ok(started) : generatePlan(procedure, request.value, { snapshot, cluster }, surface)
+  if (result.ok) return { plan: result.value, named }
 
   // If the plan was rejected because it would lose data, one more question lets the user accept that.
-  const question = findDataLossQuestion(result.error)
-  return {
-    ...listing,
-    problem: describePlanError(result.error, 'answers'),
-    ...(question ? { question } : {}),
-  }
+  const question = answers && findDataLossQuestion(result.error)
+  return { problem: describePlanError(result.error, answers ? 'answers' : 'flags'), ...(question && { question }) }
 }
 
 /** Generates a plan as a page, for a client that applies no edits. */
@@ -158,18 +180,28 @@ function toProcedureItem(procedure: Procedure, cluster: Cluster | undefined): Pr
   }
 }
 
-function describePlan(
-  plan: Plan,
-  { coverage }: Snapshot,
-  toUri: UriResolver,
-): Pick<PlanResponse, 'markdown' | 'page' | 'next'> {
-  // Applying only a part of a step's edits would leave the files in a state that was not simulated.
-  const editableSteps = plan.steps.flatMap(({ files, pendingEdits }, index) =>
-    files.length > 0 && pendingEdits.length === 0 ? index + 1 : [],
+/** Returns the edit of the first open step. If the user has changed its files, it is drafted again on those. */
+function findNextEdit({ plan, named }: GeneratedPlan, target: EditTarget): PlanResponse['next'] {
+  const steps = listStepEdits(plan)
+  const index = steps.findIndex(({ files, isManual }) => isManual || files.length > 0)
+  const planned = findStepEdit(steps, index, target)
+  if (planned || !named || !plan.progress) return planned
+
+  const drafted = draftNextStep(plan, named, target.snapshot, plan.cluster)
+  if (!drafted.ok || drafted.value.index !== index) return undefined
+  return findStepEdit(steps.with(index, { ...steps[index]!, files: drafted.value.files }), index, target)
+}
+
+function describePlan(generated: GeneratedPlan, target: EditTarget): Pick<PlanResponse, 'markdown' | 'page' | 'next'> {
+  const { plan } = generated
+  const { coverage } = target.snapshot
+  const editableSteps = listStepEdits(plan).flatMap(({ files, isManual }, index) =>
+    files.length > 0 && !isManual ? index + 1 : [],
   )
-  const number = plan.steps.findIndex(({ files, pendingEdits }) => files.length + pendingEdits.length > 0) + 1
-  const next = plan.steps[number - 1]
-  const edit = next && editableSteps.includes(number) ? toPlanEdit(next.files, toUri) : undefined
+  const madeSteps = (plan.progress?.states ?? []).flatMap((state, index) => (state === 'made' ? index + 1 : []))
+  const fields = listPlanValues(plan, target.snapshot)
+  const next = findNextEdit(generated, target)
+
   const page = buildPlanPage(plan, { isVerbose: true })
   // Commands are copied to a terminal, so they must not hide anything.
   const steps = page.steps.map(step => ({
@@ -182,30 +214,7 @@ function describePlan(
   }))
   return {
     markdown: renderPlanMarkdown(buildPlanPage(plan)) + renderCoverageMarkdown(coverage, plan.surface),
-    page: { ...page, steps, editableSteps, coverage },
-    ...(next && edit ? { next: { number, title: next.title, files: next.files.length, edit } } : {}),
+    page: { ...page, steps, editableSteps, madeSteps, fields, coverage },
+    ...(next && { next }),
   }
-}
-
-/** Converts planned files to a workspace edit. Returns undefined if a file has no URI. */
-function toPlanEdit(files: readonly PlannedFileChange[], toUri: UriResolver): WorkspaceEdit | undefined {
-  const documentChanges: (CreateFile | DeleteFile | TextDocumentEdit)[] = []
-  const start = { line: 0, character: 0 }
-  for (const { path, before, text, edits } of files) {
-    const uri = toUri(path)
-    if (uri === undefined) return undefined
-    const textDocument = { uri, version: null }
-    if (text === undefined) documentChanges.push({ kind: 'delete', uri })
-    else if (before)
-      documentChanges.push({
-        textDocument,
-        edits: edits.map(({ span, newText }) => ({ range: toLspRange(span), newText })),
-      })
-    else
-      documentChanges.push(
-        { kind: 'create', uri },
-        { textDocument, edits: [{ range: { start, end: start }, newText: text }] },
-      )
-  }
-  return { documentChanges }
 }

@@ -3,6 +3,7 @@
  * nodes and offers fixes that revert it.
  */
 
+import type { Finding } from '../findings/finding.ts'
 import { msg } from '../format/message-template.ts'
 import type { Fix } from '../rules/rule.ts'
 import type { Span } from '../source/span.ts'
@@ -13,6 +14,7 @@ export interface ChangeLens {
   /** For example, `Node db1 will not start`. */
   readonly title: string
   readonly rule: string
+  readonly finding: Finding
   readonly fixes: readonly Fix[]
 }
 
@@ -23,13 +25,16 @@ export interface ChangeLens {
 export function buildChangeLenses(groups: readonly ChangeGroup[]): readonly ChangeLens[] {
   return groups.flatMap(({ kind, title, rows }) =>
     rows
-      .flatMap(({ finding }) => (finding?.rule.startsWith('change/') ? finding.occurrences : []))
-      .map(occurrence => {
+      .flatMap(({ finding }) =>
+        finding?.rule.startsWith('change/') ? finding.occurrences.map(occurrence => ({ finding, occurrence })) : [],
+      )
+      .map(({ finding, occurrence }) => {
         const nodes = kind === 'refused' ? listAffectedNodes([occurrence]) : []
         return {
           span: occurrence.span,
           title: nodes.length > 0 ? msg`[Node|Nodes] ${nodes} will not start` : title,
           rule: occurrence.rule,
+          finding,
           fixes: occurrence.fixes(),
         }
       }),

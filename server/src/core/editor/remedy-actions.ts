@@ -1,6 +1,6 @@
 /** Code actions that lead from a finding to its remedies, or to the plan that its help names. */
 import type { Finding } from '../findings/finding.ts'
-import { type PlanLink, toPlanAnswers } from '../format/plan-link.ts'
+import { editPlanName, type PlanLink, toPlanAnswers } from '../format/plan-link.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { allProcedures } from '../plans/all-procedures.ts'
 import type { PlanAnswers } from '../plans/procedure.ts'
@@ -57,6 +57,16 @@ export const toPlanToOpen = (link: PlanLink, cluster: Cluster | undefined): Plan
   answers: toPlanAnswers(link),
   ...(cluster && { cluster: cluster.name }),
 })
+
+/** Returns the plan for a finding of the comparison that asks for steps. It starts from the base, and needs no answers. */
+export function findEditPlan(snapshot: Snapshot, finding: Finding): PlanToOpen | undefined {
+  // These have so few steps that their help lists them, and names no plan.
+  const { rule, entities, plan } = finding
+  const isNewReplication = rule === 'change/replicas-moved' && entities.some(({ kind }) => kind === 'keyspace')
+  if (!plan?.isTyped && !isNewReplication && rule !== 'change/node-joining') return undefined
+
+  return toPlanToOpen({ procedure: editPlanName, options: {}, isTyped: true }, findFindingCluster(snapshot, finding))
+}
 
 export function findFindingCluster(
   { clusters }: Snapshot,

@@ -18,6 +18,9 @@ export interface PlanLink {
   readonly cluster?: string
 }
 
+/** Stands for a procedure where the edit itself decides the steps. */
+export const editPlanName = 'edit'
+
 /** Lists the arguments of `foretell plan`. */
 export function listPlanArguments({ procedure, options }: PlanLink): readonly string[] {
   return [procedure, ...Object.entries(options).flatMap(([key, value]) => [`--${key}`, value])]

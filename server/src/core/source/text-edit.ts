@@ -1,6 +1,6 @@
 /** Text edits, each of which replaces a span of a file, and the function that applies them. */
 import type { SourceFile } from './source-file.ts'
-import type { Span } from './span.ts'
+import { createSpan, type Span } from './span.ts'
 
 export interface TextEdit {
   readonly span: Span
@@ -25,4 +25,19 @@ export function applyEdits(file: SourceFile, edits: readonly TextEdit[]): string
     offset = edit.span.end
   }
   return result + file.text.slice(offset)
+}
+
+/** Replaces the lines from the first that differs to the last, so that cursors and marks elsewhere stay. */
+export function replaceChangedLines(file: SourceFile, newText: string): TextEdit {
+  const [oldLines, newLines] = [file.text, newText].map(text => text.split(/(?<=\n)/)) as [string[], string[]]
+  const shared = Math.min(oldLines.length, newLines.length)
+  let [head, tail] = [0, 0]
+  while (head < shared && oldLines[head] === newLines[head]) head++
+  while (head + tail < shared && oldLines.at(-1 - tail) === newLines.at(-1 - tail)) tail++
+
+  const getOffset = (lineCount: number) => oldLines.slice(0, lineCount).join('').length
+  return {
+    span: createSpan(file, getOffset(head), getOffset(oldLines.length - tail)),
+    newText: newLines.slice(head, newLines.length - tail).join(''),
+  }
 }

@@ -36,10 +36,10 @@ export function preparePlaceholderRename(
   return ok({ span: resolveOrigin(placeholder.span), name, kind: 'placeholder', scope: undefined, rename })
 }
 
-const parsePublicKey = (text: string): Result<string> =>
+export const parsePublicKey = (text: string): Result<string> =>
   isWireGuardKey(text) ? ok(text) : err('Enter a public key in the format that `wg pubkey` prints.')
 
-function parseHost(text: string): Result<string> {
+export function parseHost(text: string): Result<string> {
   const bare = text.replace(/^\[|\]$/g, '')
   const address = parseIpAddress(bare)
   if (address) return ok(address.family === 6 ? `[${bare}]` : bare)

@@ -124,7 +124,7 @@ export function buildWhatIfMaps(snapshot: Snapshot, question: WhatIfQuestion): r
 }
 
 /** A file that is merely open, and has nothing to do with the cluster, is no edit. */
-function hasEdits(base: Snapshot, { parsed }: Snapshot): boolean {
+export function hasEdits(base: Snapshot, { parsed }: Snapshot): boolean {
   return (
     [...base.parsed].some(([path, { file }]) => parsed.get(path)?.file.text !== file.text) ||
     [...parsed].some(([path, { kind }]) => kind !== 'unrecognised' && !base.parsed.has(path))

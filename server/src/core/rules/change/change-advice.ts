@@ -1,7 +1,7 @@
 /** Message text, spans and revert fixes that the change/* rules share. */
 
 import type { PlanLink } from '../../format/plan-link.ts'
-import { bySurface, capitalizeText, namePlanLink, type Text, text } from '../../format/text.ts'
+import { capitalizeText, namePlanLink, type Text, text } from '../../format/text.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
@@ -41,8 +41,7 @@ export function describeNodeCapitalized(node: Node): Text {
   return capitalizeText(nameNode(node))
 }
 
-/** The help for an edit that must be split into the steps of a plan. In the editor, that starts before the edit. */
+/** The help for an edit that must be split into the steps of a plan. */
 export function referToPlan(link: PlanLink): Text {
-  const start = bySurface('Do not deploy this edit by itself, but follow', 'Revert the edit, and follow')
-  return text`${start} ${namePlanLink({ ...link, isTyped: true })}`
+  return text`Do not deploy this edit by itself, but follow ${namePlanLink({ ...link, isTyped: true })}`
 }
