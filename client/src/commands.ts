@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, Location, Position } from 'vscode-languageclient'
-import { editPlanName } from '../../server/src/core/format/plan-link.ts'
+import { editPlanName, firstStartPlanName } from '../../server/src/core/format/plan-link.ts'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type { PlanToOpen, WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
 import { openTreeItemFiles } from './cluster-tree.ts'
@@ -19,7 +19,7 @@ import { createProjectConfig } from './project-config.ts'
 import { explainRule, showKeyspace, showWholeHover } from './report-commands.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
-import type { ClusterTreeNode, SimulateParams } from './server-requests.ts'
+import { type ClusterTreeNode, requestPlan, type SimulateParams } from './server-requests.ts'
 import type { UndeployedAnswer } from './undeployed-answer.ts'
 import { migrateToVersion, setCassandraVersion } from './version-picker.ts'
 import type { WhatIfPanel } from './what-if-panel.ts'
@@ -67,7 +67,11 @@ export function registerCommands(
     command('foretell.setCassandraRelease', setCassandraVersion),
     command('foretell.migrateToRelease', async () => migrateToVersion(client, reports)),
     command('foretell.fixUndeployed', async () => fixUndeployedCluster(client, undeployed)),
-    command('foretell.markUndeployed', async (cluster?: string) => void (await undeployed.ask(cluster))),
+    command('foretell.markUndeployed', async (cluster?: string) => {
+      // A fix or the map names its cluster, and only wants the answer.
+      const isMarked = (cluster === undefined && undeployed.isReady()) || (await undeployed.ask(cluster))
+      if (isMarked && cluster === undefined) await showFirstStart(client, plans)
+    }),
     command('foretell.withdrawUndeployed', undeployed.withdraw),
     command('foretell.planChange', async () => plan()),
     command('foretell.planChangeFor', async (item?: ClusterTreeNode) => plan(item)),
@@ -84,7 +88,9 @@ export function registerCommands(
     command('foretell.createConfig', async () => createProjectConfig(server)),
     command('foretell.stateFacts', async (request: StateRequest) => openFactLines(client, request)),
     command('foretell.showDetails', async (params: object) => showWholeHover(client, reports, params)),
-    command('foretell.newCluster', async (shown?: ShownSketch) => runNewClusterCommand(client, whatIf, storage, shown)),
+    command('foretell.newCluster', async (shown?: ShownSketch) =>
+      runNewClusterCommand(client, { whatIf, undeployed }, storage, shown),
+    ),
     command('foretell.openSample', async () => openExample(extensionUri, ['samples', 'lessons'])),
     command('foretell.getStarted', openWalkthrough),
     command('foretell.showPlaces', async (uri: string, position: Position, locations: Location[]) =>
@@ -93,7 +99,7 @@ export function registerCommands(
     command('foretell.openLesson', async () => openExample(extensionUri, ['lessons'])),
     command('foretell.restartServer', async () => server.restart()),
     command('foretell.showLog', async () => client.outputChannel.show()),
-    command('foretell.menu', async () => showMenu(client.isRunning())),
+    command('foretell.menu', async () => showMenu(client.isRunning(), undeployed.isReady())),
   ]
 }
 
@@ -137,6 +143,13 @@ function toSimulateParams(argument: Partial<SimulateParams> | ClusterTreeNode | 
     ...(argument.loseId ? { lose: [argument.loseId] } : {}),
     ...(argument.kind === 'keyspace' ? { keyspace: argument.name } : {}),
   }
+}
+
+async function showFirstStart(client: BaseLanguageClient, plans: PlanPanels): Promise<void> {
+  const params = { name: firstStartPlanName }
+  const response = await requestPlan(client, params)
+  if (response.page) plans.show({ params, response })
+  else void vscode.window.showInformationMessage(response.problem!.replaceAll('`', ''))
 }
 
 async function askForFailure(client: BaseLanguageClient, whatIf: WhatIfPanel): Promise<void> {
@@ -193,7 +206,12 @@ const stoppedMenu: typeof menu = [
   { label: '$(output) Show log', command: 'foretell.showLog' },
 ]
 
-async function showMenu(isRunning: boolean): Promise<void> {
-  const picked = await vscode.window.showQuickPick(isRunning ? menu : stoppedMenu, { title: 'Foretell' })
+const firstStartItem = { label: '$(rocket) Show the steps of the first start', command: 'foretell.markUndeployed' }
+
+async function showMenu(isRunning: boolean, isReadyToStart: boolean): Promise<void> {
+  const items: typeof menu = isReadyToStart
+    ? [firstStartItem, ...menu.filter(({ command }) => command !== firstStartItem.command)]
+    : menu
+  const picked = await vscode.window.showQuickPick(isRunning ? items : stoppedMenu, { title: 'Foretell' })
   if (picked) await vscode.commands.executeCommand(picked.command, picked.text)
 }

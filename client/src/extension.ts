@@ -128,5 +128,5 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
   )
 
   void detectEmptyFolder()
-  void showClusterIfJustWritten(whatIf, context.globalState)
+  void showClusterIfJustWritten({ whatIf, undeployed }, context.globalState)
 }

@@ -1,4 +1,5 @@
 /** The *New Cluster…* command. It shows a sketch in the what-if panel, whose button then writes the files. */
+
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import {
@@ -9,6 +10,7 @@ import {
 import { splitPairList } from '../../server/src/core/strings/split-list.ts'
 import type { NewClusterParams, NewClusterResponse } from '../../server/src/lsp/new-cluster-requests.ts'
 import { requestClusterMaps, requestNewCluster } from './server-requests.ts'
+import type { UndeployedAnswer } from './undeployed-answer.ts'
 import { defaultSketch, type WhatIfPanel } from './what-if-panel.ts'
 
 const title = 'New Cluster'
@@ -53,19 +55,24 @@ export interface ShownSketch extends Pick<NewClusterParams, 'replication' | 'tri
   readonly write?: boolean
 }
 
+interface Views {
+  readonly whatIf: WhatIfPanel
+  readonly undeployed: UndeployedAnswer
+}
+
 export async function runNewClusterCommand(
   client: BaseLanguageClient,
-  whatIf: WhatIfPanel,
+  views: Views,
   storage: vscode.Memento,
   shown: ShownSketch | undefined,
 ): Promise<void> {
   const { sketch, write, replication, trial } = shown ?? {}
   const datacenters = write && sketch ? sketch : await askForDatacenters(client, sketch ?? defaultSketch)
   if (datacenters === undefined) return
-  if (!write) return whatIf.show({ sketch: datacenters, lose: [] })
+  if (!write) return views.whatIf.show({ sketch: datacenters, lose: [] })
 
   const params = await askForDesign(client, { datacenters, replication, trial })
-  if (params) await writeNewCluster(client, whatIf, storage, params)
+  if (params) await writeNewCluster(client, views, storage, params)
 }
 
 function askForDatacenters(client: BaseLanguageClient, value: string): Thenable<string | undefined> {
@@ -109,7 +116,7 @@ async function askForDesign(
 
 async function writeNewCluster(
   client: BaseLanguageClient,
-  whatIf: WhatIfPanel,
+  views: Views,
   storage: vscode.Memento,
   params: NewClusterParams,
 ): Promise<void> {
@@ -121,7 +128,7 @@ async function writeNewCluster(
     () => requestNewCluster(client, { ...params, folder: folder.toString() }),
   )
   if (problem !== undefined) return void vscode.window.showErrorMessage(problem)
-  if (emptyFolder) return showReadmeAndMap(whatIf, folder)
+  if (emptyFolder) return showWrittenCluster(views, folder)
   await storage.update(writtenFolderKey, folder.toString())
   const forceNewWindow = vscode.workspace.workspaceFolders !== undefined
   await vscode.commands.executeCommand('vscode.openFolder', folder, { forceNewWindow })
@@ -130,14 +137,15 @@ async function writeNewCluster(
 /** Opening a folder starts the extension anew, so the window that wrote it leaves a note for the one that shows it. */
 const writtenFolderKey = 'foretell.writtenFolder'
 
-export async function showClusterIfJustWritten(whatIf: WhatIfPanel, storage: vscode.Memento): Promise<void> {
+export async function showClusterIfJustWritten(views: Views, storage: vscode.Memento): Promise<void> {
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri
   if (!folder || storage.get(writtenFolderKey) !== folder.toString()) return
   await storage.update(writtenFolderKey, undefined)
-  await showReadmeAndMap(whatIf, folder)
+  await showWrittenCluster(views, folder)
 }
 
-async function showReadmeAndMap(whatIf: WhatIfPanel, folder: vscode.Uri): Promise<void> {
+async function showWrittenCluster({ whatIf, undeployed }: Views, folder: vscode.Uri): Promise<void> {
+  undeployed.markNewCluster()
   const options = { preview: false, viewColumn: vscode.ViewColumn.One }
   await vscode.window.showTextDocument(vscode.Uri.joinPath(folder, 'README.md'), options)
   whatIf.show({ lose: [] }, true)

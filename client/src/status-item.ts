@@ -35,6 +35,12 @@ interface StatusItemContent {
   readonly label: string
 }
 
+const isReadyToStart = (state: LanguageServerState): boolean =>
+  state.kind === 'ready' &&
+  !state.status.staleFiles &&
+  state.status.undeployed?.state === 'holds' &&
+  state.status.undeployed.isReady === true
+
 function describeServerState(state: LanguageServerState): StatusItemContent {
   if (state.kind === 'ready') {
     const { atLeast, errors, warnings, coverage, staleFiles } = state.status
@@ -45,9 +51,10 @@ function describeServerState(state: LanguageServerState): StatusItemContent {
     const notes = `${staleFiles ? ', from before the edit' : ''}${gaps}`
     const location = datacenters > 0 ? ` in ${pluralize(datacenters, 'datacenter')}` : ''
     const text = nodes > 0 ? size + location : 'Foretell'
-    const label = `Foretell: ${size}, ${pluralize(errors, 'error')}, ${pluralize(warnings, 'warning')}${notes}`
+    const ready = isReadyToStart(state) ? 'Ready to start: ' : ''
+    const label = `Foretell: ${ready}${size}, ${pluralize(errors, 'error')}, ${pluralize(warnings, 'warning')}${notes}`
     return {
-      text: `$(${staleFiles ? 'history' : 'telescope'}) ${text}${notes}`,
+      text: `$(${staleFiles ? 'history' : 'telescope'}) ${ready}${text}${notes}`,
       tooltip: buildTooltip(state.status),
       label,
     }

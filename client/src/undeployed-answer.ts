@@ -11,7 +11,11 @@ import { requestStatement, sendStatement } from './server-requests.ts'
 export interface UndeployedAnswer extends vscode.Disposable {
   /** Asks, unless the answer holds already. Returns the cluster, or undefined if it may have run. */
   ask(cluster?: string): Promise<{ readonly cluster: string | undefined } | undefined>
+  /** Gives the answer without asking, for the cluster that was just written into the empty workspace. */
+  markNewCluster(): void
   withdraw(): Promise<void>
+  /** The answer holds, and the cluster has no error. */
+  isReady(): boolean
 }
 
 interface StoredAnswer {
@@ -29,6 +33,8 @@ export function createUndeployedAnswer(server: LanguageServerController, storage
   const item = createAnswerItem()
   let status: UndeployedStatus | undefined
   let isSent = false
+  /** Until when a cluster that appears is the one that was just written. */
+  let newClusterDeadline = 0
 
   const read = () => storage.get<StoredAnswer>(storageKey)
   const store = async (answer: StoredAnswer | undefined) => {
@@ -38,6 +44,15 @@ export function createUndeployedAnswer(server: LanguageServerController, storage
   const withdraw = () => store(undefined)
 
   const update = async () => {
+    // The server reads the written files a little later.
+    if (Date.now() < newClusterDeadline && client.isRunning()) {
+      const { statement } = await requestStatement(client, undefined)
+      if (!statement?.addresses?.length) return
+      newClusterDeadline = 0
+      isSent = true
+      return store({ statement, expires: Date.now() + week })
+    }
+
     const answer = read()
     if (!answer) return
     if (status?.state === 'has-run' || Date.now() >= answer.expires) return withdraw()
@@ -76,7 +91,12 @@ export function createUndeployedAnswer(server: LanguageServerController, storage
 
   return {
     ask,
+    markNewCluster() {
+      newClusterDeadline = Date.now() + minute
+      updateInBackground()
+    },
     withdraw,
+    isReady: () => status?.state === 'holds' && status.isReady === true,
     dispose() {
       clearInterval(timer)
       vscode.Disposable.from(subscription, item).dispose()

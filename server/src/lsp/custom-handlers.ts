@@ -247,6 +247,7 @@ function registerPlanHandler(connection: Connection, { withWorkspace }: LspReque
             ...getAnalysis(session),
             base: session.base && { name: session.base.name, snapshot: getBaseSnapshot(session)! },
             today: session.host.today(),
+            undeployed: session.undeployed,
           },
           parsePlanParams(params),
           path => session.main.toUri(path) ?? pathToUri(session.roots, path),

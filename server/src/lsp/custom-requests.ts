@@ -179,7 +179,10 @@ export interface MigrateResponse {
 export type { EnteredValue, MissingValue, PlanPage, PlanQuestion, PlanToOpen }
 
 export interface PlanParams extends WorkspaceParams {
-  /** The procedure's name, or `edit` for the edits since the base of the comparison. Without it, the response only lists the procedures. */
+  /**
+   * The procedure's name, `edit` for the edits since the base of the comparison, or `first-start` for a cluster that
+   * has never run. Without it, the response only lists the procedures.
+   */
   readonly name?: string
   /** The options in command line syntax: `--dc madrid --new db7=10.20.3.11,r1`. */
   readonly options?: string

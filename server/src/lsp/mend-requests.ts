@@ -31,4 +31,5 @@ export interface StatementResponse extends Pick<MendResponse, 'problem' | 'clust
 
 /** `has-run` means that the files or the pasted output now disprove the statement, so the client must forget it. */
 export type UndeployedStatus =
-  { readonly state: 'holds'; readonly cluster?: string; readonly title?: string } | { readonly state: 'has-run' }
+  | { readonly state: 'holds'; readonly cluster?: string; readonly title?: string; readonly isReady?: true }
+  | { readonly state: 'has-run' }

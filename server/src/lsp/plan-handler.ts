@@ -8,7 +8,7 @@ import { keepBest } from '../core/collections/lists.ts'
 import { ok } from '../core/control-flow/result.ts'
 import { listPlanValues } from '../core/editor/missing-values.ts'
 import { escapeControlCharacters, renderMarkdownText } from '../core/format/escape.ts'
-import { editPlanName } from '../core/format/plan-link.ts'
+import { editPlanName, firstStartPlanName } from '../core/format/plan-link.ts'
 import type { Surface } from '../core/format/text.ts'
 import { type Cluster, hasKnownNodes } from '../core/model/cluster/cluster.ts'
 import { canSimulate } from '../core/model/cluster/complete-cluster.ts'
@@ -26,7 +26,9 @@ import { parsePlanRequest } from '../core/plans/plan-request.ts'
 import type { Procedure } from '../core/plans/procedure.ts'
 import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
 import { hasEdits } from '../core/reports/what-if/ask-what-if.ts'
+import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
 import type { PlanParams, PlanResponse, ProcedureItem } from './custom-requests.ts'
+import { buildFirstStartPage } from './first-start-page.ts'
 import { type EditTarget, findStepEdit, listStepEdits, type RecentPlans } from './plan-edits.ts'
 import { findStaleProblem } from './stale-files.ts'
 import type { Analysis } from './synced-workspace.ts'
@@ -43,6 +45,7 @@ export interface PlanInput extends Analysis {
   /** The base of the comparison, which the cluster is taken to run. */
   readonly base?: Revision | undefined
   readonly today?: string
+  readonly undeployed?: UndeployedStatement | undefined
 }
 
 const editItem: ProcedureItem = {
@@ -83,6 +86,7 @@ export function handlePlanRequest(
   const problem = findStaleProblem(input)
   if (problem) return { ...listing, problem }
   if (name === undefined) return listing
+  if (name === firstStartPlanName) return { ...listing, ...buildFirstStartPage(snapshot, input.undeployed) }
 
   // A step of a plan that is under way gets its edit from the remembered plan, because a new one may lack the step.
   const key = JSON.stringify([name, clusterName, answers])

@@ -17,6 +17,7 @@ import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
 import { getAnalysis } from './analysis.ts'
+import { isReadyToStart } from './first-start-page.ts'
 import { findJsonStringProperty } from './from-lsp.ts'
 import type { StatementResponse, UndeployedStatus } from './mend-requests.ts'
 import type { LanguageServerSession } from './session-state.ts'
@@ -34,7 +35,12 @@ export function handleStatementRequest(session: LanguageServerSession, params: u
 }
 
 const paramsSchema = z.object({
-  statement: z.object({ name: z.string(), nodes: z.array(z.string()), otherNodes: z.array(z.string()) }),
+  statement: z.object({
+    name: z.string(),
+    nodes: z.array(z.string()),
+    otherNodes: z.array(z.string()),
+    addresses: z.optional(z.array(z.string())),
+  }),
 })
 
 /** Anything but a valid statement withdraws the previous one. */
@@ -50,7 +56,13 @@ export function describeStatement(
 
   const scope = findUndeployedScope(snapshot, undeployed)
   const name = scope?.cluster?.name
-  return scope && { state: 'holds', ...(name !== undefined && { cluster: name, title: formatClusterName(name) }) }
+  return (
+    scope && {
+      state: 'holds',
+      ...(name !== undefined && { cluster: name, title: formatClusterName(name) }),
+      ...(isReadyToStart(snapshot, undeployed) && { isReady: true }),
+    }
+  )
 }
 
 /** Returns the base revision, in which the files of a cluster that has never run are as they are now. */

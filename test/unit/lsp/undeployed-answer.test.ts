@@ -3,10 +3,18 @@
 import { afterEach, expect, test } from 'vitest'
 import type { CodeAction } from 'vscode-languageserver'
 import { ok } from '../../../server/src/core/control-flow/result.ts'
-import { type CompareResponse, compareRequest, whatIfRequest } from '../../../server/src/lsp/custom-requests.ts'
+import { describeFirstStart } from '../../../server/src/core/reports/first-start.ts'
+import {
+  type CompareResponse,
+  compareRequest,
+  type PlanResponse,
+  planRequest,
+  whatIfRequest,
+} from '../../../server/src/lsp/custom-requests.ts'
 import { type StatementResponse, setStatementRequest, statementRequest } from '../../../server/src/lsp/mend-requests.ts'
 import type { WhatIfEditorResponse } from '../../../server/src/lsp/what-if-handler.ts'
 import { type Files, healthy, spoil } from '../../scenarios/mending/first-draft.ts'
+import { load } from '../../support/ask-panel.ts'
 import { type LspSession, startLspSession } from './lsp-session.ts'
 
 let lsp: LspSession
@@ -110,4 +118,39 @@ test('a remedy of the panel is only its edit while the answer holds', async () =
   await answer()
   const remedy = await readRemedy()
   expect([remedy.title, remedy.condition, remedy.plan]).toEqual([expect.stringContaining('RF 3'), undefined, undefined])
+})
+
+test('without an error, it is ready to start, and the page has the lines of the command line', async () => {
+  await start(healthy, healthy)
+  const requestPage = () => lsp.request<PlanResponse>(planRequest, { name: 'first-start' })
+  expect((await requestPage()).page).toBeUndefined()
+
+  expect((await answer()).undeployed).toMatchObject({ isReady: true })
+  const { statement } = await lsp.request<StatementResponse>(statementRequest, {})
+  const snapshot = load(Object.entries(healthy).map(([path, text]) => ({ path, text })))
+  const { checklist, steps } = describeFirstStart(snapshot, statement, String)!
+  const shown = (await requestPage()).page!.steps.flatMap(({ lines }) => lines.map(({ text }) => text))
+  expect(shown.toSorted()).toEqual([...checklist, ...steps].sort())
+
+  const path = 'graz3/cassandra.yaml'
+  expect((await lsp.open(path, `${healthy[path]}num_tokenz: 4\n`)).undeployed).not.toHaveProperty('isReady')
+  expect((await requestPage()).problem).toContain('not ready to start')
+})
+
+test.each([
+  ['its name', [['cassandra.yaml', 'Trams', 'Buses']], 'holds'],
+  ['its addresses', [['', /10\.44\./g, '10.45.']], 'holds'],
+  [
+    'both',
+    [
+      ['cassandra.yaml', 'Trams', 'Buses'],
+      ['', /10\.44\./g, '10.45.'],
+    ],
+    'has-run',
+  ],
+] as const)('the answer after a change of %s', async (_, mistakes, state) => {
+  await start(withoutTunnels, withoutTunnels)
+  let status = await answer()
+  for (const [path, text] of Object.entries(spoil(mistakes, withoutTunnels))) status = await lsp.open(path, text)
+  expect(status.undeployed?.state).toBe(state)
 })

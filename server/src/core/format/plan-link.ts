@@ -21,6 +21,9 @@ export interface PlanLink {
 /** Stands for a procedure where the edit itself decides the steps. */
 export const editPlanName = 'edit'
 
+/** Stands for a procedure where the editor asks for the first start of a cluster. */
+export const firstStartPlanName = 'first-start'
+
 /** Lists the arguments of `foretell plan`. */
 export function listPlanArguments({ procedure, options }: PlanLink): readonly string[] {
   return [procedure, ...Object.entries(options).flatMap(([key, value]) => [`--${key}`, value])]

@@ -2,6 +2,7 @@
 
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { ok, type Result } from '../../control-flow/result.ts'
+import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import {
   listMendableClusters,
@@ -21,6 +22,8 @@ export interface UndeployedScope extends MendingScope {
 const identifyNodes = ({ nodes }: Cluster): readonly string[] =>
   nodes.map(({ name, span }) => `${name} ${span.file.path}`)
 
+const listAddresses = ({ nodes }: Cluster): readonly string[] => nodes.flatMap(({ knownAddresses }) => knownAddresses)
+
 /** Refuses if it is unclear which cluster is meant, or if the files show that it has run. */
 export function stateUndeployed(
   snapshot: Snapshot,
@@ -33,6 +36,7 @@ export function stateUndeployed(
   return ok({
     name: selected?.name ?? '',
     nodes: selected ? identifyNodes(selected) : [],
+    addresses: selected ? listAddresses(selected) : [],
     otherNodes: snapshot.clusters.filter(cluster => cluster !== selected).flatMap(identifyNodes),
   })
 }
@@ -64,7 +68,19 @@ const resolveStatement = memoizeWithKey(
 
 export function isDisproved(snapshot: Snapshot, statement: UndeployedStatement): boolean {
   const cluster = findStatedCluster(snapshot, statement)
-  return cluster !== undefined && findRunSign(cluster) !== undefined
+  return cluster !== undefined && (findRunSign(cluster) !== undefined || isOtherCluster(cluster, statement))
+}
+
+/** Another branch may have production in the same folders. A draft gets a new name or new addresses, but rarely both. */
+function isOtherCluster(cluster: Cluster, { name, addresses = [] }: UndeployedStatement): boolean {
+  const current = listAddresses(cluster).filter(address => !isLoopback(address))
+  const earlier = addresses.filter(address => !isLoopback(address))
+  return (
+    cluster.name !== name &&
+    earlier.length > 0 &&
+    current.length > 0 &&
+    !current.some(address => earlier.includes(address))
+  )
 }
 
 /** Checks that no other cluster uses a file, so that no running node gets its edits. */
