@@ -23,6 +23,7 @@ interface FieldsProps {
 
 export const Fields = ({ fields, results, onEnter }: FieldsProps): JSX.Element => (
   <div class="fields">
+    <p>Enter each missing value here as soon as you know it. Foretell writes it in place of all its placeholders.</p>
     {fields.map((field, index) => {
       const result = results[field.placeholder] ?? {}
       const status = result.problem ? 'fails' : result.value && 'holds'

@@ -81,7 +81,9 @@ export async function run(stage: Stage): Promise<void> {
     await pictureAtBothWidths('refused')
 
     await plan.getByLabel('Public key of db7').press('End')
-    await page.keyboard.type('=\t198.51.100.14\n')
+    await page.keyboard.type('=')
+    await page.keyboard.press('Tab')
+    await page.keyboard.type('198.51.100.14\n')
     await plan.locator('.fields .holds').nth(1).waitFor()
     await applyEdits('add-node')
     await picture('applied')
