@@ -34,8 +34,7 @@ export function listStepEdits({ steps, progress }: Plan): readonly StepEdits[] {
 
   return steps.map(({ title, files, pendingEdits }, index) => {
     if (isDone(index)) return { title, files: [], isManual: false }
-    const isPassed = steps.some((_, later) => later > index && isDone(later))
-    return { title, files, isManual: pendingEdits.length > 0 || (files.length > 0 && (isPassed || hasWrongEdit)) }
+    return { title, files, isManual: pendingEdits.length > 0 || (files.length > 0 && hasWrongEdit) }
   })
 }
 

@@ -180,6 +180,8 @@ export async function planWizard({ editor, folder, step, picture, status, whatIf
   await step('the checklist keeps its ticks after a reload', async () => {
     // Unlike the browser's reload, the command first saves the list of open editors.
     await Promise.all([page.waitForEvent('load'), runCommand('Developer: Reload Window')])
-    await plan.getByRole('checkbox', { checked: true }).waitFor()
+    // The user has ticked one, and the applied edit the other.
+    await plan.getByRole('checkbox', { checked: true }).nth(1).waitFor()
+    assert.equal(await plan.getByRole('checkbox', { checked: true }).count(), 2)
   })
 }

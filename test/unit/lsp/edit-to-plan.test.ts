@@ -176,3 +176,47 @@ test('a wrong key or address is refused, and is not repeated', async () => {
   )
   expect(await fill({ ...key!, key: 'PrivateKey' }, privateKey, { partner: publicKey })).toEqual({ value: privateKey })
 })
+
+test('a copied host has a lens, and its plan says which files must wait', async () => {
+  await start()
+  for (const name of ['cassandra.yaml', 'cassandra-rackdc.properties']) {
+    const text = sample[`amsterdam/db3/${name}`]!.replace(/(?<=_address: )10\.20\.1\.13/g, '10.20.1.14')
+    await type(`amsterdam/db7/${name}`, text)
+  }
+  expect((await compare()).lenses.filter(({ plan }) => plan)).not.toEqual([])
+
+  const { page, problem } = await plan({ name: 'edit', answers: {} })
+  expect(problem).toBeUndefined()
+  expect(page!.summary.map(({ text }) => text)).toContain('Do not deploy the Cassandra files of db7 before step 2.')
+  expect(page!.fields!.map(({ key }) => key)).toEqual(['PublicKey', 'Endpoint'])
+  const { next } = await plan({ name: 'edit', answers: {}, step: page!.steps[0]!.title })
+  expect(next).toMatchObject({ number: 1, files: 7 })
+})
+
+test('a private key goes into the file of its host, and into no page', async () => {
+  const oldKey = `${'c'.repeat(42)}E=`
+  const publicKeys = [...sample['amsterdam/db1/wg0.conf']!.matchAll(/PublicKey = (.*)/g)].map(([, text]) => text!)
+  const inline = { ...sample }
+  for (const [index, key] of [oldKey, `${'d'.repeat(42)}E=`].entries())
+    for (const [path, text] of Object.entries(inline))
+      inline[path] = path.endsWith(`db${index + 2}/wg0.conf`)
+        ? text.replace(/PostUp = .*/, `PrivateKey = ${key}`)
+        : text.replace(publicKeys[index]!, derivePublicKey(key)!)
+  await start(inline)
+  const rotation = { name: 'rotate-key', answers: { node: 'db2' } }
+  const { page, next } = await plan(rotation)
+  const [secret, shared] = page!.fields!
+  expect([secret!.key, shared!.key]).toEqual(['PrivateKey', 'PublicKey'])
+
+  await apply(next!.edit)
+  expect((await fill(secret!, oldKey)).problem).toContain('old key')
+  const { edit } = await fill(secret!, privateKey)
+  expect(Object.keys(edit!.changes!)).toEqual([lsp.uri('amsterdam/db2/wg0.conf')])
+  await apply(edit!)
+  expect((await fill(shared!, privateKey)).problem).toContain('This is a private key')
+  await apply((await fill(shared!, publicKey)).edit!)
+
+  const again = await plan(rotation)
+  expect(again.page).toMatchObject({ fields: [], madeSteps: [2] })
+  expect(JSON.stringify([page, again.page, again.markdown])).not.toMatch(new RegExp(`${oldKey}|${privateKey}`))
+})

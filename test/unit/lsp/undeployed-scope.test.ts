@@ -39,7 +39,12 @@ test.each<[string, Flaw, readonly string[]]>([
   ['an edit of each', movedNode(), [`other/${rackdc}`]],
 ])('the comparison for %s', async (_, edit, faulty) => {
   const lsp = await start(writeTwoDrafts([edit]), writeTwoDrafts())
-  expect((await lsp.answer('prod')).undeployed).toEqual({ state: 'holds', cluster: 'prod', title: 'prod', isReady: true })
+  expect((await lsp.answer('prod')).undeployed).toEqual({
+    state: 'holds',
+    cluster: 'prod',
+    title: 'prod',
+    isReady: true,
+  })
   expect(await lsp.compare()).toEqual(faulty)
 })
 
