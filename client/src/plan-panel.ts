@@ -24,7 +24,12 @@ export function createPlanPanels(server: LanguageServerController, extensionUri:
     panel.iconPath = vscode.Uri.joinPath(extensionUri, 'docs/images/icon.png')
     webview.options = { enableScripts: true, localResourceRoots: [vscode.Uri.joinPath(extensionUri, 'dist/panel')] }
 
+    const edited = new Set<string>()
     webview.onDidReceiveMessage(async (message: MessageFromPlanPage) => {
+      // The preview saves and closes its files, and the server may hear of their new texts only a moment later.
+      if (message.kind === 'fill' || message.kind === 'preview')
+        await Promise.allSettled([...edited].map(uri => vscode.workspace.openTextDocument(vscode.Uri.parse(uri))))
+
       if (message.kind === 'ready') post({ kind: 'plan', plan })
       else if (message.kind === 'copy') await vscode.env.clipboard.writeText(message.text)
       else if (message.kind === 'fill') {
@@ -34,7 +39,7 @@ export function createPlanPanels(server: LanguageServerController, extensionUri:
         })
         post({ kind: 'filled', placeholder: message.entered.field.placeholder, ...result })
       } else {
-        const outcome = await previewStepEdits(server, plan, message).catch(error => {
+        const outcome = await previewStepEdits(server, plan, message, edited).catch(error => {
           server.client.error('The edits of a plan could not be applied', error, false)
           return 'The edits could not be applied. See the Foretell log for details.'
         })
@@ -81,11 +86,12 @@ async function writeValue(
 
 const appliedMessage = 'The edits were applied to the workspace. Deploy them as this step describes.'
 
-/** Shows the edits of a step in the refactor preview. Resolves to a message that says what happened. */
+/** Shows the edits of a step in the refactor preview. Adds its files to `edited`, and says what happened. */
 async function previewStepEdits(
   server: LanguageServerController,
   plan: SavedPlan,
   { step, values }: Extract<MessageFromPlanPage, { kind: 'preview' }>,
+  edited: Set<string>,
 ): Promise<string> {
   await server.whenAnalyzed()
   const titles = plan.page.steps.map(({ title }) => title)
@@ -100,6 +106,7 @@ async function previewStepEdits(
       : 'The files have changed since this plan was made. If they do not have these edits yet, make them by hand.'
   }
   const edit = await server.client.protocol2CodeConverter.asWorkspaceEdit(next.edit)
+  for (const [uri] of edit.entries()) edited.add(uri.toString())
   requirePreview(edit, `Step ${step}: ${next.title}`, next.edit)
   return (await vscode.workspace.applyEdit(edit, { isRefactoring: true }))
     ? appliedMessage
