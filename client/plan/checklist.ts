@@ -1,5 +1,5 @@
 /** Groups the lines of a plan's step into checklist items. This file does not use the DOM. */
-import type { PlanPage } from '../../server/src/lsp/custom-requests.ts'
+import type { PlanPage } from '../../server/src/lsp/plan-requests.ts'
 
 type PlanLine = PlanPage['steps'][number]['lines'][number]
 

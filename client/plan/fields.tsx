@@ -2,7 +2,7 @@
 
 import type { JSX } from 'preact'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
-import type { MissingValue } from '../../server/src/lsp/custom-requests.ts'
+import type { MissingValue } from '../../server/src/lsp/plan-requests.ts'
 import { Prose } from '../panel/parts/basics.tsx'
 import type { FillResult } from './messages.ts'
 

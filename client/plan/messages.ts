@@ -1,6 +1,6 @@
 /** Messages between the extension and the page that shows a plan. */
 import type { FilledValues } from '../../server/src/core/format/fill-values.ts'
-import type { EnteredValue, PlanParams, PlanResponse } from '../../server/src/lsp/custom-requests.ts'
+import type { EnteredValue, PlanParams, PlanResponse } from '../../server/src/lsp/plan-requests.ts'
 
 /** A plan with the request that generated it. The page stores it, so that it survives a reload of the window. */
 export interface SavedPlan {

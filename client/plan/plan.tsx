@@ -6,7 +6,7 @@
 import { type ComponentChildren, type JSX, render } from 'preact'
 import { useState } from 'preact/hooks'
 import { type FilledValues, fillValues } from '../../server/src/core/format/fill-values.ts'
-import type { MissingValue } from '../../server/src/lsp/custom-requests.ts'
+import type { MissingValue } from '../../server/src/lsp/plan-requests.ts'
 import { Prose } from '../panel/parts/basics.tsx'
 import { buildChecklist, type ChecklistItem } from './checklist.ts'
 import { Fields } from './fields.tsx'

@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode'
 import type { WorkspaceEdit as LspWorkspaceEdit } from 'vscode-languageclient'
-import type { EnteredValue } from '../../server/src/lsp/custom-requests.ts'
+import type { EnteredValue } from '../../server/src/lsp/plan-requests.ts'
 import type { FillResult, MessageFromPlanPage, MessageToPlanPage, SavedPlan } from '../plan/messages.ts'
 import type { WizardResult } from './plan-wizard.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'

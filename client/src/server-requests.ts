@@ -18,6 +18,7 @@ import type {
   newClusterRequest,
   SketchParams,
 } from '../../server/src/lsp/new-cluster-requests.ts'
+import type * as plans from '../../server/src/lsp/plan-requests.ts'
 import type { WhatIfEditorResponse } from '../../server/src/lsp/what-if-handler.ts'
 
 export type {
@@ -29,12 +30,10 @@ export type {
   FailureTargetItem,
   LspFileLocation,
   MigrateResponse,
-  PlanParams,
-  PlanQuestion,
-  PlanResponse,
   SimulateParams,
   WorkspaceStatus,
 } from '../../server/src/lsp/custom-requests.ts'
+export type { PlanParams, PlanQuestion, PlanResponse } from '../../server/src/lsp/plan-requests.ts'
 
 const simulateMethod: typeof requests.simulateRequest = 'foretell/simulate'
 const failureTargetsMethod: typeof requests.failureTargetsRequest = 'foretell/losableThings'
@@ -47,8 +46,8 @@ const migrateMethod: typeof requests.migrateToVersionRequest = 'foretell/migrate
 const mendMethod: typeof mendRequest = 'foretell/fixUndeployed'
 const statementMethod: typeof statementRequest = 'foretell/prepareUndeployed'
 const setStatementMethod: typeof setStatementRequest = 'foretell/setUndeployed'
-const fillValueMethod: typeof requests.fillValueRequest = 'foretell/fillValue'
-const planMethod: typeof requests.planRequest = 'foretell/plan'
+const fillValueMethod: typeof plans.fillValueRequest = 'foretell/fillValue'
+const planMethod: typeof plans.planRequest = 'foretell/plan'
 const compareMethod: typeof requests.compareRequest = 'foretell/compare'
 const initialConfigMethod: typeof requests.initialConfigRequest = 'foretell/initialConfig'
 const stateFactsMethod: typeof requests.stateFactsRequest = 'foretell/stateFacts'
@@ -136,14 +135,14 @@ export function sendStatement(client: BaseLanguageClient, statement: StatementRe
   return client.sendRequest(setStatementMethod, { statement })
 }
 
-export function requestPlan(client: BaseLanguageClient, params: requests.PlanParams): Promise<requests.PlanResponse> {
+export function requestPlan(client: BaseLanguageClient, params: plans.PlanParams): Promise<plans.PlanResponse> {
   return client.sendRequest(planMethod, params)
 }
 
 export function requestFillValue(
   client: BaseLanguageClient,
-  params: requests.EnteredValue,
-): Promise<requests.FillValueResponse> {
+  params: plans.EnteredValue,
+): Promise<plans.FillValueResponse> {
   return client.sendRequest(fillValueMethod, params)
 }
 

@@ -34,15 +34,11 @@ import {
   type ExplainRuleResponse,
   explainRuleRequest,
   type FailureTargetItem,
-  type FillValueResponse,
   failureTargetsRequest,
-  fillValueRequest,
   initialConfigRequest,
   type MigrateResponse,
   migrateToVersionRequest,
-  type PlanResponse,
   pasteRequest,
-  planRequest,
   type RestartPlanResponse,
   restartPlanRequest,
   type SimulateResponse,
@@ -72,6 +68,7 @@ import { type NewClusterResponse, newClusterRequest } from './new-cluster-reques
 import { failedPasteResponse, handlePaste } from './paste-handler.ts'
 import type { RecentPlans } from './plan-edits.ts'
 import { failedPlanResponse, handlePlanRequest, renderRestartPlans } from './plan-handler.ts'
+import { type FillValueResponse, fillValueRequest, type PlanResponse, planRequest } from './plan-requests.ts'
 import type { LspRequestRunner } from './request-runner.ts'
 import { getCurrentSnapshot, setUndeployed } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'

@@ -3,7 +3,7 @@
 import * as z from 'zod/mini'
 import { fillValue, missingKeys } from '../core/editor/missing-values.ts'
 import { getAnalysis } from './analysis.ts'
-import type { FillValueResponse } from './custom-requests.ts'
+import type { FillValueResponse } from './plan-requests.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { findStaleProblem } from './stale-files.ts'
 import { toWorkspaceEdit } from './to-lsp.ts'

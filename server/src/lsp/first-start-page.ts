@@ -9,7 +9,7 @@ import { checklistHeading, describeFirstStart } from '../core/reports/first-star
 import { findUndeployedScope } from '../core/workspace/first-start/undeployed-scope.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
-import type { PlanResponse } from './custom-requests.ts'
+import type { PlanResponse } from './plan-requests.ts'
 
 export function isReadyToStart(snapshot: Snapshot, statement: UndeployedStatement): boolean {
   const start = describeFirstStart(snapshot, statement, String)

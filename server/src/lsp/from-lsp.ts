@@ -9,12 +9,11 @@ import { createSpan, type Span } from '../core/source/span.ts'
 import type {
   CompareParams,
   InitializationOptions,
-  PlanParams,
-  PlanToOpen,
   SimulateParams,
   SmallestFailureParams,
   WhatIfParams,
 } from './custom-requests.ts'
+import type { PlanParams, PlanToOpen } from './plan-requests.ts'
 
 /** Converts a position to an offset, clamped to the text. */
 export function fromLspPosition(file: SourceFile, { line, character }: Position): number {

@@ -6,7 +6,7 @@ import { type FilledValues, fillValues } from '../core/format/fill-values.ts'
 import type { Plan, PlannedFileChange, PlannedStep } from '../core/plans/plan.ts'
 import { replaceChangedLines } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import type { PlanResponse } from './custom-requests.ts'
+import type { PlanResponse } from './plan-requests.ts'
 import { toLspRange, type UriResolver } from './to-lsp.ts'
 
 export interface StepEdits extends Pick<PlannedStep, 'title' | 'files'> {

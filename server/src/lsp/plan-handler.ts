@@ -1,4 +1,4 @@
-/** Handler for `foretell/plan`, which returns the plan of a procedure or of an edit, and the file edits of its next step. */
+/** Handler for `foretell/plan`, which returns the plan of a procedure or an edit, and the edits of its next step. */
 
 import { LruCache } from '../core/cache/lru-cache.ts'
 import { draftNextStep } from '../core/change-review/edit-plan/next-step.ts'
@@ -27,9 +27,9 @@ import type { Procedure } from '../core/plans/procedure.ts'
 import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
 import { hasEdits } from '../core/reports/what-if/ask-what-if.ts'
 import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
-import type { PlanParams, PlanResponse, ProcedureItem } from './custom-requests.ts'
 import { buildFirstStartPage } from './first-start-page.ts'
 import { type EditTarget, findStepEdit, listStepEdits, type RecentPlans } from './plan-edits.ts'
+import type { PlanParams, PlanResponse, ProcedureItem } from './plan-requests.ts'
 import { findStaleProblem } from './stale-files.ts'
 import type { Analysis } from './synced-workspace.ts'
 import type { UriResolver } from './to-lsp.ts'

@@ -5,7 +5,7 @@ import { TextDocument } from 'vscode-languageserver-textdocument'
 import { buildChecklist } from '../../../client/plan/checklist.ts'
 import { back, runPlanWizard, type WizardAnswers, type WizardPrompt } from '../../../client/src/plan-wizard.ts'
 import { allProcedures } from '../../../server/src/core/plans/all-procedures.ts'
-import { type PlanParams, type PlanResponse, planRequest } from '../../../server/src/lsp/custom-requests.ts'
+import { type PlanParams, type PlanResponse, planRequest } from '../../../server/src/lsp/plan-requests.ts'
 import { type LspSession, startLspSession } from '../lsp/lsp-session.ts'
 import { createTwoDcFiles } from '../lsp/two-datacenters.ts'
 

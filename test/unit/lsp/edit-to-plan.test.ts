@@ -5,17 +5,15 @@ import type { CodeAction, TextEdit, WorkspaceEdit } from 'vscode-languageserver'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { ok } from '../../../server/src/core/control-flow/result.ts'
 import { derivePublicKey } from '../../../server/src/core/syntax/wireguard/keys.ts'
+import { type CompareResponse, compareRequest, pasteRequest } from '../../../server/src/lsp/custom-requests.ts'
 import {
-  type CompareResponse,
-  compareRequest,
   type FillValueResponse,
   fillValueRequest,
   type MissingValue,
   type PlanParams,
   type PlanResponse,
-  pasteRequest,
   planRequest,
-} from '../../../server/src/lsp/custom-requests.ts'
+} from '../../../server/src/lsp/plan-requests.ts'
 import { readSampleFiles } from '../plans/plan-fixtures.ts'
 import { type LspSession, startLspSession } from './lsp-session.ts'
 

@@ -7,10 +7,10 @@ import type {
   ClusterMapsResponse,
   ClusterTreeResponse,
   PasteResponse,
-  PlanResponse,
   SimulateResponse,
   SmallestFailureResponse,
 } from '../../../server/src/lsp/custom-requests.ts'
+import type { PlanResponse } from '../../../server/src/lsp/plan-requests.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { createRunningNodes, formatRing, formatStatus } from '../../support/saved-outputs.ts'
 import { getPosition, type LspSession, startLspSession } from './lsp-session.ts'

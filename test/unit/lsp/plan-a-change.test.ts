@@ -1,7 +1,7 @@
 /** Tests Plan a Change: listing procedures, generating a plan, and returning the files of its next step as one edit. */
 import { afterEach, expect, test } from 'vitest'
 import type { TextDocumentEdit, TextEdit } from 'vscode-languageserver'
-import { type PlanResponse, planRequest } from '../../../server/src/lsp/custom-requests.ts'
+import { type PlanResponse, planRequest } from '../../../server/src/lsp/plan-requests.ts'
 import { type LspSession, startLspSession } from './lsp-session.ts'
 import { createTwoDcFiles } from './two-datacenters.ts'
 

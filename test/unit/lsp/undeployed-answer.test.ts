@@ -4,14 +4,9 @@ import { afterEach, expect, test } from 'vitest'
 import type { CodeAction } from 'vscode-languageserver'
 import { ok } from '../../../server/src/core/control-flow/result.ts'
 import { describeFirstStart } from '../../../server/src/core/reports/first-start.ts'
-import {
-  type CompareResponse,
-  compareRequest,
-  type PlanResponse,
-  planRequest,
-  whatIfRequest,
-} from '../../../server/src/lsp/custom-requests.ts'
+import { type CompareResponse, compareRequest, whatIfRequest } from '../../../server/src/lsp/custom-requests.ts'
 import { type StatementResponse, setStatementRequest, statementRequest } from '../../../server/src/lsp/mend-requests.ts'
+import { type PlanResponse, planRequest } from '../../../server/src/lsp/plan-requests.ts'
 import type { WhatIfEditorResponse } from '../../../server/src/lsp/what-if-handler.ts'
 import { type Files, healthy, spoil } from '../../scenarios/mending/first-draft.ts'
 import { load } from '../../support/ask-panel.ts'

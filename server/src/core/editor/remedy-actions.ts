@@ -58,7 +58,7 @@ export const toPlanToOpen = (link: PlanLink, cluster: Cluster | undefined): Plan
   ...(cluster && { cluster: cluster.name }),
 })
 
-/** Returns the plan for a finding of the comparison that asks for steps. It starts from the base, and needs no answers. */
+/** Returns the plan for a finding of the comparison that asks for steps. It needs no answers. */
 export function findEditPlan(snapshot: Snapshot, finding: Finding): PlanToOpen | undefined {
   // These have so few steps that their help lists them, and names no plan.
   const { rule, entities, plan } = finding

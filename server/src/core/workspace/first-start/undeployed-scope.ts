@@ -71,7 +71,7 @@ export function isDisproved(snapshot: Snapshot, statement: UndeployedStatement):
   return cluster !== undefined && (findRunSign(cluster) !== undefined || isOtherCluster(cluster, statement))
 }
 
-/** Another branch may have production in the same folders. A draft gets a new name or new addresses, but rarely both. */
+/** Another branch may have production in the same folders. A draft rarely gets both a new name and addresses. */
 function isOtherCluster(cluster: Cluster, { name, addresses = [] }: UndeployedStatement): boolean {
   const current = listAddresses(cluster).filter(address => !isLoopback(address))
   const earlier = addresses.filter(address => !isLoopback(address))
