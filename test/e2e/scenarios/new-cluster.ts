@@ -85,7 +85,7 @@ export async function run({ editor, folder, step, picture, status, whatIf, verdi
     await runCommand('View: Close All Editors')
     await page.locator('.statusbar-item', { hasText: 'Ready to start' }).click()
     await pick('steps of the first start')
-    await whatIf.getByText('The endpoint of gw-west is an example').waitFor()
+    await whatIf.getByText(/gw-west (is an example|are examples)/).waitFor()
     await whatIf.getByText('one at a time, in this order').waitFor({ state: 'attached' })
     await picture('first-start')
     await runCommand('View: Close All Editors')
