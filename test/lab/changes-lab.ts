@@ -6,12 +6,13 @@
  * only on the first version. `--skip=repair` and `--skip=rebuild` leave those commands out of the plans of `--data`, to
  * show that the lab then finds missing rows. `--disk` runs only the last part of `--data`, which predicts a load.
  * `--upgrade` follows the advice for an upgrade from 4.1 to the first version. `--rebuild` runs the rebuilds that
- * `diff` prints.
+ * `diff` prints. `--old-output` changes a cluster beside its committed output, and is not part of `--small`.
  */
 import { isSince, parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import { withNodes } from './cassandra-node.ts'
 import { runDataLab } from './data-lab.ts'
 import { runDiskLab } from './disk-lab.ts'
+import { runOldOutputLab } from './old-output-lab.ts'
 import { runPlanLab } from './plan-lab.ts'
 import { runRebuildLab } from './rebuild-lab.ts'
 import { type ExperimentReporter, runRestartLab } from './restart-lab.ts'
@@ -21,7 +22,7 @@ const args = process.argv.slice(2)
 const versions = args.filter(arg => !arg.startsWith('--'))
 const isSmall = args.includes('--small')
 const skippedOperation = args.find(arg => arg.startsWith('--skip='))?.slice('--skip='.length)
-const allParts = ['--restarts', '--plans', '--data', '--disk', '--upgrade', '--rebuild']
+const allParts = ['--restarts', '--plans', '--data', '--disk', '--old-output', '--upgrade', '--rebuild']
 const parts = allParts.some(part => args.includes(part)) ? args : allParts
 let [observed, mismatches] = [0, 0]
 
@@ -40,6 +41,7 @@ for (const version of versions) {
   if (parts.includes('--plans')) await withNodes(() => runPlanLab(version, observe))
   if (parts.includes('--data')) await withNodes(() => runDataLab(version, observe, { isSmall, skippedOperation }))
   if (parts.includes('--data') || parts.includes('--disk')) await withNodes(() => runDiskLab(version, observe))
+  if (parts.includes('--old-output') && !isSmall) await withNodes(() => runOldOutputLab(version, observe))
 }
 console.log(`${observed - mismatches} of ${observed} restarts and steps went as predicted`)
 process.exit(mismatches === 0 && observed > 0 ? 0 : 1)

@@ -13,6 +13,7 @@ import {
   listLiveNodes,
   type PlanCluster,
   runNodetoolOn,
+  saveOutput,
   startPlanNode,
   waitForRing,
 } from './plan-cluster.ts'
@@ -119,6 +120,7 @@ const instructions: readonly (readonly [RegExp, InstructionHandler])[] = [
     /^Start Cassandra on node (\w+) with empty data directories and the JVM option `([^`]+)`\.$/,
     (cluster, [name, option]) => startEmptyNode(cluster, name!, [option!]),
   ],
+  [/^Save the output in nodetool\.txt again, /, saveOutput],
   // The lab has no scheduled repairs.
   [/^Resume the repairs\./, async () => {}],
   // These introduce the statement that follows. The lab always meets the condition.

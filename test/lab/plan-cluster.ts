@@ -53,6 +53,8 @@ export interface PlanCluster {
   clientDatacenters: readonly string[]
   /** The number of rows in `clientRows` whose writes were acknowledged. */
   rowCount: number
+  /** The output of nodetool that the operator saved last. */
+  savedOutput?: string | undefined
 }
 
 export const clientRows = 'shop.t WHERE bucket = 0'
@@ -153,6 +155,12 @@ export async function startPlanNode(
 
 export const runNodetoolOn = ({ version }: PlanCluster, name: string, args: readonly string[]): Promise<string> =>
   runNodetool(version, { jmxPort: getJmxPort(name) }, args)
+
+/** Saves the members and the keyspaces as node db1 shows them, with the addresses of the workspace. */
+export async function saveOutput(cluster: PlanCluster): Promise<void> {
+  const outputs = await Promise.all(['status', 'describecluster'].map(name => runNodetoolOn(cluster, 'db1', [name])))
+  cluster.savedOutput = outputs.join('\n').replaceAll('127.0.0.', '10.20.0.')
+}
 
 export async function withConnection<T>(
   { address }: PlanNode,

@@ -46,6 +46,12 @@ test('a replacement in another rack is an error that does not speak of old data'
   expect(output).toContain('has the rack "r1", but the node that it replaces has "r3"')
 })
 
+test('a plan never names the new address as the one to replace', async () => {
+  const typed = writeFiles(edit(kiel, 'kiel6', { ...heir, name: 'kiel6' }))
+  const { status, output } = await run('plan replace-node --node kiel6 --to 10.7.1.16', typed)
+  expect([status, output]).toEqual([2, expect.stringContaining('in place of 10.7.1.6')])
+})
+
 test('a copy that inherits the option cannot start', async () => {
   const base = edit(kiel, 'kiel6', { option: firstBoot('10.7.1.6') })
   const copy = { ...createHosts('kiel', 1, 7)[6]!, option: firstBoot('10.7.1.6') }

@@ -8,6 +8,7 @@ import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
+import { findReplacement, hasAddress, replaceProperties } from '../../model/node/replacement.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { prepareAddressRename } from '../../refactorings/rename-address.ts'
 import { describeReload } from '../../rules/shared/tunnel-reload.ts'
@@ -81,6 +82,23 @@ export const replaceNodeProcedure: Procedure = {
     const problem = validateDeadNodes(request, cluster, [node]) ?? validateNodesEditable(state, [node])
     if (problem !== undefined) return err(problem)
     const oldAddress = knownValue(node.addresses.effectiveBroadcast)
+
+    // The old address is then gone from the files, and with it the seed lists and tunnels that the plan has to change.
+    const typed = findReplacement(node)
+    if (
+      to !== undefined &&
+      to === oldAddress &&
+      typed?.target !== undefined &&
+      typed.stage !== 'done' &&
+      !hasAddress(node, typed.target)
+    )
+      return err(
+        joinSentences(
+          `Your files already give node ${name} the address ${to}, in place of ${typed.target}.`,
+          'Run the plan on the files as they were before that edit.',
+        ),
+      )
+
     const replacement = { node, oldAddress, newAddress: to === oldAddress ? undefined : to }
     const addressEdits = computeAddressEdits(state, replacement)
     if (!addressEdits.ok) return addressEdits
@@ -133,7 +151,7 @@ function readWithoutFlag(drafts: PlanFileDrafts, path: string): string {
   return drafts
     .read(path)
     .split('\n')
-    .filter(line => !line.trim().startsWith(replaceFlag))
+    .filter(line => !replaceProperties.some(property => line.trim().startsWith(`-D${property}=`)))
     .join('\n')
 }
 
