@@ -219,6 +219,6 @@ test.each([
   java3('Cluster.builder().withCredentials("ROLE", secret);'),
   '#- janusgraph.properties\nstorage.backend=cql\nstorage.hostname=a\nstorage.username=ROLE\n',
 ])('the default superuser is recognized: %s', text => {
-  const read = (role: string) => load(twoDatacenters + text.replace('ROLE', role)).clients[0]!.isSuperuser
-  expect([read('cassandra'), read('shop')]).toMatchObject([{ value: true }, { value: false }])
+  const read = (role: string) => load(twoDatacenters + text.replace('ROLE', role)).clients[0]!.user
+  expect([read('cassandra'), read('shop')]).toMatchObject([{ value: 'cassandra' }, { value: 'shop' }])
 })

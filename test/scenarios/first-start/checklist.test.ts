@@ -31,14 +31,18 @@ const internode = 'The nodes can reach each other on TCP port 7000.'
 const native = 'Clients can reach the nodes on TCP port 9042.'
 const emptyData = 'The data directories are empty. Some packages start Cassandra when they are installed.'
 const contactPoints = 'Every client has addresses of these nodes as its contact points.'
-const usual = [internode, native, emptyData, contactPoints]
+const clocks =
+  'Synchronize the clocks of all nodes and clients, for example with chrony. The write with the latest timestamp wins.'
+const usual = [internode, native, clocks, emptyData, contactPoints]
 const listUnusual = (...input: Parameters<typeof describeStart>) =>
   describeStart(...input).checklist.filter(line => !usual.includes(line))
 
 test('a plain cluster needs ports, empty directories and an order', () => {
   expect(describeStart(three)).toEqual({
     checklist: usual,
-    steps: ['Start the nodes one at a time, in this order: db1, db2, db3.'],
+    steps: [
+      'Start the nodes one at a time, in this order: db1, db2, db3. Before you start the next, wait until `nodetool status` shows the node as `UN`.',
+    ],
     order: ['db1', 'db2', 'db3'],
   })
 })
@@ -53,7 +57,7 @@ test('a schema without nodes has no first start', () => {
 
 test('a port that a template fills in gets no line', () => {
   const ports = onAll('storage_port: {{ gossip }}\nnative_transport_port: {{ cql }}')
-  expect(describeStart(three + ports).checklist).toEqual([emptyData, contactPoints])
+  expect(describeStart(three + ports).checklist).toEqual([clocks, emptyData, contactPoints])
 })
 
 test('a seed without files starts first', () => {
@@ -75,24 +79,37 @@ metadata: { name: dc1 }
 spec: { clusterName: shop, serverType: cassandra, serverVersion: 4.1.8, size: 3 }
 `
   expect(describeStart(datacenter)).toMatchObject({ steps: [], order: [] })
-  expect(describeStart(datacenter).checklist[0]).toBe('The data volumes are empty.')
+  expect(describeStart(datacenter).checklist).toContain('The data volumes are empty.')
+})
+
+test('directories that no package creates need an owner', () => {
+  const directories = onAll(
+    'data_file_directories: [/srv/a, /var/lib/cassandra/b]\nhints_directory: /var/lib/cassandra-hints',
+  )
+  expect(listUnusual(three + directories)).toEqual([
+    'The user that runs Cassandra can write to /srv/a and /var/lib/cassandra-hints on every node. No package creates these directories.',
+  ])
 })
 
 describe('tunnels', () => {
   const mesh = `${three}#- mesh: 3\n`
   const tunnelsFirst = 'The tunnels are up before Cassandra starts, because it listens on their addresses.'
+  const examples = expect.stringMatching(/^The endpoints of .*db1.* are examples/)
   const inDb2 = (pattern: RegExp, replacement: string) => (text: string, path: string) =>
     path === 'dc1/db2/wg0.conf' ? text.replace(pattern, replacement) : text
 
-  test('hold the start back while a warning is a fault', () => {
-    expect(describeStart(mesh).steps).toHaveLength(1)
-    expect(describeStart(mesh, inDb2(/AllowedIPs = /, 'AllowedIPs = +')).steps[0]).toMatch(
-      /^Do not start the cluster yet, because dc1\/db2\/wg0\.conf:\d+ has a problem .* suppress wireguard\/needs-newer-tools\.$/,
+  test('list a warning that may stop one', () => {
+    expect(describeStart(mesh, inDb2(/AllowedIPs = /, 'AllowedIPs = +')).checklist[0]).toMatch(
+      /^The finding at dc1\/db2\/wg0\.conf:\d+ can stop the start/,
     )
   })
 
+  test('have no line about endpoints that are real', () => {
+    expect(listUnusual(mesh, text => text.replaceAll('192.0.2.', '10.99.0.')).join()).not.toContain('example')
+  })
+
   test('need their port, and come up before the nodes', () => {
-    expect(listUnusual(mesh)).toEqual(['UDP port 51820 is open on every host.', tunnelsFirst])
+    expect(listUnusual(mesh)).toEqual([examples, 'UDP port 51820 is open on every host.', tunnelsFirst])
   })
 
   test.each([
@@ -104,7 +121,7 @@ describe('tunnels', () => {
     [/Address.*/, 'Address = {{ address }}', undefined],
   ])('with %s replaced by "%s"', (pattern, replacement, line) => {
     expect(listUnusual(mesh, inDb2(pattern, replacement))).toEqual(
-      ['UDP port 51820 is open on every host.', line ?? [], tunnelsFirst].flat(),
+      [examples, 'UDP port 51820 is open on every host.', line ?? [], tunnelsFirst].flat(),
     )
   })
 })
@@ -117,6 +134,7 @@ describe('stores', () => {
   const opens = 'Cassandra may read those files, and the configured passwords open them.'
   const trusts = "Each truststore has the authority that signed the other side's certificate."
   const both = ['/k.p12 and /t.p12 exist on every node.', opens, trusts]
+  const named = expect.stringContaining('names the address at which clients reach it')
   const usesTls = "Every client uses TLS, and trusts the nodes' certificates."
 
   test.each([
@@ -126,17 +144,17 @@ describe('stores', () => {
       betweenNodes(', require_endpoint_verification: true'),
       [...both, "Each node's certificate names its address, because require_endpoint_verification is on."],
     ],
-    ['for clients', forClients(), ['/k.p12 exists on every node.', opens, usesTls]],
+    ['for clients', forClients(), ['/k.p12 exists on every node.', opens, named, usesTls]],
     [
       'for clients, beside a check of names that is not in use',
       forClients() +
         onAll('server_encryption_options: { internode_encryption: none, require_endpoint_verification: true }'),
-      ['/k.p12 exists on every node.', opens, usesTls],
+      ['/k.p12 exists on every node.', opens, named, usesTls],
     ],
     [
       'for clients with certificates',
       forClients(', require_client_auth: true'),
-      [...both, usesTls, 'Every client has a certificate of its own, because require_client_auth is on.'],
+      [...both, named, usesTls, 'Every client has a certificate of its own, because require_client_auth is on.'],
     ],
     [
       'for the clients of one node',
@@ -145,12 +163,20 @@ describe('stores', () => {
         '/k.p12 and /t.p12 exist on db3.',
         opens,
         trusts,
+        named,
         usesTls,
         'Every client has a certificate of its own, because require_client_auth is on.',
       ],
     ],
   ])('with TLS %s', (_, tls, lines) => {
     expect(listUnusual(three + tls)).toEqual(lines)
+  })
+
+  test('a client that checks no names needs none in the certificates', () => {
+    const tls = (checks: boolean) =>
+      driver('app', `advanced.ssl-engine-factory { class = DefaultSslEngineFactory, hostname-validation = ${checks} }`)
+    expect(listUnusual(three + forClients() + tls(true))).toContainEqual(named)
+    expect(listUnusual(three + forClients() + tls(false))).not.toContainEqual(named)
   })
 
   test('a single node is named', () => {
@@ -167,6 +193,7 @@ describe('clients', () => {
     expect(describeStart(shop + passwords + driver('app', credentials)).checklist).toEqual([
       internode,
       native,
+      clocks,
       emptyData,
     ])
   })
@@ -180,6 +207,15 @@ describe('clients', () => {
     ])
   })
 
+  test('code that logs in gets no line', () => {
+    const login = python('web').replace('])', '], auth_provider=PlainTextAuthProvider("app", secret))')
+    expect(
+      listUnusual(
+        shop + passwords + login.replace('session =', 'from cassandra.auth import PlainTextAuthProvider\n$&'),
+      ),
+    ).toEqual([])
+  })
+
   test('the Java driver needs that name', () => {
     const fromEnvironment = `basic.load-balancing-policy.local-datacenter = \${DC}`
     expect(listUnusual(shop + driver('app', '', fromEnvironment) + python('web'))).toEqual([
@@ -189,7 +225,8 @@ describe('clients', () => {
 })
 
 describe('steps', () => {
-  const listSteps = (fixture: string) => describeStart(fixture).steps.filter(step => !step.startsWith('Start the'))
+  const listSteps = (fixture: string) =>
+    describeStart(fixture).steps.filter(step => !/^Start the|default superuser/.test(step))
   const lacks = (what: string) => `Your scripts lack what the clients need, so also run ${what}.`
   const logins = onAll('authenticator: PasswordAuthenticator')
   const grants = onAll('authenticator: PasswordAuthenticator\nauthorizer: CassandraAuthorizer')
@@ -215,6 +252,14 @@ describe('steps', () => {
     ])
     expect(listSteps(one + files.replace("'dc1': 3", "'dc1': 1"))).toEqual([])
     expect(listSteps(`#- cluster: 1x2\n${files.replace("'dc1': 3", "'dc1': 2")}`)).toHaveLength(1)
+  })
+
+  test('the default superuser is replaced, unless a script does that', () => {
+    const asks = (files: string) => describeStart(one + files).steps.some(step => step.includes('default superuser'))
+    const own = keyspace('shop').replace('3', '1')
+    expect(asks(logins + script(own, role))).toBe(true)
+    expect(asks(logins + script(own, role, 'ALTER ROLE cassandra WITH LOGIN = false;'))).toBe(false)
+    expect(asks(script(own))).toBe(false)
   })
 
   test('a keyspace must exist before the node that allocates its tokens for it', () => {

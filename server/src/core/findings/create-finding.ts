@@ -52,6 +52,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
       helpVersusFix: violation.helpVersusFix,
       preventsStart: violation.preventsStart,
       warnsOfOutage: violation.warnsOfOutage ?? rule.warnsOfOutage,
+      atFirstStart: violation.atFirstStart,
       endsWithJoin: violation.endsWithJoin,
       clients: violation.clients,
     }),

@@ -60,6 +60,7 @@ export interface RawFinding {
   readonly isNeverApplied?: true
   readonly preventsStart?: boolean
   readonly warnsOfOutage?: boolean
+  readonly atFirstStart?: Violation['atFirstStart']
   readonly endsWithJoin?: boolean
   readonly clients?: NonNullable<Violation['clients']>
   readonly quiet?: Violation['quiet']

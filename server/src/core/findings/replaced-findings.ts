@@ -10,7 +10,9 @@ import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import type { Finding, RawFinding } from './finding.ts'
 
-export const isAboutCopy = ({ rule }: Pick<Finding, 'rule'>): boolean => rule === unfinishedCopy.id
+/** A stale name in one setting leaves no doubt about who or where the host is. */
+export const isAboutCopy = ({ rule, entities }: Pick<Finding, 'rule' | 'entities'>): boolean =>
+  rule === unfinishedCopy.id && entities[0]?.kind !== 'setting'
 
 function identifyLine(rule: string, span: Span): string {
   const { file, start } = resolveOrigin(span)

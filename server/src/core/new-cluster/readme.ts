@@ -2,7 +2,7 @@
 
 import { isSince } from '../catalog/cassandra-version.ts'
 import { formatCqlIdentifier } from '../catalog/cql-keywords.ts'
-import { code, joinSentences, msg, numberedList } from '../format/message-template.ts'
+import { code, joinSentences, numberedList } from '../format/message-template.ts'
 import { formatRepair } from '../format/nodetool-phrases.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatIpPrefix } from '../ip/ip-network.ts'
@@ -10,7 +10,6 @@ import type { Cluster } from '../model/cluster/cluster.ts'
 import { listStartOrder } from '../model/cluster/start-order.ts'
 import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import { defaultListenPort } from '../plans/new-tunnels.ts'
-import { nodetoolCommands } from '../plans/operator-commands.ts'
 import type { Procedure } from '../plans/procedure.ts'
 import { addNodeProcedure } from '../plans/procedures/add-node.ts'
 import { addSiteProcedure } from '../plans/procedures/add-site.ts'
@@ -18,7 +17,12 @@ import { clientEncryptionProcedure } from '../plans/procedures/client-encryption
 import { internodeEncryptionProcedure } from '../plans/procedures/internode-encryption.ts'
 import { formatEnableCommand } from '../plans/sync-tunnels.ts'
 import { renderMarkdownTable } from '../reports/document.ts'
-import { describeStartOrder } from '../reports/first-start.ts'
+import {
+  describeExampleEndpoints,
+  describeStartOrder,
+  replaceSuperuser,
+  synchronizeClocks,
+} from '../reports/first-start-phrases.ts'
 import { listCmsReplicationFactors } from '../rules/shared/upgrade-requirements.ts'
 import { knownValue } from '../source/fact.ts'
 import { dataFolder, systemSchemaPath } from './cassandra-files.ts'
@@ -73,11 +77,7 @@ function formatHostTable({ datacenters, tunnelHosts }: ClusterDesign): string {
 function listReplacements({ network, tunnelHosts, series }: ClusterDesign): readonly (string | false)[] {
   const examples = tunnelHosts.filter(host => host.isEndpointExample).map(({ name }) => name)
   return [
-    examples.length > 0 &&
-      joinSentences(
-        msg`The [endpoint|endpoints] of ${examples} [is an example|are examples].`,
-        'In each `Endpoint` line, put the address at which the other hosts reach that host.',
-      ),
+    examples.length > 0 && describeExampleEndpoints(examples),
     joinSentences(
       network === 'mesh'
         ? 'The addresses of the nodes exist only inside the tunnels. None of your networks may use them.'
@@ -124,7 +124,7 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
   }
 
   return [
-    'Synchronize the clocks of all nodes and clients, for example with chrony. The write with the latest timestamp wins.',
+    synchronizeClocks,
     'Turn off swap on every node: run `swapoff -a`, and remove the swap entries from `/etc/fstab`. A node that swaps seems to be up, but answers slowly.',
     network !== 'none' &&
       joinSentences(
@@ -149,7 +149,6 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
     ),
     joinSentences(
       describeStartOrder(order.map(({ name }) => name)),
-      `Before you start the next, wait until ${code(nodetoolCommands.status)} shows the node as \`UN\`.`,
       'Enable the service, so that it also starts after a reboot.',
     ),
     isSince(series, '6.0') &&
@@ -158,10 +157,7 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
       `Copy both \`.cql\` files to ${order[0]!.name}, and run ${formatCqlsh('cassandra', systemSchemaPath)} there. The default password is \`cassandra\`.`,
       `Then run ${formatRepair({ keyspace: authKeyspaceName })}. Logins can fail until you do.`,
     ),
-    joinSentences(
-      "Create your own superuser with `CREATE ROLE admin WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '…'`.",
-      'Log in as `admin`, and disable the default one with `ALTER ROLE cassandra WITH LOGIN = false AND SUPERUSER = false`.',
-    ),
+    replaceSuperuser,
     `Create the keyspace with ${formatCqlsh('admin', 'schema.cql')}.`,
     joinSentences(
       "Create a role for the application with `CREATE ROLE app WITH LOGIN = true AND PASSWORD = '…'`,",

@@ -1,5 +1,6 @@
 /** Words a verified change for the user: what to do, what makes it safe, what it costs, and its plans. */
 
+import type { FailureKind } from '../analysis/network/failure-kinds.ts'
 import type { DiskForecast } from '../changes/disk-forecast.ts'
 import { assessReplicationChange, type ReplicationSafety } from '../changes/safe-replication.ts'
 import { listSafetyConditions } from '../changes/safety-conditions.ts'
@@ -198,7 +199,7 @@ export function adviseTogether(remedies: readonly RemedyFacts[]): RemedyAdvice {
 /** A guarantee that a change weakens: a few words for the title, and a sentence. */
 type Loss = readonly [words: string, sentence: string]
 
-function listLosses(goal: Goal, change: RemedyChange, { losesRemoteWrites }: SideEffects): readonly Loss[] {
+function listLosses(goal: Goal, change: RemedyChange, { losesRemoteWrites, newlyFatal }: SideEffects): readonly Loss[] {
   const { keyspace, workloads } = goal
   const isWeakened = listLevelChanges(keyspace, change).some(level => isWeaker(level) && level.kind !== 'serial')
   const isStrong = workloads.some(({ config }) => config?.strong)
@@ -210,6 +211,7 @@ function listLosses(goal: Goal, change: RemedyChange, { losesRemoteWrites }: Sid
           'Consistency is then weaker: reads in another datacenter may be stale.',
         ]
       : isWeakened && ['weaker consistency', 'Consistency is then weaker, because fewer replicas confirm a request.'],
+    newlyFatal !== undefined && describeFatalFailure(goal, change, newlyFatal),
     change.serial !== undefined && [
       'transactions must then come from one datacenter at a time',
       'Send transactions from one datacenter at a time.',
@@ -224,6 +226,14 @@ function listLosses(goal: Goal, change: RemedyChange, { losesRemoteWrites }: Sid
       usesLocalLevel(goal, change) && ['reads may then be stale', 'The workload is then no longer `strong`.'],
   ]
   return losses.filter(loss => loss !== false)
+}
+
+/** A quorum of two replicas is both of them. */
+function describeFatalFailure({ keyspace }: Goal, { replication }: RemedyChange, kind: FailureKind): Loss {
+  const factors = replication ? Object.values(replication) : [...(findFactors(keyspace)?.values() ?? [])]
+  const cure = kind === 'node' && factors.some(rf => rf === 1 || rf === 2) ? ', unless you also raise the RF to 3' : ''
+  const outcome = `then fail when one ${kind} is down${cure}`
+  return [`these requests ${outcome}`, `These requests ${outcome}.`]
 }
 
 export function isWeakening({ keyspace }: ChangeTarget, change: RemedyChange): boolean {

@@ -1,6 +1,6 @@
 /** Checks that a change breaks nothing that works, with the assessment, the assertions and the rules themselves. */
 
-import { failureKinds, isMeshKind } from '../analysis/network/failure-kinds.ts'
+import { type FailureKind, failureKinds, isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { computeQuorum, isLocalLevel, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
 import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
 import { memoize } from '../cache/memoize.ts'
@@ -32,6 +32,8 @@ export interface SideEffects {
   readonly givesMajority: boolean
   /** The datacenters whose clients newly fail while it is cut off from all others. */
   readonly stranded: readonly string[]
+  /** The smallest failure that some requests stop surviving, while others already failed with it. */
+  readonly newlyFatal: FailureKind | undefined
   /** With the old levels, the new replicas would break `strong`. */
   readonly needsLevelsFirst: boolean
 }
@@ -41,7 +43,7 @@ export function checkConsistency(
   goal: Goal,
   change: RemedyChange,
   changed: Keyspace,
-): Result<Omit<SideEffects, 'findings' | 'stranded' | 'needsLevelsFirst'>> {
+): Result<Omit<SideEffects, 'findings' | 'stranded' | 'newlyFatal' | 'needsLevelsFirst'>> {
   const breach = findResidencyBreach(
     goal.keyspace,
     Object.entries(change.replication ?? {}),
@@ -84,9 +86,8 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
   if (leavesDatacenter && short) return err(`${short.name} would still have fewer nodes than replicas`)
 
   // Where a new node would be in the mesh is unknown.
-  const lost = failureKinds
-    .filter(kind => !(change.addNodes && isMeshKind(kind)))
-    .find(kind => pairs.some(([old, now]) => failsWithOne(now, kind) && !failsWithOne(old, kind)))
+  const kinds = failureKinds.filter(kind => !(change.addNodes && isMeshKind(kind)))
+  const lost = kinds.find(kind => pairs.some(([old, now]) => failsWithOne(now, kind) && !failsWithOne(old, kind)))
   if (lost) return err(`requests would then fail when one ${lost} is down`)
 
   // A remedy often leaves no finding, and the rules then need not run on the cluster as it is.
@@ -109,7 +110,8 @@ export function checkSideEffects(goal: Goal, change: RemedyChange, changed: Keys
   const stranded = unique(
     pairs.flatMap(([old, now]) => listStranded(now).filter(name => !listStranded(old).includes(name))),
   )
-  return ok({ findings, stranded, needsLevelsFirst, ...consistency.value })
+  const newlyFatal = kinds.find(kind => changesLevels && pairs.some(([old, now]) => losesRequests(old, now, kind)))
+  return ok({ findings, stranded, newlyFatal, needsLevelsFirst, ...consistency.value })
 }
 
 /** No row of the scorecard cuts several links at once, which among three datacenters is what isolates one. */
@@ -154,15 +156,19 @@ function listLostWrites(before: Keyspace, after: Keyspace): readonly ('local' | 
   )
 }
 
-/** Pairs each read with each write. A change can merge or split workloads, so they are identified by their location. */
+/** A change can merge or split workloads, so they are identified by their location. */
+const identifySender = ({ workload: { config }, client }: KeyspaceRequest): string =>
+  [config?.span.file.path, config?.span.start, config?.levelsFrom?.profile.name, client].join()
+
+/** Pairs each read with each write. */
 const indexFreshness = memoize((keyspace: Keyspace) => {
   const list = (kind: 'read' | 'write') =>
     listKeyspaceRequests(keyspace)
       .filter(({ operation }) => operation === kind)
-      .map(({ workload: { config }, level, client, replication }) => ({
-        id: [config?.span.file.path, config?.span.start, config?.levelsFrom?.profile.name, client].join(),
-        access: { level, datacenter: client },
-        replication,
+      .map(request => ({
+        id: identifySender(request),
+        access: { level: request.level, datacenter: request.client },
+        replication: request.replication,
       }))
   const writes = list('write')
   const pairs = list('read').flatMap(read => writes.map(write => ({ read, write })))
@@ -195,11 +201,24 @@ function findNewMajority({ keyspace, requests }: Goal, changed: Keyspace): strin
 }
 
 /** As in the row of the scorecard, the roles count too. */
-function failsWithOne(keyspace: Keyspace, kind: (typeof failureKinds)[number]): boolean {
+function isFatal(request: KeyspaceRequest, { cluster }: Keyspace, kind: FailureKind): boolean {
   const options = { upTo: 1, dependencies: 'stated', samplesRings: true } as const
-  return listKeyspaceRequests(keyspace).some(
-    request => computeTolerance(asGiven(keyspace.cluster!), request, kind, options).fails.size <= 1,
-  )
+  return computeTolerance(asGiven(cluster!), request, kind, options).fails.size <= 1
+}
+
+const failsWithOne = (keyspace: Keyspace, kind: FailureKind): boolean =>
+  listKeyspaceRequests(keyspace).some(request => isFatal(request, keyspace, kind))
+
+/** Checks whether the reads, the writes or the transactions of a client newly fail with one such failure. */
+function losesRequests(before: Keyspace, after: Keyspace, kind: FailureKind): boolean {
+  const list = (keyspace: Keyspace): readonly string[] =>
+    listKeyspaceRequests(keyspace).flatMap(request =>
+      isFatal(request, keyspace, kind) ? `${request.operation} ${identifySender(request)}` : [],
+    )
+  const failing = list(after)
+  if (failing.length === 0) return false
+  const failed = new Set(list(before))
+  return failing.some(key => !failed.has(key))
 }
 
 /** A change can uncover the next weakest point, which the rules report only now. */

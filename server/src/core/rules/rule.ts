@@ -64,6 +64,9 @@ export const severityByEffect: { readonly [E in FindingEffect]: Severity } = {
  */
 export type RuleCertainty = 'proven' | 'advice'
 
+/** What a problem does to a node, a tunnel or a client of a cluster that has never run. */
+export type FirstStartEffect = 'stops' | 'may-stop'
+
 /**
  * The clusters that a rule's advice applies to. `multi-node` advice is about redundancy and is not reported for any
  * single-node cluster. `production` advice is about hardening and tuning and is not reported for a single-node
@@ -186,6 +189,11 @@ export interface Violation extends ViolationText {
   readonly preventsStart?: boolean
   /** Overrides the rule's `warnsOfOutage`. */
   readonly warnsOfOutage?: boolean
+  /**
+   * Set where the effect does not show it, as when a running cluster may have been given by hand what the files lack
+   * (`findings/first-start-effects.ts`).
+   */
+  readonly atFirstStart?: FirstStartEffect | undefined
   /** It cannot harm a node that has joined, which remembers its peers. Saved output then settles it. */
   readonly endsWithJoin?: boolean
   /** The clients that have the problem. `checkClients` sets this, and no rule does. */

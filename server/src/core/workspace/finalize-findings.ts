@@ -36,7 +36,7 @@ import { getSpanKey } from '../source/span.ts'
 import { findMergeConflict } from '../syntax/merge-conflict.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { compareByLocation } from './finding-order.ts'
-import { reduceHelpToEdit } from './first-start/undeployed-findings.ts'
+import { raiseFirstStartError, reduceHelpToEdit } from './first-start/undeployed-findings.ts'
 import type { UndeployedScope } from './first-start/undeployed-scope.ts'
 import { assessFixes, blamesRightLine, type HarmContext } from './fix-harms/assess-fixes.ts'
 import { stateHarms } from './fix-harms/state-harms.ts'
@@ -88,6 +88,7 @@ export function finalizeFindings(
   )
   const readable = dropFindingsInUnreadableFiles(attachAssumptions(relevant, finalizeContext))
     .filter(finding => !blamesRightLine(finding, harms))
+    .map(finding => raiseFirstStartError(finding, finalizeContext, finalizeContext.undeployed))
     .map(finding => assessFixes(reduceHelp(finding), harms))
 
   const mapped = sources?.renderedFiles.length

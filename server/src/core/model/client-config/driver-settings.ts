@@ -162,7 +162,7 @@ export type DriverSettings = Pick<
   | 'keyspace'
   | 'usesTls'
   | 'hasCredentials'
-  | 'isSuperuser'
+  | 'user'
   | 'profiles'
   | 'heartbeat'
 >
@@ -186,7 +186,7 @@ export function readDriverSettings(config: ConfigValue | undefined, problems: Se
     keyspace: keyspace.kind === 'known' ? { ...keyspace, value: toStoredName(keyspace.value) } : keyspace,
     usesTls: isSet(driverOptions.tls),
     hasCredentials: isSet(driverOptions.authProvider),
-    ...(user?.kind === 'string' && { isSuperuser: toKnownSetting(user.text === 'cassandra', user) }),
+    ...(user?.kind === 'string' && { user: toKnownSetting(user.text, user) }),
     profiles: readProfiles(config, problems),
     heartbeat: readHeartbeat(config),
   }

@@ -127,8 +127,8 @@ export interface Client extends Joined {
   readonly hasAssumedKeyspace?: true
   readonly usesTls: ClientSetting<boolean>
   readonly hasCredentials: ClientSetting<boolean>
-  /** It logs in as the default superuser `cassandra`, unless a variable replaces that name. */
-  readonly isSuperuser?: ClientSetting<boolean>
+  /** The role that it logs in as, if a file names it. */
+  readonly user?: KnownSetting<string>
   /** What Spring Data does to the tables at every start, in upper case with underscores, such as `RECREATE`. */
   readonly schemaAction?: ClientSetting<string>
   /** Undefined if it is unknown. */
@@ -193,6 +193,9 @@ export const hasIgnoredContactPoints = ({
 /** The configurations of one application have the same key. */
 export const getApplicationKey = ({ codeFile, application, name }: Client): string =>
   codeFile?.path ?? application ?? name
+
+/** Returns undefined if a variable may replace the name. */
+export const findUser = ({ user }: Client): string | undefined => (user && isStated(user) ? user.value : undefined)
 
 export const getDriver = ({ driver }: Client): DriverTraits => driver ?? java4
 

@@ -26,7 +26,7 @@ import type { Client, ClientSetting } from './client.ts'
 import { locateInContainer } from './local-contact-points.ts'
 import { type Condition, janusGraphFile, type PackagedApplication, packagedApplications } from './packaged-table.ts'
 import { skipClient } from './skip-client.ts'
-import { createProfile, parseHostList, readSuperuser, toLevel, toPort, unreadSettings } from './stated-client.ts'
+import { createProfile, parseHostList, readUser, toLevel, toPort, unreadSettings } from './stated-client.ts'
 
 export const mentionsPackagedApplication = memoize(
   ({ path, text }: SourceFile) =>
@@ -211,7 +211,7 @@ function createClient(installation: Installation): Client {
 
   return {
     ...unreadSettings,
-    ...readSuperuser(read(installation, row.user)),
+    ...readUser(read(installation, row.user)),
     name,
     variant: undefined,
     application: undefined,

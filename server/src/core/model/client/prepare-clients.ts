@@ -73,7 +73,7 @@ function identifyRequests(cluster: Cluster, copies: readonly Client[]): unknown 
     profiles,
     driver,
     triedIn,
-    isSuperuser,
+    user,
     hasCredentials,
     setsEveryLevel,
     showsEveryRequest,
@@ -95,6 +95,7 @@ function identifyRequests(cluster: Cluster, copies: readonly Client[]): unknown 
   )
 
   const places = [copies.map(({ keyspace }) => keyspace), listContactDatacenters(cluster, client), triedIn]
+  const isSuperuser = user && { ...user, value: user.value === 'cassandra' }
   const traits = [profiles, driver, isSuperuser, hasCredentials, setsEveryLevel, showsEveryRequest]
   return JSON.stringify([sent, places, traits], (_, value) => (value?.file ? true : value))
 }

@@ -18,7 +18,7 @@ import { addRouting, readPolicyClass } from './code-routing.ts'
 import { readLevel } from './level-defaults.ts'
 import { locateOnHost } from './local-contact-points.ts'
 import { skipClient } from './skip-client.ts'
-import { createProfile, parseHostList, readSuperuser, toLevel, toPort, unreadSettings } from './stated-client.ts'
+import { createProfile, parseHostList, readUser, toLevel, toPort, unreadSettings } from './stated-client.ts'
 
 const isInside = ({ start, end }: Span, outer: Span): boolean => outer.start <= start && end <= outer.end
 
@@ -160,8 +160,8 @@ export function createClient(
 
   const client: Client = {
     ...unreadSettings,
-    ...(base?.isSuperuser && { isSuperuser: base.isSuperuser }),
-    ...readSuperuser(readSetting(use, environment, 'user')),
+    ...(base?.user && { user: base.user }),
+    ...readUser(readSetting(use, environment, 'user')),
     name: baseName(file.path),
     variant,
     application: base?.application ?? file.path,

@@ -36,8 +36,7 @@ export function toLevel(setting: ClientSetting<string>): ClientSetting<Consisten
   return isConsistencyLevel(value) ? { ...setting, value } : unknown('it is not a consistency level', setting.span)
 }
 
-export const readSuperuser = (user: ClientSetting<string>): Pick<Client, 'isSuperuser'> =>
-  user.kind === 'known' ? { isSuperuser: { ...user, value: user.value === 'cassandra' } } : {}
+export const readUser = (user: ClientSetting<string>): Pick<Client, 'user'> => (user.kind === 'known' ? { user } : {})
 
 export function toPort(setting: ClientSetting<string>): ClientSetting<number> {
   if (setting.kind !== 'known') return setting.kind === 'absent' ? known(9042) : setting

@@ -88,6 +88,7 @@ spring.cassandra.keyspace-name=cart
       if (isCreatedLate) {
         yield {
           span,
+          atFirstStart: 'stops',
           headline: `This client will fail to connect before it can create keyspace ${keyspace}`,
           detail: 'Its only session opens that keyspace, which a new volume does not have.',
           help: 'Create the keyspace through a session without a keyspace, before this one connects',
@@ -97,6 +98,7 @@ spring.cassandra.keyspace-name=cart
       const similar = findClosestName(keyspace, others)
       yield {
         span,
+        atFirstStart: 'stops',
         headline: `Nothing creates keyspace ${keyspace}, so this client will fail to connect`,
         detail: joinSentences(
           'On a new volume, Cassandra has only the system keyspaces.',
@@ -113,6 +115,7 @@ spring.cassandra.keyspace-name=cart
 function reportOtherCase(span: Span, keyspace: string, created: string): Violation {
   const violation = {
     span,
+    atFirstStart: 'stops' as const,
     headline: `This client will fail to connect, because keyspace ${keyspace} is named ${created}`,
   }
   if (created !== created.toLowerCase())

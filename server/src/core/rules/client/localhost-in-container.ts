@@ -57,6 +57,7 @@ spring:
       yield {
         span: client.span,
         effect: isCertain ? 'breaks-later' : 'informs',
+        atFirstStart: isCertain ? 'stops' : 'may-stop',
         headline: text`Client ${client} will not connect, because ${client.contactPoints[0]!.host} is its own container${!isCertain && ' (unless overridden)'}`,
         help: 'Set the contact points of this container to the name of the Cassandra service',
         entities: [settingEntity(parsed, name)],

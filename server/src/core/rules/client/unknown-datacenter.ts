@@ -113,6 +113,7 @@ function* checkMissingDatacenter({ cluster, client, profile, name }: ProfileSubj
   yield {
     span: client.span,
     effect: 'informs',
+    atFirstStart: client.driver ? 'stops' : undefined,
     headline: text`${name} does not set ${getOption(client)}, so ${getDriver(client).name} will not open a session`,
     help: msg`Set ${code(getOption(client))}${contacted.length === 1 && ` to ${code(contacted[0]!)}`}${!client.driver && unlessSetInCode}`,
   }

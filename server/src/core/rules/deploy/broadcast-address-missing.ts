@@ -69,6 +69,7 @@ services:
       if (!seed || !(isPublished || spansProjects)) continue
       yield {
         span: seed.entry.span,
+        atFirstStart: 'stops',
         headline: text`Node ${node} announces its container address, so it will not join the nodes on other hosts`,
         detail: joinTexts(
           text`Seed ${seed.entry.value.host} is outside the node's Docker network.`,
@@ -101,6 +102,7 @@ function* checkHostAddress(node: Node, { publishedPorts }: ComposeServiceFacts, 
   } else if (!publishedPorts.includes(port) && !publishedPorts.includes(defaultTlsStoragePort)) {
     yield {
       span,
+      atFirstStart: 'stops',
       headline: text`The nodes on other hosts will not reach node ${node}`,
       detail: `It announces the address of its host, but its service does not publish port ${port}.`,
       help: `Add ${code(`${port}:${port}`)} to \`ports\``,

@@ -87,6 +87,7 @@ spec:
       yield {
         span: entry.span,
         warnsOfOutage: !hasUsableSeed && !problem.mayResolve,
+        ...(!hasUsableSeed && { atFirstStart: problem.mayResolve ? 'may-stop' : 'stops' }),
         headline: text`Seed ${entry.value.host} ${problem.mayResolve ? 'may' : 'will'} not resolve to a node`,
         detail: joinSentences(problem.reason, describeEffect(problem, hasUsableSeed)),
         help: problem.help,

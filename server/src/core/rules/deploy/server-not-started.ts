@@ -60,6 +60,7 @@ services:
         ? {
             span,
             effect: 'breaks-later',
+            atFirstStart: 'stops',
             headline: `Cassandra will not start in ${name}, because this command runs ${tool} instead`,
             detail: 'The command replaces the `cassandra -f` of the image.',
             help: `Remove the command, and run ${tool} in a second container once Cassandra is ready`,

@@ -78,6 +78,7 @@ CREATE KEYSPACE shop WITH replication =
       const share = outcome.verdict === 'fails' ? '' : ' for some rows'
       yield {
         span: 'span' in replication ? replication.span : keyspace.nameSpan,
+        atFirstStart: workload && !workload.levelsAssumed ? 'stops' : undefined,
         headline: `${level} on keyspace ${name} fails${share} in datacenter ${client}, even with all nodes up`,
         detail: joinSentences(
           shortfall && msg`It needs ${shortfall.needed} [replica|replicas], but finds only ${shortfall.alive}.`,

@@ -103,6 +103,7 @@ function reportLoopbackAddress(cluster: Cluster, { span, nodes }: SpanSharedByNo
   const suggestion = findOwnAddress(node!, cluster.nodes)
   return {
     span,
+    atFirstStart: 'stops',
     headline:
       cluster.nodes.length === 1
         ? `The seeds on other hosts cannot reach this node at the loopback address ${address}`
@@ -122,6 +123,7 @@ function reportAllOnLoopback(cluster: Cluster, sharedSpans: readonly SpanSharedB
   const nodes = sharedSpans.flatMap(shared => shared.nodes)
   return {
     span: first!.span,
+    atFirstStart: 'stops',
     headline: text`Nodes ${nodes} announce a loopback address, so no node can reach any other`,
     help: 'Use addresses that are reachable from the other hosts',
     related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: 'also a loopback address' })),
@@ -145,6 +147,7 @@ function* checkListenAddresses({ nodes }: Cluster): Generator<Violation> {
   ))
     yield {
       span: shared.span,
+      atFirstStart: 'stops',
       headline: text`Other nodes cannot connect to [node|nodes] ${shared.nodes}, because listen_address is a loopback address`,
       detail: 'They connect to broadcast_address, where nothing listens unless a proxy forwards the storage port.',
       help: 'Set listen_address to a network address of the host',

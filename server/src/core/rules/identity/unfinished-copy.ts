@@ -10,6 +10,7 @@ import { defineRule } from '../rule.ts'
 import { listCopies } from './copies/find-copies.ts'
 import { reportCopy } from './copies/report-copies.ts'
 import { listStaleLocations } from './copies/stale-locations.ts'
+import { reportStaleNames } from './copies/stale-names.ts'
 
 export default defineRule({
   id: 'identity/unfinished-copy',
@@ -26,6 +27,7 @@ export default defineRule({
       'or that lists itself as a peer in place of that host.',
       'Until every host has an address of its own, the rules that count or compare hosts wait.',
     ),
+    "A path or a host name gets a warning if it has another host's name, where at least two hosts have their own.",
     'A location gets a warning if correcting it removes other errors or warnings, and the files point to another value:',
     bulletList(
       'For `dc`, the path of the host or its address block belongs to another datacenter.',
@@ -69,6 +71,8 @@ rack=r1
   ],
   valid: { replace: '13\nrpc_address: 10.20.1.12', with: '13\nrpc_address: 10.20.1.13' },
   *check(cluster) {
+    yield* reportStaleNames(cluster)
+
     const copies = listCopies(cluster).filter(({ isTypo }) => !isTypo)
     if (copies.length === 0) return
 

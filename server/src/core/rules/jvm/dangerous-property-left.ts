@@ -39,7 +39,7 @@ export default defineRule({
 
       yield {
         span: flag.span,
-        ...(keepsNodeOffline ? { appliesTo: 'all', warnsOfOutage: true } : {}),
+        ...(keepsNodeOffline ? { appliesTo: 'all', warnsOfOutage: true, atFirstStart: 'stops' } : {}),
         headline: `${flag.text} ${keepsNodeOffline ? 'keeps the node out of service' : 'disables a safety check'} at every start`,
         detail: consequence,
         help: 'Remove this option once the operation that needs it is over',

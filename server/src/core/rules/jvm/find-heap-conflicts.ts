@@ -97,6 +97,7 @@ function checkInitialSize(launch: JvmLaunch, node: Node): HeapConflict | undefin
     isSuspected: !node.yaml,
     reason: `the initial heap size ${initial.value} exceeds the maximum ${max.value}`,
     ...(!(initial.flag && max.flag) && { detail: 'cassandra-env.sh takes the other size from MAX_HEAP_SIZE.' }),
+    ...(isOneFile && max.flag && { related: [{ span: max.flag.span, message: 'the maximum is set here' }] }),
     help: 'Set -Xms and -Xmx to the same size',
   }
 }

@@ -199,6 +199,7 @@ function reportIsolatedInterface({ file, span }: MeshInterface): Violation {
   return {
     span,
     effect: 'breaks-later',
+    atFirstStart: 'stops',
     headline: `No tunnel will come up, because this host has no ${terms.key('ListenPort')} and no ${terms.key('Endpoint')}`,
     detail: 'It knows no address to call, and its peers cannot call a port that changes at every start.',
     help: `Set the ${terms.key('ListenPort')} that the peers call, or add an ${terms.key('Endpoint')} for each peer`,

@@ -2,6 +2,7 @@ import { unique } from '../../collections/lists.ts'
 import { joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { prefixContains } from '../../ip/ip-network.ts'
+import { listensOnlyInTunnel } from '../../model/cluster/endpoint-seeds.ts'
 import { hostEntity, interfaceTunnelEntity } from '../../model/entity.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
 import { isShareableSubnet } from '../../model/mesh/mesh-interfaces.ts'
@@ -185,6 +186,7 @@ PersistentKeepalive = 25
       const terms = getWireGuardTerms(iface.file)
       yield {
         span: iface.addresses[0]?.span ?? iface.span,
+        atFirstStart: missing.some(({ node }) => listensOnlyInTunnel(node!)) ? 'stops' : undefined,
         headline: text`Node ${nameInterface(iface)} has no tunnel to [node|nodes] ${hosts}`,
         detail: joinSentences(
           'No other peer forwards the traffic.',

@@ -120,7 +120,7 @@ PersistentKeepalive = 25
             ? text`This ${terms.peerSection} has the private key of host ${remoteName} instead of its public key`
             : text`The ${terms.peerSection} for host ${remoteName} on host ${localName} has the wrong public key`,
         detail: text`Host ${remoteName} will ignore handshakes from ${localName}.`,
-        help,
+        help: text`${help}, which \`wg pubkey\` prints when you give it the private key of that host`,
         related: [{ span: intended.span, message: msg`the WireGuard file of host ${formatInterfaceName(intended)}` }],
         entities: [interfaceTunnelEntity(peer.iface, intended)],
         relatedEntities: [hostEntity(intended)],
@@ -155,6 +155,7 @@ function reportDisputedKey(peer: MeshPeer, { sides, likelyKey, isObserved }: Key
   return {
     span,
     effect: 'breaks-later',
+    atFirstStart: 'stops',
     headline: text`The peers of host ${name} list different public keys for it, so a tunnel will never come up`,
     detail: joinTexts(
       text`Host ${nameInterface(iface)} has this key, and ${opponents.length} other [host has|hosts have] another.`,

@@ -6,7 +6,7 @@ import { nameRulePage } from '../../format/commands.ts'
 import { bulletList, joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
 import { ifDeployed, text, type Wording } from '../../format/text.ts'
-import { isStated } from '../../model/client/client.ts'
+import { findUser } from '../../model/client/client.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
@@ -272,9 +272,7 @@ function checkSuperuserReads({ cluster, replication }: ReplicaAdviceQuery): Prob
   if (withNodeDown.length === 0) return undefined
   const advice = adviseOnNodeFailure(request, withNodeDown)
   return {
-    effect: cluster.clients.some(({ isSuperuser }) => isSuperuser && isStated(isSuperuser) && isSuperuser.value)
-      ? 'breaks-later'
-      : 'informs',
+    effect: cluster.clients.some(client => findUser(client) === 'cassandra') ? 'breaks-later' : 'informs',
     headline: 'The default superuser cassandra may be unable to log in when one node is down',
     detail: joinSentences(
       `Its login needs QUORUM, and keyspace \`system_auth\` has ${formatFactors(replication, withNodeDown)}.`,

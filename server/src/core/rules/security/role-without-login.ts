@@ -1,4 +1,5 @@
 import { joinParagraphs, joinSentences } from '../../format/message-template.ts'
+import { findUser } from '../../model/client/client.ts'
 import { statementEntity } from '../../model/entity.ts'
 import { listRolesWithoutLogin } from '../../validation/cql/role-login.ts'
 import { defineRule } from '../rule.ts'
@@ -33,10 +34,11 @@ CREATE ROLE shop_app WITH PASSWORD = '\${SHOP_PASSWORD}';
 --          ^^^^^^^^ 💡 warning[security/role-without-login]: LOGIN
 `,
   valid: { replace: 'WITH PASSWORD', with: 'WITH LOGIN = true AND PASSWORD' },
-  *check({ schemas }) {
+  *check({ schemas, clients }) {
     for (const { script, name, insertAt } of listRolesWithoutLogin(schemas))
       yield {
         span: name.span,
+        atFirstStart: clients.some(client => findUser(client) === name.text) ? 'stops' : 'may-stop',
         headline: `Role ${name.text} has a password, but cannot log in`,
         detail: 'If the role exists already, only an ALTER ROLE can change that.',
         help: insertAt

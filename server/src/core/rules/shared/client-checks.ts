@@ -77,6 +77,7 @@ export function* checkClients(
         restsOn: client,
         clients: [client],
         ...(variable !== undefined && {
+          ...((violation.atFirstStart || violation.effect === 'never-works') && { atFirstStart: 'may-stop' as const }),
           headline: text`${violation.headline} (unless overridden)`,
           detail: joinTexts(
             violation.detail,

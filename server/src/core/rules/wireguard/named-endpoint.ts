@@ -1,4 +1,5 @@
 import { bulletList, joinParagraphs, joinSentences, msg } from '../../format/message-template.ts'
+import { isReservedForExamples } from '../../ip/example-hosts.ts'
 import { settingEntity } from '../../model/entity.ts'
 import { getOriginPath, resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
@@ -109,6 +110,11 @@ function findTemplateLine({ peers }: ParsedWireGuard, first: WireGuardEndpoint):
 
 /** Checks for `localhost`, reserved example names and placeholder words. */
 function isExampleHost(host: string): boolean {
-  const reservedPattern = /(?:^|\.)(?:localhost|example(?:\.(?:com|net|org))?|invalid|test|tld)$/i
-  return reservedPattern.test(host) || /^(?:your|my)|^hostname\b/i.test(host) || isUnfilledAddress(host)
+  const reservedPattern = /(?:^|\.)(?:localhost|test|tld)$/i
+  return (
+    isReservedForExamples(host) ||
+    reservedPattern.test(host) ||
+    /^(?:your|my)|^hostname\b/i.test(host) ||
+    isUnfilledAddress(host)
+  )
 }

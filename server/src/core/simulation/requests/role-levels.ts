@@ -3,7 +3,7 @@
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Client } from '../../model/client/client.ts'
-import { isStated } from '../../model/client/client.ts'
+import { findUser, isStated } from '../../model/client/client.ts'
 import { listStatementKeyspaces } from '../../model/client/client-statements.ts'
 import { superuserReadLevel } from '../../model/keyspace/logins.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -50,6 +50,6 @@ function listSenders({ workload, client: datacenter }: ClientRequest): readonly 
   )
 }
 
-const mayBeSuperuser = ({ isSuperuser }: Client): boolean => isSuperuser?.kind === 'known' && isSuperuser.value
+const mayBeSuperuser = ({ user }: Client): boolean => user?.value === 'cassandra'
 
-const hasKnownUser = ({ isSuperuser }: Client): boolean => isSuperuser !== undefined && isStated(isSuperuser)
+const hasKnownUser = (client: Client): boolean => findUser(client) !== undefined

@@ -1,4 +1,4 @@
-/** Finds the roles that scripts give a password which nobody can use. */
+/** Finds the roles of scripts that nobody can log in as, or not by the name that is written. */
 
 import { memoize } from '../../cache/memoize.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
@@ -42,6 +42,21 @@ const listCreatedWithoutLogin = memoize((script: ParsedCql): readonly RoleWithou
     return isCqlWord(options[login + 2], 'false') ? { script, name, insertAt: undefined } : []
   }),
 )
+
+/** Finds the role that a name with capitals was meant to be, unless a script may create it with them. */
+export function findLowercasedRole(scripts: readonly ParsedCql[], user: string): CqlName | undefined {
+  const roles = scripts.flatMap(({ statements }) =>
+    statements.flatMap(statement => {
+      if (statement.kind !== 'create-role' || !statement.name) return []
+      // CREATE USER keeps the capitals without quotes too (Parser.g, createUserStatement).
+      const { name } = statement
+      const keepsCase = !name.quoted && isCqlWord(tokenize(statement)[1], 'user')
+      return { name, stored: keepsCase ? getSpanText(name.span) : name.text }
+    }),
+  )
+  if (roles.some(({ name, stored }) => name.placeholder || stored === user)) return undefined
+  return roles.find(({ name, stored }) => !name.quoted && stored === user.toLowerCase())?.name
+}
 
 /** Finds the role whose LOGIN a statement alters, or that it drops or grants to another role. */
 function findSettledRole(statement: CqlStatement): CqlToken | undefined {

@@ -100,14 +100,19 @@ function listMisplacedKeyspaces(
   const keyspaces = touched.flatMap(({ keyspace }) => keyspace?.name ?? [])
   if (keyspaces.length > 0) return toScope(keyspaces)
 
-  // A client with a fault, such as a misspelled level, may be missing from the requests.
-  const faulty = isFault(finding) ? (finding.clients ?? []) : []
+  const faulty = isFault(finding) ? (finding.clients ?? []).filter(mayHideRequests) : []
   const clients = [...faulty, ...touched.flatMap(({ client }) => client ?? [])]
   if (clients.length > 0) return listUsedKeyspaces(cluster, clients)
 
-  const namesNothing = listEntities(finding).some(({ kind }) => kind === 'missing')
+  // No advice reads a name in a setting, such as a datacenter without hints.
+  const kinds = listEntities(finding).map(({ kind }) => kind)
+  const namesNothing = kinds.includes('missing') && !kinds.includes('setting')
   return namesNothing || misplacesNode(finding, cluster, touched.length > 0, isCause) ? 'all' : undefined
 }
+
+/** A misspelled level or key changes the requests of a client. A wrong port, login or timeout does not. */
+const mayHideRequests = ({ invalidValues, ignoredSettings = [] }: Client): boolean =>
+  invalidValues.some(({ option }) => !option.includes('timeout')) || ignoredSettings.some(({ isHarmful }) => isHarmful)
 
 function misplacesNode(finding: Finding, cluster: Cluster, isOnName: boolean, isCause: boolean): boolean {
   const {

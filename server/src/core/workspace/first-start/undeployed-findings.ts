@@ -2,10 +2,13 @@
 
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import type { RawFinding } from '../../findings/finding.ts'
+import { judgeFirstStart } from '../../findings/first-start-effects.ts'
 import { withHelp } from '../../findings/revise-finding.ts'
+import { attachAssumptions, type WeighingContext } from '../../findings/weigh-findings.ts'
 import { formatRepair } from '../../format/nodetool-phrases.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
 import { text } from '../../format/text.ts'
+import { isDevelopmentCluster, isLabCluster } from '../../model/cluster/single-node.ts'
 import { keyspaceEntity } from '../../model/entity.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Fix } from '../../rules/rule.ts'
@@ -26,16 +29,38 @@ export function addFirstStartErrors(
   return [...kept, ...errors.filter(error => !kept.some(finding => isSame(error, finding)))]
 }
 
-/** Leaves out the steps that protect data. A file that another cluster shares may be deployed, so it keeps them. */
+/** A file that another cluster shares may be deployed. */
+function isInScope(finding: RawFinding, names: EntityResolver, scope: UndeployedScope): boolean {
+  const cluster = finding.entities[0] && names.findCluster(finding.entities[0])
+  return ownsFile(scope, getOriginPath(finding.span)) && (!cluster || cluster.name === scope.cluster?.name)
+}
+
+/** Makes an error of what certainly stops a node, a tunnel or a client. A test and a laptop keep their severities. */
+export function raiseFirstStartError(
+  finding: RawFinding,
+  context: WeighingContext,
+  scope: UndeployedScope | undefined,
+): RawFinding {
+  if (!scope || finding.severity === 'error' || judgeFirstStart(finding) !== 'stops') return finding
+  const { cluster } = scope
+  const isForTests = ['test-setup', 'fixture'].includes(context.joins.getPurpose(finding.span.file.path))
+  const isLocal = cluster && (isDevelopmentCluster(cluster) || isLabCluster(cluster))
+  if (isForTests || isLocal || !isInScope(finding, context.names, scope)) return finding
+
+  // An error must rest on more certain joins than a warning.
+  const [error] = attachAssumptions([{ ...finding, effect: 'never-works', severity: 'error' }], context)
+  return error && !error.assumptions ? error : finding
+}
+
+/** Leaves out the steps that protect data. */
 export function reduceHelpToEdit(
   finding: RawFinding,
   names: EntityResolver,
   scope: UndeployedScope | undefined,
 ): RawFinding {
-  if (!scope || !ownsFile(scope, getOriginPath(finding.span))) return finding
-  const cluster = finding.entities[0] && names.findCluster(finding.entities[0])
-  if (cluster && cluster.name !== scope.cluster?.name) return finding
+  if (!scope || !isInScope(finding, names, scope)) return finding
 
+  const cluster = finding.entities[0] && names.findCluster(finding.entities[0])
   const altersRoles = cluster && finding.entities.includes(keyspaceEntity(cluster, authKeyspaceName))
   const next = altersRoles ? adviseOnRoleSetup('the ALTER KEYSPACE') : undefined
   return { ...finding, ...giveOnlyEdit(finding, () => finding.fixes(names), next) }

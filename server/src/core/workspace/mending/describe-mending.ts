@@ -18,6 +18,7 @@ const sentenceByReason: Readonly<Record<SkipReason, string>> = {
   'locks-out': 'It can lock someone out.',
   guess: 'The files do not show whether you want this change.',
   removes: 'It takes away something that you wrote.',
+  'two-lines': 'Two lines conflict, and you may have meant either.',
   overrules: 'It overrules a value that works.',
   commented: 'The value has a comment, so you may have chosen it on purpose.',
   'one-machine': 'It is meant for a cluster that the files show on several machines.',

@@ -9,6 +9,7 @@ import { isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
 import { ruleById } from '../../findings/rule-by-id.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { type Fix, type FixCaution, type FixGround, severityByEffect } from '../../rules/rule.ts'
+import { getLineNumber } from '../../rules/shared/line-edits.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
 import { isRespelling } from '../causes/blame-fix.ts'
 import type { Snapshot } from '../snapshot.ts'
@@ -18,7 +19,7 @@ import { hasUserComment } from './user-comments.ts'
 
 /** Why a fix is left to the user. */
 export type Objection =
-  FixCaution | 'removes' | 'overrules' | 'commented' | 'one-machine' | 'test-container' | 'unread-client'
+  FixCaution | 'removes' | 'two-lines' | 'overrules' | 'commented' | 'one-machine' | 'test-container' | 'unread-client'
 
 export type Judgment =
   | { readonly ground: FixGround; readonly objection?: undefined }
@@ -49,6 +50,7 @@ export function judgeFix(
   const ground = findGround(proposal)
   if (fix.caution && fix.caution !== 'guess') return { objection: fix.caution }
   if (removesText(fix)) return { objection: 'removes' }
+  if ([finding, ...consequences].some(each => decidesConflict(fix, each))) return { objection: 'two-lines' }
   if (!ground || fix.caution) return { objection: 'guess' }
 
   const objection = ground === 'repair' ? objectToRepair(proposal) : objectToTuning(proposal)
@@ -67,6 +69,18 @@ function removesText(fix: Fix): boolean {
   if (fix.replacesLeftover) return false
   // A safe fix removes only what has no effect.
   return losesComment(fix.edits) || (!fix.safe && !isRespelling(fix) && dropsWords(fix.edits))
+}
+
+/** Of two lines that a node refuses together, the one that differs from other hosts may be the deliberate one. */
+function decidesConflict(fix: Fix, { span, related, effect, preventsStart }: RawFinding): boolean {
+  if (fix.safe || isRespelling(fix) || (effect !== 'refuses' && !preventsStart)) return false
+  const lines = new Set(
+    [span, ...related.map(other => other.span)].filter(({ file }) => file === span.file).map(getLineNumber),
+  )
+  return (
+    lines.size > 1 &&
+    listOverwrites(fix).some(edit => edit.span.file === span.file && lines.has(getLineNumber(edit.span)))
+  )
 }
 
 /** What Cassandra comes with, for the user to replace. */
