@@ -4,6 +4,7 @@
  * locations.
  */
 
+import { hasTrait } from '../core/findings/rule-by-id.ts'
 import { addToGroup, groupBy } from '../core/collections/group-by.ts'
 import { unique } from '../core/collections/lists.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
@@ -137,7 +138,7 @@ function printFinding(finding: Finding, explain: boolean, report: PrettyReport, 
   const printCost = (remedy: FindingRemedy | undefined) =>
     remedy && (report.verbose || remedy.isPartial) ? printNote('cost', joinSentences(...remedy.expenses), layout) : []
   const { paint, width } = layout
-  const subject = { span, isSyntaxError: /^syntax\/(?!cql-).*-unreadable$/.test(rule), showsContext: report.verbose }
+  const subject = { span, isSyntaxError: hasTrait(rule, 'unreadable-file'), showsContext: report.verbose }
   const hasExcerpt = !span.isAnchor && span.file.text.trim() !== ''
   const notes = report.verbose ? printNotes(finding, explain, report, layout) : []
   return [

@@ -1,5 +1,6 @@
 /** All conversions from core types to LSP types. */
 
+import { hasTrait } from '../core/findings/rule-by-id.ts'
 import {
   type ClientCompletionItemOptions,
   type CodeAction,
@@ -122,7 +123,7 @@ function selectRelatedLocations(finding: FindingAtOccurrence): readonly RelatedL
  * faded.
  */
 function getDiagnosticTags({ rule, effect }: Finding): DiagnosticTag[] {
-  if (/(?:deprecated|renamed)-/.test(rule)) return [DiagnosticTag.Deprecated]
+  if (hasTrait(rule, 'deprecation')) return [DiagnosticTag.Deprecated]
   if (effect === 'tidies') return [DiagnosticTag.Unnecessary]
   return []
 }

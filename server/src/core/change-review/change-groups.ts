@@ -4,6 +4,7 @@
  * with its old and new value.
  */
 
+import { hasTrait } from '../findings/rule-by-id.ts'
 import type { LiveCommand } from '../catalog/setting-activation.ts'
 import { type ChangeEffect, changeEffects, type RevisionChange } from '../changes/change.ts'
 import { isMeshChange } from '../changes/mesh-changes.ts'
@@ -141,12 +142,12 @@ function createGroup(kind: ChangeGroup['kind'], rows: readonly ChangeReportRow[]
 }
 
 /** The rules about edits that Kubernetes rejects, and about CQL statements. No node restarts for these. */
-const immediateRejectionPattern =
-  /^(?:change\/(?:operator-rejects|statefulset-rejected|statement-rejected)|cql\/|replication\/|syntax\/cql|repair\/)/
+const isRejectedAtOnce = (rule: string): boolean =>
+  /^(?:cql|replication|repair)\//.test(rule) || hasTrait(rule, 'rejected-at-once')
 
 function getTitle(kind: ChangeGroup['kind'], rows: readonly ChangeReportRow[]): string {
   if (kind === 'state') return 'New findings'
-  const isImmediate = rows.some(({ finding }) => immediateRejectionPattern.test(finding?.rule ?? ''))
+  const isImmediate = rows.some(({ finding }) => isRejectedAtOnce(finding?.rule ?? ''))
   return kind === 'refused' && isImmediate ? 'Will be rejected' : groupTitles[kind]
 }
 

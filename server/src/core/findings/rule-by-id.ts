@@ -1,6 +1,6 @@
 /** Lookup table from the rule id in a finding or a suppression to the rule. */
 import { allRules } from '../rules/all-rules.ts'
-import type { AnyRule } from '../rules/rule.ts'
+import type { AnyRule, RuleTrait } from '../rules/rule.ts'
 
 export const ruleById: ReadonlyMap<string, AnyRule> = new Map(allRules.map(rule => [rule.id, rule]))
 
@@ -12,3 +12,5 @@ export const listRuleGroups = (rule: string): readonly string[] => listRuleIds(r
 
 /** Checks whether the related locations of a rule's findings are places of them too. */
 export const marksRelated = (rule: string): boolean => ruleById.get(rule)?.marksRelated !== undefined
+
+export const hasTrait = (rule: string, trait: RuleTrait): boolean => ruleById.get(rule)?.traits?.includes(trait) === true

@@ -56,7 +56,8 @@ export function computeVersionMigration(
   const existingKeys = new Set(snapshot.findings.map(getFindingKey))
   /** Selects findings of the settings and migration rules, and errors that are new in the target version. */
   const isMigrationFinding = (finding: Finding) =>
-    /^(?:settings|migration)\/|^repair\/removed-table-option$/.test(finding.rule) ||
+    /^(?:settings|migration)\//.test(finding.rule) ||
+    finding.rule === 'repair/removed-table-option' ||
     (finding.severity === 'error' && !existingKeys.has(getFindingKey(finding)))
   const collectFindings = () => workspace.snapshot().findings.filter(isMigrationFinding)
 

@@ -1,5 +1,6 @@
 /** Checks that a change breaks nothing that works, with the assessment, the assertions and the rules themselves. */
 
+import { hasTrait } from '../findings/rule-by-id.ts'
 import { type FailureKind, failureKinds, isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { computeQuorum, isLocalLevel, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
 import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
@@ -225,7 +226,7 @@ function losesRequests(before: Keyspace, after: Keyspace, kind: FailureKind): bo
 function isUnacceptable(finding: RawFinding, { config }: Cluster, changesLevels: boolean): boolean {
   const { rule, severity } = finding
   if (severity === 'error' || resolveSeverity(config, finding) === 'error') return true
-  const isUncovered = rule.startsWith('failure/') || rule.startsWith('topology/') || rule.endsWith('-after-failover')
+  const isUncovered = rule.startsWith('failure/') || rule.startsWith('topology/') || hasTrait(rule, 'next-weakness')
   return changesLevels && severity === 'warning' && !isUncovered
 }
 

@@ -248,6 +248,26 @@ export interface QueryMistake {
   readonly columns: readonly string[]
 }
 
+/**
+ * How the rest of Foretell treats the findings of a rule, beyond what its group and its effect say.
+ *
+ * - `deprecation`: an editor strikes the text through.
+ * - `unreadable-file`: a parser gave up there, so the report shows the lines around it.
+ * - `only-compares`: a warning says that hosts differ, and not which of them is right.
+ * - `counts-hosts`: it depends on which hosts there are, and so waits for an unfinished copy.
+ * - `shared-address`: two hosts have one address, as after a copy.
+ * - `next-weakness`: a remedy may uncover it, and is no worse for that.
+ * - `rejected-at-once`: the edit is rejected when it is applied, and no node restarts for it.
+ */
+export type RuleTrait =
+  | 'deprecation'
+  | 'unreadable-file'
+  | 'only-compares'
+  | 'counts-hosts'
+  | 'shared-address'
+  | 'next-weakness'
+  | 'rejected-at-once'
+
 export interface Rule<S extends RuleScope> {
   /** `group/name` in kebab-case. The id names the problem and is never reused. */
   readonly id: string
@@ -270,6 +290,7 @@ export interface Rule<S extends RuleScope> {
    * way that no verdict shows. A proven rule with that effect must say so either way, unless `affects` excuses it.
    */
   readonly warnsOfOutage?: boolean
+  readonly traits?: readonly RuleTrait[]
   /** Defaults to `all`. */
   readonly appliesTo?: RuleApplicability
   /** The rule is about data that gets lost or corrupted in normal use, so `appliesTo` does not lower it in a lab. */

@@ -20,6 +20,7 @@ export default defineEditRule({
   scope: 'change',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  traits: ['rejected-at-once'],
   title: 'edit that cass-operator or K8ssandra rejects',
   description: joinParagraphs(
     'Reports an edit that cass-operator or K8ssandra does not allow, such as:',

@@ -9,6 +9,7 @@ export default defineRule({
   scope: 'change',
   effects: ['refuses'],
   certainty: 'proven',
+  traits: ['rejected-at-once'],
   title: 'edit of an immutable StatefulSet field',
   description:
     'Reports an edit of a StatefulSet field that Kubernetes does not allow to change: `volumeClaimTemplates`, ' +

@@ -11,6 +11,7 @@ export default defineEditRule({
   scope: 'change',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
+  traits: ['rejected-at-once'],
   title: 'new CQL statement that the existing schema rejects',
   description: joinParagraphs(
     'Reports a new statement that conflicts with the schema of the base revision:',

@@ -16,6 +16,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['informs'],
   certainty: 'proven',
+  traits: ['next-weakness'],
   title: 'stale reads after a driver failover',
   description: 'Reports a client that fails over to another datacenter at LOCAL_ONE or LOCAL_QUORUM.',
   rationale: joinParagraphs(

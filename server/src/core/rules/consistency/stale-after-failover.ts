@@ -11,6 +11,7 @@ export default defineRule({
   scope: 'keyspace',
   effects: ['informs'],
   certainty: 'proven',
+  traits: ['next-weakness'],
   title: 'stale reads after a failover',
   description: joinParagraphs(
     joinSentences(

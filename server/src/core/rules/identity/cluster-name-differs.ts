@@ -17,6 +17,7 @@ export default defineRule({
   certainty: 'proven',
   affects: 'its-nodes',
   fixGround: 'repair',
+  traits: ['only-compares'],
   title: 'different cluster names in one cluster',
   description: joinSentences(
     'Reports a node whose cluster_name differs from the name that the other nodes in its cluster use.',

@@ -18,6 +18,7 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   fixGround: 'repair',
+  traits: ['shared-address', 'counts-hosts'],
   title: 'two nodes with the same address',
   description:
     'Reports two nodes of a cluster that have the same broadcast address, and containers that listen on the same host name.',

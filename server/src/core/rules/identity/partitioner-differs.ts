@@ -12,6 +12,7 @@ export default defineRule({
   certainty: 'proven',
   affects: 'its-nodes',
   fixGround: 'repair',
+  traits: ['only-compares'],
   title: 'different partitioners in one cluster',
   description: 'Reports a node that uses a different partitioner than the other nodes in its cluster.',
   rationale: joinSentences(

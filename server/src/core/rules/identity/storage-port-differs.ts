@@ -14,6 +14,7 @@ export default defineRule({
   effects: ['never-works'],
   certainty: 'proven',
   versions: listSeriesBefore('4.0'),
+  traits: ['only-compares'],
   title: 'different storage ports in a 3.x cluster',
   description: joinSentences(
     'Reports a Cassandra 3.x node whose storage_port differs from that of most other nodes.',

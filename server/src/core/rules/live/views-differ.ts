@@ -10,6 +10,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   warnsOfOutage: false,
+  traits: ['only-compares'],
   title: 'nodes that disagree about whether a node is up',
   description: joinSentences(
     'Reports a node that is up in one saved `nodetool status` output and down in another.',

@@ -25,6 +25,7 @@ export default defineRule({
   certainty: 'proven',
   warnsOfOutage: true,
   fixGround: 'repair',
+  traits: ['shared-address'],
   title: 'same WireGuard address on two hosts',
   description: joinParagraphs(
     'Reports two hosts of a mesh that have the same interface address. Link-local addresses are not reported.',

@@ -16,6 +16,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   fixGround: 'repair',
+  traits: ['only-compares'],
   title: 'WireGuard endpoint that is almost the one that the other hosts use',
   description: joinParagraphs(
     joinSentences(

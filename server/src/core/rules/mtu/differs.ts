@@ -17,6 +17,7 @@ export default defineRule({
   scope: 'mesh',
   effects: ['informs'],
   certainty: 'proven',
+  traits: ['only-compares'],
   title: 'WireGuard tunnel with a different MTU at each end',
   description: joinParagraphs(
     'Reports a WireGuard tunnel whose two hosts set different MTUs.',

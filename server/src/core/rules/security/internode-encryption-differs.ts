@@ -15,6 +15,7 @@ export default defineRule({
   scope: 'cluster',
   effects: ['never-works'],
   certainty: 'proven',
+  traits: ['only-compares'],
   title: 'incompatible internode encryption settings',
   description: 'Reports a node that sends unencrypted traffic to a node that accepts only TLS.',
   rationale: joinParagraphs(

@@ -29,6 +29,7 @@ export default defineRule({
   effects: ['informs', 'breaks-later'],
   certainty: 'advice',
   fixGround: 'tuning',
+  traits: ['only-compares'],
   title: 'nodes of one cluster with different seed lists',
   description: joinSentences(
     'Reports a node whose seed list differs from the most common seed list in the cluster.',

@@ -14,6 +14,7 @@ export default defineRule({
   scope: 'node',
   effects: ['tidies'],
   certainty: 'proven',
+  traits: ['deprecation'],
   title: 'deprecated setting',
   description: 'Reports a setting in cassandra.yaml that is deprecated in the Cassandra version of the node.',
   rationale:

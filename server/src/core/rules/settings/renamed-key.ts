@@ -15,6 +15,7 @@ export default defineRule({
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
   fixGround: 'repair',
+  traits: ['deprecation'],
   title: 'old name of a setting',
   description: joinSentences(
     'Reports an old setting name that Cassandra still accepts.',

@@ -15,6 +15,7 @@ export default defineRule({
   certainty: 'advice',
   warnsOfOutage: true,
   fixGround: 'repair',
+  traits: ['only-compares'],
   title: 'nodes of one cluster with different snitches',
   description: 'Reports nodes whose snitch differs from that of the other nodes in the cluster.',
   rationale: joinSentences(

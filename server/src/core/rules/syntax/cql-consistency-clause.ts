@@ -9,6 +9,7 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   affects: 'nothing',
+  traits: ['rejected-at-once'],
   title: 'consistency clause in a CQL statement',
   description: 'Reports a CQL statement that sets a consistency level in a clause such as `USING CONSISTENCY`.',
   rationale: joinSentences(

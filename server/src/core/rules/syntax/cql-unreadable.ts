@@ -29,6 +29,7 @@ export default defineRule({
   certainty: 'proven',
   affects: 'nothing',
   fixGround: 'repair',
+  traits: ['rejected-at-once'],
   title: 'CQL syntax error',
   description: joinSentences(
     'Reports a syntax error in a query, or in a CQL statement for a keyspace or table.',

@@ -39,6 +39,7 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   fixGround: 'repair',
+  traits: ['unreadable-file'],
   title: 'syntax error in a Compose, Kubernetes or Ansible file',
   description: joinParagraphs(
     'Reports the first syntax error in a file that deploys Cassandra or WireGuard.',

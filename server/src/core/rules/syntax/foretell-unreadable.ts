@@ -53,6 +53,7 @@ export default defineRule({
   certainty: 'proven',
   warnsOfOutage: false,
   fixGround: 'repair',
+  traits: ['unreadable-file'],
   title: 'invalid content in foretell.yaml',
   description: joinParagraphs(
     'Reports these mistakes in foretell.yaml:',

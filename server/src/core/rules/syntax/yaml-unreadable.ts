@@ -16,6 +16,7 @@ export default defineRule({
   effects: ['refuses'],
   certainty: 'proven',
   fixGround: 'repair',
+  traits: ['unreadable-file'],
   title: 'YAML syntax error in cassandra.yaml',
   description: 'Reports a YAML syntax error that prevents Cassandra from reading cassandra.yaml.',
   rationale: joinSentences(

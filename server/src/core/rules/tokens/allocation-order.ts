@@ -18,6 +18,7 @@ export default defineRule({
   effects: ['informs'],
   certainty: 'proven',
   versions: listSeriesSince('4.0'),
+  traits: ['counts-hosts'],
   title: 'new nodes that must join in a certain order',
   description: joinParagraphs(
     joinSentences(

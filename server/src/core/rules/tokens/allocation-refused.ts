@@ -29,6 +29,7 @@ export default defineRule({
   affects: 'its-nodes',
   warnsOfOutage: false,
   versions: listSeriesSince('4.0'),
+  traits: ['counts-hosts'],
   title: 'too few racks for allocate_tokens_for_local_replication_factor',
   description: joinSentences(
     'Reports a datacenter with fewer racks than the value of allocate_tokens_for_local_replication_factor, such as 2',

@@ -13,6 +13,7 @@ export default defineRule({
   effects: ['breaks-later'],
   certainty: 'advice',
   fixGround: 'repair',
+  traits: ['only-compares'],
   title: 'nodes of one datacenter with different num_tokens',
   description: 'Reports a node whose num_tokens differs from that of the other nodes in its datacenter.',
   rationale: joinSentences(

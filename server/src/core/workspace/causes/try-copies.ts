@@ -3,6 +3,7 @@
  * together: first the addresses, keys and peers, then the locations that have evidence, and last those that have none.
  */
 
+import { hasTrait } from '../../findings/rule-by-id.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { createFinding } from '../../findings/create-finding.ts'
@@ -30,12 +31,12 @@ import type { CauseContext } from './cause-context.ts'
 import { listOtherReadings } from './other-readings.ts'
 import { compareFindings } from './try-fix.ts'
 
-/** The rules whose findings depend on which hosts there are, and where. */
-const countingRulePattern =
-  /^(?:assertions|client|consistency|failure|mesh|reach|replication|seeds|topology)\/|^(?:identity\/duplicate-address|tokens\/allocation)/
+/** The groups whose findings depend on which hosts there are, and where. */
+const countingGroupPattern =
+  /^(?:assertions|client|consistency|failure|mesh|reach|replication|seeds|topology)\//
 
 export const countsHosts = ({ rule }: Finding): boolean =>
-  countingRulePattern.test(rule) && !['file', 'node'].includes(ruleById.get(rule)?.scope ?? 'file')
+  (countingGroupPattern.test(rule) || hasTrait(rule, 'counts-hosts')) && !['file', 'node'].includes(ruleById.get(rule)?.scope ?? 'file')
 
 /** What the stale lines explain. The keys are the ids of findings. */
 export interface Explanation {
@@ -140,7 +141,7 @@ function reportsCopy(finding: Finding, copy: UnfinishedCopy): boolean {
   const { rule, severity, entities } = finding
   if (severity !== 'error' || !entities.includes(copy.node)) return false
   if (!copy.isTypo) return isAboutCopy(finding)
-  return copy.node.deployed !== undefined && lacksAddress(copy) && rule.endsWith('/duplicate-address')
+  return copy.node.deployed !== undefined && lacksAddress(copy) && hasTrait(rule, 'shared-address')
 }
 
 /** Returns a check for the findings about a cluster, its mesh or the files of its hosts. */

@@ -1,5 +1,6 @@
 /** Recognizes an edit that gives a host a line which is an error on another host. */
 
+import { hasTrait } from '../../findings/rule-by-id.ts'
 import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
@@ -73,7 +74,7 @@ function listFaultyLines({ span, entities, relatedEntities }: RawFinding): reado
 
 /** These rules say only that hosts differ, and not which value is wrong. */
 const isDrift = ({ rule, severity }: RawFinding): boolean =>
-  severity !== 'error' && (rule.startsWith('drift/') || rule.endsWith('differs') || rule.endsWith('differ'))
+  severity !== 'error' && (rule.startsWith('drift/') || hasTrait(rule, 'only-compares'))
 
 /**
  * Checks whether the first fix corrects the value of another setting. A node with the wrong storage_port cannot reach
