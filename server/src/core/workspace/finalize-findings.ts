@@ -14,7 +14,6 @@ import { createFindingsWithIds, listFindingEntityNames } from '../findings/creat
 import type { EntityResolver } from '../findings/entity-names.ts'
 import { type FaultContext, listFaults } from '../findings/faults.ts'
 import type { Finding, RawFinding } from '../findings/finding.ts'
-import type { FindingGroup } from '../findings/group-by-cause.ts'
 import { groupFindingsByCause } from '../findings/group-by-cause.ts'
 import { mapFindingToSource } from '../findings/map-to-source.ts'
 import { isAboutCopy, replaceByCopies } from '../findings/replaced-findings.ts'
@@ -72,37 +71,85 @@ export interface FinalizeFindingsContext {
 }
 
 /**
- * Applies supersession and suppressions, groups the findings by cause, and sorts them by file, position and rule.
- * `oddFindings` neither supersede others nor are superseded.
+ * Takes findings through the phases that docs/internals.md lists, up to their grouping. `oddFindings` neither supersede
+ * others nor are superseded.
  */
 export function finalizeFindings(
   rawFindings: readonly RawFinding[],
-  finalizeContext: FinalizeFindingsContext,
+  context: FinalizeFindingsContext,
   oddFindings: readonly RawFinding[] = [],
 ): CheckResult {
-  const { files, configs, names, today, isolated, sources, joins, harms } = finalizeContext
-  const reduceHelp = (finding: RawFinding) => reduceHelpToEdit(finding, names, finalizeContext.undeployed)
-  const { findings: allFindings, failedRules } = deduplicateInternalErrors(rawFindings)
-  const relevant = filterUnexecutedSchemas(allFindings, files).filter(
-    finding => isWorthReporting(finding, joins.getPurpose) && isFindingApplicable(finding, names),
-  )
-  const readable = dropFindingsInUnreadableFiles(attachAssumptions(relevant, finalizeContext))
-    .filter(finding => !blamesRightLine(finding, harms))
-    .map(finding => raiseFirstStartError(finding, finalizeContext, finalizeContext.undeployed))
-    .map(finding => assessFixes(reduceHelp(finding), harms))
+  const { findings: distinct, failedRules } = deduplicateInternalErrors(rawFindings)
+  const unmapped = assess(filter(distinct, context), context)
+  const mapped = mapToSources(unmapped, context)
+  const unsuperseded = supersede(mapped, oddFindings, context)
+  const { unsuppressed, suppressed } = suppress(unsuperseded, context)
+  const { named, replaced } = replaceByCopies(group(unsuppressed, context))
+  const { unbaselined, findings } = applyBaselines(named, context)
 
+  const getFaults = lazy(() => {
+    const reported = [...unbaselined, ...(findings.some(isAboutCopy) ? replaced : [])]
+    return listFaults({ unmapped, mapped, unsuperseded, unsuppressed, reported }, createFaultContext(context))
+  })
+
+  return {
+    failedRules,
+    getFaults,
+    findings: markSharedReasons(findings.map(addRelatedPlaces).sort((a, b) => compareByLocation(a, b))),
+    suppressed: suppressed.map(entry => ({
+      ...entry,
+      finding: createFindingsWithIds([{ occurrences: [entry.finding], sharedEntity: undefined }], context.names)[0]!,
+    })),
+  }
+}
+
+const isRelevant = (finding: RawFinding, { joins, names }: WeighingContext): boolean =>
+  isWorthReporting(finding, joins.getPurpose) && isFindingApplicable(finding, names)
+
+function filter(findings: readonly RawFinding[], context: FinalizeFindingsContext): readonly RawFinding[] {
+  const relevant = filterUnexecutedSchemas(findings, context.files).filter(finding => isRelevant(finding, context))
+  return dropFindingsInUnreadableFiles(attachAssumptions(relevant, context)).filter(
+    finding => !blamesRightLine(finding, context.harms),
+  )
+}
+
+function assess(findings: readonly RawFinding[], context: FinalizeFindingsContext): readonly RawFinding[] {
+  const { names, harms, undeployed } = context
+  return findings
+    .map(finding => raiseFirstStartError(finding, context, undeployed))
+    .map(finding => assessFixes(reduceHelpToEdit(finding, names, undeployed), harms))
+}
+
+function mapToSources(
+  findings: readonly RawFinding[],
+  { sources, files, configs }: FinalizeFindingsContext,
+): readonly RawFinding[] {
   const mapped = sources?.renderedFiles.length
-    ? mapFixesToSources(readable, sources).flatMap(finding =>
+    ? mapFixesToSources(findings, sources).flatMap(finding =>
         mapFindingToSource(finding, !singleSubjectRules.has(finding.rule)),
       )
-    : readable
-  const distinct = deduplicateFindings(dropFixesOfRecords(mapped, files, configs))
-  const unsuperseded = [
-    ...keepAssertionCauses(distinct, some => lowerAndSupersede(some, finalizeContext)).map(stateAssumptions),
-    ...oddFindings.map(reduceHelp),
-  ]
+    : findings
+  return deduplicateFindings(dropFixesOfRecords(mapped, files, configs))
+}
 
-  const scopes = listConfigScopes(files, configs)
+function supersede(
+  findings: readonly RawFinding[],
+  oddFindings: readonly RawFinding[],
+  context: FinalizeFindingsContext,
+): readonly RawFinding[] {
+  return [
+    ...keepAssertionCauses(findings, some => lowerAndSupersede(some, context)).map(stateAssumptions),
+    ...oddFindings.map(finding => reduceHelpToEdit(finding, context.names, context.undeployed)),
+  ]
+}
+
+function suppress(
+  findings: readonly RawFinding[],
+  { files, configs, names, today, isolated, joins, harms }: FinalizeFindingsContext,
+): {
+  readonly unsuppressed: readonly RawFinding[]
+  readonly suppressed: ReturnType<typeof applySuppressions>['suppressed']
+} {
   const context = {
     today,
     isolated,
@@ -110,42 +157,42 @@ export function finalizeFindings(
     listFormerNames: (finding: RawFinding) => listFindingEntityNames(finding, names.withFormerNames()[0]!),
     resolver: names,
   }
-  const applied = scopes.map(scope => applySuppressions(scope.filterFindings(unsuperseded), { ...context, ...scope }))
-  const shown = applied
-    .flatMap(result => result.shown)
+  const applied = listConfigScopes(files, configs).map(scope =>
+    applySuppressions(scope.filterFindings(findings), { ...context, ...scope }),
+  )
+
+  const unsuppressed = applied
+    .flatMap(({ shown }) => shown)
     .filter(finding => isWorthReporting(finding, joins.getPurpose) || severityByEffect[finding.effect] === 'error')
     // The findings about suppressions are new here.
     .map(finding => assessFixes(finding, harms))
     .sort((a, b) => compareByLocation(a, b))
+  return { unsuppressed, suppressed: applied.flatMap(({ suppressed }) => suppressed) }
+}
 
-  const getGroupScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
-  const { named, replaced } = replaceByCopies(
-    nameFindings(groupFindingsByCause(shown, names, getGroupScope), finalizeContext),
+function group(
+  findings: readonly RawFinding[],
+  { configs, names, isolated, joins }: FinalizeFindingsContext,
+): readonly Finding[] {
+  const getScope = (path: string) => (isolated ? path : (configs.getConfig(path).file?.path ?? ''))
+  return mergeClientLines(createFindingsWithIds(groupFindingsByCause(findings, names, getScope), names), ({ span }) =>
+    ['client-config', 'unrecognised'].includes(joins.getKind(span.file) ?? ''),
   )
-  const unbaselined = scopes.map(scope => ({ scope, own: applyConfiguredBaseline(scope.filterFindings(named), scope) }))
-  const findings = unbaselined.flatMap(({ scope, own }) =>
-    dropHiddenAssertionCauses(own).filter(
-      ({ rule }) => rule !== 'suppressions/needless' || !finalizeContext.hasMissingNodes?.(scope.config),
-    ),
+}
+
+/** `unbaselined` still has the findings that are shown only beside a failed assertion. */
+function applyBaselines(
+  named: readonly Finding[],
+  { files, configs, hasMissingNodes }: FinalizeFindingsContext,
+): { readonly unbaselined: readonly Finding[]; readonly findings: readonly Finding[] } {
+  const byScope = listConfigScopes(files, configs).map(scope => ({
+    config: scope.config,
+    own: applyConfiguredBaseline(scope.filterFindings(named), scope),
+  }))
+  const findings = byScope.flatMap(({ config, own }) =>
+    dropHiddenAssertionCauses(own).filter(({ rule }) => rule !== 'suppressions/needless' || !hasMissingNodes?.(config)),
   )
-
-  const getFaults = lazy(() => {
-    const reported = [...unbaselined.flatMap(({ own }) => own), ...(findings.some(isAboutCopy) ? replaced : [])]
-    const stages = { unmapped: readable, mapped: distinct, unsuperseded, unsuppressed: shown, reported }
-    return listFaults(stages, createFaultContext(finalizeContext))
-  })
-
-  return {
-    failedRules,
-    getFaults,
-    findings: markSharedReasons(findings.map(addRelatedPlaces).sort((a, b) => compareByLocation(a, b))),
-    suppressed: applied.flatMap(({ suppressed }) =>
-      suppressed.map(entry => ({
-        ...entry,
-        finding: createFindingsWithIds([{ occurrences: [entry.finding], sharedEntity: undefined }], names)[0]!,
-      })),
-    ),
-  }
+  return { unbaselined: byScope.flatMap(({ own }) => own), findings }
 }
 
 function createFaultContext({ names, configs, harms }: FinalizeFindingsContext): FaultContext {
@@ -153,12 +200,6 @@ function createFaultContext({ names, configs, harms }: FinalizeFindingsContext):
   const isWireGuardFile = (path: string): boolean =>
     ['wireguard', 'network-config'].includes(findFile(path)?.kind ?? '')
   return { names, configs, clusters, nodes: [...nodes, ...templates], isWireGuardFile }
-}
-
-function nameFindings(groups: readonly FindingGroup[], { names, joins }: WeighingContext): readonly Finding[] {
-  return mergeClientLines(createFindingsWithIds(groups, names), ({ span }) =>
-    ['client-config', 'unrecognised'].includes(joins.getKind(span.file) ?? ''),
-  )
 }
 
 /**
@@ -194,9 +235,11 @@ function lowerAndSupersede(findings: readonly RawFinding[], context: FinalizeFin
 export function finalizeChangeFindings(
   rawFindings: readonly RawFinding[],
   stateFindings: readonly Finding[],
-  { files, configs, names, today, joins, harms }: Omit<FinalizeFindingsContext, 'isolated'>,
+  given: Omit<FinalizeFindingsContext, 'isolated'>,
   sources: FixSources,
 ): readonly Finding[] {
+  const context = { ...given, isolated: false }
+  const { names } = context
   const rules = new Set(rawFindings.map(({ rule }) => rule))
   const unsuperseded = new Set<RawFinding>(
     removeSupersededFindings([...rawFindings, ...stateFindings.flatMap(({ occurrences }) => occurrences)], names),
@@ -205,32 +248,23 @@ export function finalizeChangeFindings(
   // Nobody edits a script that nothing runs.
   const remaining = attachAssumptions(
     rawFindings.filter(finding => unsuperseded.has(finding)),
-    { joins, names },
+    context,
     ({ kind }) => kind === 'unrun-script',
-  ).map(finding => assessFixes(finding, harms))
-  const mapped = mapFixesToSources(remaining, sources).flatMap(finding => mapFindingToSource(finding, true))
+  )
+  const mapped = mapFixesToSources(assess(remaining, context), sources).flatMap(finding =>
+    mapFindingToSource(finding, true),
+  )
   const relevant = mapped
-    .filter(finding => isWorthReporting(finding, joins.getPurpose) && isFindingApplicable(finding, names))
+    .filter(finding => isRelevant(finding, context))
     .map(finding => stateAssumptions({ ...finding, severity: findAssumedSeverity(finding) ?? finding.severity }))
+  const shown = suppress(relevant, context).unsuppressed.filter(({ rule }) => rules.has(rule))
 
-  const context = {
-    today,
-    isolated: false,
-    listEntityNames: (finding: RawFinding) => listFindingEntityNames(finding, names),
-  }
-  const shown = listConfigScopes(files, configs)
-    .flatMap(scope => applySuppressions(scope.filterFindings(relevant), { ...context, ...scope }).shown)
-    .filter(({ rule }) => rules.has(rule))
-    .sort((a, b) => compareByLocation(a, b))
-
-  const getGroupScope = (path: string) => configs.getConfig(path).file?.path ?? ''
   const shownStateFindings = stateFindings.filter(
     ({ occurrences, needsAssertion }) => needsAssertion || occurrences.some(occurrence => unsuperseded.has(occurrence)),
   )
-  const groups = groupFindingsByCause(mergeFindingsOfSharedLines(shown), names, getGroupScope)
   return [
     ...dropHiddenAssertionCauses(shownStateFindings),
-    ...markUnappliedEffects(nameFindings(groups, { names, joins }).map(finding => stateHarms(finding))),
+    ...markUnappliedEffects(group(mergeFindingsOfSharedLines(shown), context).map(finding => stateHarms(finding))),
   ].sort((a, b) => compareByLocation(a, b))
 }
 

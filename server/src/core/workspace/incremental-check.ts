@@ -8,7 +8,13 @@
 import { memoize } from '../cache/memoize.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { addConsequences } from '../findings/consequences.ts'
-import { expandOccurrences, type FindingAtOccurrence, isMarkedOnce, type RawFinding } from '../findings/finding.ts'
+import {
+  expandOccurrences,
+  type Finding,
+  type FindingAtOccurrence,
+  isMarkedOnce,
+  type RawFinding,
+} from '../findings/finding.ts'
 import { dropQuietFindings } from '../findings/quiet-findings.ts'
 import { isAboutCopy } from '../findings/replaced-findings.ts'
 import { marksRelated } from '../findings/rule-by-id.ts'
@@ -25,6 +31,7 @@ import type { Span } from '../source/span.ts'
 import { getSpanText } from '../source/span.ts'
 import { measureCommonEnds } from '../strings/common-ends.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { withholdAdvice } from './causes/misplacements.ts'
 import type { CheckedModel } from './check-model.ts'
 import { runFileRules, runNodeRules, runNodeTemplateRules } from './check-subjects.ts'
 import { replaceSubjectFile } from './file-subjects.ts'
@@ -124,7 +131,11 @@ export function checkIncrementally(
 
   // What was folded stays so until the next full pass.
   const consequences = new Map(previous.map(({ id, consequences }) => [id, consequences]))
-  const causes = findings.filter(({ id }) => indexFindings(lastPass.checked).get(id)?.causedBy === undefined)
+  const findPrevious = ({ id }: Finding): Finding | undefined => indexFindings(lastPass.checked).get(id)
+  const misplacements = listMisplacements(lastPass.checked)
+  const causes = findings
+    .filter(finding => findPrevious(finding)?.causedBy === undefined)
+    .map(finding => (findPrevious(finding)?.misplacements ? finding : withholdAdvice(finding, misplacements, names)))
   const occurrences = foldSharedRoots(dropQuietFindings(causes))
     .filter(({ occurrences }) => occurrences.some(({ span }) => paths.has(span.file.path)))
     .map(finding => stateHarms(finding))
@@ -145,6 +156,10 @@ export function checkIncrementally(
 
 /** Only a full pass can tell which findings wait for an unfinished copy. */
 const dependsOnCopies = memoize(({ findings }: CheckedModel) => findings.some(isAboutCopy))
+
+const listMisplacements = memoize(({ findings }: CheckedModel) =>
+  findings.flatMap(({ misplacements }) => misplacements ?? []),
+)
 
 const indexFindings = memoize(({ findings }: CheckedModel) => new Map(findings.map(finding => [finding.id, finding])))
 

@@ -39,15 +39,13 @@ const advisesOnRacks = ({ entities, fixes }: Finding): boolean =>
 
 /** Marks the findings that misplace something, and withdraws the advice that was computed from that place. */
 export function waitForMisplacements(findings: readonly Finding[], names: EntityResolver): readonly Finding[] {
-  const findCluster = (finding: RawFinding): Cluster | undefined =>
-    finding.goal?.keyspace.cluster ?? listEntities(finding).map(names.findCluster).find(Boolean)
   const byId = new Map(findings.map(finding => [finding.id, finding]))
   const causes = new Set(findings.map(({ causedBy }) => causedBy))
 
   // A consequence shows that its cause misplaces something, as the wrong snitch does for a misspelled key.
   const marks = new Map<Finding, Misplacement[]>()
   for (const finding of findings.filter(isErrorOrWarning)) {
-    const cluster = findCluster(finding)
+    const cluster = findCluster(finding, names)
     const keyspaces = cluster && listMisplacedKeyspaces(finding, cluster, causes.has(finding.id))
     if (!keyspaces) continue
     const root = byId.get(finding.causedBy!) ?? finding
@@ -57,13 +55,19 @@ export function waitForMisplacements(findings: readonly Finding[], names: Entity
   if (marks.size === 0) return findings
 
   const all = [...marks.values()].flat()
-  return findings.map(finding => {
-    if (marks.has(finding)) return { ...finding, misplacements: marks.get(finding)! }
-    const cluster = advisesOnDesign(finding) || advisesOnRacks(finding) ? findCluster(finding) : undefined
-    const mistake = cluster && findMisplacement(all, cluster, findKeyspaceName(finding))
-    return mistake ? withdrawAdvice(finding, mistake) : finding
-  })
+  return findings.map(finding =>
+    marks.has(finding) ? { ...finding, misplacements: marks.get(finding)! } : withholdAdvice(finding, all, names),
+  )
 }
+
+export function withholdAdvice(finding: Finding, all: readonly Misplacement[], names: EntityResolver): Finding {
+  const cluster = all.length > 0 && (advisesOnDesign(finding) || advisesOnRacks(finding)) && findCluster(finding, names)
+  const mistake = cluster && findMisplacement(all, cluster, findKeyspaceName(finding))
+  return mistake ? withdrawAdvice(finding, mistake) : finding
+}
+
+const findCluster = (finding: RawFinding, names: EntityResolver): Cluster | undefined =>
+  finding.goal?.keyspace.cluster ?? listEntities(finding).map(names.findCluster).find(Boolean)
 
 const findKeyspaceName = (finding: RawFinding): string | undefined =>
   (finding.goal?.keyspace ?? listEntities(finding).find(entity => entity.kind === 'keyspace'))?.name
