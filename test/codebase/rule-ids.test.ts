@@ -12,7 +12,10 @@ const findAll = (pattern: RegExp) =>
 test('every rule id in the source names a rule', () => {
   const written = findAll(new RegExp(`'((?:${groups})/[a-z\\d-]+)'`, 'g'))
   expect(written.length).toBeGreaterThan(ids.size)
-  expect(written.filter(({ text }) => !ids.has(text))).toEqual([])
+  expect(written.filter(({ text }) => !ids.has(text))).toEqual([
+    // The example of the rule about unknown ids.
+    { path: 'server/src/core/rules/suppressions/unknown-rule.ts', text: 'syntax/properties-trailing-coment' },
+  ])
 })
 
 test('no code matches a part of an id other than its group', () => {

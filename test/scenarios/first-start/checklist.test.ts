@@ -41,7 +41,8 @@ test('a plain cluster needs ports, empty directories and an order', () => {
   expect(describeStart(three)).toEqual({
     checklist: usual,
     steps: [
-      'Start the nodes one at a time, in this order: db1, db2, db3. Before you start the next, wait until `nodetool status` shows the node as `UN`.',
+      'After you start a node, wait until `nodetool status` shows it as `UN`.',
+      'Start the nodes one at a time, in this order: db1, db2, db3.',
     ],
     order: ['db1', 'db2', 'db3'],
   })
@@ -226,7 +227,7 @@ describe('clients', () => {
 
 describe('steps', () => {
   const listSteps = (fixture: string) =>
-    describeStart(fixture).steps.filter(step => !/^Start the|default superuser/.test(step))
+    describeStart(fixture).steps.filter(step => !/^Start the|^After you|default superuser/.test(step))
   const lacks = (what: string) => `Your scripts lack what the clients need, so also run ${what}.`
   const logins = onAll('authenticator: PasswordAuthenticator')
   const grants = onAll('authenticator: PasswordAuthenticator\nauthorizer: CassandraAuthorizer')

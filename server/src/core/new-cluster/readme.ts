@@ -22,6 +22,7 @@ import {
   describeStartOrder,
   replaceSuperuser,
   synchronizeClocks,
+  waitForEachNode,
 } from '../reports/first-start-phrases.ts'
 import { listCmsReplicationFactors } from '../rules/shared/upgrade-requirements.ts'
 import { knownValue } from '../source/fact.ts'
@@ -149,6 +150,7 @@ function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (stri
     ),
     joinSentences(
       describeStartOrder(order.map(({ name }) => name)),
+      waitForEachNode,
       'Enable the service, so that it also starts after a reboot.',
     ),
     isSince(series, '6.0') &&

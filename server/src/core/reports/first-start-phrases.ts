@@ -1,17 +1,15 @@
 /** The sentences on a first start that `check --not-deployed` and the README of a new cluster share. */
 
-import { code, joinSentences, msg } from '../format/message-template.ts'
-import { nodetoolCommands } from '../plans/operator-commands.ts'
+import { joinSentences, msg } from '../format/message-template.ts'
 
 export const synchronizeClocks =
   'Synchronize the clocks of all nodes and clients, for example with chrony. The write with the latest timestamp wins.'
 
 /** Cassandra refuses to bootstrap beside a node that still joins, and starting the service returns long before that. */
+export const waitForEachNode = 'After you start a node, wait until `nodetool status` shows it as `UN`.'
+
 export const describeStartOrder = (names: readonly string[]): string =>
-  joinSentences(
-    `Start the nodes one at a time, in this order: ${names.join(', ')}.`,
-    `Before you start the next, wait until ${code(nodetoolCommands.status)} shows the node as \`UN\`.`,
-  )
+  `Start the nodes one at a time, in this order: ${names.join(', ')}.`
 
 export const replaceSuperuser = joinSentences(
   "Everyone knows the password of the default superuser, so create your own with `CREATE ROLE admin WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '…'`.",

@@ -3,12 +3,10 @@
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import type { Finding } from '../findings/finding.ts'
-import { judgeFirstStart } from '../findings/first-start-effects.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listStartOrder } from '../model/cluster/start-order.ts'
-import type { Fault } from '../model/fault.ts'
 import { authKeyspaceName, findLoginWorkload } from '../model/keyspace/logins.ts'
 import type { Node } from '../model/node/node.ts'
 import { getClassSetting, getStringSetting } from '../model/node/setting.ts'
@@ -18,14 +16,15 @@ import { knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import { getOriginPath, isDeploymentDefault, resolveOrigin } from '../source/rendered-file.ts'
-import { getSpanKey, getSpanText, type Span } from '../source/span.ts'
+import { getSpanText, type Span } from '../source/span.ts'
 import type { CqlStatement } from '../syntax/cql/syntax-tree.ts'
+import { isShownBy, listRisks } from '../workspace/first-start/start-risks.ts'
 import { adviseOnRoleSetup } from '../workspace/first-start/undeployed-findings.ts'
-import { findUndeployedScope, type UndeployedScope } from '../workspace/first-start/undeployed-scope.ts'
+import { findUndeployedScope } from '../workspace/first-start/undeployed-scope.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { UndeployedStatement } from '../workspace/workspace-options.ts'
 import { type Line, listChecks } from './first-start-checklist.ts'
-import { describeStartOrder, replaceSuperuser } from './first-start-phrases.ts'
+import { describeStartOrder, replaceSuperuser, waitForEachNode } from './first-start-phrases.ts'
 
 export interface FirstStart {
   /** Sentences that must be true before the first node starts. */
@@ -75,26 +74,14 @@ export function describeFirstStart(
   const steps = [
     describeAllocationKeyspace(cluster),
     describeRoleSetup(cluster, formatPath),
-    keepsDefaultPassword(cluster) && replaceSuperuser,
     ...describeMissingStatements(cluster),
-    order.length > 1 && describeStartOrder(order),
+    keepsDefaultPassword(cluster) && replaceSuperuser,
+    ...(order.length > 1 ? [waitForEachNode, describeStartOrder(order)] : []),
   ]
   return { checklist, steps: toSentences(steps), order }
 }
 
 const isStartedByKubernetes = ({ deployed }: Node): boolean => (deployed?.pod ?? deployed?.operator) !== undefined
-
-const isShownBy = (fault: Fault, { rule, occurrences }: Finding): boolean =>
-  fault.rule === rule && occurrences.some(({ span }) => getSpanKey(span) === getSpanKey(fault.span))
-
-/** Lists the findings that may stop the start, and are no errors because of a doubt or because it is a laptop's. */
-const listRisks = ({ findings, faults }: Snapshot, scope: UndeployedScope): readonly Finding[] =>
-  findings.filter(
-    finding =>
-      judgeFirstStart(finding) &&
-      scope.findObstacle(getOriginPath(finding.span)) !== 'foreign' &&
-      !faults.overruled.some(fault => isShownBy(fault, finding)),
-  )
 
 const describeRisks = (risks: readonly Finding[], formatPath: FormatPath): readonly string[] =>
   [...groupBy(risks, ({ rule }) => rule).values()].map(([first, ...others]) => {

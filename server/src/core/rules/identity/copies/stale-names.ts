@@ -6,6 +6,8 @@ import { code, joinSentences } from '../../../format/message-template.ts'
 import type { Cluster } from '../../../model/cluster/cluster.ts'
 import { settingEntity } from '../../../model/entity.ts'
 import type { Node } from '../../../model/node/node.ts'
+import { listTextPieces } from '../../../source/file-interner.ts'
+import type { SourceFile } from '../../../source/source-file.ts'
 import { createSpan, type Span } from '../../../source/span.ts'
 import type { Violation } from '../../rule.ts'
 import { getShortName } from './place-names.ts'
@@ -22,40 +24,48 @@ interface NamedLine {
   readonly span: Span
 }
 
-const stripLine = (line: string): string => line.replace(/(?:^|\s)#.*/, '').trim()
+const maxLineLength = 300
+/** Real hosts have their name in a few lines, and each pattern is searched for in the files of all. */
+const maxPatterns = 20
+
+/** Finds the lines that have a text, without their comments. `start` is the offset of that text in the file. */
+function* findLines(file: SourceFile, text: string): Generator<{ readonly line: string; readonly start: number }> {
+  let offset = 0
+  for (const piece of listTextPieces(file)) {
+    for (let at = piece.indexOf(text); at >= 0; at = piece.indexOf(text, at + text.length)) {
+      const end = piece.indexOf('\n', at)
+      const line = piece.slice(piece.lastIndexOf('\n', at) + 1, end < 0 ? undefined : end)
+      if (line.length <= maxLineLength) yield { line: ` ${line}`.split(' #')[0]!.trim(), start: offset + at }
+      // One match in a line is enough, and keeps a very long line from being read again and again.
+      if (end < 0) break
+      at = end + 1 - text.length
+    }
+    offset += piece.length
+  }
+}
 
 /** Other rules judge seeds and addresses, and a secret must not reach a message. */
 const isHostValue = (line: string): boolean => /\/|hostname/.test(line) && !/seeds|_address|password/i.test(line)
 
 const listOwnPatterns = memoize((node: Node): readonly LinePattern[] => {
   const name = getShortName(node)
-  return node.files.flatMap(({ text }) => {
-    const patterns: LinePattern[] = []
-    for (let at = text.indexOf(name); at >= 0; at = text.indexOf(name, at + name.length)) {
-      const end = text.indexOf('\n', at)
-      const line = stripLine(text.slice(text.lastIndexOf('\n', at) + 1, end < 0 ? undefined : end))
+  return node.files.flatMap(file =>
+    [...findLines(file, name)].flatMap(({ line }) => {
       const [before = '', after, ...more] = line.split(name)
       const isWord = after !== undefined && !/[a-z\d]$/i.test(before) && !/^[a-z\d]/i.test(after)
-      if (isWord && more.length === 0 && before !== '' && isHostValue(line)) patterns.push({ before, after })
-    }
-    return patterns
-  })
+      return isWord && more.length === 0 && before !== '' && isHostValue(line) ? { before, after } : []
+    }),
+  )
 })
 
-function listNamedLines(node: Node, { before, after }: LinePattern): readonly NamedLine[] {
-  return node.files.flatMap(file => {
-    const { text } = file
-    const lines: NamedLine[] = []
-    for (let at = text.indexOf(before); at >= 0; at = text.indexOf(before, at + before.length)) {
-      const end = text.indexOf('\n', at)
-      const line = stripLine(text.slice(text.lastIndexOf('\n', at) + 1, end < 0 ? undefined : end))
-      if (!line.startsWith(before) || !line.endsWith(after)) continue
+const listNamedLines = (node: Node, { before, after }: LinePattern): readonly NamedLine[] =>
+  node.files.flatMap(file =>
+    [...findLines(file, before)].flatMap(({ line, start }) => {
+      if (!line.startsWith(before) || !line.endsWith(after)) return []
       const name = line.slice(before.length, line.length - after.length)
-      lines.push({ node, name, span: createSpan(file, at + before.length, at + before.length + name.length) })
-    }
-    return lines
-  })
-}
+      return { node, name, span: createSpan(file, start + before.length, start + before.length + name.length) }
+    }),
+  )
 
 export function* reportStaleNames({ nodes }: Cluster): Generator<Violation> {
   // A template or a deployment writes each name itself.
@@ -64,8 +74,7 @@ export function* reportStaleNames({ nodes }: Cluster): Generator<Violation> {
   if (hosts.length < 3 || names.size < hosts.length || names.has('')) return
 
   const patterns = groupBy(hosts.flatMap(listOwnPatterns), ({ before, after }) => `${before}\n${after}`)
-  for (const alike of patterns.values()) {
-    if (alike.length < 2) continue
+  for (const alike of [...patterns.values()].filter(({ length }) => length > 1).slice(0, maxPatterns)) {
     const byHost = hosts.map(node => listNamedLines(node, alike[0]!))
     const isOwn = ({ node, name }: NamedLine): boolean => name === getShortName(node)
     const finished = byHost.filter(lines => lines.length > 0 && lines.every(isOwn))
