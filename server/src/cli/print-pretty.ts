@@ -4,11 +4,11 @@
  * locations.
  */
 
-import { hasTrait } from '../core/findings/rule-by-id.ts'
 import { addToGroup, groupBy } from '../core/collections/group-by.ts'
 import { unique } from '../core/collections/lists.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding, RawFinding } from '../core/findings/finding.ts'
+import { hasTrait } from '../core/findings/rule-by-id.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { joinSentences, msg } from '../core/format/message-template.ts'
 import { renderText } from '../core/format/text.ts'

@@ -1,6 +1,5 @@
 /** All conversions from core types to LSP types. */
 
-import { hasTrait } from '../core/findings/rule-by-id.ts'
 import {
   type ClientCompletionItemOptions,
   type CodeAction,
@@ -31,6 +30,7 @@ import type { RuleUrlResolver } from '../core/editor/document-links.ts'
 import type * as editor from '../core/editor/editor-types.ts'
 import { semanticTokenKinds } from '../core/editor/semantic-tokens.ts'
 import type { Finding, FindingAtOccurrence } from '../core/findings/finding.ts'
+import { hasTrait } from '../core/findings/rule-by-id.ts'
 import type { RelatedLocation, Severity } from '../core/rules/rule.ts'
 import { getLineText, offsetToPosition } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'

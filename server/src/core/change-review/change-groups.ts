@@ -4,7 +4,6 @@
  * with its old and new value.
  */
 
-import { hasTrait } from '../findings/rule-by-id.ts'
 import type { LiveCommand } from '../catalog/setting-activation.ts'
 import { type ChangeEffect, changeEffects, type RevisionChange } from '../changes/change.ts'
 import { isMeshChange } from '../changes/mesh-changes.ts'
@@ -13,6 +12,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { foldConsequences } from '../findings/consequences.ts'
 import type { Finding, FindingOccurrence } from '../findings/finding.ts'
+import { hasTrait } from '../findings/rule-by-id.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatDecimal } from '../format/text-format.ts'
 import type { Node } from '../model/node/node.ts'

@@ -13,4 +13,5 @@ export const listRuleGroups = (rule: string): readonly string[] => listRuleIds(r
 /** Checks whether the related locations of a rule's findings are places of them too. */
 export const marksRelated = (rule: string): boolean => ruleById.get(rule)?.marksRelated !== undefined
 
-export const hasTrait = (rule: string, trait: RuleTrait): boolean => ruleById.get(rule)?.traits?.includes(trait) === true
+export const hasTrait = (rule: string, trait: RuleTrait): boolean =>
+  ruleById.get(rule)?.traits?.includes(trait) === true

@@ -1,6 +1,5 @@
 /** Checks that a change breaks nothing that works, with the assessment, the assertions and the rules themselves. */
 
-import { hasTrait } from '../findings/rule-by-id.ts'
 import { type FailureKind, failureKinds, isMeshKind } from '../analysis/network/failure-kinds.ts'
 import { computeQuorum, isLocalLevel, isStronglyConsistent } from '../analysis/requests/consistency-level.ts'
 import { evaluateAssertion } from '../assertions/evaluate-assertion.ts'
@@ -9,6 +8,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { sumBy, unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { RawFinding } from '../findings/finding.ts'
+import { hasTrait } from '../findings/rule-by-id.ts'
 import { resolveSeverity } from '../findings/suppressions.ts'
 import { getWorkloads } from '../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../model/cluster/cluster.ts'

@@ -131,12 +131,7 @@ export function checkIncrementally(
 
   // What was folded stays so until the next full pass.
   const consequences = new Map(previous.map(({ id, consequences }) => [id, consequences]))
-  const findPrevious = ({ id }: Finding): Finding | undefined => indexFindings(lastPass.checked).get(id)
-  const misplacements = listMisplacements(lastPass.checked)
-  const causes = findings
-    .filter(finding => findPrevious(finding)?.causedBy === undefined)
-    .map(finding => (findPrevious(finding)?.misplacements ? finding : withholdAdvice(finding, misplacements, names)))
-  const occurrences = foldSharedRoots(dropQuietFindings(causes))
+  const occurrences = foldSharedRoots(dropQuietFindings(traceAsBefore(findings, lastPass.checked)))
     .filter(({ occurrences }) => occurrences.some(({ span }) => paths.has(span.file.path)))
     .map(finding => stateHarms(finding))
     .flatMap(finding => expandOccurrences(addConsequences(finding, consequences.get(finding.id))))
@@ -156,6 +151,15 @@ export function checkIncrementally(
 
 /** Only a full pass can tell which findings wait for an unfinished copy. */
 const dependsOnCopies = memoize(({ findings }: CheckedModel) => findings.some(isAboutCopy))
+
+/** Leaves out the consequences that the last pass found, and lets advice wait for the same mistakes. */
+function traceAsBefore(findings: readonly Finding[], checked: CheckedModel): readonly Finding[] {
+  return findings.flatMap(finding => {
+    const { causedBy, misplacements } = indexFindings(checked).get(finding.id) ?? {}
+    if (causedBy !== undefined) return []
+    return misplacements ? finding : withholdAdvice(finding, listMisplacements(checked), checked.names)
+  })
+}
 
 const listMisplacements = memoize(({ findings }: CheckedModel) =>
   findings.flatMap(({ misplacements }) => misplacements ?? []),

@@ -3,14 +3,13 @@
  * together: first the addresses, keys and peers, then the locations that have evidence, and last those that have none.
  */
 
-import { hasTrait } from '../../findings/rule-by-id.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { createFinding } from '../../findings/create-finding.ts'
 import { type Finding, isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
 import { mapFindingToSource } from '../../findings/map-to-source.ts'
 import { isAboutCopy } from '../../findings/replaced-findings.ts'
-import { ruleById } from '../../findings/rule-by-id.ts'
+import { hasTrait, ruleById } from '../../findings/rule-by-id.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getNodeFilePaths } from '../../model/node/node.ts'
 import {
@@ -32,11 +31,11 @@ import { listOtherReadings } from './other-readings.ts'
 import { compareFindings } from './try-fix.ts'
 
 /** The groups whose findings depend on which hosts there are, and where. */
-const countingGroupPattern =
-  /^(?:assertions|client|consistency|failure|mesh|reach|replication|seeds|topology)\//
+const countingGroupPattern = /^(?:assertions|client|consistency|failure|mesh|reach|replication|seeds|topology)\//
 
 export const countsHosts = ({ rule }: Finding): boolean =>
-  (countingGroupPattern.test(rule) || hasTrait(rule, 'counts-hosts')) && !['file', 'node'].includes(ruleById.get(rule)?.scope ?? 'file')
+  (countingGroupPattern.test(rule) || hasTrait(rule, 'counts-hosts')) &&
+  !['file', 'node'].includes(ruleById.get(rule)?.scope ?? 'file')
 
 /** What the stale lines explain. The keys are the ids of findings. */
 export interface Explanation {

@@ -1,11 +1,11 @@
 /** Recognizes an edit that gives a host a line which is an error on another host. */
 
-import { hasTrait } from '../../findings/rule-by-id.ts'
 import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import { isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
 import { isAboutCopy } from '../../findings/replaced-findings.ts'
+import { hasTrait } from '../../findings/rule-by-id.ts'
 import { findLineAt, getLineText } from '../../source/line-index.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'

@@ -25,14 +25,15 @@ function listRemovedSecrets({ span }: TextEdit, { findFile }: SecretSources): re
   const { file, start, end } = span
   if (start === end) return []
 
-  const keys = file.text
-    .slice(file.text.lastIndexOf('\n', start) + 1, end)
+  // A cassandra.yaml has no such key, and reading its text would join the pieces that it shares with the others.
+  const parsed = findFile(file.path)
+  const lines = parsed?.kind === 'cassandra-yaml' ? '' : file.text.slice(file.text.lastIndexOf('\n', start) + 1, end)
+  const keys = lines
     .split('\n')
     .flatMap(line => (secretKeyName.test(line) ? line.split(/[^A-Za-z0-9+/]/).map(word => `${word}=`) : []))
     // WireGuard takes a key of zeros for no key.
     .filter(key => wireguardKeyPattern.test(key) && !/^A+=$/.test(key))
 
-  const parsed = findFile(file.path)
   const passwords = (parsed && /password/i.test(getSpanText(span)) ? findLiteralPasswords(parsed) : [])
     .filter(
       ({ span: value, isDefault, isWithheld }) => !isDefault && !isWithheld && value.start < end && start < value.end,
