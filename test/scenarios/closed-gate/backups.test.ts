@@ -80,3 +80,8 @@ test('migrations and saved output in the folder of a backup still count', () => 
   expect(listOpenGates(`${meshed}${copy}#- dc1/db1.bak/V2__extra.cql\n${script}\n`)).toEqual([])
   expect(listOpenGates(meshed + copy + savedOutput.replace('cluster.txt', 'dc1/db1.bak/cluster.txt'))).toHaveLength(3)
 })
+
+test('an unreadable file in a backup leaves nothing unknown', () => {
+  const damage = (text: string) => (text.includes('cluster_name') ? `a: [\n${text}` : text)
+  expect(listOpenGates(running + copyFiles(meshed, 'dc1/db1/', 'dc1/db1.bak/', damage))).toHaveLength(3)
+})

@@ -47,6 +47,7 @@ describe.each([
     ['a node on loopback', healthy + patch('db1', 'listen_address: localhost')],
     ['a client behind a proxy', healthy + withDriver('orders')],
     ['routes that a daemon adds', routedByDaemon],
+    ['routes that a daemon adds on another host', meshed + editTunnel('db3', withoutRoutes)],
     ['a private key that the host adds', meshed + editTunnel('db1', text => text.replace(/PrivateKey.*\n/, ''))],
   ])('%s', (_, files) => {
     const { passed, rules } = followRefusals(rules => askGate(files + output + configure(suppress(rules)), 'db1'))

@@ -5,6 +5,8 @@ import { msg } from '../format/message-template.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { ScenarioOptions } from '../simulation/scenario/scenario.ts'
 import { type GateInput, listGateObstacles } from '../simulation/verdict/outage-gate.ts'
+import { hasDoubtfulNetwork } from '../simulation/verdict/overruled-tunnels.ts'
+import { describeMeshFaults, offerSuppression } from '../simulation/wording/fault-messages.ts'
 import {
   describeGateProblems,
   describeObstacle,
@@ -58,7 +60,9 @@ export function buildOutageGate(
         .filter(({ kind }) => kind !== 'assumed-nodes' || completed.length < 2)
         // The declaration covers the assumed clients too.
         .filter(({ kind }) => kind !== 'assumed-switch' || !input.assessment.trafficMovesTo)
-      return [...input.refusals, ...describeGateProblems(input, own)].map(reason => prefix + reason)
+      return [...input.refusals, ...describeGateProblems(input, own), ...offerTunnelFault(input)].map(
+        reason => prefix + reason,
+      )
     }),
     ...(completed.length > 1
       ? [msg`Clusters ${names}: ${describeObstacle({ kind: 'assumed-nodes' }, completed[0]!)}`]
@@ -95,4 +99,11 @@ export function buildOutageGateBlocks({
       ...buildReportListBlock('workloads:', workloads),
     ]),
   ]
+}
+
+/** A tunnel is simulated from its files, so its fault can fail the check of a node whose restart it does not block. */
+function offerTunnelFault({ subject, assessment, refusals }: GatedFailure): readonly string[] {
+  if (assessment.result === 'ok' || refusals.length > 0 || !hasDoubtfulNetwork(subject.scenario.cluster)) return []
+  const faults = subject.listFaults().filter(({ reach }) => reach.kind === 'tunnel')
+  return faults[0] ? [`${describeMeshFaults(faults)} ${offerSuppression(faults[0])}.`] : []
 }

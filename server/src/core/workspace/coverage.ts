@@ -97,8 +97,9 @@ export function computeCoverage(
     ...(options.isolated ? [] : [...listUnrenderedTemplates(model, deployable), ...listUnplacedFiles(model, inputs)]),
   ]
 
+  const backups = new Set(model.backups.map(({ parsed }) => parsed.file.path))
   const gaps = [
-    ...entries.filter(({ file }) => !isFixture(file)),
+    ...entries.filter(({ file }) => !isFixture(file) && !backups.has(file)),
     ...model.deployments.flatMap(deployment =>
       listDeploymentGaps(doubtMisplacedImage(deployment, model, files), isFixture),
     ),

@@ -21,7 +21,8 @@ export function applyOverruling(cluster: Cluster, workspace: Pick<WorkspaceConte
   return faults ? trustOverruledPeers(cluster, faults) : cluster
 }
 
-function hasDoubtfulNetwork(cluster: Cluster): boolean {
+/** Checks for a route that is broken or in doubt with all nodes up. */
+export function hasDoubtfulNetwork(cluster: Cluster): boolean {
   const { network } = getClusterAnalysisInput(cluster)
   return (
     getKnowledge(cluster).routes.hostsWithFaults.length > 0 ||
