@@ -44,6 +44,18 @@ describe.each(errorRules.filter(rule => !isExempt(rule)))('$id', rule => {
   })
 })
 
+test('a proven rule that can break something later says whether that is a fault', () => {
+  const silent = allRules.filter(
+    rule =>
+      rule.scope !== 'change' &&
+      rule.certainty === 'proven' &&
+      rule.effects.includes('breaks-later') &&
+      !isExempt(rule) &&
+      rule.warnsOfOutage === undefined,
+  )
+  expect(silent.map(({ id }) => id)).toEqual([])
+})
+
 test('no info or hint can hide a fault', () => {
   const isMinor = (severity: string) => severity === 'info' || severity === 'hint'
   const hiding = faultRules.flatMap(rule =>

@@ -121,7 +121,9 @@ describe('a client on localhost', () => {
 
   test('does not replace LOCAL_QUORUM', async () => {
     const client = python(`Cluster(['localhost']).connect('shop').execute("SELECT * FROM carts")`)
-    expect(await print('simulate --lose db1', twoDatacenters.replace("'dc1': 3", "'dc1': 2") + client)).toMatch(/^FAIL/)
+    expect(await print('simulate --lose db1', twoDatacenters.replace("'dc1': 3", "'dc1': 2") + client)).toMatch(
+      /^UNKNOWN .*LOCAL_QUORUM would lack replicas/,
+    )
   })
 })
 

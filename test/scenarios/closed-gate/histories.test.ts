@@ -1,5 +1,6 @@
 /** Healthy clusters whose files have a history. With a fresh capture, every member may restart. */
 import { expect, test } from 'vitest'
+import { runCommand } from '../../unit/cli/run-command.ts'
 import {
   edit,
   type Files,
@@ -187,4 +188,18 @@ peer: ${getKey(peer)}
   persistent keepalive: every 25 seconds
 `
   expect(await refuse({ ...files, 'hosts/db2/wg-show.txt': output })).toEqual(refused)
+})
+
+test('the fault of a host that has not joined blocks only the plan that adds it', async () => {
+  const files = {
+    ...lan,
+    ...writeHost(4, { settings: 'concurent_reads: 8\n' }),
+    'foretell.yaml': 'cassandra: "5.0"\nnodes: { db4: { state: new } }\n',
+  }
+  const print = async (command: string) =>
+    (await runCommand(command.split(' '), Object.entries(files))).output.replace(/\s+/g, ' ')
+
+  expect(await refuse(files)).toEqual([])
+  expect(await print('check')).toContain('settings/unknown-key')
+  expect(await print('plan add-node --dc oslo --new db4=10.7.0.4,r0')).toContain('suppress settings/unknown-key')
 })

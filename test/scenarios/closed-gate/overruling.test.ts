@@ -7,6 +7,7 @@ import {
   configure,
   copyFiles,
   healthy,
+  holds,
   meshed,
   open,
   patch,
@@ -61,6 +62,12 @@ test('overruled routes count for the scorecard and the restart batches too', () 
     .clusters
   expect(cluster!.scorecard.find(({ failure }) => failure === 'node')!.result).toBe('ok')
   expect(cluster!.restartBatches.flat()).toHaveLength(3)
+})
+
+test('an overruled doubt no longer leaves an assertion undecided', () => {
+  const files = meshed + editTunnel('db1', text => text.replace(/PrivateKey.*\n/, ''))
+  expect(holds(files)).toBe(false)
+  expect(holds(files + configure(suppress(['wireguard/missing-private-key'])))).toBe(true)
 })
 
 test('a tunnel that the files prove to be down stays down', () => {

@@ -33,6 +33,7 @@ import { addKindDoubts, assessFailure, prepareAssessment } from '../simulation/v
 import { listClusterFaults } from '../simulation/verdict/cluster-faults.ts'
 import type { WorkspaceContext } from '../simulation/verdict/doubts.ts'
 import { findUnconfirmed } from '../simulation/verdict/doubts.ts'
+import { applyOverruling } from '../simulation/verdict/overruled-tunnels.ts'
 import { ordinaryRoleAssumption } from '../simulation/wording/dependency-messages.ts'
 import { describeMismatch } from '../simulation/wording/difference-messages.ts'
 import { describeDoubts } from '../simulation/wording/doubt-messages.ts'
@@ -90,7 +91,7 @@ export function settleAssertion(
   workspace: WorkspaceContext,
 ): AssertionResult {
   const declared = getDeclaredCluster(cluster)
-  const result = settleOnFiles(declared, assertion, workspace)
+  const result = settleOnFiles(applyOverruling(declared, workspace), assertion, workspace)
   if (declared === cluster || result.kind === 'failed') return result
 
   // Found output may be old, so it refutes nothing. It may also be right.

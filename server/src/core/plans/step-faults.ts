@@ -7,7 +7,7 @@ import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { listRestartRefusals } from '../reports/restart-errors.ts'
 import unfilledValuesRule from '../rules/wireguard/unfilled-values.ts'
 import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
-import { type ClusterFault, listClusterFaults } from '../simulation/verdict/cluster-faults.ts'
+import { type ClusterFault, listJoiningFaults, listRunningFaults } from '../simulation/verdict/cluster-faults.ts'
 import type { PlannedStep } from './plan.ts'
 import type { PlanClusterState } from './procedure.ts'
 import { listJoiningNodes, listRestartedNodes } from './step-actions.ts'
@@ -24,12 +24,18 @@ function listAlike(state: PlanClusterState, fault: Fault): readonly Fault[] {
   return (indexFaults(state).get(getKey(fault)) ?? []).filter(other => listNames(other).some(name => names.has(name)))
 }
 
-function listFaults({ snapshot, cluster, hasPlannedPlaceholders }: PlanClusterState): readonly ClusterFault[] {
+function listFaults(
+  { snapshot, cluster, hasPlannedPlaceholders }: PlanClusterState,
+  joining: readonly string[],
+): readonly ClusterFault[] {
   const running = getRunningCluster(cluster)
   const faults = snapshot.faults.standing.filter(
     ({ rule }) => !hasPlannedPlaceholders || rule !== unfilledValuesRule.id,
   )
-  return listClusterFaults(running, faults, listExpectedRequests(running).coversKeyspace)
+  return [
+    ...listRunningFaults(running, faults, listExpectedRequests(running).coversKeyspace),
+    ...listJoiningFaults(running, faults, joining),
+  ]
 }
 
 /**
@@ -41,7 +47,10 @@ export function admitFaults(
   real: PlanClusterState,
   start: PlanClusterState,
 ): readonly PlannedStep[] {
-  const initial = listFaults(real)
+  const initial = listFaults(
+    real,
+    steps.flatMap(({ actions }) => listJoiningNodes(actions)),
+  )
   const end = steps.at(-1)?.after ?? start
 
   /** Returns a fault as the files have it at a step, unless the step need not wait for it. */

@@ -50,7 +50,7 @@ export default defineRule({
     ...supersededByPrefixConflict,
     { rule: 'mesh/wrong-public-key', sharing: 'tunnel' },
     { rule: 'mesh/duplicate-address', sharing: 'tunnel' },
-    { rule: 'change/route-removed', sharing: 'tunnel' },
+    { rule: 'change/route-removed', sharing: 'tunnel', minSeverity: 'warning' },
   ],
   invalid: `
 #- cluster: 2x3

@@ -129,6 +129,8 @@ function reportPossiblyNewSetting(node: Node, { span, path }: SettingLoadError):
   return {
     span,
     effect: 'breaks-later',
+    // Otherwise each new setting would close the gate until Foretell is updated.
+    warnsOfOutage: false,
     headline: `There is no setting ${path} in Cassandra ${latestVersionBySeries[series]}, the newest ${series} that Foretell knows`,
     detail: `Unless ${series}.${patch} has added it, Cassandra will not start.`,
     help: `Look the setting up in the documentation of ${series}.${patch}, or update Foretell`,

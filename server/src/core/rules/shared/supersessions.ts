@@ -21,7 +21,7 @@ export const supersededByUnmatchedPeer: readonly Supersession[] = [
 /** A broken route names the nodes that are cut off, and its fix also adds the networks behind the peer. */
 export const supersededByBrokenRoute: readonly Supersession[] = [
   { rule: 'reach/broken-route', sharing: 'tunnel' },
-  { rule: 'change/route-removed', sharing: 'tunnel' },
+  { rule: 'change/route-removed', sharing: 'tunnel', minSeverity: 'warning' },
 ]
 
 /** A prefix that a peer lacks because another peer overrides it is not a separate problem. */

@@ -20,6 +20,7 @@ export default defineRule({
   scope: 'file',
   effects: ['refuses', 'breaks-later', 'informs'],
   certainty: 'proven',
+  warnsOfOutage: false,
   title: 'WireGuard file with values that are not filled in',
   description: joinParagraphs(
     joinSentences(

@@ -55,6 +55,22 @@ export const listRunningFaults = (
   isAsked?: (keyspace: string) => boolean,
 ): readonly ClusterFault[] => listClusterFaults(cluster, faults, isAsked).filter(fault => !isOutside(cluster, fault))
 
+/** Lists the faults that hosts outside the ring bring with them when they join it. */
+export function listJoiningFaults(
+  cluster: Cluster,
+  faults: readonly Fault[],
+  joining: readonly string[],
+): readonly ClusterFault[] {
+  const isJoining = (node: Node): boolean => joining.includes(node.name) && !indexDeclaredNodes(cluster).has(node)
+  return faults.flatMap(fault => {
+    const { reach, isStartupError } = fault
+    const owners = reach.kind === 'requests' ? [] : findFaultyHosts(cluster, fault, reach).owners.filter(isJoining)
+    if (owners.length === 0 || !isOwn(cluster, fault)) return []
+    const hosts = owners.map(({ name }) => name)
+    return { ...fault, hosts, isInEffect: false, unstartable: isStartupError ? owners : [] }
+  })
+}
+
 function isOutside(cluster: Cluster, { reach, needsNonMember, cluster: declared }: Fault): boolean {
   if (needsNonMember) return true
   if (reach.kind === 'requests')
