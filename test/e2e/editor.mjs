@@ -154,10 +154,14 @@ function driver(page) {
       const deadline = Date.now() + 120_000
       for (let answer; answer !== '>compared'; ) {
         if (Date.now() > deadline) throw new Error('nothing was compared with HEAD')
-        await quickInput.waitFor({ state: 'hidden' })
         await page.keyboard.press('Shift+F9')
-        answer = await input.waitFor().then(() => input.inputValue())
+        // A window that has just opened does not know the keys yet.
+        answer = await input.waitFor({ timeout: 2000 }).then(
+          () => input.inputValue(),
+          () => undefined,
+        )
         await page.keyboard.press('Escape')
+        await quickInput.waitFor({ state: 'hidden', timeout: 2000 }).catch(() => undefined)
       }
     },
     /**
