@@ -13,7 +13,7 @@ import type { PlanResponse } from './plan-requests.ts'
 
 export function isReadyToStart(snapshot: Snapshot, statement: UndeployedStatement): boolean {
   const start = describeFirstStart(snapshot, statement, String)
-  return start !== undefined && !('isBlocked' in start)
+  return start !== undefined && !start.isBlocked
 }
 
 export function buildFirstStartPage(
@@ -24,7 +24,7 @@ export function buildFirstStartPage(
   if (!cluster?.nodes.length) return { problem: 'The first start needs the nodes of a cluster that has never run.' }
   const start = describeFirstStart(snapshot, statement, String)
   if (!start) return { problem: 'The cluster is not ready to start. Fix its errors in the Problems view first.' }
-  if ('isBlocked' in start) return { problem: start.steps.join(' ') }
+  if (start.isBlocked) return { problem: start.steps.join(' ') }
 
   const toLines = (label: PlanLine['label'], kind: PlanLine['kind'], texts: readonly string[]) =>
     texts.map((text): PlanLine => ({ label, kind, text: escapeControlCharacters(text) }))
