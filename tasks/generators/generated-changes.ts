@@ -50,7 +50,7 @@ An upgrade is checked against the base's schema, or saved \`DESCRIBE\` output.`
 
 const planSection = `## Plan a change
 
-Edit the files, and ask for the steps:
+Edit the files, and [ask for the steps](first-change.md):
 
     foretell plan                      # since HEAD
     foretell plan --base v12           # since the deployed revision
@@ -58,9 +58,7 @@ Edit the files, and ask for the steps:
 Foretell generates the steps from the base, simulates each, and says which of your files must not be deployed yet.
 Several changes become one plan. An edit that no step covers is named, and gets no ✓.
 
-You can also name a procedure before you edit. \`foretell plan --help\` lists them all. In samples/lost-quorum:
-
-    foretell plan change-factor --keyspace carts --dc east,west --to 3
+You can also name a procedure before you edit. \`foretell plan --help\` lists them all.
 
 Add \`--write\` to make the file edits of the next step. It needs committed files, deletes none, and runs no command.
 After you commit a step, the same command prints the same plan, because files do not show which commands have run. It

@@ -38,3 +38,17 @@ export function selectParagraphs(output: string, ranges: string): string {
   const shown = paragraphs.map((text, index) => (isKept(index) ? text : '…'))
   return `${shown.filter((text, index) => text !== '…' || shown[index - 1] !== '…').join('\n\n')}\n`
 }
+
+/** Carries out a part of a page that changes files: a file's code block, a loop that copies a folder, or a table of edits. */
+export function editFiles(part: string, files: Map<string, string>): void {
+  const block = parseFileBlock(part)
+  if (block) files.set(block.path, `${files.get(block.path) ?? ''}${block.text}`)
+
+  const [, names, source, parent] = /^for host in ([\w ]+); do cp -r (\S+) (\S+)\$host; done$/m.exec(part) ?? []
+  for (const name of names?.split(' ') ?? [])
+    for (const [path, text] of [...files])
+      if (path.startsWith(`${source}/`)) files.set(path.replace(source!, `${parent}${name}`), text)
+
+  for (const { host, line, value } of parseEditTable(part))
+    for (const [path, text] of files) if (path.includes(`/${host}/`)) files.set(path, text.replace(line, value))
+}

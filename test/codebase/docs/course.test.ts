@@ -7,26 +7,12 @@ import { posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createCluster, type NewFile } from '../../../server/src/core/new-cluster/create-cluster.ts'
 import { createHosts } from '../../support/copied-hosts.ts'
-import { parseEditTable, parseFileBlock, selectParagraphs, splitPage } from '../../support/page-steps.ts'
+import { editFiles, selectParagraphs, splitPage } from '../../support/page-steps.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 
 const lessons = readdirSync('samples/course').filter(name => /^\d/.test(name))
 const readFiles = (folder: string) => new Map(readFolder(folder).map(({ path, text }) => [path, text]))
-
-/** Carries out a part of a page that changes files: a file's code block, a loop that copies a folder, or a table of edits. */
-function editFiles(part: string, files: Map<string, string>): void {
-  const block = parseFileBlock(part)
-  if (block) files.set(block.path, `${files.get(block.path) ?? ''}${block.text}`)
-
-  const [, names, source, parent] = /^for host in ([\w ]+); do cp -r (\S+) (\S+)\$host; done$/m.exec(part) ?? []
-  for (const name of names?.split(' ') ?? [])
-    for (const [path, text] of [...files])
-      if (path.startsWith(`${source}/`)) files.set(path.replace(source!, `${parent}${name}`), text)
-
-  for (const { host, line, value } of parseEditTable(part))
-    for (const [path, text] of files) if (path.includes(`/${host}/`)) files.set(path, text.replace(line, value))
-}
 
 /**
  * Follows a page as a reader would, and returns it with the current output. A `cd` changes the folder, and each step
