@@ -46,7 +46,8 @@ test.each([
   const fixture = `#- cluster: 2x3\n#- cassandra: 4.1\n${setMode(from)}#- edit\n${setMode(to)}`
   const [finding] = getFindings('change/encryption-at-once', fixture)
   expect(finding?.detail).toMatch(steps)
-  expect(finding?.help).toContain(`foretell plan internode-encryption --to ${to}`)
+  expect(finding?.help).toContain('follow `foretell plan`')
+  expect(finding?.plan).toMatchObject({ procedure: 'internode-encryption', options: { to } })
 })
 
 test.each([

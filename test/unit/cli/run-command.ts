@@ -80,6 +80,7 @@ export async function runCommand(
     validateConfiguredPath: () => undefined,
     findRepositoryRoot: () => undefined,
     getFileId: (_, path) => (files === workspaceFiles && files.has(path) ? path : undefined),
+    isFolder: path => [...files.keys()].some(file => file.startsWith(`${path}/`)),
     validateEditable: (_, path) => (path === options.readOnlyPath ? 'it is read-only' : undefined),
     resolveWorkspaceRoot: path => {
       const folders = [...files.keys()].filter(filePath => /(?:^|\/)foretell\.yaml$/.test(filePath)).map(dirName)

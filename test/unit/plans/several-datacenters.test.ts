@@ -13,11 +13,11 @@ function createFiles(factors: readonly number[], level: string): readonly (reado
   ]
 }
 
-async function review(before: readonly number[], after: readonly number[], level = 'LOCAL_QUORUM'): Promise<string> {
+async function review(before: readonly number[], after: readonly number[], level = 'LOCAL_QUORUM', command = 'diff') {
   const files = Object.entries({ before, after }).flatMap(([folder, factors]) =>
     createFiles(factors, level).map(([path, text]) => [`${folder}/${path}`, text] as const),
   )
-  return (await runCommand(['diff', '--base', 'before', 'after'], files)).output.replace(/\s+/g, ' ')
+  return (await runCommand([command, '--base', 'before', 'after'], files)).output.replace(/\s+/g, ' ')
 }
 
 test.each([
@@ -30,7 +30,9 @@ test.each([
 ])('%j to %j at %s names the plan for all of them', async (before, after, level, options, isOutOfOrder) => {
   const output = await review(before, after, level)
   const command = `plan change-factor --keyspace shop ${options}`
-  expect(output).toContain(`follow \`foretell ${command}\``)
+  expect(output).toContain('follow `foretell plan`')
+  const plan = await review(before, after, level, 'plan')
+  expect(plan).toContain(`foretell ${command} --base before after`)
   expect(output.match(/"Change the RF of keyspace/g)).toHaveLength(1)
   expect(output.includes('skips or combines steps')).toBe(isOutOfOrder)
   expect((await runCommand(command.split(' '), createFiles(before, level))).status).toBe(0)
