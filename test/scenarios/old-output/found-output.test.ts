@@ -184,3 +184,11 @@ describe('a plan', () => {
     expect(output.includes('Save the output in status.txt again')).toBe(expected)
   })
 })
+
+test('what DESCRIBE printed is compared with the schema, and does not replace it', async () => {
+  const described = `CREATE KEYSPACE books WITH replication = ${formatMap({ kiel: 3 })}  AND durable_writes = true;\n`
+  const status = capture(kiel).split('Cluster Information')[0]
+  const workspace = { ...writeFiles(kiel, { kiel: 2 }), 'status.txt': `${status}\n${described}` }
+  expect(open(workspace).check.findings.map(({ rule }) => rule)).toContain('live/drift-keyspace')
+  expect((await run('simulate --lose kiel3 --fail-on-outage', workspace)).status).toBe(1)
+})

@@ -28,6 +28,7 @@ import type {
   PossibleReplication,
 } from '../cluster/cluster.ts'
 import { toKeyspaceName } from '../names.ts'
+import { isDescribed } from '../observed/described-statements.ts'
 import { findPreemptedCreation, resolveCompetingDefinitions } from './competing-definitions.ts'
 import { gatherKeyspaceContents, listEffectiveStatements, noContents } from './keyspace-contents.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
@@ -120,7 +121,8 @@ export function gatherKeyspaces(
   const scripts = sortSchemasByExecutionOrder(files)
   const steps = scripts.flatMap(script => listSteps(script, selected))
   const stray = listStrayAlters(files, steps, selected)
-  return [...groupBy(steps, getStepName)].flatMap(([name, own]) => {
+  return [...groupBy(steps, getStepName)].flatMap(([name, named]) => {
+    const own = omitDescribed(named, cluster)
     const draft = replaySteps(name, groupIntoHistories(own).flat(), context)
     if (!draft) return []
     const others = stray.filter(step => mayAlter(step, draft.name))
@@ -132,6 +134,13 @@ export function gatherKeyspaces(
       all.length > 1 || all[0]!.isOptional ? listPossibleReplications(groupIntoHistories(all), cluster, replay) : []
     return buildKeyspace(draft, possible, contents.get(name) ?? noContents, { cluster, version, scripts })
   })
+}
+
+/** Saved output is compared with a script that creates the keyspace, and does not compete with it. */
+function omitDescribed(steps: readonly KeyspaceStep[], cluster: Cluster | undefined): readonly KeyspaceStep[] {
+  const written = steps.filter(({ statement }) => !isDescribed(statement.span, cluster?.observed))
+  const isCreated = written.some(({ statement, isOptional }) => statement.kind === 'create-keyspace' && !isOptional)
+  return isCreated ? written : steps
 }
 
 const getStepName = ({ statement }: KeyspaceStep): string => statement.name!.text

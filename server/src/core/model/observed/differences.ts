@@ -8,12 +8,12 @@
 import { getReplicationKey, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
-import { resolveOrigin } from '../../source/rendered-file.ts'
 import { getRingReplication } from '../client/workload.ts'
 import type { Cluster, Difference, DifferenceSubject, Keyspace, MemberCount } from '../cluster/cluster.ts'
 import { isMarkedNode } from '../cluster/marked-new.ts'
 import type { Node } from '../node/node.ts'
 import { compareMemberCounts, findRingApart, listNonMembers } from './cluster-membership.ts'
+import { isDescribed } from './described-statements.ts'
 import { listLeftOutMembers } from './left-out-members.ts'
 import { listObservedKeyspaces } from './observed-keyspaces.ts'
 
@@ -103,11 +103,7 @@ function compareKeyspaces(cluster: Cluster): readonly Difference[] {
 
 /** Leaves out the statements that DESCRIBE printed into a file of saved output. */
 export function listDeclaredKeyspaces({ keyspaces, observed }: Cluster): readonly Keyspace[] {
-  const isInOutput = ({ statement }: Keyspace) => {
-    const { file, start } = resolveOrigin(statement)
-    return observed?.outputs.some(({ span }) => span.file === file && span.start <= start && start < span.end)
-  }
-  return keyspaces.filter(keyspace => !keyspace.isObserved && !isInOutput(keyspace))
+  return keyspaces.filter(({ isObserved, statement }) => !isObserved && !isDescribed(statement, observed))
 }
 
 /** An unknown map differs from none. */
