@@ -100,3 +100,9 @@ test.each<[string, (repository: Repository) => void]>([
   edit(repository)
   expect((await repository.foretell('check')).output).not.toContain('unfilled-values')
 })
+
+test('a private key is a placeholder beside hosts that load theirs from a file', async () => {
+  const repository = await createRepository('east:3')
+  repository.replace(/db2\/wg0\.conf/, /^PostUp.*/m, 'PrivateKey = ${DB2_PRIVATE_KEY}')
+  expect(await repository.foretell('check')).toEqual({ status: 1, output: expect.stringContaining('not filled in') })
+})

@@ -49,7 +49,7 @@ export const areKeysKeptElsewhere = memoize(
 const isDamagedKey = ({ kind, span }: WireGuardError): boolean =>
   kind === 'key-format' && /^[A-Za-z0-9+/]{16,50}=?$/.test(getSpanText(span).trim())
 
-const mayGetKeyFromHook = ({ interface: { hooks } }: ParsedWireGuard): boolean =>
+export const mayGetKeyFromHook = ({ interface: { hooks } }: ParsedWireGuard): boolean =>
   hooks.some(({ fullCommand }) => keyHookPattern.test(fullCommand))
 
 /** Checks that a file is whole, and that neither a setting nor a hook gives it a key. */

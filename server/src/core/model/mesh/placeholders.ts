@@ -11,6 +11,7 @@ import { getOriginPath } from '../../source/rendered-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import type { ParsedWireGuard, WireGuardSetting } from '../../syntax/wireguard/syntax-tree.ts'
 import { isWireGuardKey } from '../../syntax/wireguard/value-parsers.ts'
+import { mayGetKeyFromHook } from './interface-doubts.ts'
 import type { Mesh, MeshInterface, MeshPeer } from './mesh.ts'
 
 export type DraftNoun = 'address' | 'public-key' | 'preshared-key'
@@ -69,6 +70,9 @@ const listHostValues = ({ host, file, peers }: MeshInterface): readonly HostValu
 /** The same for all sections about one host. A host without a file is known by its first address. */
 const identifyHost = ({ remote, section }: MeshPeer) => remote ?? section.allowedIps[0]?.text ?? section
 
+const loadsKeyByHook = ({ file }: MeshInterface): boolean =>
+  file.interface.privateKey.kind === 'absent' && mayGetKeyFromHook(file)
+
 const isFilled = ({ placeholder, empty }: WireGuardSetting): boolean => !placeholder && !empty
 
 /**
@@ -86,9 +90,10 @@ export function listOwnPlaceholders(mesh: Mesh, iface: MeshInterface): readonly 
       suffix !== undefined &&
       !hasTemplateSuffix(getOriginPath(span)) &&
       names.some(name => formatHostPlaceholder(name, suffix) === getSpanText(span)) &&
-      (indexFilledValues(mesh).get(setting.key) ?? []).some(
-        other => !peer || !other.peer || identifyHost(other.peer) !== identifyHost(peer),
-      )
+      ((setting.key === 'PrivateKey' && mesh.interfaces.some(loadsKeyByHook)) ||
+        (indexFilledValues(mesh).get(setting.key) ?? []).some(
+          other => !peer || !other.peer || identifyHost(other.peer) !== identifyHost(peer),
+        ))
     )
   }
 
