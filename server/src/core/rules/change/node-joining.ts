@@ -11,17 +11,21 @@ import { findDisabledBootstrap } from '../../changes/skipped-bootstraps.ts'
 import { joinParagraphs, numberedList } from '../../format/message-template.ts'
 import { formatCleanup, formatRepair, onThatNode } from '../../format/nodetool-phrases.ts'
 import { text } from '../../format/text.ts'
+import { settingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { defineRule, type Violation, type ViolationText } from '../rule.ts'
+import { getJavaOptionName } from '../shared/java-option-name.ts'
+import { describeReplacementObstacle } from '../shared/replacement-obstacles.ts'
+import { describeNodeCapitalized } from './change-advice.ts'
 
 export default defineRule({
   id: 'change/node-joining',
   scope: 'change',
-  effects: ['informs'],
+  effects: ['informs', 'breaks-later'],
   certainty: 'proven',
   title: 'new node in an existing datacenter',
   description:
-    'Reports new nodes that join an existing datacenter with auto_bootstrap enabled (the default), or that replace a dead node.',
+    'Reports new nodes that join an existing datacenter with auto_bootstrap enabled (the default), or that replace a dead node. A replacement that Cassandra will refuse, such as one that is its own seed, gets a warning.',
   rationale: joinParagraphs(
     'A new node streams its share of the data during its bootstrap. The existing nodes keep their old copy of that ' +
       'data until you run a cleanup.',
@@ -48,6 +52,16 @@ export default defineRule({
 cluster_name: prod
 #^^^^^^^^^^^^^^^^^ info[change/node-joining]: cleanup
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x3
+#- edit
+#- dc1/db1/jvm-server.options
+-Dcassandra.replace_address_first_boot=10.20.1.11
+#^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^ warning[change/node-joining]: own seed list
+`,
+  ],
+  supersededBy: [{ rule: 'jvm/startup-refused', sharing: 'setting' }],
   valid: `
 #- cluster: 1x4
 #- edit
@@ -55,13 +69,15 @@ cluster_name: prod
 `,
   *check(change) {
     const { before, after, added } = change
-    // One that cannot start is reported as that, and may be meant as a plain join.
-    const replacements = listEditedReplacements(change).filter(
-      ({ stage, obstacle }) => stage === 'pending' && obstacle !== 'inherited' && obstacle !== 'target-unknown',
-    )
-    yield* replacements.map(describeReplacement)
+    const replacements = listEditedReplacements(change).filter(({ stage }) => stage === 'pending')
+    yield* replacements.map(replacement => describeRefusal(replacement) ?? describeReplacement(replacement))
 
-    const heirs = new Set(replacements.map(({ node }) => node))
+    // One whose target is wrong may be meant as a plain join.
+    const heirs = new Set(
+      replacements.flatMap(({ node, obstacle }) =>
+        obstacle === 'inherited' || obstacle === 'target-unknown' ? [] : node,
+      ),
+    )
     for (const datacenter of after.datacenters) {
       if (!before.datacenters.some(({ name }) => name === datacenter.name)) continue
       const joining = datacenter.nodes.filter(
@@ -81,6 +97,23 @@ cluster_name: prod
     }
   },
 })
+
+function describeRefusal(replacement: EditedReplacement): Violation | undefined {
+  const { node, property, span, target } = replacement
+  const refusal = target === undefined ? undefined : describeReplacementObstacle(replacement)
+  if (!refusal) return undefined
+  return {
+    span,
+    effect: 'breaks-later',
+    headline: text`${describeNodeCapitalized(node)} will not start with -D${property}, because ${refusal.reason}`,
+    detail: replacement.stopsRestart
+      ? undefined
+      : 'That holds for an empty node. One that has joined ignores the option.',
+    help: refusal.help,
+    entities: [node],
+    relatedEntities: [settingEntity(node, getJavaOptionName(span))],
+  }
+}
 
 function describeReplacement({ node, span, target, dead }: EditedReplacement): Violation {
   const place = dead && dead.name !== node.name ? `node ${dead.name}` : target && `the node at ${target}`
