@@ -70,6 +70,10 @@ export interface FaultContext {
 export const isAboutExcerpt = ({ rule, preventsStart }: RawFinding): boolean =>
   rule === 'settings/missing-key' && preventsStart === true
 
+/** A fix leaves a placeholder on purpose where no file has the value, so the error about it is no side effect. */
+export const isAboutDraft = ({ rule, warnsOfOutage }: RawFinding): boolean =>
+  rule === 'wireguard/unfilled-values' && warnsOfOutage === true
+
 /** `finding` is what the user sees, and `cause` the fault that it is or supersedes. */
 interface ShownFault {
   readonly finding: RawFinding

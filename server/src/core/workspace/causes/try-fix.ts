@@ -4,6 +4,7 @@ import { memoize } from '../../cache/memoize.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { listFindingEntityNames } from '../../findings/create-finding.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
+import { isAboutDraft } from '../../findings/faults.ts'
 import type { Finding, RawFinding } from '../../findings/finding.ts'
 import { isErrorOrWarning } from '../../findings/finding.ts'
 import type { Fix } from '../../rules/rule.ts'
@@ -97,10 +98,6 @@ export function compareFindings(
     ),
   }
 }
-
-/** A fix leaves a placeholder on purpose where no file has the value, so the error about it is no side effect. */
-const isAboutDraft = ({ rule, warnsOfOutage }: Finding): boolean =>
-  rule === 'wireguard/unfilled-values' && warnsOfOutage === true
 
 /** Is equal for fixes that lead to the same files, however their edits are cut. */
 export function getResultKey({ edits }: Pick<Fix, 'edits'>): string {

@@ -3,6 +3,7 @@
 import { lazy, memoize, memoizeWithKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
+import { isAboutDraft } from '../../findings/faults.ts'
 import { isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
 import { isAboutCopy } from '../../findings/replaced-findings.ts'
 import { hasTrait } from '../../findings/rule-by-id.ts'
@@ -91,7 +92,7 @@ export function indexErrorLines(findings: readonly RawFinding[], names: EntityRe
   const getCluster = ({ entities: [subject] }: RawFinding) => subject && names.findCluster(subject)
   const getFaults = lazy(() =>
     findings
-      .filter(finding => isErrorOrWarning(finding) && !isDrift(finding))
+      .filter(finding => isErrorOrWarning(finding) && !isDrift(finding) && !isAboutDraft(finding))
       .flatMap(finding =>
         listFaultyLines(finding)
           .filter(isSettingLine)
