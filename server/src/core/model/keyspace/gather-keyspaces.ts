@@ -28,8 +28,8 @@ import type {
   PossibleReplication,
 } from '../cluster/cluster.ts'
 import { toKeyspaceName } from '../names.ts'
-import { isDescribed } from '../observed/described-statements.ts'
 import { findPreemptedCreation, resolveCompetingDefinitions } from './competing-definitions.ts'
+import { isDescribed } from './described-statements.ts'
 import { gatherKeyspaceContents, listEffectiveStatements, noContents } from './keyspace-contents.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
 import { compareScriptPaths, getSequence } from './migration-name.ts'
