@@ -12,6 +12,7 @@ import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { analyzeFixture } from '../support/check.ts'
 import { parseFixture } from '../support/fixture.ts'
+import { runOnFixture } from '../support/run-fixture.ts'
 import { sampleNames } from '../support/sample-names.ts'
 import { share } from '../support/test-size.ts'
 import { runCommand } from '../unit/cli/run-command.ts'
@@ -99,11 +100,22 @@ describe('on the examples of the rules', () => {
         .findings.filter(finding => finding.rule === id)
         .map(addRemedies)
         .flatMap(({ help, remedies = [] }) => [help, ...remedies.map(remedy => remedy.help)])
-      // A plan starts from the files before the edit.
+      // A named plan starts from the files before the edit, and the plan of the edit needs both revisions.
       const readable = (fixture.before ?? fixture.files).filter(({ readError }) => !readError)
       const files = new Map(readable.map(({ path, text }) => [path, text]))
       const options = fixture.version ? ['--cassandra', fixture.version.series] : []
-      expect(await listRejected(listCommands(helps.join('\n')), files, options)).toEqual([])
+      const commands = listCommands(helps.join('\n'))
+      expect(
+        await listRejected(
+          commands.filter(command => command !== 'plan'),
+          files,
+          options,
+        ),
+      ).toEqual([])
+      if (commands.includes('plan')) {
+        const { status, output } = await runOnFixture(['plan --base base new', ...options].join(' '), example)
+        expect(status, output).toBe(0)
+      }
     }
   })
 })
