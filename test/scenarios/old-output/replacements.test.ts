@@ -61,7 +61,7 @@ test('a copy that inherits the option cannot start', async () => {
 
 test('nobody is told to decommission a node that is down', async () => {
   const { output } = await review(kiel.slice(0, 5), withDead)
-  expect(output).toContain('remove-node')
+  expect(output).toContain('Remove the dead node kiel6')
   expect(output).not.toMatch(/decommission/i)
 })
 

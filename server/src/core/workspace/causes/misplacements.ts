@@ -104,7 +104,7 @@ function listMisplacedKeyspaces(
   const keyspaces = touched.flatMap(({ keyspace }) => keyspace?.name ?? [])
   if (keyspaces.length > 0) return toScope(keyspaces)
 
-  const faulty = isFault(finding) ? (finding.clients ?? []).filter(mayHideRequests) : []
+  const faulty = isFault(finding) ? (finding.clients ?? []).filter(client => mayHideRequests(client, finding)) : []
   const clients = [...faulty, ...touched.flatMap(({ client }) => client ?? [])]
   if (clients.length > 0) return listUsedKeyspaces(cluster, clients)
 
@@ -114,9 +114,18 @@ function listMisplacedKeyspaces(
   return namesNothing || misplacesNode(finding, cluster, touched.length > 0, isCause) ? 'all' : undefined
 }
 
-/** A misspelled level or key changes the requests of a client. A wrong port, login or timeout does not. */
-const mayHideRequests = ({ invalidValues, ignoredSettings = [] }: Client): boolean =>
-  invalidValues.some(({ option }) => !option.includes('timeout')) || ignoredSettings.some(({ isHarmful }) => isHarmful)
+/** A misspelled level or key changes the requests of a client, and a contact point where they go. TLS does not. */
+function mayHideRequests({ invalidValues, ignoredSettings = [], contactPoints }: Client, { span }: Finding): boolean {
+  const isMarked = (place: Span | undefined): boolean => {
+    const source = place && toSourceSpan(place)
+    return source?.file === span.file && source.start < span.end && span.start < source.end
+  }
+  return (
+    invalidValues.some(({ option }) => !option.includes('timeout')) ||
+    ignoredSettings.some(({ isHarmful }) => isHarmful) ||
+    contactPoints.some(point => isMarked(point.span) || isMarked(findFactSpan(point.port)))
+  )
+}
 
 function misplacesNode(finding: Finding, cluster: Cluster, isOnName: boolean, isCause: boolean): boolean {
   const {
