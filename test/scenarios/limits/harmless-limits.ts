@@ -7,7 +7,7 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'deployments/ansible/inventory/fact-store maxChainLength',
     'deployments/embedded-cql/keyspace-statement usualLength',
     'model/keyspace/script-queries maxCachedLength',
-    'source/file-interner minTextLength maxCountedLength maxInternedCharacters',
+    'source/file-interner minTextLength maxCountedLength maxInternedCharacters maxScannedPieces',
     'source/text-pieces maxFileNames',
     'syntax/cql/statement-splitter shortScanLength',
     'syntax/yaml/block-cache maxBlockCharacters maxKeyIndexes',
@@ -135,6 +135,9 @@ export const harmlessLimits: Readonly<Record<string, readonly string[]>> = {
     'syntax/jvm/environment-script maxPlaceholderLength',
   ],
   'Beyond it, copies stay separate clusters, each of which is checked.': ['model/cluster/merge-copies maxOriginals'],
+  'It bounds a search of the Git history. A plan names its base, and each of those files has the value to look for.': [
+    'entry/git-history maxPaths maxCommits',
+  ],
   'No setting is nested as deeply.': [
     'deployments/kubernetes/helm/values 20',
     'model/node/password-settings 8',
