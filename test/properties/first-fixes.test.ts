@@ -23,7 +23,6 @@ const exceptions: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'hints/switched-off': 'With the name corrected, the setting does what it was meant to',
   },
   'jvm/compressed-oops-lost': { 'jvm/large-heap': 'Who has chosen G1 keeps a large heap, which is only an info' },
-  'live/drift-keyspace': { 'failure/lost-with-one-node': 'The running cluster already has that weakness' },
   'seeds/empty-entry': { 'seeds/lists-differ': 'The list in the example also lacks a seed of the others' },
   'suppressions/unknown-rule': { 'suppressions/needless': 'The example has no finding for the corrected id' },
 }

@@ -14,8 +14,10 @@ import { analyzeFixture, buildSnapshot } from '../support/check.ts'
 import { exampleInterface, examplePeer } from '../support/example-mesh.ts'
 import { type Fixture, parseFixture } from '../support/fixture.ts'
 
-/** The rules whose first fix may end a contact, each with the reason. */
-const exceptions: Readonly<Record<string, string>> = {}
+/** The contacts that a first fix is meant to end. */
+const intendedLosses: readonly string[] = [
+  'Remove peer db4 from all hosts, only after the node has left the ring: hosts 10.20.1.14/db1',
+]
 
 /** Lists the pairs of hosts that reach each other's tunnel addresses, and the pairs of nodes that have a route. */
 function listContacts({ meshes, clusters }: Snapshot): readonly string[] {
@@ -54,14 +56,12 @@ function listLossesOfExample(id: string, text: string): readonly string[] {
     .flatMap(({ title, edits }) => listLostContacts(fixture, edits).map(contact => `${title}: ${contact}`))
 }
 
-test.each(examples.filter(({ id }) => !(id in exceptions)))('example $index of $id', ({ id, text }) => {
-  expect(listLossesOfExample(id, text)).toEqual([])
+test.each(examples)('example $index of $id', ({ id, text }) => {
+  expect(listLossesOfExample(id, text).filter(loss => !intendedLosses.includes(loss))).toEqual([])
 })
 
-test('every exception is needed', () => {
-  const isNeeded = (rule: string): boolean =>
-    examples.some(({ id, text }) => id === rule && listLossesOfExample(id, text).length > 0)
-  expect(Object.keys(exceptions).filter(rule => !isNeeded(rule))).toEqual([])
+test('every intended loss occurs', () => {
+  expect(examples.flatMap(({ id, text }) => listLossesOfExample(id, text))).toEqual(intendedLosses)
 })
 
 test('an edit that takes the traffic of two spokes away from their hub is noticed', () => {
