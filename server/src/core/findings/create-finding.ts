@@ -31,7 +31,7 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
   const { effect, restsOn } = weighViolation(violation, violation.effect ?? rule.effects[0])
   const appliesTo = violation.appliesTo ?? rule.appliesTo
   const plan = findPlanLink(violation.help)
-  const { formerSpan, isUnset, formerFindings, quiet, locatesCause, missingFact, isNeverApplied } = violation
+  const { formerSpan, isUnset, formerFindings, quiet, locatesCause, missingFact } = violation
 
   return {
     rule: rule.id,
@@ -48,7 +48,6 @@ export function createFinding(rule: RuleMetadata, violation: Violation, subject:
       quiet,
       locatesCause,
       missingFact,
-      isNeverApplied,
       helpVersusFix: violation.helpVersusFix,
       preventsStart: violation.preventsStart,
       warnsOfOutage: violation.warnsOfOutage ?? rule.warnsOfOutage,

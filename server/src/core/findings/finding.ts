@@ -57,7 +57,6 @@ export interface RawFinding {
   readonly isUnset?: true
   readonly formerFindings?: readonly FormerFinding[]
   readonly locatesCause?: true
-  readonly isNeverApplied?: true
   readonly preventsStart?: boolean
   readonly warnsOfOutage?: boolean
   readonly atFirstStart?: Violation['atFirstStart']

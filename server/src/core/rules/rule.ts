@@ -183,8 +183,6 @@ export interface Violation extends ViolationText {
   readonly quiet?: 'always' | 'beside-warning' | undefined
   /** Why an assertion cannot be checked. Those with the same reason are shown as one. */
   readonly missingFact?: string
-  /** No running cluster will apply the edit, so what other rules say about it holds only if the user does. */
-  readonly isNeverApplied?: true
   /** The node will not start, although no program refuses its files, as when a port is taken. */
   readonly preventsStart?: boolean
   /** Overrides the rule's `warnsOfOutage`. */
@@ -258,6 +256,8 @@ export interface QueryMistake {
  * - `shared-address`: two hosts have one address, as after a copy.
  * - `next-weakness`: a remedy may uncover it, and is no worse for that.
  * - `rejected-at-once`: the edit is rejected when it is applied, and no node restarts for it.
+ * - `never-applied`: no running cluster will apply the edit, so what other rules say about it holds only if the
+ *   user does.
  */
 export type RuleTrait =
   | 'deprecation'
@@ -267,6 +267,7 @@ export type RuleTrait =
   | 'shared-address'
   | 'next-weakness'
   | 'rejected-at-once'
+  | 'never-applied'
 
 export interface Rule<S extends RuleScope> {
   /** `group/name` in kebab-case. The id names the problem and is never reused. */

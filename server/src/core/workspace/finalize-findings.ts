@@ -17,6 +17,7 @@ import type { Finding, RawFinding } from '../findings/finding.ts'
 import { groupFindingsByCause } from '../findings/group-by-cause.ts'
 import { mapFindingToSource } from '../findings/map-to-source.ts'
 import { isAboutCopy, replaceByCopies } from '../findings/replaced-findings.ts'
+import { hasTrait } from '../findings/rule-by-id.ts'
 import { filterUnexecutedSchemas } from '../findings/schema-findings.ts'
 import { mergeFindingsOfSharedLines } from '../findings/shared-lines.ts'
 import { removeSupersededFindings } from '../findings/supersession.ts'
@@ -270,13 +271,13 @@ export function finalizeChangeFindings(
 
 /** Folds what a schema edit would do under the finding that no running cluster will apply it. */
 function markUnappliedEffects(findings: readonly Finding[]): readonly Finding[] {
-  const ignored = findings.filter(({ isNeverApplied }) => isNeverApplied)
+  const ignored = findings.filter(({ rule }) => hasTrait(rule, 'never-applied'))
   const isSameEdit = (a: RawFinding, b: RawFinding): boolean =>
     (a.span.file === b.span.file && a.span.start < b.span.end && b.span.start < a.span.end) ||
     a.entities.some(entity => entity.kind === 'statement' && b.entities.includes(entity))
   return findings.map(finding => {
     // A rejected statement fails on every new cluster.
-    const mayFold = !finding.isNeverApplied && finding.effect !== 'refuses'
+    const mayFold = !ignored.includes(finding) && finding.effect !== 'refuses'
     const causes = mayFold ? finding.occurrences.map(part => ignored.find(other => isSameEdit(other, part))) : []
     const cause = causes.every(Boolean) && causes[0]
     return cause ? { ...finding, causedBy: cause.id, relation: 'if-applied' } : finding

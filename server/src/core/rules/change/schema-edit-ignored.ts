@@ -18,6 +18,7 @@ export default defineEditRule({
   effects: ['breaks-later'],
   certainty: 'proven',
   appliesTo: 'production',
+  traits: ['never-applied'],
   title: 'CQL file edit that has no effect on a running cluster',
   description: joinParagraphs(
     'Reports a schema edit that a running cluster will never apply:',
@@ -91,7 +92,6 @@ function* checkEdit(edit: ClusterEdit): Iterable<Violation> {
       ...locateEdit(edit, change),
       ...problem,
       detail: joinSentences(problem.detail, note),
-      isNeverApplied: true,
     }
   }
 }
