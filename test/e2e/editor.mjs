@@ -222,15 +222,18 @@ function driver(page) {
     word,
     /** A click on the middle of a word in the open editor. The cursor may lie over it: the mouse does not mind. */
     async clickWord(text) {
-      // Colours that arrive draw the line anew, and a code lens moves it. Then the click is repeated.
+      // A code lens that arrives moves the line, so the click counts only if the cursor is on the word's line.
+      const cursor = page.locator('.editor-group-container.active .monaco-editor.focused .cursor').first()
       for (let attempt = 0; attempt < 20; attempt++) {
         await word(text).waitFor()
         const box = await word(text).boundingBox()
         if (!box) continue
         await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2)
-        await page.waitForTimeout(600)
-        if ((await word(text).boundingBox())?.y === box.y) return
+        await page.evaluate(() => new Promise(requestAnimationFrame))
+        const [wordBox, cursorBox] = await Promise.all([word(text).boundingBox(), cursor.boundingBox()])
+        if (wordBox && cursorBox && Math.abs(wordBox.y - cursorBox.y) < wordBox.height / 2) return
       }
+      throw new Error(`no click reached ${text}`)
     },
   }
 }

@@ -4,6 +4,7 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { createRunningNodes, formatStatus } from '../../support/saved-outputs.ts'
+import { waitUntil } from '../wait-until.ts'
 import type { Stage } from './stage-types.ts'
 
 export const findIcon = (page: Page) => page.locator('.activitybar').getByRole('tab', { name: 'Foretell' })
@@ -160,7 +161,7 @@ export async function planWizard({ editor, folder, step, picture, status, whatIf
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
     await plan.locator('.command', { hasText: 'ALTER KEYSPACE' }).first().getByRole('button', { name: 'Copy' }).click()
     const readClipboard = () => page.evaluate<string>('navigator.clipboard.readText()')
-    for (let attempt = 0; attempt < 100 && (await readClipboard()) === ''; attempt++) await page.waitForTimeout(100)
+    await waitUntil('something is copied', async () => (await readClipboard()) !== '')
     assert.match(await readClipboard(), /^ALTER KEYSPACE shop/)
   })
   await step('edits are written only after the preview', async () => {

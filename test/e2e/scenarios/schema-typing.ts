@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import { cpSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { traceTyping } from '../trace-typing.ts'
 import type { Stage } from './stage-types.ts'
 
 export function write(folder: string): void {
@@ -14,21 +15,19 @@ export async function run({ editor, step, picture, status }: Stage): Promise<voi
   const list = page.locator('.suggest-widget.visible')
   const type = (text: string) => page.keyboard.type(text, { delay: 60 })
 
-  // A list needs time to open, and nothing signals that none will.
-  const pause = () => page.waitForTimeout(1500)
+  await status('3 nodes')
+  const typeAndSettle = await traceTyping(editor, type)
 
   // VS Code asks nothing for a letter that is typed while it still waits for the answer to a space.
   const accept = async (typed: string, label: string) => {
-    await type(typed.slice(0, -1))
-    await pause()
+    await typeAndSettle(typed.slice(0, -1))
     await type(typed.slice(-1))
     await list.locator('.monaco-list-row.focused', { hasText: label }).waitFor()
     await page.keyboard.press('Enter')
     await list.waitFor({ state: 'hidden' })
   }
   const endLine = async (typed: string) => {
-    await type(typed)
-    await pause()
+    await typeAndSettle(typed)
     await page.keyboard.press('Enter')
   }
   const leaveBrackets = () => page.keyboard.press('Control+End')
@@ -50,7 +49,6 @@ export async function run({ editor, step, picture, status }: Stage): Promise<voi
   }
 
   await step('a keyspace: Enter after a brace and after a comma starts a line', async () => {
-    await status('3 nodes')
     await openFile('zoo.cql')
     await page.locator('.editor-group-container.active .monaco-editor.focused').waitFor()
     await accept('CREATE KEYSPACE I', 'IF NOT EXISTS')
