@@ -84,3 +84,25 @@ describe('a named capture', () => {
     expect(() => open(files, ['capture.text'])).toThrow(RangeError)
   })
 })
+
+test('a member without files is reported once', () => {
+  const files = { ...writeFiles(kiel, undefined, false), 'now.txt': capture(grown) }
+  const findings = open(files, ['now.txt']).check.findings.filter(
+    ({ rule }) => rule === 'live/drift-node-without-files',
+  )
+  expect(findings.map(({ places }) => places)).toEqual([undefined])
+})
+
+test('a review does not blame the edit for a node that is down in the output of both revisions', async () => {
+  const saved = { 'status.txt': capture(edit(kiel, 'kiel6', { state: 'DN' })) }
+  const [now, base] = [kiel.slice(0, 5), kiel].map(hosts => ({ ...writeFiles(hosts), ...saved }))
+  const { findings } = JSON.parse((await run('diff --base ../base --format json', now!, base)).output)
+  expect([...findings.new, ...findings.fixed].map(({ rule }) => rule)).not.toContain('live/nodes-down')
+})
+
+test('a node that moves into a new mesh is not taken for another machine', async () => {
+  const moved = writeFiles(edit(kiel, 'kiel6', { address: '10.7.1.16' }))
+  const { output } = await run('diff --base ../base', moved, writeFiles(kiel, undefined, false))
+  expect(output).toContain('kiel6')
+  expect(output).not.toContain('replace_address')
+})

@@ -71,3 +71,22 @@ describe('a datacenter that system_auth omits', () => {
     expect(review(roles(2)).text).toContain('will reject this statement')
   })
 })
+
+test('an edit of a script that has run keeps the error of a later script that it breaks', () => {
+  const scripts = (type: string) => `#- db/002_users.cql
+CREATE TABLE shop.users (id int PRIMARY KEY, tags ${type});
+#- db/003_index.cql
+CREATE INDEX ON shop.users (KEYS(tags));
+`
+  const { added } = reviewFixture(`${cluster}${scripts('map<text, int>')}#- edit\n${scripts('set<text>')}`).report
+  expect(added.filter(({ span }) => span.file.path === 'db/003_index.cql')).toMatchObject([{ severity: 'error' }])
+})
+
+test('what an ignored edit would do holds only if the user applies it', () => {
+  const schema = (rf: number) => `#- schema.cql\n${define('CREATE', 'IF NOT EXISTS shop', `'dc1': ${rf}`)}`
+  const { added } = reviewFixture(`#- cluster: 1x4\n${schema(3)}#- edit\n${schema(4)}`).report
+  const find = (rule: string) => added.find(finding => finding.rule === rule)!
+  const ignored = find('change/schema-edit-ignored')
+  expect(ignored.causedBy).toBeUndefined()
+  expect(find('change/replicas-moved')).toMatchObject({ causedBy: ignored.id, relation: 'if-applied' })
+})

@@ -153,6 +153,12 @@ describe('a new host', () => {
     expect(report.touched.notAnalyzed).toEqual([])
   })
 
+  test('that is a node needs its handshakes before Cassandra starts', () => {
+    const condition = 'handshake with each peer before Cassandra starts'
+    expect(review(`#- cluster: 1x5\n${formatMesh([...hosts, createHost('db5', 5)])}`).text).toContain(condition)
+    expect(review(formatMesh([...hosts, web])).text).not.toContain(condition)
+  })
+
   test('names the files that do not list it', () => {
     const { text } = review(formatMesh([...hosts, web], true, [db1, db2, db3, web]))
     expect(text).toContain('Host web1 is added to the mesh. The edit misses the file of db4.')

@@ -218,3 +218,23 @@ test('a private key goes into the file of its host, and into no page', async () 
   expect(again.page).toMatchObject({ fields: [], madeSteps: [2] })
   expect(JSON.stringify([page, again.page, again.markdown])).not.toMatch(new RegExp(`${oldKey}|${privateKey}`))
 })
+
+test('each step offers its edit once the edit of the step before it is made', async () => {
+  await start({ ...sample, 'schema.cql': setFactor(1) })
+  const raise = { name: 'change-factor', answers: { keyspace: 'shop', dc: 'amsterdam', to: '3' } }
+  const { page } = await plan(raise)
+  const ask = (number: number) => plan({ ...raise, step: page!.steps[number - 1]!.title })
+  const [first, second] = page!.editableSteps
+  expect((await ask(second!)).next?.number).toBe(first)
+
+  await apply((await ask(first!)).next!.edit)
+  expect((await ask(second!)).next?.number).toBe(second)
+})
+
+test('the edit of a step keeps what the user has typed in its files', async () => {
+  await start()
+  const [path, remark] = ['amsterdam/db1/wg0.conf', '# Ask the network team first.\n']
+  await type(path, sample[path] + remark)
+  await apply((await plan(addNode)).next!.edit)
+  for (const text of [remark, '# db7\n']) expect(lsp.disk.get(path)).toContain(text)
+})
