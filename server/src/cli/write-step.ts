@@ -37,10 +37,10 @@ export function writeNextStep(
   const marked = plan.steps.map((step, other) =>
     other === index ? 'made' : (states[other] ?? (hasEdits(step) ? 'open' : undefined)),
   )
+  const written = describeWritten(next.value, !marked.includes('open'), addsSecret, revisions)
   return {
     plan: { ...plan, progress: { lines, states: marked } },
-    message:
-      printProse(describeWritten(next.value, addsSecret, revisions), host) + printEarlierCommands(plan, index, host),
+    message: printProse(written, host) + printEarlierCommands(plan, index, host),
   }
 }
 
@@ -119,20 +119,20 @@ function writeFiles({ files }: NextStep, { current, host }: Revisions): void {
 
 function describeWritten(
   { index, files }: NextStep,
+  isLast: boolean,
   addsSecret: SecretCheck,
   { current: { formatPath } }: Revisions,
 ): string {
   const placeholders = [...new Set(files.flatMap(({ before, text }) => listPlaceholders(before?.text ?? '', text)))]
   const secret = files.filter(({ text }) => addsSecret(text) || hasSecretPlaceholder(text))
+  const secretPaths = secret.map(({ path }) => formatPath(path))
   return joinSentences(
     msg`Wrote the edits of step ${index + 1} to ${files.length} [file|files]. Nothing was deployed or run.`,
     placeholders.length > 0 && `Fill in ${formatNames(placeholders)}.`,
-    secret.length > 0
-      ? `Keep the secrets in ${formatList(
-          secret.map(({ path }) => formatPath(path)),
-          4,
-        )} out of Git.`
-      : 'Commit them before you write the next step.',
+    secretPaths.length > 0
+      ? `Keep the secrets in ${formatList(secretPaths, 4)} out of Git.`
+      : `Commit them${isLast ? '' : ' before you write the next step'}.`,
+    isLast && 'No later step has edits.',
   )
 }
 
@@ -142,14 +142,16 @@ function printEarlierCommands({ steps }: Plan, index: number, host: CliHost): st
     0,
     steps.findLastIndex((step, other) => other < index && hasEdits(step)),
   )
-  const commands = steps.slice(first, index).flatMap(({ actions }, offset) =>
-    actions.flatMap(action => {
-      const prefix = `  Step ${first + offset + 1}`
+  const commands = steps.slice(first, index).flatMap(({ title, actions }, offset) => {
+    const prefix = `  Step ${first + offset + 1}`
+    const own = actions.flatMap(action => {
       if (action.kind === 'run') return `${prefix}, on ${action.on}: ${action.command}`
       if (action.kind === 'restart') return `${prefix}: restart ${formatNames(action.batches.flat())}`
       return action.kind === 'cql' ? `${prefix}: ${action.statement}` : []
-    }),
-  )
-  const heading = 'Before you deploy these edits, all earlier steps must be finished, including these commands:'
+    })
+    // The start of a node is no command, and must not be skipped either.
+    return own.length > 0 ? own : `${prefix}: ${title}`
+  })
+  const heading = 'Before you deploy these edits, all earlier steps must be finished, including these:'
   return commands.length > 0 ? `${printProse(heading, host)}${replaceControlCharacters(commands.join('\n'))}\n` : ''
 }

@@ -94,3 +94,13 @@ test.each([
   expect((await repository.foretell(...command.split(' '))).output).toContain(reason)
   expect(listEdits(repository)).toEqual([])
 })
+
+test('the last edit of a replacement names the start of the node, which has no command', async () => {
+  const { foretell, commit } = await createRepository('east:4', '--network', 'none')
+  const command = 'plan replace-node --node db2 --write'.split(' ')
+  expect((await foretell(...command)).output).not.toContain('No later step')
+  commit()
+  expect((await foretell(...command)).output).toMatch(
+    /Wrote the edits of step 5 [\s\S]*No later step\s+has\s+edits[\s\S]*Step 2: Start an empty node in place of db2/,
+  )
+})
