@@ -18,7 +18,12 @@ export function setStage(editor, folder, { pictures, name, passed }) {
 
   let number = 0
   const shoot = (what, clip) =>
-    page.screenshot({ path: join(pictures, `${name}-${String(++number).padStart(2, '0')}-${what}.png`), clip })
+    page.screenshot({
+      path: join(pictures, `${name}-${String(++number).padStart(2, '0')}-${what}.png`),
+      clip,
+      // Hovers and questions fade in.
+      animations: 'disabled',
+    })
   /** With `parts`, the picture is cropped to these elements. */
   const picture = async (what, parts) => shoot(what, parts && surround(await Promise.all(parts.map(measure))))
 

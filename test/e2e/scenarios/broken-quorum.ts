@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict'
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { measure } from '../measure.ts'
 import type { Stage } from './stage-types.ts'
 
 export function write(folder: string): void {
@@ -15,18 +16,20 @@ export async function run({ editor, folder, step, picture, status }: Stage): Pro
   const { page } = editor
   const hover = page.locator('.monaco-hover', { hasText: 'can be reached' }).first()
 
-  await step('the hover accounts for each replica, and no cell is cut off', async () => {
-    await status('6 nodes')
-    await editor.openFile('schema.cql')
-    const lines = readFileSync(join(folder, 'schema.cql'), 'utf8').split('\n')
-    const line = lines.findIndex(text => /CREATE KEYSPACE.* shop/.test(text))
-    await editor.goTo(`${line + 1}:${lines[line]!.indexOf('shop') + 2}`)
-    await editor.runCommand('Show or Focus Hover')
-    await hover.waitFor()
-    await picture('hover')
-    const [box, table] = [await hover.boundingBox(), await hover.locator('table').boundingBox()]
-    assert.ok(table!.x + table!.width <= box!.x + box!.width)
-  })
+  for (const width of [1440, 800])
+    await step(`at ${width} pixels, the hover accounts for each replica, and no cell is cut off`, async () => {
+      await page.setViewportSize({ width, height: 900 })
+      await status('6 nodes')
+      await editor.openFile('schema.cql')
+      const lines = readFileSync(join(folder, 'schema.cql'), 'utf8').split('\n')
+      const line = lines.findIndex(text => /CREATE KEYSPACE.* shop/.test(text))
+      await editor.goTo(`${line + 1}:${lines[line]!.indexOf('shop') + 2}`)
+      await editor.runCommand('Show or Focus Hover')
+      await hover.waitFor()
+      await picture(`hover-${width}`)
+      const [box, table] = [await measure(hover), await measure(hover.locator('table'))]
+      assert.ok(table.x + table.width <= box.x + box.width)
+    })
 
   await step('its link opens the line of the finding', async () => {
     await hover.getByText(/^Open db1\/wg0.conf/).click()

@@ -73,6 +73,8 @@ export async function run({ editor, folder, step, status, picture, whatIf }: Sta
     await runCommand('Foretell: Fix a Cluster That Has Never Run')
     await page.locator('.multiDiffEditor .view-line', { hasText: 'seeds' }).first().waitFor()
     await picture('diff')
+    await page.setViewportSize({ width: 800, height: 900 })
+    await picture('diff-narrow')
     await choose('Apply the fixes')
     await page.locator('.tab.dirty').first().waitFor()
     await editor.saveAll()

@@ -6,7 +6,16 @@ import type { Stage } from './stage-types.ts'
 
 export const write = (): undefined => undefined
 
-export async function run({ editor, folder, step, picture, status, whatIf, verdict }: Stage): Promise<void> {
+export async function run({
+  editor,
+  folder,
+  step,
+  picture,
+  status,
+  whatIf,
+  verdict,
+  resizePanel,
+}: Stage): Promise<void> {
   const { page, quickInput, runCommand, typeInPalette } = editor
   const pick = (text: string) => quickInput.locator('.monaco-list-row', { hasText: text }).first().click()
   const answer = async (prompt: string, text: string) => {
@@ -88,6 +97,8 @@ export async function run({ editor, folder, step, picture, status, whatIf, verdi
     await whatIf.getByText(/gw-west (is an example|are examples)/).waitFor()
     await whatIf.getByText('one at a time, in this order').waitFor({ state: 'attached' })
     await picture('first-start')
+    await resizePanel(546, 760)
+    await picture('first-start-narrow')
     await runCommand('View: Close All Editors')
   })
   await step('a second cluster gets the replication that was tried, and opens in a window of its own', async () => {

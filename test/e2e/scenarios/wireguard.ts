@@ -32,7 +32,7 @@ async function applyQuickFix({ editor, picture }: Stage, path: string, position:
   await editor.page.locator('.action-widget .monaco-list-row.focused', { hasText: title }).waitFor()
   await picture('light-bulb')
   await editor.page.keyboard.press('Enter')
-  await editor.page.locator('.squiggly-error').first().waitFor({ state: 'detached' })
+  await editor.page.locator('.tab.active.dirty').waitFor()
 }
 
 async function saveAndRead({ editor, folder, picture }: Stage, path: string): Promise<string> {
@@ -50,6 +50,8 @@ export async function fillInMesh(stage: Stage): Promise<void> {
     const text = await saveAndRead(stage, 'east/east1/wg0.conf')
     assert.equal(text.match(/^\[Peer\]$/gm)?.length, 3)
     assert.match(text, /PublicKey = <public-key-of-west2>\nAllowedIPs = 10.99.0.202\/32/)
+    await editor.runCommand('View: Focus Problems')
+    await editor.page.locator('.markers-panel .monaco-list-row', { hasText: 'unfilled-values' }).first().waitFor()
   })
   await step('completing a section leaves no stray bracket', async () => {
     await editor.openFile('west/west1/wg0.conf')
@@ -69,6 +71,7 @@ export async function repairRoute(stage: Stage): Promise<void> {
   await stage.status('6 nodes')
   await stage.step('the fix adds the subnet that a gateway lacks', async () => {
     await applyQuickFix(stage, 'east/gw-east/wg0.conf', '9:16', 'add 10.2.0.0/24')
+    await stage.editor.page.locator('.squiggly-error').first().waitFor({ state: 'detached' })
     assert.match(await saveAndRead(stage, 'east/gw-east/wg0.conf'), /AllowedIPs = 10.99.0.3\/32, 10.2.0.0\/24\n/)
   })
 }
