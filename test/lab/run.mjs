@@ -23,7 +23,7 @@ import { spawn, spawnSync } from 'node:child_process'
 import { mkdirSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { build } from 'esbuild'
-import { packageDefines } from '../../tasks/load-sources.mjs'
+import { loadSources, packageDefines } from '../../tasks/load-sources.mjs'
 
 const root = fileURLToPath(new URL('../..', import.meta.url))
 const releases = process.argv.slice(2).filter(word => !word.startsWith('--'))
@@ -62,6 +62,11 @@ async function runTunnels(lab = 'tunnel-lab') {
     return 0
   }
   try {
+    // Nothing can be downloaded inside the namespaces.
+    const { fetchJars } = await loadSources('test/lab/cassandra-node.ts')
+    const { installPythonDriver } = await loadSources('test/lab/python-driver.ts')
+    fetchJars(releases[0] ?? '5.0.9')
+    if (lab === 'rotate-key-lab') installPythonDriver()
     return await run(lab, ['ip', 'netns', 'exec', namespaces[0]], [releases[0] ?? '5.0.9', ...process.argv.slice(2)])
   } finally {
     // Deleting its interface ends a wireguard-go.
