@@ -188,6 +188,15 @@ describe('a retired host', () => {
     })
   })
 
+  test('has no such fix where that would delete the last copy of a preshared key', () => {
+    const shared = `PresharedKey = ${createHost('', 8).secret}\n`
+    const mesh = formatMesh(hosts).replaceAll('# db4\n[Peer]\n', `$&${shared}`)
+    const { report } = reviewFixture(`#- cluster: 1x4\n${mesh}#- edit\n#- removed: dc1/db4\n`)
+    const findings = report.added.filter(({ rule }) => rule === 'change/route-removed')
+    expect(findings).not.toEqual([])
+    expect(findings.flatMap(finding => finding.fixes())).toEqual([])
+  })
+
   test('is not a node that only loses its WireGuard file', () => {
     const { changes, findings, report } = review('#- removed: dc1/db4/wg0.conf\n')
     expect([...changes, ...findings]).toEqual([])
