@@ -290,3 +290,21 @@ test.each(['listen_address: 10.7.0.1', 'listen_interface: eth0'])('SimpleSnitch 
   expect(listConflicts(state(counts.replace('turku', 'datacenter1'), files))).toEqual(['foretell.yaml'])
   expect(listConflicts(state(oneRack.replace('turku', 'datacenter1'), files))).toEqual([])
 })
+
+describe('one host without a schema', () => {
+  const loseHost = (seeds: string) => {
+    const yaml = `${settings.replace(/seeds: .*/, `seeds: "${seeds}"`)}listen_address: 10.7.0.1\n`
+    return open({ 'cassandra.yaml': yaml }).simulate({ lose: ['node:10.7.0.1'], failOnOutage: true })
+  }
+
+  test('does not fail because of an assumed RF 1, if its seeds show further nodes', () => {
+    expect(loseHost('10.7.0.1,10.7.0.2,10.7.1.1')).toMatchObject({
+      clusters: [{ result: 'unknown' }],
+      gate: { passed: false },
+    })
+  })
+
+  test('fails if it is the whole cluster', () => {
+    expect(loseHost('10.7.0.1')).toMatchObject({ clusters: [{ result: 'fails' }] })
+  })
+})

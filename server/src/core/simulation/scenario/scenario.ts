@@ -83,6 +83,8 @@ export interface Scenario {
   readonly assumedKeyspaces: ReadonlySet<string>
   /** The replication that is assumed or requested instead of one from the files. */
   readonly substitute: RingReplication | undefined
+  /** The assumed replication, if its RF is only so low because few nodes are known. */
+  readonly cappedReplication: RingReplication | undefined
   /** Set if `substitute` comes from the `Owns` column of saved output. */
   readonly derived: DerivedReplication | undefined
   /** Keyspaces that cannot be simulated, each with the reason as a clause. */
@@ -181,6 +183,7 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
     schemaNotice: describeMissingSchema(original, chosen),
     assumedKeyspaces: new Set(isAssumed ? replications.keys() : []),
     substitute: changed,
+    cappedReplication: isAssumed && !derived && changed && isCapped(changed) ? changed : undefined,
     derived,
     skippedKeyspaces,
     rivalKeyspaces,
@@ -189,6 +192,10 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
     possibleLogins,
   }
 })
+
+const isCapped = (replication: RingReplication): boolean =>
+  replication.kind === 'networkTopology' &&
+  [...replication.rfByDatacenter.values()].some(({ total }) => total < assumedFactor)
 
 function applyReplications(
   original: PreparedCluster,
