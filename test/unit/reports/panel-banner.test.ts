@@ -174,7 +174,17 @@ describe('the banner with nothing down', () => {
   })
 
   test('has no internal name for a datacenter that no file names', () => {
-    const snapshot = loadTexts({ 'cassandra.yaml': 'cluster_name: one\nlisten_address: 10.0.0.1\nnum_tokens: 16\n' })
+    const snapshot = loadTexts({
+      'cassandra.yaml': `cluster_name: one
+listen_address: 10.0.0.1
+endpoint_snitch: GossipingPropertyFileSnitch
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: batch
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters: [{ seeds: 10.0.0.1 }]
+`,
+    })
     expect(read(ask(snapshot, {})).join(' ')).toContain('The weakest point is the only node of the cluster.')
   })
 })
