@@ -18,7 +18,7 @@ const secretNameSources = [
   'priv[a-z]{0,8}[_-]?key',
   'pre-?shared[_-]?key',
   'credential(?!s?_(?:validity|update|cache))',
-  '(?:api|access|auth)[_-]?key',
+  '(?:api|access|auth|licen[cs]e)[_.-]?key',
   '(?<!initial_)token(?!s|_?range)',
   'authorization',
   // By Ansible's convention, the variables of an encrypted file.
