@@ -84,3 +84,13 @@ export function listUsedNodes(cluster: Cluster, client: Client): readonly Node[]
   const local = cluster.datacenters.filter(({ name }) => names.includes(name)).flatMap(({ nodes }) => nodes)
   return local.length > 0 ? local : listContactNodes(cluster.nodes, client)
 }
+
+/** Checks whether the driver adopts the datacenter of whichever contact point it meets first, and there are several. */
+export function leavesDatacenterToChance(
+  cluster: Cluster,
+  client: Client,
+  { loadBalancing }: ExecutionProfile,
+): boolean {
+  const isInferred = loadBalancing.policy === 'inferring' && loadBalancing.localDatacenter.kind === 'absent'
+  return isInferred && !isGuessed(client) && listContactDatacenters(cluster, client).length > 1
+}

@@ -43,7 +43,7 @@ import {
   listNodesWithoutZone,
   type WorkspaceContext,
 } from './doubts.ts'
-import { findGatewayDoubt, findUnitDoubt } from './failure-doubts.ts'
+import { findChanceDoubt, findGatewayDoubt, findUnitDoubt } from './failure-doubts.ts'
 import { mayChangeMembers } from './gap-scope.ts'
 import { combineMovedTraffic, type MovedTraffic, markMovedTraffic } from './moved-traffic.ts'
 import { findAssumedNetworkDoubt } from './network-doubts.ts'
@@ -114,7 +114,7 @@ export function addKindDoubts(
   const doubt =
     findAssumedNetworkDoubt(subject.scenario.cluster, kinds) ??
     findUnitDoubt(subject, kinds, failure) ??
-    (failure ? undefined : findGatewayDoubt(subject, kinds))
+    (failure ? undefined : (findGatewayDoubt(subject, kinds) ?? findChanceDoubt(subject, kinds)))
   return doubt ? { ...subject, doubts: [...subject.doubts, doubt] } : subject
 }
 
@@ -182,7 +182,7 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
   // A doubt is dropped if it cannot change these results, or if they already show the failure that it is about.
   const withoutZone = listNodesWithoutZone(topology, failure)
   const failsForPendingReplicas = requests.some(({ result, outcome }) => result === 'fails' && outcome.changingNodes)
-  const gatewayDoubt = findGatewayDoubt(subject, failure)
+  const routeDoubt = findGatewayDoubt(subject, failure) ?? findChanceDoubt(subject, failure)
   const doubts: readonly Doubt[] = [
     ...(judgeResults(results) === 'fails' ? [] : unseenDoubts),
     ...subject.doubts
@@ -194,7 +194,7 @@ export function assessFailure(subject: AssessedCluster, failure: Failure, onlyCe
           : doubt.reason !== 'stalled-join' || !failsForPendingReplicas,
       ),
     ...clientDoubts,
-    ...(gatewayDoubt ? [gatewayDoubt] : []),
+    ...(routeDoubt ? [routeDoubt] : []),
     // Saved output never shows the authenticator, so a scenario states it as an assumption instead.
     ...(mayBlockLogins && hasUnknownAuthenticator(scenario) ? [{ reason: 'unknown-authentication' } as const] : []),
     ...(withoutZone.length > 0 ? [{ reason: 'unknown-zones', nodes: withoutZone } as const] : []),

@@ -8,6 +8,7 @@ import type { ConsistencyLevel } from '../../analysis/requests/consistency-level
 import { type ClusterTopology, getReplicationKey, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
+import type { Client } from '../../model/client/client.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import { type Cluster, type Difference, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
@@ -71,6 +72,7 @@ export type Doubt =
       readonly isAssumption?: true
     }
   | { readonly reason: 'unknown-authentication' }
+  | { readonly reason: 'chance-datacenter'; readonly clients: readonly Client[] }
   | { readonly reason: 'old-output'; readonly differences: readonly Difference[] }
   | { readonly reason: 'unseen-requests'; readonly levels: readonly ConsistencyLevel[] }
   | { readonly reason: 'unmatched-datacenters'; readonly entries: readonly UnmatchedDatacenter[] }

@@ -1,8 +1,11 @@
 /** The doubts about what a failure takes: a rack may have more nodes than are known, and a node may be a gateway. */
 
+import { isDatacenterDown } from '../../analysis/failure/failure-summary.ts'
+import { hasPartition } from '../../analysis/failure/gossip-views.ts'
 import type { FailureKind } from '../../analysis/network/failure-kinds.ts'
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { unique } from '../../collections/lists.ts'
+import { canFailOver, leavesDatacenterToChance } from '../../model/client/client-routing.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { getKnowledge } from '../../model/cluster/knowledge.ts'
 import type { PossibleGateway } from '../../model/cluster/member-routes.ts'
@@ -61,6 +64,26 @@ export function findGatewayDoubt(question: Question, lost: Failure | readonly Fa
     possibleGateways.filter(gateway => matters(gateway) && cutsOthers(gateway)).map(({ node }) => node.name),
   )
   return nodes.length > 0 ? { reason: 'possible-gateway', nodes } : undefined
+}
+
+/** An application that may have adopted a remote datacenter fails with that one, and with the link to it. */
+export function findChanceDoubt(question: Question, lost: Failure | readonly FailureKind[]): Doubt | undefined {
+  const { cluster } = question.scenario
+  const clients = cluster.clients.filter(
+    client =>
+      !client.isSetupJob &&
+      (client.keyspace.kind !== 'known' || question.expected.coversKeyspace(client.keyspace.value)) &&
+      client.profiles.some(profile => leavesDatacenterToChance(cluster, client, profile) && !canFailOver(profile)),
+  )
+  if (clients.length === 0 || question.doubts.some(({ reason }) => reason === 'chance-datacenter')) return undefined
+
+  const { simulated } = getClusterAnalysisInput(cluster)
+  const cutsOffDatacenter =
+    'hosts' in lost
+      ? hasPartition(simulated, lost) ||
+        simulated.topology.datacenters.some(name => isDatacenterDown(simulated.topology, lost, name))
+      : lost.some(kind => kind === 'datacenter' || kind === 'link' || kind === 'gateway')
+  return cutsOffDatacenter ? { reason: 'chance-datacenter', clients } : undefined
 }
 
 function createLossLookup(

@@ -150,6 +150,7 @@ export const failsOnlyAsAlways = ({ savedState }: Scenario, { result, results }:
 /** Counting the replicas proves a failure despite these doubts. */
 const leavesCountsValid: ReadonlySet<Doubt['reason']> = new Set([
   'assumed-network',
+  'chance-datacenter',
   'possible-gateway',
   'stalled-join',
   'missing-nodes',

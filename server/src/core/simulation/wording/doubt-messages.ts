@@ -6,6 +6,7 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { renderText, type Surface } from '../../format/text.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
+import { describeClient } from '../../model/client/client.ts'
 import type { UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
 import { baseName } from '../../source/source-file.ts'
 import type { UnresolvedName } from '../requests/expected-requests.ts'
@@ -97,6 +98,11 @@ function describeDoubt(doubt: Doubt, keyspaces: readonly string[]): DoubtText {
         cause: describeMismatch(doubt.differences),
         startsWithName: true,
         help: `${summarizeDifferences(doubt.differences)} ${saveAgainHelp}`,
+      }
+    case 'chance-datacenter':
+      return {
+        cause: msg`${doubt.clients.map(client => describeClient(client))} [sets|set] no local datacenter, so the driver may have adopted a remote one`,
+        help: 'Set the local datacenter in the client.',
       }
     case 'broken-route':
       return {
