@@ -1,5 +1,5 @@
 /** Parses the options of `foretell check` and rejects invalid combinations. */
-import { listRuleGroups, listRuleIds } from '../core/findings/rule-by-id.ts'
+import { listRuleIds } from '../core/findings/rule-by-id.ts'
 import { getRuleGroup } from '../core/help/documentation-url.ts'
 import { listRuleTitles } from '../core/help/rule-page.ts'
 import type { Severity } from '../core/rules/rule.ts'
@@ -72,7 +72,7 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
     baseline: values.baseline,
     includeSuppressed: values['include-suppressed'],
     updateBaseline: values['update-baseline'],
-    select: parseRuleSelectors(values.select).flatMap(addRulesOfOtherGroups),
+    select: parseRuleSelectors(values.select),
     ignore: parseRuleSelectors(values.ignore),
     quiet: values.quiet,
     verbose: values.verbose,
@@ -85,7 +85,7 @@ export function parseCheckRequest(argv: readonly string[]): CheckRequest {
 /** Parses lists such as `seeds,mtu/above-underlay` into rule ids and groups. A group may end in `/*`. */
 function parseRuleSelectors(lists: readonly string[]): readonly string[] {
   const ids = listRuleTitles().map(({ id }) => id)
-  const validSelectors = new Set([...ids, ...ids.map(getRuleGroup)])
+  const validSelectors = new Set([...ids.flatMap(listRuleIds), ...ids.map(getRuleGroup)])
   return lists
     .flatMap(list => splitList(list))
     .map(selector => selector.replace(/\/\*$/, ''))
@@ -97,13 +97,9 @@ function parseRuleSelectors(lists: readonly string[]): readonly string[] {
     })
 }
 
-/** The rule for all table options has its id from the repair options, with which it began. An id never changes. */
-const addRulesOfOtherGroups = (selector: string): readonly string[] =>
-  selector === 'cql' ? [selector, 'repair/removed-table-option'] : [selector]
-
-/** Returns whether a rule is among the selectors, by its id or by its group. */
+/** Returns whether a rule is among the selectors, by its id or by its present group. */
 export function matchesRuleSelector(rule: string, selectors: readonly string[]): boolean {
-  return [...listRuleIds(rule), ...listRuleGroups(rule)].some(id => selectors.includes(id))
+  return [...listRuleIds(rule), getRuleGroup(rule)].some(id => selectors.includes(id))
 }
 
 /** Returns whether a severity is at or above the `--fail-on` threshold. */

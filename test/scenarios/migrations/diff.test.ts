@@ -21,7 +21,7 @@ test.each([
   ['ALTER TABLE orders DROP total;', 'cql/schema-rejected'],
   ['ALTER TABLE orders ADD total int;', 'change/statement-rejected'],
   ['ALTER TABLE orders ADD (a int b int);', 'syntax/cql-unreadable'],
-  ["CREATE TABLE carts (id int PRIMARY KEY)\n  WITH compaction = {'class': 'Leveled'};", 'repair/removed-table-option'],
+  ["CREATE TABLE carts (id int PRIMARY KEY)\n  WITH compaction = {'class': 'Leveled'};", 'cql/table-option-rejected'],
   [view.replaceAll('note', 'total'), 'cql/feature-switched-off'],
 ])('%j is rejected, and has no other effect', (statement, rule) => {
   expect(addMigration(statement)).toMatchObject({ effects: ['refused'], problems: [`error ${rule}`] })

@@ -61,7 +61,7 @@ const table = 'CREATE TABLE shop.t (a int, PRIMARY KEY (b));\n'
 const check = (files: Readonly<Record<string, string>>, ...options: readonly string[]) =>
   runCommand(['check', ...options], Object.entries({ 'schema.cql': table, ...files }))
 
-test.each([former, 'repair', 'repair/*'])('an invalid primary key is selected and ignored by %s', async selector => {
+test.each([former, 'cql', 'cql/*'])('an invalid primary key is selected and ignored by %s', async selector => {
   expect((await check({}, '--select', selector)).output).toContain('cql/invalid-primary-key')
   expect((await check({}, '--ignore', selector)).output).toContain('No problems found')
 })

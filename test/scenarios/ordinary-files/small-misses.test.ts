@@ -57,8 +57,8 @@ session.execute("SELECT total FROM carts WHERE id = 1")
 })
 
 test.each([
-  ['5.0.2', '', ['error repair/removed-table-option']],
-  ['5.0.7', '-Dcassandra.autorepair.enable=true', ['error repair/removed-table-option']],
+  ['5.0.2', '', ['error cql/table-option-rejected']],
+  ['5.0.7', '-Dcassandra.autorepair.enable=true', ['error cql/table-option-rejected']],
   ['5.0.8', '', ['error repair/auto-repair-not-started']],
   ['5.0', '-Dcassandra.autorepair.enable=false', ['error repair/auto-repair-not-started']],
   ['5.0.8', '-Dcassandra.autorepair.enable=true', []],
@@ -75,7 +75,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'da
 CREATE TABLE shop.carts (id int PRIMARY KEY);
 ALTER TABLE shop.carts WITH auto_repair = {'full_enabled': 'true'};
 `)
-  const found = findings.filter(({ rule }) => rule.startsWith('repair/'))
+  const found = findings.filter(({ rule }) => rule.startsWith('repair/') || rule === 'cql/table-option-rejected')
   expect(found.map(({ severity, rule }) => `${severity} ${rule}`)).toEqual(expected)
 })
 

@@ -91,7 +91,7 @@ describe('a table option that the version rejects', () => {
     ['a later migration', file('1.cql') + file('2.cql', `DROP TABLE shop.carts;\n${table};`), ['error']],
     ['a test fixture', file('testdata/schema.cql'), ['info']],
   ])('with %s', (_, files, expected) => {
-    expect(listSeverities('repair/removed-table-option', `#- cassandra: 5.0\n${files}`)).toEqual(expected)
+    expect(listSeverities('cql/table-option-rejected', `#- cassandra: 5.0\n${files}`)).toEqual(expected)
   })
 })
 

@@ -9,7 +9,7 @@ import { getPosition, type LspSession, startLspSession } from './lsp-session.ts'
 let lsp: LspSession
 afterEach(() => lsp.end())
 
-const rule = 'repair/removed-table-option'
+const rule = 'cql/table-option-rejected'
 const [applied, added] = ['db/V1__carts.cql', 'db/V2__items.cql']
 const scripts = {
   [applied]: 'CREATE TABLE shop.carts (id int PRIMARY KEY) WITH gc_grace_seconds = -1;\n',

@@ -53,7 +53,7 @@ test('data that an ALTER leaves behind is rebuilt from where it is', () => {
 
 test('regular repairs replace read_repair_chance', () => {
   const fixture = `#- cassandra: 4.1\n${schema.replace('KEY);', 'KEY) WITH read_repair_chance = 0.1;')}`
-  expect(listHelps('repair/removed-table-option', fixture)).toEqual([
+  expect(listHelps('cql/table-option-rejected', fixture)).toEqual([
     expect.stringMatching(/^Remove the option, and regularly run `nodetool repair/),
   ])
 })

@@ -168,18 +168,18 @@ test('does not report RF 0 that excludes a datacenter from replication_factor', 
 test('the fix for a removed option also removes its AND', () => {
   const table = (rest: string) => `#- cassandra: 4.1\n#- schema.cql\nCREATE TABLE shop.t (id int PRIMARY KEY)${rest};\n`
   checkFix(
-    'repair/removed-table-option',
+    'cql/table-option-rejected',
     table(" WITH read_repair_chance = 0.1 AND comment = 'x'"),
     table(" WITH comment = 'x'"),
   )
   checkFix(
-    'repair/removed-table-option',
+    'cql/table-option-rejected',
     table(" WITH comment = 'x' AND dclocal_read_repair_chance = 0.1"),
     table(" WITH comment = 'x'"),
   )
-  checkFix('repair/removed-table-option', table(' WITH read_repair_chance = 0.1'), table(''))
+  checkFix('cql/table-option-rejected', table(' WITH read_repair_chance = 0.1'), table(''))
   checkFix(
-    'repair/removed-table-option',
+    'cql/table-option-rejected',
     table(" WITH comment = 'a -- b' -- why\n  AND read_repair_chance = 0.1"),
     table(" WITH comment = 'a -- b' -- why\n  "),
   )
@@ -192,19 +192,19 @@ test.each([
   "WITH comment = 'x' AND -- old and\n  read_repair_chance = 0.1",
 ])('a removed option has no fix that would leave its keyword behind: %s', options => {
   const script = `#- cassandra: 4.1\n#- schema.cql\nCREATE TABLE shop.t (id int PRIMARY KEY) ${options};\n`
-  expect(getFindings('repair/removed-table-option', script).map(({ fixes }) => fixes())).toEqual([[]])
+  expect(getFindings('cql/table-option-rejected', script).map(({ fixes }) => fixes())).toEqual([[]])
 })
 
 test('the fix renames old compression options', () => {
   const table = (map: string) =>
     `#- cassandra: 5.0\n#- schema.cql\nCREATE TABLE shop.t (id int PRIMARY KEY) WITH compression = {${map}};\n`
   checkFix(
-    'repair/removed-table-option',
+    'cql/table-option-rejected',
     table("'class': 'LZ4Compressor', 'chunk_length_kb': 64"),
     table("'class': 'LZ4Compressor', 'chunk_length_in_kb': 64"),
   )
   checkFix(
-    'repair/removed-table-option',
+    'cql/table-option-rejected',
     table("'sstable_compression': 'LZ4Compressor'"),
     table("'class': 'LZ4Compressor'"),
   )
@@ -214,10 +214,10 @@ test('does not report options of DataStax Enterprise and ScyllaDB', () => {
   const table = (rest: string) =>
     `#- cassandra: 4.1\n#- schema.cql\nCREATE TABLE a.b (id int PRIMARY KEY) WITH ${rest};\n`
   expect(
-    listFindings('repair', table("compression = {'class': 'EncryptingLZ4Compressor', 'cipher_algorithm': 'AES'}")),
+    listFindings('cql', table("compression = {'class': 'EncryptingLZ4Compressor', 'cipher_algorithm': 'AES'}")),
   ).toEqual([])
-  expect(listFindings('repair', table("compression = {'class': 'LZ4Compresor', 'cipher_algorithm': 'AES'}"))).toEqual([
-    'error repair/removed-table-option',
+  expect(listFindings('cql', table("compression = {'class': 'LZ4Compresor', 'cipher_algorithm': 'AES'}"))).toEqual([
+    'error cql/table-option-rejected',
   ])
 
   expect(

@@ -15,7 +15,11 @@ import { allRules } from '../rules/all-rules.ts'
 import type { AnyRule, Severity, Violation } from '../rules/rule.ts'
 import expired, { reportExpiredSuppression } from '../rules/suppressions/expired.ts'
 import invalidDate from '../rules/suppressions/invalid-date.ts'
-import needless, { reportAmbiguousSuppression, reportUnusedSuppression } from '../rules/suppressions/needless.ts'
+import needless, {
+  reportAmbiguousSuppression,
+  reportFormerGroup,
+  reportUnusedSuppression,
+} from '../rules/suppressions/needless.ts'
 import unknownRule, { reportUnknownRule, reportWildcardErrorSuppression } from '../rules/suppressions/unknown-rule.ts'
 import withoutReason from '../rules/suppressions/without-reason.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
@@ -161,8 +165,14 @@ function applySuppression(
   if (error) violations.push([unknownRule, reportWildcardErrorSuppression(span, rule, error.rule)])
   else if (hidden.length === 0 && !ambiguity && !matchesChangeRule(rule) && !(isolated && !runsInIsolation(rule)))
     violations.push([needless, reportUnusedSuppression(span, rule, suppression.removal)])
+
+  const moved = hidden.find(finding => finding.severity !== 'error' && isInFormerGroup(finding.rule, rule))
+  if (moved) violations.push([needless, reportFormerGroup(span, rule, moved.rule)])
   return new Set(error ? hidden.filter(finding => finding.severity !== 'error') : hidden)
 }
+
+const isInFormerGroup = (rule: string, selector: string): boolean =>
+  listRuleGroups(rule).indexOf(selector.replace(/\/\*$/, '')) > 0
 
 const noFindings: ReadonlySet<RawFinding> = new Set()
 
@@ -276,8 +286,9 @@ function indexByLastSegment(
   return index
 }
 
-const isPattern = (id: string) => !ruleById.has(id)
-const isKnownRule = (id: string) => ruleById.has(id) || id === '*' || ruleGroups.has(id.replace(/\/\*$/, ''))
+const ruleIds = new Set(allRules.flatMap(({ id }) => listRuleIds(id)))
+const isPattern = (id: string) => !ruleIds.has(id)
+const isKnownRule = (id: string) => ruleIds.has(id) || id === '*' || ruleGroups.has(id.replace(/\/\*$/, ''))
 /** Lists the ways to name a rule or its group, the most specific first. */
 const listSelectors = (rule: string) => [
   ...listRuleIds(rule),
@@ -285,7 +296,8 @@ const listSelectors = (rule: string) => [
 ]
 export const matchesRule = (id: string, rule: string): boolean =>
   id === '*' || (isPattern(id) ? listSelectors(rule) : listRuleIds(rule)).includes(id)
-const runsInIsolation = (id: string) => ['file', 'node', 'keyspace'].includes(ruleById.get(id)?.scope ?? '')
+const runsInIsolation = (id: string) =>
+  allRules.some(rule => listRuleIds(rule.id).includes(id) && ['file', 'node', 'keyspace'].includes(rule.scope))
 /**
  * Returns true if the id matches a rule that runs only when two revisions are compared. A suppression of such a rule is
  * never reported as unused.

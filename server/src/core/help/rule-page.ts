@@ -13,7 +13,7 @@ import { createPlainCodeBlock, createTextBlock, type PageBlock, parseProse, rend
 import { buildRuleExample } from './rule-example.ts'
 
 export function findRuleById(id: string): AnyRule | undefined {
-  return allRules.find(rule => rule.id === id)
+  return allRules.find(rule => rule.id === id) ?? allRules.findLast(rule => rule.formerId === id)
 }
 
 /** Returns the severity that a finding of the rule has unless the finding specifies another effect. */

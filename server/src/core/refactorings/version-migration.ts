@@ -57,7 +57,7 @@ export function computeVersionMigration(
   /** Selects findings of the settings and migration rules, and errors that are new in the target version. */
   const isMigrationFinding = (finding: Finding) =>
     /^(?:settings|migration)\//.test(finding.rule) ||
-    finding.rule === 'repair/removed-table-option' ||
+    finding.rule === 'cql/table-option-rejected' ||
     (finding.severity === 'error' && !existingKeys.has(getFindingKey(finding)))
   const collectFindings = () => workspace.snapshot().findings.filter(isMigrationFinding)
 

@@ -113,6 +113,7 @@ import cqlRiskyDataModel from './cql/risky-data-model.ts'
 import cqlRiskyTableOption from './cql/risky-table-option.ts'
 import cqlSchemaRejected from './cql/schema-rejected.ts'
 import cqlScriptSentWrongly from './cql/script-sent-wrongly.ts'
+import cqlTableOptionRejected from './cql/table-option-rejected.ts'
 import cqlTooManyTables from './cql/too-many-tables.ts'
 import cqlTtlOverflow from './cql/ttl-overflow.ts'
 import cqlUnknownColumn from './cql/unknown-column.ts'
@@ -269,7 +270,6 @@ import repairCycleBeyondGcGrace from './repair/cycle-beyond-gc-grace.ts'
 import repairIncrementalAtSameTime from './repair/incremental-at-same-time.ts'
 import repairIntervalBeyondGcGrace from './repair/interval-beyond-gc-grace.ts'
 import repairRangesLeftOut from './repair/ranges-left-out.ts'
-import repairRemovedTableOption from './repair/removed-table-option.ts'
 import repairWindowsOverlap from './repair/windows-overlap.ts'
 import replicationDatacenterLeftOut from './replication/datacenter-left-out.ts'
 import replicationDurableWritesOff from './replication/durable-writes-off.ts'
@@ -509,6 +509,7 @@ export const allRules: readonly AnyRule[] = [
   cqlRiskyTableOption,
   cqlSchemaRejected,
   cqlScriptSentWrongly,
+  cqlTableOptionRejected,
   cqlTooManyTables,
   cqlTtlOverflow,
   cqlUnknownColumn,
@@ -665,7 +666,6 @@ export const allRules: readonly AnyRule[] = [
   repairIncrementalAtSameTime,
   repairIntervalBeyondGcGrace,
   repairRangesLeftOut,
-  repairRemovedTableOption,
   repairWindowsOverlap,
   replicationDatacenterLeftOut,
   replicationDurableWritesOff,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { healthy, keyspace, run } from '../../../support/joined-workspace.ts'
 
 const forScylla = "CREATE TABLE feed.posts (id int PRIMARY KEY) WITH caching = {'enabled': 'false'};\n"
-const rejected = 'repair/removed-table-option'
+const rejected = 'cql/table-option-rejected'
 const services = (scylla: string, cassandra: string) => `#- compose.yaml
 services:
   fast:

@@ -12,7 +12,7 @@ const oldTable =
 const newTable = "CREATE TABLE shop.carts (id int PRIMARY KEY) WITH comment = '';\n"
 
 describe('a migration', () => {
-  const rule = 'repair/removed-table-option'
+  const rule = 'cql/table-option-rejected'
 
   test.each([
     ['db/V1__carts.cql', '`flyway repair`'],

@@ -91,7 +91,7 @@ auto_repair:
     )
     if (uses.length === 0) return
 
-    // repair/removed-table-option reports a release that lacks the option.
+    // cql/table-option-rejected reports a release that lacks the option.
     const states = nodes
       .filter(({ version }) => acceptsTableOption('auto_repair', version.series) && !lacksAutoRepair(version))
       .map(judgeAutoRepairProperty)

@@ -64,3 +64,11 @@ export function reportUnusedSuppression(span: Span, ruleId: string, removal: Spa
       : {}),
   }
 }
+
+export function reportFormerGroup(span: Span, group: string, ruleId: string): Violation {
+  return {
+    span,
+    headline: `This suppression of ${group} also hides ${ruleId}, which has left that group`,
+    help: `If you mean to hide that rule, give it its own suppression`,
+  }
+}

@@ -270,7 +270,7 @@ export const schemaErrors: readonly KnownError[] = [
       cause(
         'The schema was written for an older version.',
         'Remove both `read_repair_chance` options.',
-        'repair/removed-table-option',
+        'cql/table-option-rejected',
       ),
     ],
   },

@@ -13,7 +13,8 @@ import { suggestTableMapOption } from '../shared/table-error-messages.ts'
 import { isAboutPrimaryKey, listTableErrors } from '../shared/table-errors.ts'
 
 export default defineRule({
-  id: 'repair/removed-table-option',
+  id: 'cql/table-option-rejected',
+  formerId: 'repair/removed-table-option',
   scope: 'file',
   effects: ['refuses', 'breaks-later'],
   certainty: 'proven',
@@ -60,17 +61,17 @@ export default defineRule({
 #- schema.cql
 CREATE TABLE shop.carts (id int PRIMARY KEY)
   WITH gc_grace_seconds = 864000 AND read_repair_chance = 0.1;
---                                   ^^^^^^^^^^^^^^^^^^ 💡 error[repair/removed-table-option]: 4.0
+--                                   ^^^^^^^^^^^^^^^^^^ 💡 error[cql/table-option-rejected]: 4.0
 CREATE TABLE shop.orders (id int PRIMARY KEY)
   WITH compression = {'class': 'LZ4Compressor', 'chunk_length_in_kb': 60};
---                                              ^^^^^^^^^^^^^^^^^^^^^^^^ error[repair/removed-table-option]: 64
+--                                              ^^^^^^^^^^^^^^^^^^^^^^^^ error[cql/table-option-rejected]: 64
 `,
   moreInvalid: [
     `
 #- schema.cql
 CREATE TABLE shop.carts (id int PRIMARY KEY)
   WITH caching = 'KEYS_ONLY';
---               ^^^^^^^^^^^ warning[repair/removed-table-option]
+--               ^^^^^^^^^^^ warning[cql/table-option-rejected]
 `,
   ],
   valid: `
