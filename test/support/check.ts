@@ -48,7 +48,7 @@ function takeSnapshot(fixture: Fixture, skipsCauses: boolean): Snapshot {
     skipsCauses,
     today: fixture.today ?? defaultToday,
     isolated: fixture.isolated,
-    isJustSaved: ({ path }) => fixture.justSaved?.includes(path) === true,
+    getFileState: ({ path }) => (fixture.justSaved?.includes(path) ? { ageSeconds: 0, git: 'changed' } : undefined),
     isOutsideGit: () => fixture.isOutsideGit === true,
     ...(fixture.version ? { versionOverride: fixture.version } : {}),
   }

@@ -1,7 +1,7 @@
 /** Parses and validates a command's arguments against the command table. Invalid arguments throw a UsageError. */
 import { parseArgs } from 'node:util'
 import { type CassandraVersion, parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
-import { allVersionSeries, latestVersionBySeries } from '../core/catalog/versions/version-series.ts'
+import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { sketchScenario } from '../core/new-cluster/sketch.ts'
 import type { ScenarioRequest } from '../core/reports/select-scenarios.ts'
 import { findClosestName } from '../core/strings/closest-name.ts'
@@ -127,13 +127,6 @@ export function parseCassandraVersionOption(text: string | undefined): Cassandra
       'cassandra',
       text,
       `one of ${allVersionSeries.join(', ')}, with an optional patch number`,
-    )
-  const latest = latestVersionBySeries[version.series]
-  // A version that is still in preview has no patch releases.
-  const latestPatch = Number(/^\d+\.\d+\.(\d+)$/.exec(latest)?.[1] ?? 0)
-  if ((version.patch ?? 0) > latestPatch)
-    throw new UsageError(
-      `Unknown Cassandra version "${text}". The newest known ${version.series} version is ${latest}.`,
     )
   return version
 }

@@ -6,13 +6,15 @@ import {
   serializeBaseline,
   validateBaseline,
 } from '../core/findings/baseline.ts'
-import type { Finding } from '../core/findings/finding.ts'
+import { dropIdleCauses } from '../core/findings/consequences.ts'
+import type { Finding, FindingOccurrence } from '../core/findings/finding.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { dirName, fileNotFoundError, type SourceFile } from '../core/source/source-file.ts'
+import { dirName, fileNotFoundError, joinPath, type SourceFile } from '../core/source/source-file.ts'
 import type { CheckRun } from './check-run.ts'
 import { defaultBaselinePath } from './command-table.ts'
-import type { CliHost } from './host.ts'
+import { type CliHost, stdinPath } from './host.ts'
 import type { LoadedWorkspace } from './load-workspace.ts'
+import { readWorkspace } from './read-workspace.ts'
 import { validateReferencedPath } from './referenced-files.ts'
 import { UsageError } from './usage.ts'
 import { listInputFileIds, validateOutputPath } from './write-report.ts'
@@ -28,13 +30,53 @@ export function readBaseline(path: string, host: CliHost): SourceFile {
   return result.value
 }
 
+/** Checks whether the command runs below a workspace that no foretell.yaml marks. */
+const isBelowRepositoryRoot = ({ root, files }: LoadedWorkspace): boolean =>
+  root !== '' && !files.some(({ path }) => path === 'foretell.yaml')
+
+/**
+ * Up to 0.11.0, a subfolder without a foretell.yaml above it was a workspace of its own, in which files, nodes and
+ * clusters had other names. So entries that match nothing are also tried on that folder alone.
+ */
+export function applyStoredBaseline(
+  findings: readonly Finding[],
+  baseline: SourceFile,
+  { request, workspace, host }: CheckRun,
+): ReturnType<typeof applyBaseline> {
+  const result = applyBaseline(findings, baseline)
+  if (result.unused.length === 0 || result.shown.length === 0 || !isBelowRepositoryRoot(workspace)) return result
+
+  const paths = ['.', ...request.paths].filter(path => path !== stdinPath)
+  const silent = { ...host, writeStderr: () => undefined }
+  const former = readWorkspace({ ...request, paths, isLimited: true, skipBaseline: true }, silent)
+
+  const locate = (root: string) => (occurrence: FindingOccurrence) =>
+    `${occurrence.rule} ${occurrence.span.start} ${host.formatPath(root, occurrence.span.file.path)}`
+  const listPlaces = (some: readonly Finding[]) =>
+    some.flatMap(({ occurrences }) => occurrences.map(locate(former.root)))
+  const { shown, unused } = applyBaseline(former.snapshot.findings, baseline)
+  const stillShown = new Set(listPlaces(shown))
+  const covered = new Set(listPlaces(former.snapshot.findings).filter(place => !stillShown.has(place)))
+
+  const isCovered = ({ occurrences }: Finding): boolean => {
+    const here = occurrences.filter(({ span }) => workspace.isRequested(span.file.path))
+    return here.length > 0 && here.map(locate(workspace.root)).every(place => covered.has(place))
+  }
+  return {
+    shown: dropIdleCauses(result.shown.filter(finding => !isCovered(finding))),
+    unused: result.unused.filter(({ span }) => unused.some(other => other.span.start === span.start)),
+  }
+}
+
 /** Writes the baseline file. Findings that are not selected stay as they are in the existing baseline. */
 export function updateBaseline(
   findings: readonly Finding[],
   isSelected: (finding: Finding) => boolean,
-  { request, workspace, host }: CheckRun,
+  run: CheckRun,
 ): void {
-  const path = request.baseline ?? findConfiguredBaseline(workspace) ?? defaultBaselinePath
+  const { request, workspace, host } = run
+  const folder = isBelowRepositoryRoot(workspace) ? host.toRootRelativePath(workspace.root, '.') : ''
+  const path = request.baseline ?? findConfiguredBaseline(workspace) ?? joinPath(folder, defaultBaselinePath)
   const root = request.baseline === undefined ? workspace.root : ''
   const throwIfRejected = (reason: string | undefined): void => {
     if (reason !== undefined) throw new UsageError(`Cannot write the baseline ${path}: ${reason}.`)
@@ -47,10 +89,10 @@ export function updateBaseline(
   const existing = result.ok ? result.value : undefined
   if (existing && !isBaselineLike(existing.text))
     throwIfRejected('the file exists and is not a baseline. Choose another path')
-  const newFindings = new Set(existing ? applyBaseline(findings, existing).shown : findings)
+  const newFindings = new Set(existing ? applyStoredBaseline(findings, existing, run).shown : findings)
   const recorded = findings.filter(finding => isSelected(finding) || !newFindings.has(finding))
   throwIfRejected(host.writeFile(root, path, serializeBaseline(recorded))?.reason)
-  host.writeStderr(`Recorded ${pluralize(recorded.length, 'finding')} in ${path}.\n`)
+  host.writeStderr(`Recorded ${pluralize(recorded.length, 'finding')} in ${host.formatPath(root, path)}.\n`)
   if (existing && isLegacyBaseline(existing.text)) {
     const added = pluralize(recorded.filter(finding => newFindings.has(finding)).length, 'finding')
     host.writeStderr(`Converted the baseline from format version 1, and added ${added} that it did not list.\n`)

@@ -2,7 +2,11 @@
  * `foretell diff`: shows how an edit affects running clusters, formatted for a terminal, a code review or a program.
  */
 
-import { isEmptyChangeReport, summarizeChangeReport } from '../core/change-review/change-groups.ts'
+import {
+  formatWithoutBaseNotes,
+  isEmptyChangeReport,
+  summarizeChangeReport,
+} from '../core/change-review/change-groups.ts'
 import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReport, type ChangeReport } from '../core/change-review/change-report.ts'
 import type { Finding } from '../core/findings/finding.ts'
@@ -20,7 +24,7 @@ import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
 import { meetsSeverityThreshold } from './check-request.ts'
 import { getCoverageStatus, warnAboutCoverage } from './coverage.ts'
 import type { CliHost } from './host.ts'
-import { loadWorkspace } from './load-workspace.ts'
+import { loadRevisions } from './load-revisions.ts'
 import { printChanges } from './print-changes.ts'
 import { changeReportToJson, type DiffOutputContext } from './print-changes-json.ts'
 import { printConciseFindings } from './print-ci-formats.ts'
@@ -28,7 +32,7 @@ import { printGithub } from './print-review-formats.ts'
 import { printSarif } from './print-sarif.ts'
 import { createTerminalLayout, replaceControlCharacters } from './terminal-text.ts'
 import { UsageError } from './usage.ts'
-import { listInputFileIds, requireSafeOutput, writeReport } from './write-report.ts'
+import { requireSafeOutput, writeReport } from './write-report.ts'
 
 export async function runDiffCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const { values, positionals } = parseCliArguments('diff', argv)
@@ -51,8 +55,10 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
   if (isSilent || format === 'concise') host.writeStderr(`${summarizeChangeReport(report)}\n`)
   if (format === 'concise') {
     warnAboutCoverage(mapCoveragePaths(report.touched, formatPath), host)
-    for (const note of formatUntouchedNotes(report.coverage, report.touched)) host.writeStderr(`${note}\n`)
+    for (const note of formatUntouchedNotes(report)) host.writeStderr(`${note}\n`)
   }
+  if (isSilent || format === 'concise' || format === 'github' || format === 'sarif')
+    for (const note of formatWithoutBaseNotes(report, formatPath)) host.writeStderr(`${note}\n`)
   // In a fresh checkout, a job without --base would otherwise pass without a sign that it compared nothing.
   if (values.base === undefined && isEmptyChangeReport(report))
     host.writeStderr('Only the edits since HEAD were compared. To review commits, use --base.\n')
@@ -92,10 +98,9 @@ export function compareDirectoryWithBase(
   { cassandra, config }: { readonly cassandra?: string | undefined; readonly config?: string | undefined },
   host: CliHost,
 ) {
-  const base = requestedBase ?? 'HEAD'
-  const comparison = host.openComparison(base, directory ?? '.')
-  if (!comparison.ok) {
-    const { path, reason } = comparison.error
+  const revisions = loadRevisions(directory, { base: requestedBase, cassandra, config }, host)
+  if (!revisions.ok) {
+    const { path, reason } = revisions.error
     throw new UsageError(
       requestedBase === undefined
         ? `Cannot compare with HEAD: ${reason}. To compare with a folder, use --base DIR.`
@@ -103,19 +108,10 @@ export function compareDirectoryWithBase(
     )
   }
 
-  const hosts = comparison.value
-  const folder = host.toRootRelativePath('', directory ?? '.') || '.'
-  const request = { paths: ['.'], cassandra, config }
-  const before = loadWorkspace(request, hosts.before)
-  const after = loadWorkspace({ ...request, previous: before }, hosts.after)
-  return {
-    base,
-    report: buildChangeReport(before.snapshot, after.snapshot, host.today()),
-    formatPath: (path: string) => host.formatPath(folder, hosts.after.formatPath(after.root, path)),
-    missing: hosts.missing,
-    listInputIds: () => [...listInputFileIds(before, hosts.before), ...listInputFileIds(after, hosts.after)],
-    incomplete: before.incomplete || after.incomplete,
-  }
+  const { base, current, facts, missing, listInputIds } = revisions.value
+  const { formatPath, incomplete } = current
+  const report = buildChangeReport(base.snapshot, current.snapshot, host.today(), facts)
+  return { base: base.name, report, formatPath, missing, listInputIds, incomplete }
 }
 
 interface DiffOutput extends Pick<DiffOutputContext, 'base' | 'missing'> {

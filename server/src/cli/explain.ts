@@ -14,7 +14,7 @@ import { findPastedState } from '../core/workspace/pasted-output.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { parseCliArguments } from './arguments.ts'
 import { type CliHost, type LogPart, stdinPath } from './host.ts'
-import { type LoadedWorkspace, loadWorkspace } from './load-workspace.ts'
+import { type LoadedWorkspace, listOwnWorkspaces, loadWorkspace } from './load-workspace.ts'
 import { renderTerminalDocument } from './print-document.ts'
 import { printRulePage } from './print-rule-page.ts'
 import { createTerminalLayout } from './terminal-text.ts'
@@ -174,10 +174,9 @@ function diagnoseInWorkspace(
 
 /** Problems with the files are left to `check`. */
 function loadWorkingDirectory(host: CliHost): LoadedWorkspace | undefined {
-  const folder = host.resolveWorkspaceRoot('.') || '.'
-  if (host.isSharedFolder?.(folder) && !host.findForetellFileAbove(folder)) return undefined
+  const request = { paths: [], cassandra: undefined, config: undefined }
+  if (listOwnWorkspaces(['.'], request, host).length === 0) return undefined
   try {
-    const request = { paths: [folder], cassandra: undefined, config: undefined }
     return loadWorkspace(request, { ...host, writeStderr: () => undefined })
   } catch (failure) {
     if (failure instanceof UsageError) return undefined

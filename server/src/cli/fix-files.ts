@@ -55,7 +55,7 @@ export function applyFixes(
   const write = !request.diff
   const failures = new Map<string, string>()
   const canEdit = ({ path }: SourceFile) => workspace.isRequested(path) && !failures.has(path)
-  const undeployed = findUndeployedScope(workspace.snapshot, workspace.options.undeployed)
+  const undeployed = findUndeployedScope(workspace.workspace.snapshot(), workspace.options.undeployed)
   const fix: Fixer = undeployed
     ? createMender(undeployed, workspace, isSelected, host)
     : isEditable => fixInMemory(workspace, isSelected, isEditable)
@@ -103,8 +103,8 @@ function createMender(
   isSelected: (finding: Finding) => boolean,
   host: CliHost,
 ): Fixer {
-  const { snapshot, files } = workspace
-  const paths = new Set(files.map(({ path }) => path))
+  const snapshot = workspace.workspace.snapshot()
+  const paths = new Set(workspace.files.map(({ path }) => path))
   return isEditable => {
     const canEdit = (file: SourceFile) => paths.has(file.path) && isEditable(file)
     const mending = runWithProgress(mendCluster(snapshot, { scope, isSelected, canEdit }), 'Fixing', host)

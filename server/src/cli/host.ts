@@ -2,9 +2,12 @@
  * Interface between the command line and its environment: standard streams and files. The entry point provides a
  * Node.js implementation, and tests provide their own.
  */
+
+import type { HiddenEdit } from '../core/change-review/coverage/unreadable-bases.ts'
 import type { Result } from '../core/control-flow/result.ts'
 import type { ClusterWriter } from '../core/new-cluster/create-cluster.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
+import type { FileState } from '../core/workspace/workspace-options.ts'
 
 /** A path that could not be read or written, with a reason for the user. */
 export interface FileAccessError {
@@ -88,8 +91,8 @@ export interface CliHost {
   findRepositoryRoot(root: string, directory: string): string | undefined
   /** Checks whether a file is certainly in no Git repository. `path` is relative to `root`. */
   isOutsideGit?(root: string, path: string): boolean
-  /** Checks whether Git sees a file with this text as new or modified. Its path is relative to `root`. */
-  isJustSaved?(root: string, file: SourceFile): boolean
+  /** Tells how old a file with this text is, and how Git sees it. Its path is relative to `root`. */
+  getFileState?(root: string, file: SourceFile): FileState | undefined
   /** Checks whether a commit had a text in one of these files, whose paths are relative to `root`. */
   wasInFiles?(root: string, paths: readonly string[], text: string): boolean
   /** Checks whether Git ignores a file, which need not exist. `path` is relative to `root`. */
@@ -110,8 +113,8 @@ export interface CliHost {
   readonly clusterWriter?: ClusterWriter | undefined
   /**
    * Returns the workspace that a path is analyzed in, relative to the working directory. That is the nearest parent
-   * directory with a foretell.yaml, or else the working directory if it contains the path, or else the path itself or
-   * its directory.
+   * directory with a foretell.yaml, or else the root of the Git repository, or else the working directory if it
+   * contains the path, or else the path itself or its directory. `findWorkspace` adds the folders that are excluded.
    */
   resolveWorkspaceRoot(path: string): string
   /** Checks for a folder that holds the files of everyone, such as `/` or `/tmp`. */
@@ -127,9 +130,10 @@ export interface CliHost {
   formatPath(root: string, path: string): string
   /**
    * Creates hosts for the two sides of a comparison: `base`, which is a directory or a git revision, and the current
-   * state of `path`. Each host sees its side as the working directory.
+   * state of `path`. Each host sees its side as the working directory. `requested` is a folder in that, which is read
+   * even if Git ignores it.
    */
-  openComparison(base: string, path: string): Result<ComparisonCliHosts, FileAccessError>
+  openComparison(base: string, path: string, requested: string): Result<ComparisonCliHosts, FileAccessError>
   /** Runs the language server on standard input and output. Resolves when the client disconnects. */
   startLanguageServer(): Promise<void>
   /** Reads the assets of the what-if page, which the build puts beside the CLI bundle. Throws if they are missing. */
@@ -152,4 +156,7 @@ export interface ComparisonCliHosts {
   readonly after: CliHost
   /** Files of the revision whose contents are unavailable. Neither they nor their current versions can be assessed. */
   readonly missing: readonly FileAccessError[]
+  /** The files that Git ignores, and that both sides therefore read from the disk. */
+  readonly ignored?: readonly string[]
+  readonly hiddenEdits?: readonly HiddenEdit[]
 }

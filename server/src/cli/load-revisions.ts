@@ -1,21 +1,24 @@
-/** Loads a folder and the revisions that a plan may start at. The folder itself is read only once. */
+/** Loads the workspace as it is, and at the revisions that it is compared with. The disk is read only once. */
 
+import type { ComparisonFacts } from '../core/change-review/coverage/unreadable-bases.ts'
 import type { Revision } from '../core/change-review/edit-plan/resume-plan.ts'
 import { ok, type Result } from '../core/control-flow/result.ts'
+import { isAbsolutePath, joinPath } from '../core/source/source-file.ts'
 import { shouldReadFile } from '../core/syntax/file-kind.ts'
+import { findWorkspace } from './find-workspace.ts'
 import type { CliHost, ComparisonCliHosts, FileAccessError } from './host.ts'
-import { type LoadedWorkspace, loadWorkspace } from './load-workspace.ts'
-
-export interface LoadedFolder extends LoadedWorkspace {
-  /** Makes a path relative to the working directory. */
-  formatPath(path: string): string
-}
+import { createNarrowing, finishLoading, type LoadedWorkspace, reportWorkspace } from './load-workspace.ts'
+import { type ReadRequest, readWorkspace } from './read-workspace.ts'
+import { listInputFileIds } from './write-report.ts'
 
 export interface Revisions {
-  readonly current: LoadedFolder
-  /** The host whose working directory is the folder. */
+  readonly current: LoadedWorkspace
+  /** The host whose working directory is the workspace. */
   readonly host: CliHost
   readonly base: Revision
+  readonly facts: ComparisonFacts
+  /** Files of the base that cannot be read, relative to the working directory. */
+  readonly missing: readonly FileAccessError[]
   /** Names the base even after further commits. */
   readonly lastingName: string
   /** Yields the base, and then the revision before each commit that changed a file that Foretell reads. */
@@ -23,53 +26,107 @@ export interface Revisions {
   /** Says why `walkBack` has ended, if that may hide steps. `hasBegun` is set if it has passed one. */
   describeLimit(hasBegun: boolean): string | undefined
   loadHead(): Revision | undefined
+  listInputIds(): readonly string[]
+}
+
+interface RevisionsRequest {
+  /** HEAD by default. */
+  readonly base?: string | undefined
+  readonly cassandra?: string | undefined
+  readonly config?: string | undefined
+  /** What is wrong with the files of HEAD is no longer the user's problem, because the answer is about later ones. */
+  readonly forgivesHead?: boolean
 }
 
 /** Each revision is read and compared, so a long run of harmless commits must not make every plan slow. */
 const maxEarlierRevisions = 20
 
 export function loadRevisions(
-  requestedBase: string | undefined,
   directory: string | undefined,
-  { cassandra, config }: { readonly cassandra?: string | undefined; readonly config?: string | undefined },
+  given: RevisionsRequest,
   host: CliHost,
 ): Result<Revisions, FileAccessError> {
-  const [baseName, path] = [requestedBase ?? 'HEAD', directory ?? '.']
-  const opened = host.openComparison(baseName, path)
+  const baseName = given.base ?? 'HEAD'
+  const { folder, request } = locateComparison(directory ?? '.', given, host)
+  const openHosts = (name: string) => host.openComparison(name, folder || '.', request.paths[0]!)
+  const opened = openHosts(baseName)
   if (!opened.ok) return opened
 
-  const request = { paths: ['.'], cassandra, config }
   const hosts = opened.value
-  let previous = loadWorkspace(request, hosts.after)
-  const folder = host.toRootRelativePath('', path) || '.'
-  const { root, incomplete } = previous
-  const current = {
-    ...previous,
-    formatPath: (file: string) => host.formatPath(folder, hosts.after.formatPath(root, file)),
-  }
+  const getBaseHost = ({ before }: ComparisonCliHosts, isQuiet: boolean): CliHost =>
+    isQuiet ? { ...before, writeStderr: () => undefined } : before
+  const isForgiven = given.forgivesHead === true && given.base === undefined
+  const after = readWorkspace(request, hosts.after)
+  const before = readWorkspace({ ...request, previous: after }, getBaseHost(hosts, isForgiven))
 
-  // What was wrong with the files of an earlier revision is no longer the user's problem.
-  const load = (name: string, { before }: ComparisonCliHosts): Revision => {
-    const isQuiet = name !== requestedBase
-    previous = loadWorkspace({ ...request, previous }, isQuiet ? { ...before, writeStderr: () => undefined } : before)
-    return { name, snapshot: previous.snapshot }
-  }
+  const paths = directory === undefined ? [] : [directory]
+  const narrow = createNarrowing([after, before], { paths })
+  const edited = finishLoading(after, narrow, hosts.after)
+  const original = finishLoading(before, narrow, getBaseHost(hosts, isForgiven))
+  const formatPath = (file: string) => host.formatPath(folder, hosts.after.formatPath(after.root, file))
+  const current = { ...edited, formatPath, incomplete: edited.incomplete || (original.incomplete && !isForgiven) }
+  reportWorkspace(current, { paths }, host)
+
+  let previous = before
   const open = (name: string): Revision | undefined => {
-    const comparison = host.openComparison(name, path)
-    return comparison.ok ? load(name, comparison.value) : undefined
+    const comparison = openHosts(name)
+    if (!comparison.ok) return undefined
+    previous = readWorkspace({ ...request, previous }, getBaseHost(comparison.value, true))
+    return { name, snapshot: narrow(previous.snapshot) }
   }
 
-  const base = load(baseName, hosts)
-  const isBaseIncomplete = requestedBase !== undefined && previous.incomplete
+  const base = { name: baseName, snapshot: original.snapshot }
+  const toRootRelative = (file: string) => hosts.after.toRootRelativePath(after.root, file)
+  const isRead = (file: string) =>
+    [previous, after].some(({ snapshot }) => snapshot.parsed.has(toRootRelative(file))) ||
+    (shouldReadFile(file) && hosts.after.getFileId('', file) === undefined)
+
+  return ok({
+    current,
+    host: hosts.after,
+    base,
+    facts: {
+      ignoredPaths: hosts.ignored?.map(toRootRelative),
+      hiddenEdits: hosts.hiddenEdits?.map(({ path, cause }) => ({ path: toRootRelative(path), cause })),
+    },
+    missing: hosts.missing.map(({ path, reason }) => ({ path: host.formatPath(folder, path), reason })),
+    lastingName: hosts.commit?.slice(0, 12) ?? baseName,
+    ...createHistory(base, { open, isRead }, hosts.after),
+    loadHead: () => (baseName === 'HEAD' ? base : open('HEAD')),
+    listInputIds: () => [...listInputFileIds(before, hosts.before), ...listInputFileIds(after, hosts.after)],
+  })
+}
+
+/** Returns the folder to compare, and the request in it. Each side of `--base DIR` is only the folder that is named. */
+function locateComparison(
+  path: string,
+  { base = 'HEAD', cassandra, config }: RevisionsRequest,
+  host: CliHost,
+): { readonly folder: string; readonly request: ReadRequest } {
+  if (host.isFolder?.(base) || !host.isFolder?.(path))
+    return { folder: host.toRootRelativePath('', path), request: { paths: ['.'], cassandra, config, isLimited: true } }
+
+  // A submodule has its own revisions.
+  const configPath = config === undefined || isAbsolutePath(config) ? config : joinPath(path, config)
+  const workspace = findWorkspace(path, configPath, host).folder
+  const repository = host.findRepositoryRoot('', host.toRootRelativePath('', path)) ?? workspace
+  const folder = host.toRootRelativePath(workspace, repository || '.').startsWith('..') ? workspace : repository
+
+  const configBase = host.toRootRelativePath(folder, path) || '.'
+  const ownConfig = configPath && host.toRootRelativePath(folder, configPath)
+  return { folder, request: { paths: [configBase], cassandra, config: ownConfig, configBase } }
+}
+
+function createHistory(
+  base: Revision,
+  { open, isRead }: { open(name: string): Revision | undefined; isRead(file: string): boolean },
+  host: CliHost,
+): Pick<Revisions, 'walkBack' | 'describeLimit'> {
   let [unread, isShallow]: [string | undefined, boolean] = [undefined, false]
 
   function* walkBack(): Generator<Revision> {
     yield base
-    const history = hosts.after.listCommits?.()
-    const isRead = (file: string) =>
-      previous.snapshot.parsed.has(hosts.after.toRootRelativePath(root, file)) ||
-      current.snapshot.parsed.has(hosts.after.toRootRelativePath(root, file)) ||
-      (shouldReadFile(file) && hosts.after.getFileId('', file) === undefined)
+    const history = host.listCommits?.()
 
     let count = 0
     for (const { parent, paths } of history?.commits ?? []) {
@@ -84,15 +141,10 @@ export function loadRevisions(
     isShallow = history?.isShallow === true
   }
 
-  return ok({
-    current: { ...current, incomplete: incomplete || isBaseIncomplete },
-    host: hosts.after,
-    base,
-    lastingName: hosts.commit?.slice(0, 12) ?? baseName,
+  return {
     walkBack,
     describeLimit: hasBegun => (isShallow ? shallowNote : describeUnread(hasBegun ? unread : undefined)),
-    loadHead: () => (baseName === 'HEAD' ? base : open('HEAD')),
-  })
+  }
 }
 
 const shallowNote =

@@ -4,8 +4,8 @@ import { type SketchRequest, sketchCluster } from '../core/new-cluster/sketch.ts
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { parseCassandraVersionOption } from './arguments.ts'
 import type { CliHost } from './host.ts'
-import { loadClusters } from './load-clusters.ts'
 import type { LoadedWorkspace } from './load-workspace.ts'
+import { loadWorkspace } from './load-workspace.ts'
 import { requireOk, UsageError } from './usage.ts'
 
 interface SketchOptions extends Omit<SketchRequest, 'sketch'> {
@@ -16,7 +16,7 @@ interface SketchOptions extends Omit<SketchRequest, 'sketch'> {
 
 export function loadSketchOrClusters(paths: readonly string[], values: SketchOptions, host: CliHost): LoadedWorkspace {
   const { sketch, cassandra, config, base } = values
-  if (sketch === undefined) return loadClusters({ paths, cassandra, config }, host)
+  if (sketch === undefined) return loadWorkspace({ paths, cassandra, config }, host)
 
   const conflict = [
     paths.length > 0 && `the path "${paths[0]}"`,
@@ -38,7 +38,11 @@ export function loadSketchOrClusters(paths: readonly string[], values: SketchOpt
   return {
     workspace,
     snapshot,
+    narrow: whole => whole,
+    formatPath: path => path,
     root: '',
+    folders: [],
+    isLimited: true,
     options,
     files,
     skipped: [],

@@ -1,222 +1,78 @@
-/** Builds a snapshot from files, options and foretell.yaml. Every command that reads a workspace starts here. */
+/**
+ * The one loader of all commands. It reads the whole workspace of each path, and the paths then select its clusters.
+ * A named file of saved output, or standard input with such output, is read together with the files of its cluster.
+ */
 
-import { memoize } from '../core/cache/memoize.ts'
-import type { CassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { unique } from '../core/collections/lists.ts'
-import { stringifyCiSafeJson } from '../core/format/escape.ts'
-import { pluralize } from '../core/format/text-format.ts'
+import { escapeControlCharacters } from '../core/format/escape.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
-import type { ProjectConfig } from '../core/project-config/project-config.ts'
-import type { NotAnalyzed } from '../core/source/not-analyzed.ts'
-import {
-  baseName,
-  dirName,
-  getLinkTarget,
-  hasSameContents,
-  isAbsolutePath,
-  isInFolder,
-  type SourceFile,
-  withText,
-} from '../core/source/source-file.ts'
-import { collectNamedFiles } from '../core/syntax/named-files.ts'
-import { listUnreadBundleParts } from '../core/workspace/diagnostics-bundles.ts'
+import { isInFolder } from '../core/source/source-file.ts'
 import { stateUndeployed } from '../core/workspace/first-start/undeployed-scope.ts'
 import { listDeploymentErrorFindings, listLimitFindings } from '../core/workspace/internal-error-findings.ts'
 import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
 import { listMendableClusters } from '../core/workspace/mending/mending-scope.ts'
-import { isExcludedByConfig, loadProjectConfig } from '../core/workspace/project-config-file.ts'
-import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { listUnreadCaptures } from '../core/workspace/unread-captures.ts'
-import { createWorkspace, type Workspace, type WorkspaceChange } from '../core/workspace/workspace.ts'
-import type { UndeployedStatement, WorkspaceOptions } from '../core/workspace/workspace-options.ts'
-import { parseCassandraVersionOption } from './arguments.ts'
-import type { CliHost, FileAccessError, ReadPathsResult } from './host.ts'
-import { stdinPath } from './host.ts'
-import { reportReadErrors, skipContainerData } from './read-errors.ts'
-import { readReferencedFile } from './referenced-files.ts'
+import {
+  isCaptureFile,
+  joinsNodeFiles,
+  listCapturedClusters,
+  settleByCaptures,
+} from '../core/workspace/named-captures.ts'
+import { hasInputIn, listOwnedPaths, narrowSnapshot, selectByPaths } from '../core/workspace/select-clusters.ts'
+import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
+import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
+import { findWorkspace } from './find-workspace.ts'
+import { type CliHost, stdinPath } from './host.ts'
+import { type ReadRequest, type ReadWorkspace, readWorkspace } from './read-workspace.ts'
 import { createUnknownNameUsageError, UsageError } from './usage.ts'
 
-export interface WorkspaceLoadOptions {
-  readonly paths: readonly string[]
-  readonly cassandra: string | undefined
-  readonly config: string | undefined
-  readonly isolated?: boolean
-  /** Also reads and analyzes the workspace that contains each path. */
-  readonly includeWorkspace?: boolean
-  /** With `includeWorkspace`: the folders to read instead of those workspaces. */
-  readonly workspaceFolders?: readonly string[]
-  /** Overrides the file with the same path. */
-  readonly overlay?: SourceFile
-  /** Skips the baseline that foretell.yaml names, as when `--baseline` is given. */
-  readonly skipBaseline?: boolean
-  /** The user says that this cluster, or else the only one, has never run. */
-  readonly undeployed?: { readonly cluster: string | undefined }
-  /** An earlier revision. Results are reused for the files that have not changed since then. */
-  readonly previous?: LoadedWorkspace
+/** Its snapshot has only the selected clusters. That of its `workspace` has all. */
+export interface LoadedWorkspace extends ReadWorkspace {
+  /** Applies the selection to another state of the workspace. */
+  narrow(snapshot: Snapshot): Snapshot
+  /** Makes a path relative to the working directory. */
+  formatPath(path: string): string
 }
 
-export interface LoadedWorkspace {
-  readonly workspace: Workspace
-  readonly snapshot: Snapshot
-  /** The directory that paths are relative to, itself relative to the working directory. Empty if they are the same. */
-  readonly root: string
-  readonly options: WorkspaceOptions
-  readonly files: readonly SourceFile[]
-  /** Paths that were not read at all, with the reasons. The snapshot separately lists the files that it left out. */
-  readonly skipped: readonly FileAccessError[]
-  /** Returns whether a path, relative to the root, is one of the requested paths or is below one. */
-  isRequested(path: string): boolean
-  /** A requested path could not be opened or read. The error has already been printed, and the exit status is 2. */
-  readonly incomplete: boolean
-  /** Replaces the text of some files and returns the new snapshot. */
-  updateFiles(changed: readonly SourceFile[]): Snapshot
+export interface LoadRequest extends Omit<ReadRequest, 'folders'> {
+  /** The findings in the paths are wanted, and not an answer about their clusters. */
+  readonly isCheck?: boolean
 }
 
 /** Reads and analyzes a workspace. Throws a UsageError if the requested paths cannot be opened. */
-export function loadWorkspace(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspace {
-  if (!host.pipedInput) return loadFiles(request, host)
-  // The rest of the working directory is left out. It usually has the sources that the piped text was rendered from.
-  const { file, referencedPaths } = host.pipedInput
-  const paths = [...request.paths.filter(path => path !== stdinPath), ...referencedPaths]
-  return loadFiles({ ...request, paths, overlay: file, includeWorkspace: false }, host)
+export function loadWorkspace(request: LoadRequest, host: CliHost): LoadedWorkspace {
+  const read = readAroundCaptures(request, host)
+  const loaded = finishLoading(read, createNarrowing([read], request), host)
+  reportWorkspace(loaded, request, host)
+
+  const named = listNamedPaths(read, host)
+  const isAboutCaptures = !request.isCheck && listCapturedClusters(loaded.snapshot, named).length > 0
+  return isAboutCaptures ? { ...loaded, snapshot: settleByCaptures(loaded.snapshot, named) } : loaded
 }
 
-/**
- * More may be read than was requested: `check hosts/db1` also reads the other hosts, because rules compare them, and
- * `isRequested` then tells whose findings to show. Saved output that was left unread is looked for last, because that
- * search needs a first analysis.
- */
-function loadFiles(request: WorkspaceLoadOptions, host: CliHost): LoadedWorkspace {
-  const version: CassandraVersion | undefined = parseCassandraVersionOption(request.cassandra)
-  const isolated = request.isolated === true
-  const requestedPaths = request.paths.length === 0 ? [request.overlay?.path ?? '.'] : request.paths
-  const pipedPaths = host.pipedInput ? [host.pipedInput.file.path] : []
-  const readsOnlyGivenPaths = request.overlay && (isolated || host.pipedInput)
-  const paths = readsOnlyGivenPaths ? request.paths : listPathsToRead(requestedPaths, request, host)
-
-  const resolved = resolveConfig(request, [...paths, ...pipedPaths], host)
-  const { root, config } = resolved
-  const found = host.readPaths(root, paths, path => {
-    host.showProgress?.('Reading files', path)
-    return config !== undefined && isExcludedByConfig(config, path, resolved.baseDirectory)
-  })
-
-  const scope = [...requestedPaths, ...pipedPaths].map(path => host.toRootRelativePath(root, path))
-  const readResult = skipContainerData(found, scope, host)
-  const isInScope = (path: string) => scope.some(scopePath => isInFolder(path, scopePath))
-  // The findings of a shared file are reported at the symbolic links to it.
-  const requestedLinks = new Set(
-    readResult.files.flatMap(file => (file.link && isInScope(getLinkTarget(file)) ? file.path : [])),
+/** Without a path, a working directory that has nothing of any cluster, such as `docs`, selects them all. */
+export function createNarrowing(
+  revisions: readonly ReadWorkspace[],
+  { paths, isCheck }: Pick<LoadRequest, 'paths' | 'isCheck'>,
+): LoadedWorkspace['narrow'] {
+  const [{ options, isLimited }] = revisions as [ReadWorkspace]
+  const links = revisions.flatMap(({ files, isRequested }) =>
+    files.filter(({ link, path }) => link && isRequested(path)),
   )
-  const isRequested = (path: string) => isInScope(path) || requestedLinks.has(path)
-  const incomplete = reportReadErrors(readResult, request.paths, isRequested, host)
+  const requested = [...(options.requestedPaths ?? []), ...links.map(({ path }) => path)]
+  const snapshots = revisions.map(({ snapshot }) => snapshot)
+  const isIdle = () => paths.length === 0 && !isCheck && !snapshots.some(each => hasInputIn(each, requested))
+  if (isLimited || requested.includes('') || isIdle()) return snapshot => snapshot
 
-  const foundFiles = collectFiles(readResult, resolved, request, host)
-  const files = isolated
-    ? foundFiles
-    : [...foundFiles, ...readNamedFiles(foundFiles, [...paths, ...pipedPaths], root, host)]
-
-  let options: WorkspaceOptions = {
-    today: host.today(),
-    isolated,
-    requestedPaths: scope,
-    ...askGit(root, host),
-    unreadPaths: [...readResult.openErrors, ...readResult.unreadable],
-    ...(version ? { versionOverride: version } : {}),
-    ...(resolved.explicitFile ? { configFile: resolved.explicitFile } : {}),
-    ...(readResult.explicitFiles.size > 0 ? { neverExcluded: readResult.explicitFiles } : {}),
-  }
-
-  host.showProgress?.(`Analyzing ${pluralize(files.length, 'file')}`)
-  const workspace = request.previous?.workspace ?? createWorkspace(options)
-  workspace.apply({ ...computeChange(request.previous, files), options })
-
-  const unreadCaptures = isolated ? [] : findUnreadCaptures(workspace.snapshot(), readResult, resolved, host)
-  if (unreadCaptures.length > 0) {
-    options = { ...options, unreadCaptures }
-    workspace.apply({ options })
-  }
-
-  if (request.undeployed) {
-    const formatPath = (path: string) => host.formatPath(root, path)
-    options = {
-      ...options,
-      undeployed: requireUndeployed(workspace.snapshot(), request.undeployed.cluster, formatPath),
-    }
-    workspace.apply({ options })
-  }
-
-  const snapshot = workspace.snapshot()
-  const errors = listAnalysisErrors(snapshot, path => host.formatPath(root, path))
-  for (const message of errors) host.writeStderr(`foretell: ${message}\n`)
-  return {
-    workspace,
-    snapshot,
-    root,
-    options,
-    files,
-    skipped: [...readResult.skipped, ...readResult.unreadable],
-    isRequested,
-    incomplete: incomplete || errors.length > 0,
-    updateFiles(changed) {
-      workspace.apply({ set: changed })
-      return workspace.snapshot()
-    },
-  }
+  const selection = selectByPaths(snapshots, requested)
+  return snapshot => narrowSnapshot(snapshot, selection)
 }
 
-const askGit = (root: string, host: CliHost): WorkspaceOptions => ({
-  // Piped text may come from anywhere.
-  isOutsideGit: path => !host.pipedInput && host.isOutsideGit?.(root, path) === true,
-  isJustSaved: memoize((file: SourceFile) => host.isJustSaved?.(root, file) === true),
-  wasInFiles: (paths, text) => host.wasInFiles?.(root, paths, text) === true,
-})
-
-/** Throws a UsageError if it is unclear which cluster has never run, or if a file shows that it has. */
-function requireUndeployed(
-  snapshot: Snapshot,
-  name: string | undefined,
-  formatPath: (path: string) => string,
-): UndeployedStatement {
-  selectClusters(listMendableClusters(snapshot), name)
-  const statement = stateUndeployed(snapshot, name)
-  if (statement.ok) return statement.value
-
-  const advice =
-    statement.error.kind === 'needs-cluster'
-      ? 'Add --cluster with the name of the one that has never run.'
-      : 'Otherwise, run `foretell check` without --not-deployed.'
-  throw new UsageError(`${describeRefusal(statement.error, formatPath)} ${advice} Nothing was changed.`)
-}
-
-function findUnreadCaptures(
-  snapshot: Snapshot,
-  { outputCandidates = [], skipped, explicitFiles }: ReadPathsResult,
-  { root, explicitFile }: ResolvedConfig,
-  host: CliHost,
-): readonly NotAnalyzed[] {
-  const piped = host.pipedInput ? [host.toRootRelativePath(root, host.pipedInput.file.path)] : []
-  const isExcluded = (path: string): boolean =>
-    snapshot.configs.all.some(config => isExcludedByConfig(config, path, explicitFile && ''))
-  const captures = listUnreadCaptures(snapshot, {
-    seenPaths: outputCandidates,
-    skippedPaths: new Set(skipped.map(({ path }) => path)),
-    namedPaths: new Set([...explicitFiles, ...piped]),
-    read: path => {
-      if (isExcluded(path)) return undefined
-      const result = host.readFile(root, path)
-      return result.ok ? result.value : undefined
-    },
-  })
-  return [...captures, ...listUnreadBundleParts(snapshot, outputCandidates, isExcluded)]
-}
-
-/** Lists the input that exceeds a limit or crashed a reader. Either ends the run with status 2. */
-function listAnalysisErrors(
-  { parsed, deployments, coverage }: Snapshot,
-  formatPath: (path: string) => string,
-): readonly string[] {
-  return [
+/** Input that exceeds a limit or crashed a reader ends the run with status 2, unless it is of another cluster. */
+export function finishLoading(read: ReadWorkspace, narrow: LoadedWorkspace['narrow'], host: CliHost): LoadedWorkspace {
+  const snapshot = narrow(read.snapshot)
+  const formatPath = (path: string) => host.formatPath(read.root, path)
+  const { parsed, deployments, coverage } = snapshot
+  const errors = [
     ...[...listDeploymentErrorFindings(deployments), ...[...parsed.values()].flatMap(listLimitFindings)].map(
       ({ message }) => message,
     ),
@@ -224,143 +80,122 @@ function listAnalysisErrors(
       .filter(({ kind }) => kind === 'limit')
       .map(({ file, reason }) => `${formatPath(file)}: ${reason}`),
   ]
+
+  for (const message of errors) host.writeStderr(`foretell: ${message}\n`)
+  return { ...read, snapshot, narrow, formatPath, incomplete: read.incomplete || errors.length > 0 }
 }
 
-/** Computes the change from an earlier revision. Unchanged files keep their object identity. */
-function computeChange(previous: LoadedWorkspace | undefined, files: readonly SourceFile[]): WorkspaceChange {
-  const previousFiles = new Map(previous?.files.map(file => [file.path, file]))
-  const set = files.map(file => {
-    const previousFile = previousFiles.get(file.path)
-    previousFiles.delete(file.path)
-    return previousFile && hasSameContents(previousFile, file) ? previousFile : file
-  })
-  return { set, remove: [...previousFiles.keys()] }
+/** Says so if the workspace is above the working directory, or the answer for a named folder rests on other files. */
+export function reportWorkspace(
+  { snapshot, root, folders, options, isRequested, formatPath }: LoadedWorkspace,
+  { paths }: Pick<LoadRequest, 'paths'>,
+  host: CliHost,
+): void {
+  const isAboutFolder = root !== '' || paths.length === 0 || paths.some(path => host.isFolder?.(path))
+  const above = folders.find(folder =>
+    options.requestedPaths?.some(path => path !== folder && isInFolder(path, folder)),
+  )
+  if (above === undefined || !isAboutFolder) return
+
+  const usedPaths = root === '' ? listOwnedPaths(snapshot) : listConfigurationPaths(snapshot)
+  if (usedPaths.every(isRequested)) return
+
+  const name = escapeControlCharacters(formatPath(above)) || 'the working directory'
+  host.writeStderr(
+    `foretell: The workspace is all of ${name}. To keep a folder apart, give it its own foretell.yaml.\n`,
+  )
 }
 
-/** The foretell.yaml that is in effect. */
-interface ResolvedConfig {
-  /** The same as in `LoadedWorkspace`. */
-  readonly root: string
-  /** The file given by `--config`, which overrides a discovered one. */
-  readonly explicitFile: SourceFile | undefined
-  /** The file in or above the first path that has one. */
-  readonly discoveredFile: SourceFile | undefined
-  readonly config: ProjectConfig | undefined
-  /** The directory that paths in the file are relative to. */
-  readonly baseDirectory: string
+/** A capture from elsewhere belongs to the clusters here, and only then to those of its own folder. */
+function readAroundCaptures(request: LoadRequest, host: CliHost): ReadWorkspace {
+  const piped = host.pipedInput?.file
+  const captures = request.isolated ? [] : request.paths.filter(path => isCapture(path, host))
+  const others = request.paths.filter(path => !captures.includes(path))
+  // The working directory usually has the sources that other piped text was rendered from.
+  if (piped && (!captures.includes(stdinPath) || (request.isCheck && others.length === 0)))
+    return readWorkspace({ ...request, isLimited: true }, host)
+  if (captures.length === 0) return readWorkspace(request, host)
+
+  const files = captures.map(path => (path === stdinPath ? '.' : path))
+  const near = listOwnWorkspaces(others.length > 0 ? [] : ['.'], request, host)
+  const hasConfig = (path: string) => findWorkspace(path, request.config, host).configPath !== undefined
+  const first = files.every(hasConfig) ? files : [...others, ...near, ...files.filter(hasConfig)]
+  const read = (paths: readonly string[], previous?: ReadWorkspace) =>
+    placeCaptures(readWorkspace({ ...request, folders: unique([...others, ...paths]), previous }, host), host)
+
+  const loaded = read(first)
+  const own = listOwnWorkspaces(files, request, host)
+  const isRead = (path: string) => loaded.folders.includes(host.toRootRelativePath(loaded.root, path))
+  const isJoined = joinsNodeFiles(loaded.snapshot, listNamedPaths(loaded, host))
+  return loaded.incomplete || isJoined || own.every(isRead) ? loaded : read([...first, ...own], loaded)
 }
 
-function resolveConfig(request: WorkspaceLoadOptions, paths: readonly string[], host: CliHost): ResolvedConfig {
-  const nearest =
-    request.config !== undefined || request.isolated
-      ? undefined
-      : paths.map(path => host.findForetellFileAbove(path)).find(location => location !== undefined)
-  const root = chooseRoot(nearest?.root, paths, host)
-  const explicitFile = request.config === undefined ? undefined : readConfigFile(request.config, root, host)
-  const path =
-    nearest && host.toRootRelativePath(root, nearest.root === '' ? nearest.name : `${nearest.root}/${nearest.name}`)
-  const discoveredFile =
-    path === undefined ? undefined : readReferencedFile({ purpose: 'config', path }, path, root, host)
-  const effectiveFile = explicitFile ?? discoveredFile
-  return {
-    root,
-    explicitFile,
-    discoveredFile,
-    config: effectiveFile && loadProjectConfig(effectiveFile),
-    baseDirectory: discoveredFile ? dirName(discoveredFile.path) : '',
-  }
+function isCapture(path: string, host: CliHost): boolean {
+  if (path === stdinPath) return isCaptureFile(host.pipedInput!.file)
+  const file = host.readFile('', host.toRootRelativePath('', path))
+  return file.ok && isCaptureFile(file.value)
 }
 
-/** The root is the working directory, unless foretell.yaml is above that or the workspace is on another drive. */
-function chooseRoot(configFolder: string | undefined, [path = '.']: readonly string[], host: CliHost): string {
-  if (configFolder !== undefined && /^\.\.(?:\/\.\.)*$/.test(configFolder)) return configFolder
-  const workspace = configFolder ?? host.resolveWorkspaceRoot(path)
-  return isAbsolutePath(workspace) ? workspace : ''
-}
-
-/**
- * Returns the workspaces that contain the requested paths, plus the paths themselves, so that a named file is read
- * whatever its name.
- */
-function listPathsToRead(
-  requestedPaths: readonly string[],
-  request: WorkspaceLoadOptions,
+/** A folder such as `/tmp` holds the files of everyone. */
+export function listOwnWorkspaces(
+  paths: readonly string[],
+  { config }: Pick<LoadRequest, 'config'>,
   host: CliHost,
 ): readonly string[] {
-  if (!request.includeWorkspace) return requestedPaths
-  const workspaceRoots = request.workspaceFolders ?? requestedPaths.map(path => host.resolveWorkspaceRoot(path) || '.')
-  return unique([...workspaceRoots, ...request.paths])
+  return paths
+    .map(path => findWorkspace(path, config, host))
+    .flatMap(({ folder, configPath }) => (configPath || !host.isSharedFolder?.(folder || '.') ? folder || '.' : []))
 }
 
-/** Collects the files that were read, foretell.yaml, the overlay, and the files that foretell.yaml references. */
-function collectFiles(
-  readResult: ReadPathsResult,
-  { root, discoveredFile, explicitFile }: ResolvedConfig,
-  request: WorkspaceLoadOptions,
-  host: CliHost,
-): readonly SourceFile[] {
-  const files = new Map(readResult.files.map(file => [file.path, file]))
-  // Reusing the same object means that the file is parsed only once.
-  if (discoveredFile) files.set(discoveredFile.path, discoveredFile)
-  if (request.overlay) {
-    const path = host.toRootRelativePath(root, request.overlay.path)
-    files.set(path, { ...request.overlay, path })
-    for (const file of readResult.files)
-      if (file.link && getLinkTarget(file) === path) files.set(file.path, withText(file, request.overlay.text))
-  }
-  // Each foretell.yaml references files for its own directory. A file given by `--config` replaces all of them.
-  const discoveredConfigs = request.isolated ? [] : [...files.values()].filter(isForetellFile)
-  const configFiles = explicitFile ? [explicitFile] : discoveredConfigs
-  for (const configFile of configFiles)
-    for (const file of readReferencedFiles(configFile, root, request, host))
-      if (!files.has(file.path)) files.set(file.path, file)
-  return [...files.values()]
+function listNamedPaths({ root, options }: ReadWorkspace, host: CliHost): ReadonlySet<string> {
+  const piped = host.pipedInput ? [host.toRootRelativePath(root, host.pipedInput.file.path)] : []
+  return new Set([...(options.neverExcluded ?? []), ...piped])
 }
 
-/** Reads the files that deployment files name, if they are inside the workspace of one of the paths. */
-function readNamedFiles(
-  files: readonly SourceFile[],
-  paths: readonly string[],
-  root: string,
-  host: CliHost,
-): readonly SourceFile[] {
-  const workspaces = unique(paths.map(path => host.toRootRelativePath(root, host.resolveWorkspaceRoot(path))))
-  return collectNamedFiles(files, path => {
-    const isAllowed = workspaces.some(folder => host.validateConfiguredPath(root, folder, path) === undefined)
-    const result = isAllowed ? host.readFile(root, path) : undefined
-    return result?.ok ? result.value : undefined
-  })
+/** Output joins only the nodes under its own foretell.yaml. If it finds none there, the other ones are tried. */
+function placeCaptures(read: ReadWorkspace, host: CliHost): ReadWorkspace {
+  const { workspace, options: given } = read
+  const paths = listNamedPaths(read, host)
+  const isJoined = () => joinsNodeFiles(workspace.snapshot(), paths)
+  const { configs } = workspace.snapshot()
+  const others = configs.all.filter(
+    config => config.file && ![...paths].some(path => configs.getConfig(path) === config),
+  )
+  if (others.length === 0 || isJoined()) return read
+
+  const [only, second] = others
+    .map(({ file }) => ({ ...given, configPaths: new Map([...paths].map(path => [path, file!.path])) }))
+    .filter(options => {
+      workspace.apply({ options })
+      return isJoined()
+    })
+  return withOptions(read, only && !second ? only : given)
 }
 
-const isForetellFile = ({ path }: SourceFile) => baseName(path) === 'foretell.yaml'
+function withOptions<T extends ReadWorkspace>(read: T, options: WorkspaceOptions): T {
+  read.workspace.apply({ options })
+  return { ...read, options, snapshot: read.workspace.snapshot() }
+}
 
 /**
- * Reads the files that a foretell.yaml references. A file that is rejected or unreadable has no text and records the
- * reason.
+ * Adds the user's statement that a cluster, or else the only selected one, has never run. Throws a UsageError if it is
+ * unclear which is meant, or if a file shows that it has run.
  */
-function readReferencedFiles(
-  configFile: SourceFile,
-  root: string,
-  { skipBaseline }: WorkspaceLoadOptions,
-  host: CliHost,
-): readonly SourceFile[] {
-  const references = loadProjectConfig(configFile).files.filter(
-    ({ purpose }) => purpose !== 'baseline' || !skipBaseline,
-  )
-  return references.map(reference => readReferencedFile(reference, configFile.path, root, host))
-}
+export function markUndeployed(loaded: LoadedWorkspace, name: string | undefined): LoadedWorkspace {
+  const choices = selectClusters(listMendableClusters(loaded.snapshot), name)
+  const whole = loaded.workspace.snapshot()
+  const statement = stateUndeployed(whole, choices.length === 1 ? choices[0]!.name : name)
+  if (statement.ok) {
+    const marked = withOptions(loaded, { ...loaded.options, undeployed: statement.value })
+    return { ...marked, snapshot: loaded.narrow(marked.snapshot) }
+  }
 
-function readConfigFile(path: string, root: string, host: CliHost): SourceFile {
-  const result = host.readFile(root, host.toRootRelativePath(root, path))
-  if (!result.ok) throw new UsageError(`Cannot read --config ${path}: ${result.error.reason}`)
-  return result.value
-}
-
-/** Serializes a report as JSON, and makes each `file` path relative to the working directory. */
-export function printReportJson(report: unknown, formatPath: (path: string) => string): string {
-  return stringifyCiSafeJson(report, (key, value) =>
-    key === 'file' && typeof value === 'string' ? formatPath(value) : value,
-  )
+  const advice =
+    statement.error.kind === 'needs-cluster'
+      ? 'Add --cluster with the name of the one that has never run.'
+      : 'Otherwise, run `foretell check` without --not-deployed.'
+  const reason = describeRefusal(statement.error, loaded.formatPath)
+  throw new UsageError(`${reason} ${advice} Nothing was changed.`)
 }
 
 /** Returns the clusters that `--cluster` selects, or all clusters if the option is omitted. */

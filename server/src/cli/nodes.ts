@@ -13,8 +13,7 @@ import { splitList } from '../core/strings/split-list.ts'
 import { parseCliArguments } from './arguments.ts'
 import { getCoverageStatus } from './coverage.ts'
 import type { CliHost } from './host.ts'
-import { loadClusters } from './load-clusters.ts'
-import { selectClusters } from './load-workspace.ts'
+import { loadWorkspace, selectClusters } from './load-workspace.ts'
 import { renderTerminalDocument } from './print-document.ts'
 import { createTerminalLayout } from './terminal-text.ts'
 import { createUnknownNameUsageError } from './usage.ts'
@@ -23,7 +22,7 @@ export async function runNodesCommand(argv: readonly string[], host: CliHost): P
   const { values, positionals } = parseCliArguments('nodes', argv)
   const { format } = values
   const settings = parseSettingNames(values.settings)
-  const { snapshot, skipped, incomplete, root } = loadClusters(
+  const { snapshot, skipped, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )

@@ -16,9 +16,9 @@ import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
 import { getCoverageStatus, printCoverage } from './coverage.ts'
 import type { CliHost } from './host.ts'
-import { loadClusters } from './load-clusters.ts'
-import { type LoadedFolder, loadRevisions, type Revisions } from './load-revisions.ts'
-import { printReportJson, selectClusters } from './load-workspace.ts'
+import { loadRevisions, type Revisions } from './load-revisions.ts'
+import { type LoadedWorkspace, loadWorkspace, selectClusters } from './load-workspace.ts'
+import { printReportJson } from './print-json.ts'
 import { printPlan } from './print-plan.ts'
 import { printProse } from './print-prose.ts'
 import { createTerminalLayout } from './terminal-text.ts'
@@ -75,7 +75,7 @@ function planOwnEdit(path: string | undefined, values: Options, host: CliHost): 
 const getEditOptions = ({ cluster }: Options, host: CliHost): EditPlanOptions => ({ cluster, today: host.today() })
 
 function requireRevisions(path: string | undefined, values: Options, host: CliHost): Revisions {
-  const revisions = loadRevisions(values.base, path, values, host)
+  const revisions = loadRevisions(path, { ...values, forgivesHead: true }, host)
   if (revisions.ok) return revisions.value
 
   const { reason } = revisions.error
@@ -92,9 +92,7 @@ function planProcedure(named: NamedPlanRequest, path: string | undefined, values
   const revisions = needsGit ? requireRevisions(path, values, host) : findRevisions(path, values, host)
   const { plan: started, notes } = findStartedPlan(named, revisions, values, host)
 
-  // The paths in a plan are relative to the working directory, unless it is compared with a revision.
-  const usesRevisions = revisions && (started || values.write || path === undefined)
-  const folder = usesRevisions ? revisions.current : loadFolder(path, values, host)
+  const folder = revisions?.current ?? loadWorkspace({ ...values, paths: path === undefined ? [] : [path] }, host)
   const plan = addNotes(started ?? planFromFiles(named, folder, values, notes), notes)
   if (!revisions || !values.write) return printResult(plan, folder, values, host)
 
@@ -110,7 +108,7 @@ function planProcedure(named: NamedPlanRequest, path: string | undefined, values
 function findRevisions(path: string | undefined, values: Options, host: CliHost): Revisions | undefined {
   const folder = path ?? '.'
   if (host.pipedInput || !host.isFolder?.(folder) || host.findRepositoryRoot('', folder) === undefined) return undefined
-  const revisions = loadRevisions(undefined, path, values, host)
+  const revisions = loadRevisions(path, { ...values, forgivesHead: true }, host)
   return revisions.ok ? revisions.value : undefined
 }
 
@@ -135,7 +133,12 @@ function findStartedPlan(
   return { plan, notes: limit === undefined ? notes : [...notes, limit] }
 }
 
-function planFromFiles(named: NamedPlanRequest, folder: LoadedFolder, values: Options, notes: readonly string[]): Plan {
+function planFromFiles(
+  named: NamedPlanRequest,
+  folder: LoadedWorkspace,
+  values: Options,
+  notes: readonly string[],
+): Plan {
   const { snapshot, formatPath } = folder
   selectClusters(snapshot.clusters, values.cluster)
   if (snapshot.clusters.length === 0)
@@ -146,18 +149,13 @@ function planFromFiles(named: NamedPlanRequest, folder: LoadedFolder, values: Op
   return plan.value
 }
 
-function loadFolder(path: string | undefined, { cassandra, config }: Options, host: CliHost): LoadedFolder {
-  const loaded = loadClusters({ paths: path === undefined ? [] : [path], cassandra, config }, host)
-  return { ...loaded, formatPath: file => host.formatPath(loaded.root, file) }
-}
-
 function addNotes(plan: Plan, notes: readonly string[]): Plan {
   if (notes.length === 0) return plan
   const { states = [], lines = [] } = plan.progress ?? {}
   return { ...plan, progress: { states, lines: [...lines, ...notes.map(text => ({ kind: 'to do', text }) as const)] } }
 }
 
-function printResult(plan: Plan, folder: LoadedFolder, values: Options, host: CliHost): number {
+function printResult(plan: Plan, folder: LoadedWorkspace, values: Options, host: CliHost): number {
   const { snapshot, formatPath } = folder
   const { format } = values
   const buildPage = () => buildPlanPage(plan, { isVerbose: values.verbose === true })
@@ -172,5 +170,5 @@ function printResult(plan: Plan, folder: LoadedFolder, values: Options, host: Cl
   return getStatus(folder, values)
 }
 
-const getStatus = ({ incomplete, snapshot }: LoadedFolder, values: Options): number =>
+const getStatus = ({ incomplete, snapshot }: LoadedWorkspace, values: Options): number =>
   incomplete ? 2 : getCoverageStatus(snapshot.coverage, values['require-complete'])

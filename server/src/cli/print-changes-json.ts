@@ -42,6 +42,9 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
     })),
     unknown: [...report.unknown, ...missing.map(({ path, reason }) => ({ fact: path, why: reason }))],
     coverage: mapCoveragePaths(report.coverage, formatPath),
+    ...(report.withoutBase.length > 0 && {
+      notCompared: report.withoutBase.map(({ path, cause }) => ({ file: formatPath(path), cause })),
+    }),
     ...(report.savedOutputs.length > 0 && { snapshot: { files: report.savedOutputs.map(formatPath) } }),
   }
 }

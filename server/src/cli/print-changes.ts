@@ -4,6 +4,7 @@ import {
   type ChangeGroup,
   type ChangeReportRow,
   describeStreamedAmount,
+  formatWithoutBaseNotes,
   groupChanges,
   summarizeChangeReport,
 } from '../core/change-review/change-groups.ts'
@@ -46,11 +47,11 @@ export function printChanges(
     ...groupChanges(verbose ? report : { ...report, added: foldConsequences(report.added) }).flatMap(printGroup),
     ...printFooter(report, layout),
     ...(hidesDetails ? ['', paint.faint('Add `--verbose` for details and conditions.')] : []),
-    ...(verbose ? [] : formatUntouchedNotes(report.coverage, report.touched)).flatMap(note => ['', note]),
-    ...formatSavedOutputNotes(report.savedOutputs, path => escapeControlCharacters(formatPath(path))).flatMap(note => [
-      '',
-      ...wordWrap(note, layout.width),
-    ]),
+    ...(verbose ? [] : formatUntouchedNotes(report)).flatMap(note => ['', note]),
+    ...[
+      ...formatWithoutBaseNotes(report, formatPath),
+      ...formatSavedOutputNotes(report.savedOutputs, path => escapeControlCharacters(formatPath(path))),
+    ].flatMap(note => ['', ...wordWrap(note, layout.width)]),
   ]
   return `${lines.join('\n')}\n${printCoverage(mapCoveragePaths(verbose ? report.coverage : report.touched, formatPath), layout, listAllEditsCommand)}`
 }

@@ -142,3 +142,10 @@ export function describeCheckScope({ files, requestedFiles, nodes, clusters }: C
 export function describeEmptyCheck({ complete }: Coverage): string {
   return complete ? 'No Cassandra or WireGuard configuration was found.' : 'No configuration could be analyzed.'
 }
+
+/** Serializes a report as JSON, and makes each `file` path relative to the working directory. */
+export function printReportJson(report: unknown, formatPath: (path: string) => string): string {
+  return stringifyCiSafeJson(report, (key, value) =>
+    key === 'file' && typeof value === 'string' ? formatPath(value) : value,
+  )
+}

@@ -8,6 +8,7 @@ import { UsageError } from './usage.ts'
 export function skipContainerData(
   result: ReadPathsResult,
   requested: readonly string[],
+  formatPath: (path: string) => string,
   host: CliHost,
 ): ReadPathsResult {
   const isContainerData = createContainerDataTest(result.files)
@@ -15,7 +16,7 @@ export function skipContainerData(
     ({ path, isFolder }) => isFolder && !requested.includes(path) && isContainerData(path),
   )
   const skipped = folders.map(({ path, reason }) => ({ path, reason: `a container keeps its data there (${reason})` }))
-  reportSkipped(skipped, host)
+  reportSkipped(skipped, formatPath, host)
   return {
     ...result,
     openErrors: result.openErrors.filter(error => !folders.includes(error)),
@@ -29,20 +30,26 @@ export function skipContainerData(
  */
 export function reportReadErrors(
   { openErrors, unreadable }: ReadPathsResult,
-  paths: readonly string[],
-  isRequested: (path: string) => boolean,
+  {
+    paths,
+    isRequested,
+    root,
+  }: { readonly paths: readonly string[]; isRequested(path: string): boolean; readonly root: string },
   host: CliHost,
 ): boolean {
   const requestedErrors = openErrors.filter(({ path }) => paths.includes(path))
   if (requestedErrors.length > 0 && requestedErrors.length === new Set(paths).size)
     throw new UsageError(...requestedErrors.map(({ path, reason }) => `Cannot read ${path}: ${reason}`))
+
+  // A path that cannot be opened at all is named as the user gave it.
+  const formatPath = (path: string) => (paths.includes(path) ? path : host.formatPath(root, path))
   for (const { path, reason } of openErrors)
-    host.writeStderr(`foretell: Cannot read ${escapeControlCharacters(path)}: ${reason}\n`)
-  reportSkipped(unreadable, host)
+    host.writeStderr(`foretell: Cannot read ${escapeControlCharacters(formatPath(path))}: ${reason}\n`)
+  reportSkipped(unreadable, formatPath, host)
   return openErrors.some(({ path }) => paths.includes(path) || isRequested(path))
 }
 
-function reportSkipped(errors: readonly FileAccessError[], host: CliHost): void {
+function reportSkipped(errors: readonly FileAccessError[], formatPath: (path: string) => string, host: CliHost): void {
   for (const { path, reason } of errors)
-    host.writeStderr(`foretell: Skipped ${escapeControlCharacters(path)}: ${reason}\n`)
+    host.writeStderr(`foretell: Skipped ${escapeControlCharacters(formatPath(path))}: ${reason}\n`)
 }

@@ -12,8 +12,8 @@ import {
 } from '../core/reports/replica-report.ts'
 import { parseCliArguments } from './arguments.ts'
 import type { CliHost } from './host.ts'
-import { loadClusters } from './load-clusters.ts'
-import { printReportJson } from './load-workspace.ts'
+import { loadWorkspace } from './load-workspace.ts'
+import { printReportJson } from './print-json.ts'
 import { createPainter, formatLabeledLines, type TerminalLayout, type TerminalPainter } from './terminal-text.ts'
 import { requireOk, UsageError } from './usage.ts'
 
@@ -24,7 +24,7 @@ export async function runReplicasCommand(argv: readonly string[], host: CliHost)
     const counts = `${pluralize(keys.length, 'key')} and ${pluralize(types.length, 'type')}`
     throw new UsageError(`Each --key requires a --type, but found ${counts}.`)
   }
-  const { snapshot, incomplete, root } = loadClusters(
+  const { snapshot, incomplete, root } = loadWorkspace(
     { paths: positionals, cassandra: values.cassandra, config: values.config },
     host,
   )

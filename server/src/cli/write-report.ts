@@ -2,14 +2,11 @@
 import { isWellKnownConfigName } from '../core/syntax/file-kind.ts'
 import { listReferencedPaths } from '../core/workspace/project-config-file.ts'
 import type { CliHost } from './host.ts'
-import type { LoadedWorkspace } from './load-workspace.ts'
+import type { ReadWorkspace } from './read-workspace.ts'
 import { UsageError } from './usage.ts'
 
 /** Lists the ids of the files that a workspace was read from. */
-export function listInputFileIds(
-  { files, snapshot, root, options }: LoadedWorkspace,
-  host: CliHost,
-): readonly string[] {
+export function listInputFileIds({ files, snapshot, root, options }: ReadWorkspace, host: CliHost): readonly string[] {
   const referenced = new Set(snapshot.configs.all.flatMap(listReferencedPaths))
   // The report of an earlier run is read too if it quotes a CQL statement, but it is not configuration.
   const mayBeReport = (path: string) =>
@@ -19,7 +16,7 @@ export function listInputFileIds(
     snapshot.parsed.get(path)?.kind !== 'cql'
   return [
     ...files.filter(({ path }) => !mayBeReport(path)).map(({ path }) => host.getFileId(root, path)),
-    options.configFile && host.getFileId('', options.configFile.path),
+    options.configFile && host.getFileId(root, options.configFile.path),
   ].filter(id => id !== undefined)
 }
 

@@ -81,14 +81,15 @@ const mayHoldSecret = (text: string): boolean =>
   !isFreeOfSecrets(text) || hasSecretPlaceholder(text) || text.includes('[Interface]')
 
 function writeFiles({ files }: NextStep, { current, host }: Revisions): void {
-  const { root, snapshot, formatPath, isRequested } = current
+  const { root, snapshot, formatPath, isRequested, folders } = current
   const changes = files.flatMap(({ before, text }) => (before ? { before, after: withText(before, text) } : []))
   const created = files.filter(({ before }) => !before)
   const describe = ([path, reason]: readonly [string, string]) =>
     `Cannot write ${escapeControlCharacters(formatPath(path))}: ${reason}.`
 
   const findOwnObstacle = ({ path, before }: NextStep['files'][number]): string | undefined => {
-    if (!isRequested(path)) return 'it is outside the given folder'
+    if (!isRequested(path))
+      return `it is outside this folder, so run the command in ${formatPath(folders[0] ?? '') || 'the working directory, without a path'}`
     if (!host.createFile || host.isIgnored?.(root, path) !== false) return 'Git does not track it'
     if (before) return undefined
     return host.getFileId(root, path) === undefined ? host.validateConfiguredPath(root, '', path) : 'it exists already'

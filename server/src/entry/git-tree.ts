@@ -14,7 +14,7 @@ export interface GitBlob {
 export interface GitTree {
   readonly files: Map<string, GitBlob>
   readonly links: Map<string, GitBlob>
-  /** Submodules whose content at the commit this clone does not have. */
+  /** Submodules that are checked out, but lack the commit. */
   readonly unavailable: string[]
 }
 
@@ -43,10 +43,7 @@ function addCommit(tree: GitTree, { repository, prefix, commit }: Checkout, fold
     else if (isInFolder(path, folder)) {
       const submodule = { repository: join(repository, name), prefix: `${path}/`, commit: id }
       const isCheckedOut = existsSync(join(submodule.repository, '.git'))
-      const isKnown = isCheckedOut
-        ? addCommit(tree, submodule, folder)
-        : queryGit(repository, ['rev-parse', `HEAD:${name}`]) === id
-      if (!isKnown) tree.unavailable.push(path)
+      if (isCheckedOut && !addCommit(tree, submodule, folder)) tree.unavailable.push(path)
     }
   }
   return true
@@ -57,4 +54,16 @@ function listSparsePaths(repository: string): ReadonlySet<string> {
   if (queryGit(repository, ['config', '--bool', 'core.sparseCheckout']) !== 'true') return new Set()
   const rows = queryGit(repository, ['ls-files', '-t', '-z'])?.split('\0') ?? []
   return new Set(rows.flatMap(row => (row.startsWith('S ') ? row.slice(2) : [])))
+}
+
+export interface StagedChange {
+  readonly path: string
+  readonly isSubmodule: boolean
+}
+
+/** Lists the entries that the index has new or different. It compares ids, and so runs no filter. */
+export function listStagedChanges(root: string, commit: string): readonly StagedChange[] {
+  const options = ['--cached', '--raw', '-z', '--no-renames', '--diff-filter=AM', '--ignore-submodules=none']
+  const fields = queryGit(root, ['diff-index', ...options, commit, '--'])?.split('\0') ?? []
+  return fields.flatMap((path, i) => (i % 2 === 1 ? { path, isSubmodule: fields[i - 1]!.includes(' 160000 ') } : []))
 }

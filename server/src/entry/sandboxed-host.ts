@@ -64,10 +64,10 @@ function confineHost(host: CliHost, root: string, workingFolder: string): CliHos
     writeFile: (_, path) => ({ path, reason: 'the MCP server is read-only' }),
     createFile: () => err('the MCP server is read-only'),
     clusterWriter: undefined,
-    openComparison: (base, path) => {
+    openComparison: (base, path, requested) => {
       const isBaseFolder = host.isFolder?.(base) === true
       const error = validatePath('', path) ?? (isBaseFolder ? validatePath('', base) : undefined)
-      const hosts = error ? err(error) : host.openComparison(base, path)
+      const hosts = error ? err(error) : host.openComparison(base, path, requested)
       if (!hosts.ok) return hosts
 
       const confine = (side: CliHost, folder: string) => confineHost(side, root, resolveRealPath(workingFolder, folder))

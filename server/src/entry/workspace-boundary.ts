@@ -2,8 +2,9 @@
  * Finds the root of a workspace on disk, and checks that a path stays inside it. A workspace may be untrusted, so
  * neither a path in one of its files nor a symbolic link may lead out of it. All paths are absolute.
  */
+
 import { lstatSync, realpathSync, statSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+import { homedir, tmpdir } from 'node:os'
 import { dirname, join, relative, resolve, sep } from 'node:path'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { FileLink } from '../core/source/source-file.ts'
@@ -86,18 +87,25 @@ export function resolveWorkspaceRoot(workingFolder: string, path: string): strin
   const absolute = resolve(workingFolder, path)
   const configPath = findForetellFileAbove(workingFolder, path)
   if (configPath !== undefined) return dirname(configPath)
-  if (isBelow(absolute, workingFolder)) return findSeparateCheckout(absolute, workingFolder) ?? workingFolder
+
+  // A repository below the working folder is a part of its workspace, if that has a repository or a foretell.yaml too.
+  const repository = findRepositoryRoot(absolute)
+  const isNested = repository !== undefined && repository !== workingFolder && isBelow(repository, workingFolder)
+  const parent = isNested ? dirname(repository) : undefined
+  if (parent && (findRepositoryRoot(parent) ?? findForetellFileAbove(parent, '.')))
+    return resolveWorkspaceRoot(workingFolder, parent)
+
+  if (repository !== undefined && !holdsUnrelatedFiles(repository)) return repository
+  if (isBelow(absolute, workingFolder)) return workingFolder
   return isFolder(absolute) ? absolute : dirname(absolute)
 }
 
-/**
- * Finds the repository of a path below the working folder, unless a repository or a foretell.yaml above it includes it.
- */
-function findSeparateCheckout(path: string, workingFolder: string): string | undefined {
-  const repository = findRepositoryRoot(path)
-  if (repository === undefined || repository === workingFolder || !isBelow(repository, workingFolder)) return undefined
-  const parent = dirname(repository)
-  return (findRepositoryRoot(parent) ?? findForetellFileAbove(parent, '.')) === undefined ? repository : undefined
+/** People keep their dotfiles and /etc in Git, and those are no project. */
+function holdsUnrelatedFiles(repository: string): boolean {
+  const isHome =
+    (isFolder(homedir()) && repository === realpathSync.native(homedir())) ||
+    ['/home', '/Users'].includes(dirname(repository))
+  return isHome || ['/root', '/etc', '/private/etc'].includes(repository) || isSharedFolder(repository)
 }
 
 /**

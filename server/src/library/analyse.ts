@@ -35,7 +35,6 @@ import { selectScenarios } from '../core/reports/select-scenarios.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
 import { stateUndeployed } from '../core/workspace/first-start/undeployed-scope.ts'
 import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
-import { listCapturedClusters, listSupersededOutputs } from '../core/workspace/named-captures.ts'
 import { type Snapshot, summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
@@ -67,8 +66,8 @@ export interface Options {
   /** The cluster that `notDeployed` is about, if the files have several. */
   readonly cluster?: string
   /**
-   * The paths of the files whose saved output shows the cluster now. It replaces the other output of that cluster,
-   * which is taken to be of an unknown age.
+   * The paths of the files whose saved output shows the cluster now. It replaces what other output says about the same
+   * things. That is taken to be of an unknown age, so the gate does not pass on it.
    */
   readonly captures?: readonly string[]
 }
@@ -142,8 +141,6 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
       neverExcluded: captures,
     })
     workspace.apply({ set })
-    if (captures.size > 0 && listCapturedClusters(workspace.snapshot(), captures).length > 0)
-      workspace.apply({ remove: listSupersededOutputs(workspace.snapshot(), captures) })
     return workspace.snapshot()
   }
   const snapshot = createSnapshot(sources)

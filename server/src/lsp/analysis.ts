@@ -9,7 +9,7 @@ import type { LastGoodAnalysis } from '../core/workspace/last-good-files.ts'
 import { placePastedOutput } from '../core/workspace/pasted-output.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
-import { isJustSaved } from './just-saved.ts'
+import { getFileState } from './file-state.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import type { SyncedWorkspace } from './synced-workspace.ts'
 import { type Analysis, syncWorkspace } from './synced-workspace.ts'
@@ -61,7 +61,7 @@ export function applyChanges(session: LanguageServerSession): void {
         today,
         isOutsideGit,
         wasInFiles,
-        isJustSaved: (file: SourceFile) => isJustSaved(session, file),
+        getFileState: (file: SourceFile) => getFileState(session, file),
         openPaths,
         undeployed: session.undeployed,
         ...toWorkspaceVersionOptions(session),

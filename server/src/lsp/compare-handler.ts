@@ -31,7 +31,7 @@ import { toWorkspaceVersionOptions } from './client-settings.ts'
 import { findAlarm } from './comparison-alarm.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
 import { addChanges, groupDiagnosticsByUri } from './diagnostics.ts'
-import { isJustSaved } from './just-saved.ts'
+import { getFileState } from './file-state.ts'
 import { setChanges, setComparisonBase } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { inTimeSlices } from './time-slices.ts'
@@ -74,7 +74,7 @@ async function analyzeInBackground(session: LanguageServerSession, files: readon
   const getOptions = () => ({
     today: session.host.today(),
     undeployed: session.undeployed,
-    isJustSaved: (file: SourceFile) => isJustSaved(session, file),
+    getFileState: (file: SourceFile) => getFileState(session, file),
     ...toWorkspaceVersionOptions(session),
   })
   const workspace = session.main.workspace.createRevision(getOptions())

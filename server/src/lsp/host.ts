@@ -6,6 +6,7 @@
 import type { Result } from '../core/control-flow/result.ts'
 import type { ClusterWriter } from '../core/new-cluster/create-cluster.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
+import type { FileState } from '../core/workspace/workspace-options.ts'
 
 export type FileText = Omit<SourceFile, 'path'>
 
@@ -51,8 +52,8 @@ export interface LanguageServerHost {
   ): { readonly gitFolder: string; readonly commit?: string } | undefined
   /** Checks whether a file is certainly in no Git repository. Not available without a file system. */
   isOutsideGit?(uri: string): boolean
-  /** Checks whether Git sees a file with this text as new or modified. Not available without a file system. */
-  isJustSaved?(uri: string, text: string): boolean
+  /** Tells how old a file with this text is, and how Git sees it. Not available without a file system. */
+  getFileState?(uri: string, text: string): FileState | undefined
   /** Checks whether a commit had a text in one of these files. Not available without a file system. */
   wasInFiles?(uris: readonly string[], text: string): boolean
   /**

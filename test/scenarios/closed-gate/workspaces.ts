@@ -58,7 +58,7 @@ export const snapshotOf = (fixture: string) => buildSnapshot(parseFixture(fixtur
 /** The saved output is the present. */
 export function open(fixture: string) {
   const files = parseFixture(fixture).files.map(({ path, text }) => ({ path, text }))
-  return analyse(files, { captures: files.flatMap(({ path }) => (path === 'cluster.txt' ? path : [])) })
+  return analyse(files, { captures: files.flatMap(({ path }) => (path.endsWith('cluster.txt') ? path : [])) })
 }
 export const run = async (command: string, fixture: string) =>
   (await printOnFixture(command, fixture)).replace(/\s+/g, ' ')

@@ -91,7 +91,7 @@ test('a member that the files leave out is still reported as down', () => {
 
 test('the files of some hosts are no difference', () => {
   const files = { ...writeFiles(kiel.slice(0, 3), undefined, false), 'status.txt': capture(kiel) }
-  expect(open(files).simulate({ lose: ['kiel1'], failOnOutage: true }).gate!.passed).toBe(true)
+  expect(open(files, ['status.txt']).simulate({ lose: ['kiel1'], failOnOutage: true }).gate!.passed).toBe(true)
 })
 
 test('diff does not repeat the warning', async () => {

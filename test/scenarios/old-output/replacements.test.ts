@@ -88,7 +88,8 @@ test('the plain option closes the gate of a node that has joined, and of no othe
     ...writeFiles(edit(kiel, 'kiel2', { option: 'replace_address=10.7.1.99' })),
     'status.txt': capture(kiel),
   }
-  const passes = (node: string) => open(files).simulate({ lose: [node], failOnOutage: true }).gate!.passed
+  const passes = (node: string) =>
+    open(files, ['status.txt']).simulate({ lose: [node], failOnOutage: true }).gate!.passed
   expect([passes('kiel2'), passes('kiel3')]).toEqual([false, true])
   expect(listProblems(files)).toEqual(['warning jvm/replace-address-left'])
 })

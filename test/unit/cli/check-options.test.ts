@@ -69,8 +69,8 @@ test('--output-file writes the report to a file, and --quiet omits the summary',
   expect((await check('--quiet', '--select', 'seeds')).output).toBe('')
 })
 
-test('rejects a patch version that does not exist', async () => {
-  expect((await check('--cassandra', '4.1.99')).errorOutput).toMatch(/4\.1\.99.*newest known 4\.1 version is 4\.1\.\d+/)
+test('accepts a patch release that is newer than the catalog', async () => {
+  expect(await check('--cassandra', '4.1.99')).toMatchObject({ status: 1, errorOutput: '' })
   expect((await check('--cassandra', '4.1.1')).status).toBe(1)
 })
 

@@ -144,18 +144,18 @@ const lineBreakFiles = parseFixture('#- cluster: 1x3\n#- mesh: 3').files.flatMap
   const oddPath = path.replace('db2', 'db2\nINJECTED x')
   const oddText = text.replace('cluster_name: prod', 'cluster_name: "prod\\nINJECTED y"')
   const edited = path.includes('db2') ? oddText.replace('num_tokens: 16', 'num_tokens: 8') : oddText
-  return [[`old/${oddPath}`, oddText] as const, [`new/${oddPath}`, edited] as const]
+  return [[`first/${oddPath}`, oddText] as const, [`new/${oddPath}`, edited] as const]
 })
 
 test.each([
   'check new',
   'nodes new',
-  'diff new --base old',
+  'diff new --base first',
   'simulate new --lose node:nobody',
   'replicas new --keyspace shop',
-  'plan add-datacenter old --dc dc2 --new db7=10.20.2.11,r1,198.51.100.31',
+  'plan add-datacenter first --dc dc2 --new db7=10.20.2.11,r1,198.51.100.31',
 ])('a line break in a name stays text in %s', async command => {
-  const schemas = ['old', 'new'].map(
+  const schemas = ['first', 'new'].map(
     folder =>
       [
         `${folder}/schema.cql`,

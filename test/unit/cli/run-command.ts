@@ -77,6 +77,7 @@ export async function runCommand(
       const text = files.get(path)
       return text === undefined ? err({ path, reason: 'no such file or folder' }) : ok({ path, text })
     },
+    getFileState: () => ({ ageSeconds: 0, git: 'unknown' }),
     validateConfiguredPath: () => undefined,
     findRepositoryRoot: () => undefined,
     getFileId: (_, path) => (files === workspaceFiles && files.has(path) ? path : undefined),

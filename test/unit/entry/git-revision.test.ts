@@ -69,17 +69,20 @@ test('compares the first commit of a repository with no files, as the pre-commit
   expect((await foretell('diff', '--base', 'HEAD', '--fail-on', 'warning')).status).toBe(1)
 })
 
-test('compares a subdirectory with the same subdirectory of the revision', async () => {
+test('a subdirectory selects its whole cluster', async () => {
   const { path, foretell } = createRepository()
   writeFileSync(join(path, rackdcPath), 'dc=dc1\nrack=r9\n')
-  expect((await foretell('diff', '--base', 'HEAD', 'dc1/db1')).output).toBe('No changes to cluster configuration.\n')
+  expect((await foretell('diff', '--base', 'HEAD', 'dc1/db1')).output).toContain('Node db3 will not start')
   expect((await foretell('diff', '--base', 'HEAD', 'dc1/db3')).output).toContain('change/immutable-setting')
 })
 
 test('does not count files that Git ignores as changes', async () => {
   const { path, foretell } = createRepository({ '.gitignore': 'wg0.conf\n' })
   writeFileSync(join(path, 'dc1/db1/wg0.conf'), '[Interface]\nAddress = 10.20.1.11/24\nListenPort = 51820\n')
-  expect((await foretell('diff', '--base', 'HEAD')).output).toBe('No changes to cluster configuration.\n')
+  expect((await foretell('diff', '--base', 'HEAD')).output).toBe(
+    'No changes in the files that could be compared.\n' +
+      'Foretell cannot tell whether dc1/db1/wg0.conf was edited, because it is ignored by Git.\n',
+  )
 })
 
 test('treats a file whose blob is missing as unknown on both sides', async () => {

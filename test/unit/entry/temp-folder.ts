@@ -12,7 +12,14 @@ export interface TempFolder {
   readonly path: string
   git(...args: string[]): string
   /** Runs a command in the folder. Returns the exit status, and standard output and standard error combined. */
-  foretell(...argv: string[]): Promise<{ readonly status: number; readonly output: string }>
+  foretell(...argv: string[]): Promise<CommandResult>
+  /** The same in a subfolder. */
+  foretellIn(folder: string, ...argv: string[]): Promise<CommandResult>
+}
+
+export interface CommandResult {
+  readonly status: number
+  readonly output: string
 }
 
 /** Creates a temporary folder from entries by path: text, bytes, or `{ to }` for a symbolic link. */
@@ -27,23 +34,26 @@ export function createTempFolder(
     if (typeof content === 'object' && 'to' in content) createLink(content.to, join(path, name))
     else writeFileSync(join(path, name), content)
   }
+
+  const foretellIn = async (folder: string, ...argv: string[]) => {
+    let output = ''
+    const append = (text: string) => {
+      output += text
+    }
+    const hostOptions = {
+      write: append,
+      writeStderr: append,
+      terminal: { colors: false, columns: 120 },
+      readStdin: async () => ({ text: '' }),
+      startLanguageServer: async () => undefined,
+      startMcpServer: async () => undefined,
+    }
+    return { status: await runCommandLine(argv, createNodeJsCliHost(join(path, folder), hostOptions)), output }
+  }
   return {
     path,
     git: (...args) => execFileSync('git', args, { cwd: path, stdio: 'pipe', encoding: 'utf8' }),
-    foretell: async (...argv) => {
-      let output = ''
-      const append = (text: string) => {
-        output += text
-      }
-      const hostOptions = {
-        write: append,
-        writeStderr: append,
-        terminal: { colors: false, columns: 120 },
-        readStdin: async () => ({ text: '' }),
-        startLanguageServer: async () => undefined,
-        startMcpServer: async () => undefined,
-      }
-      return { status: await runCommandLine(argv, createNodeJsCliHost(join(path, workingFolder), hostOptions)), output }
-    },
+    foretell: (...argv) => foretellIn(workingFolder, ...argv),
+    foretellIn,
   }
 }

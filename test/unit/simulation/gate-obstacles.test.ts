@@ -50,7 +50,7 @@ test.each<[string, string, number[], string, Options?]>([
   ['roles with a known RF', oneSite + createKeyspace('system_auth', { dc1: 3 }) + logins, [0], ''],
   ['an unknown authenticator', oneSite + authenticator('"{{ name }}"'), [0], 'possible-logins'],
   ['no saved state', oneSite, [0], 'unknown-state', { allUp: false }],
-  ['a saved state', oneSite + status(), [0], '', { allUp: false }],
+  ['a saved state of unknown age', oneSite + status(), [0], 'past-output', { allUp: false }],
   ['an unknown rack', locate('dc=dc1\nrack={{ rack }}'), [0], 'unlocated'],
   ['an unknown datacenter', locate('dc={{ site }}\nrack=r4'), [0], 'unlocated'],
   ['a leaving node', oneSite + status('UL') + description(), [0], 'changing'],

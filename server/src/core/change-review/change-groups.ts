@@ -13,6 +13,7 @@ import { unique } from '../collections/lists.ts'
 import { foldConsequences } from '../findings/consequences.ts'
 import type { Finding, FindingOccurrence } from '../findings/finding.ts'
 import { hasTrait } from '../findings/rule-by-id.ts'
+import { escapeControlCharacters } from '../format/escape.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatDecimal } from '../format/text-format.ts'
 import type { Node } from '../model/node/node.ts'
@@ -102,12 +103,10 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
 
   // The other changes get rows of their own. Those of one section on the same nodes share a row, such as all edited
   // keys of `server_encryption_options`. So do the changes of a mesh that share their steps.
-  const unreported = groupBy(
-    changes.filter(change => !reported.has(change)),
-    change =>
-      isMeshChange(change)
-        ? change.steps
-        : JSON.stringify([change.takesEffect, getSection(change), change.nodes.map(({ name }) => name)]),
+  const unreported = groupBy(mergeClusters(changes.filter(change => !reported.has(change))), change =>
+    isMeshChange(change)
+      ? change.steps
+      : JSON.stringify([change.takesEffect, getSection(change), change.nodes.map(({ name }) => name)]),
   )
   for (const similar of unreported.values()) {
     const { takesEffect, span, steps } = similar[0]!
@@ -117,6 +116,17 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
   return [...groups]
     .flatMap(([kind, rows]) => (rows.length === 0 ? [] : [createGroup(kind, rows)]))
     .sort((a, b) => compareSeverities(a.severity, b.severity))
+}
+
+/** One edit of a shared file changes each cluster that uses it. */
+function mergeClusters(changes: readonly RevisionChange[]): readonly RevisionChange[] {
+  const alike = groupBy(changes, change => {
+    const { kind, key, before, after, takesEffect, description, steps, span } = change
+    return isMeshChange(change)
+      ? change
+      : JSON.stringify([kind, key, before, after, takesEffect, description, steps, getLineKey(span)])
+  })
+  return [...alike.values()].map(group => ({ ...group[0]!, nodes: group.flatMap(({ nodes }) => nodes) }))
 }
 
 /**
@@ -294,13 +304,29 @@ export function summarizeChangeReport(report: ChangeReport): string {
   if (procedures.some(({ isOutOfOrder }) => isOutOfOrder))
     return 'This edit skips or combines steps that must be done in order.'
   if (warnings > 0) return msg`This edit causes ${warnings} new [warning|warnings].`
-  if (isEmptyChangeReport(report)) return formatAllClear({ kind: 'no-changes' }, report.touched)
+  if (isEmptyChangeReport(report))
+    return formatAllClear({ kind: 'no-changes', isPartial: report.withoutBase.length > 0 }, report.touched)
   const regressions = summarizeToleranceChanges(resilience).filter(({ isRegression }) => isRegression)
   if (regressions.some(({ changesAvailability }) => changesAvailability))
     return 'After this edit, some reads will fail even with all nodes up.'
   return regressions.length > 0
     ? 'After this edit, the cluster will tolerate fewer failures.'
     : formatAllClear({ kind: 'no-new-findings' }, report.touched)
+}
+
+/** Names the files that could not be compared, in one line. */
+export function formatWithoutBaseNotes(
+  { withoutBase }: Pick<ChangeReport, 'withoutBase'>,
+  formatPath: (path: string) => string,
+): readonly string[] {
+  if (withoutBase.length === 0) return []
+  const causes = unique(
+    withoutBase.map(({ cause }) => (cause === 'ignored' ? 'ignored by Git' : 'encrypted in the base')),
+  )
+  const paths = withoutBase.map(({ path }) => escapeControlCharacters(formatPath(path)))
+  return [
+    msg`Foretell cannot tell whether ${paths} [was|were] edited, because [it is|they are] ${causes.join(' or ')}.`,
+  ]
 }
 
 /** Lists the names of the nodes that the given occurrences of findings refer to. */

@@ -22,6 +22,7 @@ import {
   type ChangeGroup,
   type ChangeReportRow,
   describeStreamedAmount,
+  formatWithoutBaseNotes,
   groupChanges,
   summarizeChangeReport,
 } from './change-groups.ts'
@@ -47,7 +48,8 @@ export function renderChangeMarkdown(
   const heading = `### Foretell: ${escapeCell(summarizeChangeReport(report))}\n`
   const sections = [
     ...[
-      ...formatUntouchedNotes(report.coverage, report.touched, surface),
+      ...formatWithoutBaseNotes(report, formatPath),
+      ...formatUntouchedNotes(report, surface),
       ...formatSavedOutputNotes(report.savedOutputs, formatPath),
     ].map(note => `${escapeCell(note)}\n`),
     ...report.procedures.map(renderProcedure),

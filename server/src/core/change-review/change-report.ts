@@ -12,11 +12,17 @@ import type { Finding } from '../findings/finding.ts'
 import type { RecognizedProcedure } from '../plans/recognize-procedures.ts'
 import { getEffectOnRunningNode } from '../rules/shared/effect-on-running-node.ts'
 import { getClusterAnalysisInput, type MissingFact } from '../simulation/scenario/cluster-projection.ts'
-import type { Coverage } from '../source/not-analyzed.ts'
+import { type Coverage, createCoverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { copyLineEnds, copyScriptBases } from '../workspace/align-revisions.ts'
 import { listSavedOutputPaths, type Snapshot } from '../workspace/snapshot.ts'
 import { computeEditCoverage, selectTouchedGaps } from './coverage/edit-coverage.ts'
+import {
+  type ComparisonFacts,
+  copyEncryptedFiles,
+  type FileWithoutBase,
+  listUncomparedFiles,
+} from './coverage/unreadable-bases.ts'
 import { reviewRevisions } from './review-revisions.ts'
 
 export interface ChangeReport {
@@ -31,13 +37,20 @@ export interface ChangeReport {
   readonly coverage: Coverage
   /** The part of `coverage` that the edit causes or touches. It alone decides the summary. */
   readonly touched: Coverage
+  /** The files that could not be compared, and that are not known to be edited. */
+  readonly withoutBase: readonly FileWithoutBase[]
   /** The files of saved output that both revisions were analyzed with. */
   readonly savedOutputs: readonly string[]
 }
 
 /** Compares two snapshots. `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
-export function buildChangeReport(before: Snapshot, after: Snapshot, today: string | undefined): ChangeReport {
-  return runToCompletion(buildChangeReportTask(before, after, today))
+export function buildChangeReport(
+  before: Snapshot,
+  after: Snapshot,
+  today: string | undefined,
+  facts?: ComparisonFacts,
+): ChangeReport {
+  return runToCompletion(buildChangeReportTask(before, after, today, facts))
 }
 
 /** Like `buildChangeReport`, but yields between steps. */
@@ -45,14 +58,18 @@ export function* buildChangeReportTask(
   base: Snapshot,
   edited: Snapshot,
   today: string | undefined,
+  facts: ComparisonFacts = {},
 ): Task<ChangeReport> {
-  const before = copyLineEnds(edited, base)
+  const original = copyLineEnds(edited, base)
+  const before = copyEncryptedFiles(edited, original)
   const after = copyScriptBases(before, edited)
   const review = yield* reviewRevisions(before, after, today)
   yield 'accounting for the edited lines'
   const { comparison, changes, procedures, added, fixed } = review
   const { clusters } = comparison
-  const coverage = computeEditCoverage(review, before, after)
+  const { edits, withoutBase } = listUncomparedFiles(original, after, facts)
+  const gaps = computeEditCoverage(review, before, after).notAnalyzed
+  const coverage = createCoverage([...edits, ...gaps.filter(gap => !edits.some(({ file }) => file === gap.file))])
   return {
     changes: changes.map(change => ({ ...change, span: resolveOrigin(change.span) })),
     added: added.map(finding => {
@@ -66,6 +83,7 @@ export function* buildChangeReportTask(
     unknown: clusters.flatMap(({ after: cluster }) => getClusterAnalysisInput(cluster).unknown),
     coverage,
     touched: selectTouchedGaps(coverage, before, after),
+    withoutBase,
     savedOutputs: listSavedOutputPaths(after.clusters),
   }
 }

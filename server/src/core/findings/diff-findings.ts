@@ -9,7 +9,7 @@ import type { Entity } from '../model/entity.ts'
 import { keepParts, listParts } from './client-lines.ts'
 import { dropIdleCauses } from './consequences.ts'
 import { type EntityResolver, escapeEntityNameSegment } from './entity-names.ts'
-import type { Finding, RawFinding } from './finding.ts'
+import type { Finding, FindingOccurrence, RawFinding } from './finding.ts'
 
 export interface RevisionFindings {
   readonly findings: readonly Finding[]
@@ -19,7 +19,7 @@ export interface RevisionFindings {
 /**
  * Returns the findings of `candidates` that have an occurrence that is not in `reference`. An occurrence that satisfies
  * `isExempt` does not make a finding new by itself: a problem that all nodes have is not new just because an added node
- * has it too.
+ * has it too. A finding that joins an old problem keeps only its new occurrences.
  */
 export function subtractFindings(
   reference: RevisionFindings,
@@ -42,8 +42,10 @@ export function subtractFindings(
     }
     return isKnown
   }
+  const missing = new Set<FindingOccurrence>()
   const isMissing = ({ occurrences }: Finding): boolean => {
     const unmatched = occurrences.filter(occurrence => !consumeMatch(occurrence))
+    for (const occurrence of unmatched) missing.add(occurrence)
     return unmatched.length === occurrences.length || !unmatched.every(isExempt)
   }
 
@@ -51,7 +53,14 @@ export function subtractFindings(
   const messages = new Set(known.map(({ rule, message }) => `${rule} ${message}`))
   const hasSameMessage = ({ rule, message }: Finding) => messages.has(`${rule} ${message}`)
   const ordered = [...parts.filter(hasSameMessage), ...parts.filter(finding => !hasSameMessage(finding))]
-  return dropIdleCauses(keepParts(candidates.findings, ordered.filter(isMissing)))
+  const found = keepParts(candidates.findings, ordered.filter(isMissing))
+  return dropIdleCauses(found.map(finding => keepOccurrences(finding, missing)))
+}
+
+function keepOccurrences(finding: Finding, kept: ReadonlySet<FindingOccurrence>): Finding {
+  const [first, ...others] = finding.occurrences.filter(occurrence => kept.has(occurrence))
+  if (!first || finding.parts || others.length + 1 === finding.occurrences.length) return finding
+  return { ...finding, ...first, severity: finding.severity, occurrences: [first, ...others] }
 }
 
 /**

@@ -55,6 +55,8 @@ export function listInputStates(
     if (generalReason === undefined) return []
     if (rivals.has(file)) return { file, state: 'contradicts', clusters: rivals.get(file)! }
     if (users.has(file)) return { file, state: 'used', clusters: unique(users.get(file)!) }
+    if (parsed.kind === 'saved-output' && parsed.isReplaced)
+      return { file, state: 'unused', why: 'newer output replaces it' }
 
     const why =
       getReasons().get(file) ?? (model.getPurpose(file) === 'fixture' ? 'it is a test resource' : generalReason)

@@ -21,7 +21,8 @@ import { buildReportListBlock, noClusterText, type ReportBlock, renderMarkdown }
 /** A result without problems. `scope` is what was checked, and `claim` is what the simulation of a plan showed. */
 export type CleanResult =
   | { readonly kind: 'no-findings'; readonly scope: string }
-  | { readonly kind: 'no-changes' }
+  /** If it `isPartial`, some files could not be compared. */
+  | { readonly kind: 'no-changes'; readonly isPartial?: boolean }
   | { readonly kind: 'no-new-findings' }
   | { readonly kind: 'safe-plan'; readonly claim: string }
 
@@ -39,7 +40,10 @@ export function formatAllClear(result: CleanResult, coverage: Coverage): string 
     case 'no-new-findings':
       if (!coverage.complete)
         return msg`Review this edit yourself, because ${files} [file was|files were] not fully analyzed.`
-      return result.kind === 'no-changes' ? 'No changes to cluster configuration.' : 'No new errors or warnings.'
+      if (result.kind === 'no-new-findings') return 'No new errors or warnings.'
+      return result.isPartial
+        ? 'No changes in the files that could be compared.'
+        : 'No changes to cluster configuration.'
     case 'safe-plan':
       return files === 0
         ? result.claim
@@ -78,13 +82,20 @@ const maxGroups = 5
 
 export const listAllEditsCommand = 'foretell diff --format json'
 
+interface ComparedCoverage {
+  readonly coverage: Coverage
+  readonly touched: Coverage
+  /** These files have a note of their own. */
+  readonly withoutBase: readonly { readonly path: string }[]
+}
+
 /** Sums up the gaps of a comparison that its edit did not touch. */
 export function formatUntouchedNotes(
-  coverage: Coverage,
-  touched: Coverage,
+  { coverage, touched, withoutBase }: ComparedCoverage,
   surface: Surface = 'terminal',
 ): readonly string[] {
-  const files = countFiles(coverage.notAnalyzed) - countFiles(touched.notAnalyzed)
+  const unnamed = coverage.notAnalyzed.filter(({ file }) => !withoutBase.some(({ path }) => path === file))
+  const files = countFiles(unnamed) - countFiles(touched.notAnalyzed)
   return files > 0
     ? [
         msg`As before, ${files} unedited [file was|files were] not fully analyzed. See ${renderOn(surface, nameCommand('nodes'))}.`,

@@ -202,7 +202,8 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (mayConcernRepairs(file) || mayBeInventory(file)) return false
   if (isServicePath(path)) return !mayConfigureClient(file)
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !isRelevantSource(path, file.text)
-  return isIrrelevantConfig(file)
+  // The other revision of a comparison may have its plain text.
+  return !detectFileEncryption(file.text) && isIrrelevantConfig(file)
 }
 
 function isIrrelevantConfig(file: SourceFile): boolean {

@@ -44,12 +44,12 @@ export function buildConfigIndex(
 export function dropExcludedFiles(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,
-  { neverExcluded, configFile }: WorkspaceOptions,
+  { neverExcluded, configFolder }: WorkspaceOptions,
 ): readonly ParsedFile[] {
   if (configs.all.every(({ exclude }) => exclude.length === 0)) return files
   const referenced = new Set(configs.all.flatMap(listReferencedPaths))
   return files.filter(({ file: { path } }) => {
     if (path === configs.getConfig(path).file?.path || neverExcluded?.has(path) || referenced.has(path)) return true
-    return !configs.all.some(config => isExcludedByConfig(config, path, configFile ? '' : undefined))
+    return !configs.all.some(config => isExcludedByConfig(config, path, configFolder))
   })
 }

@@ -8,7 +8,7 @@ import { knownValue } from '../source/fact.ts'
 import { dirName, joinPath, pastedFileName } from '../source/source-file.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
-import { isCaptureFile, listCapturedClusters, listMemberListPaths, listSupersededOutputs } from './named-captures.ts'
+import { isCaptureFile, listMemberListPaths } from './named-captures.ts'
 import type { Snapshot } from './snapshot.ts'
 
 interface Paste {
@@ -23,9 +23,7 @@ const instructions =
   'Run `nodetool status; nodetool describecluster; nodetool ring; nodetool info` on any node, and copy the whole output.'
 
 /** Adds the text to the workspace, beside the files of its cluster and in place of older output. */
-export const placePastedOutput: (snapshot: Snapshot, text: string) => Paste = memoizeByKey(
-  (workspace: Snapshot, text: string) => replaceOlderOutput(pasteBesideFiles(workspace, text)),
-)
+export const placePastedOutput: (snapshot: Snapshot, text: string) => Paste = memoizeByKey(pasteBesideFiles)
 
 /**
  * Returns a snapshot with only the clusters that the text describes, joined with their files if the workspace has them.
@@ -113,15 +111,6 @@ function pasteBesideFiles(workspace: Snapshot, text: string): Paste {
 
 const listDeclaredNodes = ({ clusters }: Paste) =>
   clusters.flatMap(({ nodes }) => nodes.filter(node => !isOnlyObserved(node)))
-
-/** A node counts as down if any output says so, so an older list of the members must not be merged with a new one. */
-function replaceOlderOutput(paste: Paste): Paste {
-  const paths = new Set([paste.path])
-  const outdated =
-    listCapturedClusters(paste.snapshot, paths).length > 0 ? listSupersededOutputs(paste.snapshot, paths) : []
-  if (outdated.length === 0) return paste
-  return findPaste(paste.snapshot.withTexts(new Map(outdated.map(path => [path, undefined])), true), paste.path)
-}
 
 function explainMissingCluster({ snapshot, path }: Paste): string {
   const parsed = snapshot.parsed.get(path)

@@ -34,8 +34,8 @@ const maxErrorLength = 2 ** 14
 export function listUnreadCaptures(snapshot: Snapshot, search: CaptureSearch): readonly NotAnalyzed[] {
   // A capture that the user named is meant to be used, so no other file can be its replacement.
   const capturePaths = unique(snapshot.clusters.flatMap(listMemberListPaths))
-  const captures = capturePaths.filter(path => !search.namedPaths.has(path)).map(describeName)
-  if (snapshot.nodes.length === 0 || (captures.length === 0 && capturePaths.length > 0)) return []
+  if (snapshot.nodes.length === 0 || capturePaths.some(path => search.namedPaths.has(path))) return []
+  const captures = capturePaths.map(describeName)
 
   const folders = new Set(captures.map(({ folder }) => folder))
   const names = new Set(captures.map(({ name }) => name))

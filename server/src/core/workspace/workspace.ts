@@ -43,6 +43,7 @@ import { readNumberedScripts } from './numbered-scripts.ts'
 import { markPresentOutput } from './present-output.ts'
 import { applyProvisioningScripts } from './provisioned-files.ts'
 import { ignoreQuotedOutput } from './quoted-output.ts'
+import { isInUse, replaceOlderOutput } from './replaced-output.ts'
 import type { Snapshot } from './snapshot.ts'
 import { markMountedFiles } from './withheld-secrets.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
@@ -228,14 +229,17 @@ function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, cach
   const duplicates = findLinkedDuplicates(options.isolated ? [] : included.map(({ file }) => file))
   const duplicateFiles = included.filter(({ file }) => duplicates.has(file.path))
   const inContext = applyFileContext(subtract(included, duplicateFiles), options)
-  const candidates = options.isolated
+  const marked = options.isolated
     ? inContext.flatMap(file => markExcerpts([file], options.wholePaths))
     : markExcerpts(inContext, options.wholePaths)
   const withConfig = (others: readonly ParsedFile[]) => (config ? [...others, config] : others)
   const getVersion = createVersionOverride(options)
+  const build = (inputs: readonly ParsedFile[], modelCaches: ModelCaches): Model =>
+    buildModel(withConfig(inputs), configs, { ...options, getVersion }, modelCaches)
+  const candidates = replaceOlderOutput(marked, options, () => build(marked, forkModelCaches(caches.model, new Set())))
   const model: Model = options.isolated
     ? buildIsolatedModel(withConfig(candidates), configs.getConfig(''), getVersion)
-    : buildModel(withConfig(candidates), configs, { ...options, getVersion }, caches.model)
+    : build(candidates.filter(isInUse), caches.model)
   const workspaceFiles = ignoreQuotedOutput(candidates, options, model.getPurpose).map(candidate =>
     isUsable(model.scriptReaders.get(candidate.file) ?? certain) ? candidate : toUnrecognized(candidate.file),
   )

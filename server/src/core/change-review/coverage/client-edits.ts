@@ -7,6 +7,8 @@ import { memoize } from '../../cache/memoize.ts'
 import { listDisplayedSettings, matchClients } from '../../changes/client-changes.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { unique } from '../../collections/lists.ts'
+import { code, msg } from '../../format/message-template.ts'
+import { capitalize } from '../../format/text-format.ts'
 import { type Client, describeClient } from '../../model/client/client.ts'
 import { isDevelopmentClient } from '../../model/client/client-gaps.ts'
 import { listClustersWithNodes } from '../../model/cluster/cluster.ts'
@@ -41,12 +43,11 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
     })
 
     if (!isCompared) return names.length === 0 ? [] : describeUnchecked(pair.after)
-    return names.map(name => {
-      const subject = /^[\w.-]{1,120}$/.test(name) ? `\`${name}\`` : 'An option'
-      const option = `${subject} of ${describeClient(pair.after)}`
-      const reason = `${option} was changed. Foretell cannot tell what effect that has.`
-      return notAnalyzedAt(newOptions!.get(name) ?? pair.after.span, reason, ['clients'])
-    })
+    if (names.length === 0) return []
+
+    const subjects = unique(names.map(name => (/^[\w.-]{1,120}$/.test(name) ? code(name) : 'an option')))
+    const reason = msg`${subjects} of ${describeClient(pair.after)} [was|were] changed. Foretell cannot tell what effect that has.`
+    return notAnalyzedAt(newOptions!.get(names[0]!) ?? pair.after.span, capitalize(reason), ['clients'])
   })
 
   return [...edited, ...added.flatMap(describeUnchecked)]

@@ -3,14 +3,14 @@
  * proven to have no effect, like a setting that is added with its default.
  */
 
-import { memoizeWithKey } from '../../cache/memoize.ts'
+import { lazy, memoizeWithKey } from '../../cache/memoize.ts'
 import { listChangedInterfaces, matchInterfaces, matchStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { type BeforeAfter, matchByKeys } from '../../changes/match-by-keys.ts'
 import { getHeap } from '../../model/node/heap.ts'
 import { getJvmFacts } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
-import { baseName } from '../../source/source-file.ts'
+import { baseName, type SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { type FileEdit, listFileEdits } from './file-edits.ts'
@@ -19,7 +19,13 @@ import { listComparedNetworkEdits } from './network-config-edits.ts'
 /** After an edit, the files of the other clusters are compared with the same base again. */
 const compareFiles = memoizeWithKey(listFileEdits, (before, after) => [before!, after])
 
-export function listComparedEdits(comparison: ModelComparison): readonly FileEdit[] {
+export interface ComparedEdits {
+  readonly edits: readonly FileEdit[]
+  /** Checks that a file of a node in both revisions has no other edit. */
+  isWhole(file: SourceFile): boolean
+}
+
+export function listComparedEdits(comparison: ModelComparison): ComparedEdits {
   const { clusters, templates } = comparison
   const seen = new Map<ParsedFile, ParsedFile>()
   /** Files that several nodes share are compared once. */
@@ -53,7 +59,33 @@ export function listComparedEdits(comparison: ModelComparison): readonly FileEdi
           ),
     )
 
-  return [...nodeEdits, ...interfaceEdits]
+  const edits = [...nodeEdits, ...interfaceEdits]
+  const getOpenFiles = lazy(() => listOpenFiles(comparison, new Set(edits)))
+  return { edits, isWhole: file => !getOpenFiles().has(file) }
+}
+
+/** Lists the files that have an edit which was not compared, or that a node has in only one revision. */
+function listOpenFiles({ clusters }: ModelComparison, compared: ReadonlySet<FileEdit>): ReadonlySet<SourceFile> {
+  const listFiles = ({
+    yaml,
+    rackdc,
+    topology,
+    environmentScript,
+    jvmOptions,
+    wireguard,
+  }: Node): readonly ParsedFile[] =>
+    [yaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].filter(parsed => parsed !== undefined)
+
+  const open = clusters
+    .flatMap(({ nodes }) => nodes)
+    .flatMap(({ before, after }) => {
+      const { pairs, added, removed } = matchByKeys(listFiles(before), listFiles(after), [
+        ({ file }) => baseName(file.path),
+      ])
+      const edited = pairs.filter(pair => !compareFiles(pair.before, pair.after).every(edit => compared.has(edit)))
+      return [...added, ...removed, ...edited.flatMap(pair => [pair.before, pair.after])]
+    })
+  return new Set(open.map(({ file }) => file))
 }
 
 const listTexts = ({ before, after }: FileEdit): readonly string[] =>

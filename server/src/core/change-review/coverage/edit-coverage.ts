@@ -3,13 +3,13 @@
  * no-op, or else it is listed as not analyzed. Nothing has to know in advance which edits are dangerous.
  */
 
+import { lazy } from '../../cache/memoize.ts'
 import type { RevisionChange } from '../../changes/change.ts'
 import { matchInterfaces, matchStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { listHostChanges } from '../../changes/host-changes.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { listTunnelEdits } from '../../changes/tunnel-edits.ts'
-import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { code } from '../../format/message-template.ts'
@@ -31,13 +31,21 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { RevisionReview } from '../review-revisions.ts'
 import { listClientEditGaps } from './client-edits.ts'
+import { listNewDeletions } from './code-edits.ts'
 import { listComparedEdits } from './compared-edits.ts'
+import { describeEdits } from './describe-edits.ts'
 import { createExplainedOffsets, type ExplainedOffsets } from './explained-offsets.ts'
 import type { FileEdit } from './file-edits.ts'
 import { isHarmlessEdit } from './harmless-edits.ts'
+import { createRenderedEditTest } from './rendered-edits.ts'
 import { listSupportingEdits } from './supporting-edits.ts'
 import { isUnrelatedEdit, isVariablesFile, mentions } from './unrelated-edits.ts'
-import { listAccountedFiles, listEmbeddedCqlEdits, listWorkspaceEdits } from './workspace-edits.ts'
+import {
+  listAccountedFiles,
+  listEmbeddedCqlEdits,
+  listFilesOfIdleRoles,
+  listWorkspaceEdits,
+} from './workspace-edits.ts'
 
 /**
  * Computes the coverage of a comparison. The gaps of the two revisions count only if something was edited, because they
@@ -48,7 +56,9 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   const { before, after } = review.aligned
   const context = {
     nodes: [...before.nodes, ...after.nodes],
-    files: [before, after].flatMap(listAccountedFiles).map(({ file }) => file),
+    files: unique([before, after].flatMap(each => [...listAccountedFiles(each), ...listFilesOfIdleRoles(each)])).map(
+      ({ file }) => file,
+    ),
     workspaceFiles: unique([before, after].flatMap(({ parsed }) => [...parsed.values()].map(({ file }) => file))),
   }
 
@@ -57,14 +67,16 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   const supportingEdits = listSupportingEdits(before, after, context).filter(edit => !isHarmlessEdit(edit, context))
   const embeddedEdits = listEmbeddedCqlEdits(before, after)
 
-  const explained = collectExplainedOffsets(review, embeddedEdits)
+  const compared = listComparedEdits(comparison)
+  const explained = collectExplainedOffsets(review, compared.edits, embeddedEdits)
+  const getRenderedTest = lazy(() => createRenderedEditTest(context, compared.isWhole))
   const isMembershipEdit = createMembershipFilter(changes)
   const isHostEdit = createHostFilter(comparison)
   const findUnexplained = (edit: FileEdit): readonly FileEdit[] => {
     if (isMembershipEdit(edit) || isHostEdit(edit) || needsNoReview(edit)) return []
     if (isImageVariableEdit(edit, comparison, context.files)) return []
     const parts = splitEdit(edit)
-    if (!parts) return explained.explains(edit) ? [] : [edit]
+    if (!parts) return explained.explains(edit) || getRenderedTest()(edit) ? [] : [edit]
     const remaining = parts.flatMap(findUnexplained)
     const isWhole = remaining.length === parts.length && remaining.every((part, index) => part === parts[index])
     return isWhole && parts.length > 1 ? [edit] : remaining
@@ -74,7 +86,8 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
     ...supportingEdits.filter(edit => !explained.explains(edit)),
   ]
 
-  const clientGaps = listClientEditGaps(comparison)
+  const isExplained = (span: Span) => explained.explains({ path: [], after: { key: '', content: '', span } })
+  const clientGaps = [...listClientEditGaps(comparison), ...listNewDeletions(before, after, isExplained)]
   const isEdited = [edits, clientGaps, embeddedEdits, supportingEdits, changes, added, fixed].some(
     list => list.length > 0,
   )
@@ -90,12 +103,18 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   const gapLines = new Set(gaps.flatMap(({ file, line }) => (line === undefined ? [] : `${line} ${file}`)))
   const entries = [
     ...listRemovedClusters(review),
-    ...describeEdits(unexplained),
     ...listUnknownSettings(comparison),
     ...listUncheckedTunnelChanges(comparison),
     ...clientGaps,
   ]
-  return createCoverage([...entries.filter(({ file, line }) => !gapLines.has(`${line} ${file}`)), ...gaps, ...baseGaps])
+  const isListed = ({ file, line }: NotAnalyzed) => gapLines.has(`${line} ${file}`)
+  const unlisted = unexplained.filter(({ after }) => !after || !isListed(notAnalyzedAt(after.span, '', [])))
+  return createCoverage([
+    ...describeEdits(unlisted),
+    ...entries.filter(entry => !isListed(entry)),
+    ...gaps,
+    ...baseGaps,
+  ])
 }
 
 /** Leaves out the gaps that the base revision has too, in a file that the edit does not change. */
@@ -190,7 +209,11 @@ function listUncheckedTunnelChanges(comparison: ModelComparison): readonly NotAn
 
 const isReadable = (parsed: ParsedFile | undefined) => parsed !== undefined && parsed.file.readError === undefined
 
-function collectExplainedOffsets(review: RevisionReview, embeddedEdits: readonly FileEdit[]): ExplainedOffsets {
+function collectExplainedOffsets(
+  review: RevisionReview,
+  comparedEdits: readonly FileEdit[],
+  embeddedEdits: readonly FileEdit[],
+): ExplainedOffsets {
   const { comparison, changes, added, fixed } = review
   const explained = createExplainedOffsets()
   for (const { side, span } of changes.flatMap(change => [change, ...(change.otherSpans ?? [])]))
@@ -199,7 +222,7 @@ function collectExplainedOffsets(review: RevisionReview, embeddedEdits: readonly
   const isInNewRevision = ({ file }: Span) => review.aligned.after.findFile(file.path)?.file.text === file.text
   for (const span of listExplainingSpans(added)) explained.addStart(isInNewRevision(span) ? 'after' : 'before', span)
   for (const span of listExplainingSpans(fixed)) explained.addStart('before', span)
-  for (const edit of listComparedEdits(comparison)) explained.addEdit(edit)
+  for (const edit of comparedEdits) explained.addEdit(edit)
   for (const edit of embeddedEdits) if (explained.explains(edit)) explained.addEdit(edit)
   const upgraded = new Set(changes.flatMap(({ kind, nodes }) => (kind === 'release' ? nodes : [])))
   for (const { after } of comparison.clusters.flatMap(({ nodes }) => nodes))
@@ -249,51 +272,4 @@ function createHostFilter(comparison: ModelComparison): (edit: FileEdit) => bool
     }),
   )
   return ({ before, after }) => !(before && after) && files.has((after ?? before)!.span.file)
-}
-
-/** Describes each line once, although an edit of a YAML anchor appears wherever the anchor is used. */
-function describeEdits(edits: readonly FileEdit[]): readonly NotAnalyzed[] {
-  const byLine = groupBy(edits, ({ before, after }) => {
-    const { file, line } = notAnalyzedAt((after ?? before)!.span, '', allAspects)
-    return `${after ? '+' : '-'}${line} ${file}`
-  })
-  return [...byLine.values()].map(([edit]) => describeEdit(edit!))
-}
-
-function describeEdit(edit: FileEdit): NotAnalyzed {
-  const { before, after } = edit
-  const action = (!before && 'added') || (!after && 'removed') || 'changed'
-  const entry = notAnalyzedAt(
-    (after ?? before)!.span,
-    `${describeSubject(edit)} was ${action}. Foretell cannot tell what effect that has.`,
-    allAspects,
-  )
-  // The line of a removed part exists only in the base revision.
-  return after ? entry : { file: entry.file, reason: entry.reason, affects: entry.affects }
-}
-
-/** Names the edited part by its keys. Values and the text of lines are never quoted, because they may be secret. */
-function describeSubject({ format, path, before, after, isFileRemoved }: FileEdit): string {
-  if (isFileRemoved && format !== 'yaml') return 'The file'
-
-  if (format === 'cql') {
-    const keywords =
-      /^(?:(?:create|alter|drop) (?:materialized view|custom index|[a-z]{3,12})|insert|update|delete|truncate|grant|revoke|copy|source)\b/.exec(
-        path[0]!.key,
-      )
-    return keywords ? `A statement (${keywords[0].toUpperCase()})` : 'A statement'
-  }
-
-  if (format === 'yaml' && path.length === 1 && path[0]!.key === '') return 'The file'
-  // Without the name of the service, the same edit of several services is printed once, with all its lines.
-  const start = after && path[1]?.key === 'services' && path.length > 3 ? 3 : 0
-  // The children of a block of text are its lines, not keys.
-  const keys = path
-    .filter((_, index) => index >= start && !path[index - 1]?.isText)
-    .map(({ key }) => key)
-    .filter(key => /^[\w ./-]{1,63}$/.test(key))
-
-  if (format === 'lines' || keys.length === 0) return 'A line'
-  const subject = code(keys.slice(-3).join(' > '))
-  return format === 'yaml' && !(before && after) && path.at(-1)!.key === '' ? `An item of ${subject}` : subject
 }

@@ -4,6 +4,8 @@ import { memoize } from '../../cache/memoize.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
 import { matchByKeys } from '../../changes/match-by-keys.ts'
 import { findMovedFiles } from '../../changes/moved-files.ts'
+import { hasHosts } from '../../deployments/deployment-paths.ts'
+import { hasTemplateSuffix } from '../../source/placeholder.ts'
 import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { baseName, dirName } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
@@ -18,6 +20,7 @@ import { listConfigurationPaths, type Snapshot } from '../../workspace/snapshot.
 import { outlineCql } from './cql-outline.ts'
 import { type FileEdit, listFileEdits } from './file-edits.ts'
 import { diffOutlines } from './outline.ts'
+import { isVariablesFile } from './unrelated-edits.ts'
 
 /** Lists the files whose every line counts. In source code and scripts, only the CQL that they contain does. */
 export const listAccountedFiles = memoize((snapshot: Snapshot): readonly ParsedFile[] => {
@@ -28,6 +31,7 @@ export const listAccountedFiles = memoize((snapshot: Snapshot): readonly ParsedF
     ...listConfigurationPaths({ parsed, deployments: declaring }),
     ...declaring.flatMap(({ projectPaths = [] }) => projectPaths),
     ...coverage.notAnalyzed.map(({ file }) => file),
+    ...listFilesOfIdleRoles(snapshot).flatMap(({ file }) => (isVariablesFile(file.path) ? file.path : [])),
   ])
   return [...parsed.values()]
     .filter(
@@ -41,6 +45,25 @@ export const listAccountedFiles = memoize((snapshot: Snapshot): readonly ParsedF
       if ((kind === 'client-config' && problems.length === 0) || findDriverUse(file)) return []
       return paths.has(file.path) || kind === 'image-script' || isArchivingConfig(file.path) ? candidate : []
     })
+})
+
+/**
+ * Lists the files of the Ansible roles that configure nodes or tunnels for which no inventory has a host, and the
+ * variables beside those roles. Nothing renders their templates, so no comparison shows what a variable does.
+ */
+export const listFilesOfIdleRoles = memoize(({ parsed, coverage, deployments }: Snapshot): readonly ParsedFile[] => {
+  const getRole = (path: string) => /^(.{0,400}?)(?:^|\/)(?:templates|tasks|files|vars|defaults)\//.exec(path)?.[1]
+  const used = new Set(deployments.flatMap(({ usedPaths }) => [...usedPaths]))
+  const gaps = coverage.notAnalyzed.filter(({ file, kind }) => kind !== 'client' && !used.has(file))
+  const hasIdlePlay = deployments.some(each => each.kind === 'ansible' && !hasHosts(each) && each.notAnalyzed)
+
+  const roles = new Set(gaps.flatMap(({ file }) => (hasTemplateSuffix(file) ? (getRole(file) ?? []) : [])))
+  if (roles.size === 0 && !hasIdlePlay) return []
+  return [...parsed.values()].filter(({ file: { path } }) => {
+    const role = getRole(path)
+    if (role === undefined || !/(?:^|\/)roles\//.test(path)) return roles.has(role!) || isVariablesFile(path)
+    return roles.has(role) || (hasIdlePlay && /cassandra|wireguard/i.test(baseName(role)))
+  })
 })
 
 /** Returns a predicate for the `.sql` migrations that only their folder or a keyspace name identifies as CQL. */

@@ -155,3 +155,5 @@ export function findListSource(node: Node): ListedMember['source'] | undefined {
   if (isOnlyListed(node.draft)) return node.draft.listed!.source
   return isOnlyObserved(node) ? 'saved-output' : undefined
 }
+
+export const hasNodeFiles = ({ nodes }: Cluster): boolean => !nodes.every(isOnlyObserved)

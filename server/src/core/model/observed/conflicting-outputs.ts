@@ -1,12 +1,19 @@
 /**
- * Finds outputs of one cluster that contradict each other, usually because one of them is old. Output has no time of
- * capture, so the first one is used, and the others are listed as not analyzed.
+ * Finds outputs of one cluster that contradict each other. Neither is known to be later, so the first one is used, and
+ * the others are listed as not analyzed.
  */
+
 import { allAspects, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { Span } from '../../source/span.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
-import type { ClusterOutput, KeyspaceRecord, NodeRecord } from '../../syntax/saved-output/saved-output.ts'
+import type {
+  ClusterOutput,
+  KeyspaceRecord,
+  NodeRecord,
+  SettingsOutput,
+} from '../../syntax/saved-output/saved-output.ts'
 import type { NodeRecords } from './match-records.ts'
+import type { NodeView } from './observed.ts'
 
 export function listConflictingOutputs(
   outputs: readonly ClusterOutput[],
@@ -14,18 +21,16 @@ export function listConflictingOutputs(
 ): readonly NotAnalyzed[] {
   const conflicts = [
     ['replication', findReplicationConflict(outputs)],
-    ['members', findMemberConflict(outputs, members)],
+    ['members', findShortList(outputs, members)?.output.span],
     ['datacenter or rack of a node', findNodeConflict(members, formatLocation)],
     ['tokens', findNodeConflict(members, sumTokens)],
   ] as const
+  const isOneMoment = outputs.every(({ timing }) => timing === 'present')
+  const advice = isOneMoment
+    ? 'The nodes disagree, unless the cluster changed in between. Save both again.'
+    : 'Either the nodes disagree, or one output is old. Save the output again.'
   return conflicts.flatMap(([subject, span]) =>
-    span
-      ? notAnalyzedAt(
-          span,
-          `Two outputs of this cluster disagree about the ${subject}. Delete the older one.`,
-          allAspects,
-        )
-      : [],
+    span ? notAnalyzedAt(span, `Two outputs of this cluster disagree about the ${subject}. ${advice}`, allAspects) : [],
   )
 }
 
@@ -49,16 +54,23 @@ function formatFactors({ options }: KeyspaceRecord): string {
   return factors.sort().join()
 }
 
-/** A joining or leaving node may be in only one of two outputs that were saved seconds apart. */
-function findMemberConflict(outputs: readonly ClusterOutput[], members: readonly NodeRecords[]): Span | undefined {
+/**
+ * Finds a list of the members that lacks some of another. A joining or leaving node may be in only one of two outputs
+ * that were saved seconds apart.
+ */
+export function findShortList<Member extends { readonly views: readonly NodeView[] }>(
+  outputs: readonly (ClusterOutput | SettingsOutput)[],
+  members: readonly Member[],
+): { readonly output: ClusterOutput; readonly missing: readonly Member[] } | undefined {
   const lists = outputs.filter(
-    ({ kind, isIncomplete, mayBeIncomplete }) =>
-      (kind === 'status' || kind === 'ring') && !isIncomplete && !mayBeIncomplete,
+    (output): output is ClusterOutput =>
+      (output.kind === 'status' || output.kind === 'ring') && !output.isIncomplete && !output.mayBeIncomplete,
   )
   const settled = members.filter(({ views }) =>
     views.some(({ record, output }) => record.mode === 'normal' && lists.includes(output)),
   )
-  return lists.find(({ nodes }) => nodes.length < settled.length)?.span
+  const output = lists.find(({ nodes }) => nodes.length < settled.length)
+  return output && { output, missing: settled.filter(({ views }) => !views.some(view => view.output === output)) }
 }
 
 function findNodeConflict(

@@ -90,7 +90,7 @@ function compareKeyspaces(cluster: Cluster): readonly Difference[] {
   return listDeclaredKeyspaces(cluster).flatMap((keyspace): Difference | [] => {
     const saved = savedByName.get(keyspace.name)
     const sources = saved ? lists.filter(list => list.keyspaces.some(({ name }) => name.value === saved.name)) : lists
-    const isFound = !sources.some(({ isPresent }) => isPresent)
+    const isFound = !sources.some(({ timing }) => timing === 'present')
     if (saved)
       return hasOtherMap(keyspace, saved)
         ? { kind: 'replication', keyspace, saved, span: saved.statement, isFound }

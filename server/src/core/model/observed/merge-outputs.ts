@@ -74,7 +74,9 @@ export function mergeOutputs(keyed: readonly KeyedOutput[]): MergedOutputs {
   const cluster: ObservedCluster = {
     outputs,
     members: [...nodes.keys()].filter(({ isMember }) => isMember),
-    areMembersPresent: clusterOutputs.some(({ kind, isPresent }) => isPresent && memberListKinds.includes(kind)),
+    areMembersPresent: clusterOutputs.some(
+      ({ kind, timing }) => timing === 'present' && memberListKinds.includes(kind),
+    ),
     hasMemberList,
     hasAllMembers:
       hasMemberList && findFullList(clusterOutputs.filter(output => !output.mayBeIncomplete)) !== undefined,
@@ -227,6 +229,7 @@ function mergeRecords(
     replaces,
     isMember,
     views,
+    settings,
     logSettings: settings.findLast(({ kind }) => kind === 'log-settings'),
     tableSettings: mergeCurrentSettings(settings),
   }

@@ -54,6 +54,8 @@ export interface ObservedNode {
   readonly isMember: boolean
   /** Every record of the node, starting with those of `nodetool status`. */
   readonly views: readonly NodeView[]
+  /** Every output of its settings. */
+  readonly settings: readonly SettingsOutput[]
   /** The settings at the node's last start. */
   readonly logSettings: SettingsOutput | undefined
   /** The settings when the output was saved, from the table and from `nodetool get…` commands. */

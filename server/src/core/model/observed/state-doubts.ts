@@ -33,8 +33,9 @@ export const hasGossipOff = ({ views }: Pick<ObservedNode, 'views'>): boolean =>
 
 /** Checks that no list of states has a `nodetool info` beside it, which would show that its node still gossips. */
 export function lacksOwnInfo({ observed }: { readonly observed?: ObservedCluster | undefined }): boolean {
+  const outputs = (observed?.outputs ?? []).filter(({ timing }) => timing === 'present' || !observed!.areMembersPresent)
   const listFolders = (...kinds: readonly string[]): readonly string[] =>
-    (observed?.outputs ?? []).flatMap(({ kind, span }) => (kinds.includes(kind) ? dirName(span.file.path) : []))
+    outputs.flatMap(({ kind, span }) => (kinds.includes(kind) ? dirName(span.file.path) : []))
   const infos = new Set(listFolders('info'))
   const views = listFolders('status', 'ring', 'describecluster')
   return views.length > 0 && !views.some(folder => infos.has(folder))

@@ -51,7 +51,8 @@ export function generateSavedOutputPlan(
   // Procedures work by editing files, and saved output would not follow those edits. So the plan is generated in a copy
   // of the workspace in which stand-in files describe the members, and the saved output is left out.
   const texts = new Map<string, string | undefined>(createStandInFiles(cluster, node))
-  for (const path of state.files) texts.set(path, undefined)
+  const replaced = [...snapshot.parsed.values()].filter(parsed => parsed.kind === 'saved-output' && parsed.isReplaced)
+  for (const path of [...state.files, ...replaced.map(({ file }) => file.path)]) texts.set(path, undefined)
   const findPlanned = ({ clusters }: Snapshot) =>
     clusters.find(({ nodes }) => cluster.nodes.every(({ name }) => nodes.some(other => other.name === name)))
   const withNodes = snapshot.withTexts(texts)

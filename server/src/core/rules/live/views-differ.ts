@@ -1,7 +1,9 @@
-import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
+import { joinParagraphs, joinSentences, msg, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listObservedNodes } from '../../model/observed/cluster-membership.ts'
-import { defineRule } from '../rule.ts'
+import { findShortList } from '../../model/observed/conflicting-outputs.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { nameViews } from './view-messages.ts'
 
 export default defineRule({
@@ -11,9 +13,10 @@ export default defineRule({
   certainty: 'proven',
   warnsOfOutage: false,
   traits: ['only-compares'],
-  title: 'nodes that disagree about whether a node is up',
+  title: 'nodes that disagree about the members, or about which are up',
   description: joinSentences(
     'Reports a node that is up in one saved `nodetool status` output and down in another.',
+    'Also reports a member that one output lacks, if both were just saved or named.',
     'Foretell counts a node as down if any saved output shows it as down.',
   ),
   rationale: joinParagraphs(
@@ -54,6 +57,8 @@ UN  10.20.1.11  12 GiB  16      100.0%            ...      r1
 DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
 `,
   *check(cluster) {
+    yield* reportMissingMembers(cluster)
+
     for (const node of listObservedNodes(cluster)) {
       const views =
         node.observed?.views.filter(({ output }) => output.kind === 'status' || output.kind === 'ring') ?? []
@@ -75,3 +80,24 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
     }
   },
 })
+
+/** Older output may be from before a change of the members, which coverage says. */
+function* reportMissingMembers(cluster: Cluster): Generator<Violation> {
+  const present = cluster.observed?.outputs.filter(({ timing }) => timing === 'present') ?? []
+  const members = listObservedNodes(cluster).map(node => ({ node, views: node.observed!.views }))
+  const { output, missing = [] } = findShortList(present, members) ?? {}
+  if (!output || missing.length === 0) return
+
+  const nodes = missing.map(({ node }) => node)
+  const listing = missing[0]!.views.filter(view => view.output.kind === 'status' || view.output.kind === 'ring')
+  const short = { output, record: output.nodes[0]! }
+  const all = [short, ...listing]
+  yield {
+    span: short.record.span,
+    headline: text`${msg`[Node|Nodes] ${nodes} [is|are]`} in ${nameViews(listing, all)}, but not in ${nameViews([short], all)}`,
+    detail: 'Coordinators that know different members send the same request to different replicas.',
+    help: 'Unless the members changed between the two outputs, check the network and `nodetool gossipinfo` on the node with the shorter list, and restart no other node until they agree',
+    related: listing.slice(0, 20).map(({ record }) => ({ span: record.span, message: 'this output lists the node' })),
+    entities: [cluster],
+  }
+}

@@ -1,23 +1,18 @@
 /** Selects the coverage entries that can change the results of one cluster. */
 
-import { memoize } from '../../cache/memoize.ts'
 import { isDeepEqual } from '../../collections/deep-equal.ts'
-import { unique } from '../../collections/lists.ts'
 import type { UnassignedKeyspace } from '../../model/assembly/schema-assignment.ts'
-import type { Client } from '../../model/client/client.ts'
 import { listOwnClientGaps, listUnconnectedGaps } from '../../model/client/client-gaps.ts'
-import { type Cluster, hasKnownNodes, listClustersWithNodes } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { completeCluster, needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
 import { getPreparation } from '../../model/cluster/prepared-cluster.ts'
 import type { Entity } from '../../model/entity.ts'
 import type { WorkspaceFaults } from '../../model/fault.ts'
 import type { FileJoins } from '../../model/joins/file-joins.ts'
-import { couldChange, type UnreadContext } from '../../model/joins/unread-scope.ts'
-import { getCqlSchemaPath } from '../../model/keyspace/schema-precedence.ts'
+import { createGapFilter, type UnreadContext } from '../../model/joins/unread-scope.ts'
 import { listUnplacedStatements } from '../../model/keyspace/script-gaps.ts'
 import type { Misplacement } from '../../model/misplacement.ts'
-import { getNodeFilePaths, indexNodesByFile } from '../../model/node/node.ts'
-import { isGuessed } from '../../source/basis.ts'
+import { indexNodesByFile } from '../../model/node/node.ts'
 import {
   type Coverage,
   createCoverage,
@@ -25,13 +20,11 @@ import {
   type NotAnalyzed,
   outageAspects,
 } from '../../source/not-analyzed.ts'
-import { getOriginPath } from '../../source/rendered-file.ts'
 
 /** The parts of a workspace that may concern any of its clusters. */
 export interface WorkspaceContext extends UnreadContext {
   readonly coverage: Coverage
   readonly unassignedKeyspaces: readonly UnassignedKeyspace[]
-  readonly clients?: readonly Client[]
   readonly joins?: FileJoins
   /** Reading them runs the rules. */
   readonly faults?: WorkspaceFaults
@@ -43,7 +36,6 @@ export interface WorkspaceContext extends UnreadContext {
   }[]
 }
 
-/** An entry in a file of other clusters does not count. One in a file of none counts for all that it could change. */
 export function listClusterGaps(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {
   const listed = hasKnownNodes(cluster)
     ? listGapsAroundNodes(cluster, workspace)
@@ -84,20 +76,10 @@ function reviseClientGaps(
 }
 
 function listGapsAroundNodes(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {
-  const { coverage, clients = [] } = workspace
-  const clusters = listClustersWithNodes(workspace)
+  const { coverage } = workspace
   if (coverage.complete) return []
-  const others = clusters.filter(({ name }) => name !== cluster.name)
-  const original = clusters.find(({ name }) => name === cluster.name) ?? cluster
-  const own = listClusterPaths(original)
-  const tied = new Set(others.flatMap(other => other.clients.filter(client => !isGuessed(client))))
-  const clientPaths = new Set(clients.flatMap(client => (tied.has(client) ? [] : listClientPaths(client))))
-  const counts = (entry: NotAnalyzed): boolean =>
-    own.has(entry.file) ||
-    clientPaths.has(entry.file) ||
-    (!others.some(other => listClusterPaths(other).has(entry.file)) && couldChange(entry, original, workspace))
   return [
-    ...listGapsAffecting(coverage, outageAspects).filter(counts),
+    ...listGapsAffecting(coverage, outageAspects).filter(createGapFilter(cluster, workspace)),
     // The cassandra.yaml of another database makes a node, whose own cluster is in doubt.
     ...coverage.notAnalyzed.flatMap(({ otherDatabase, ...entry }) =>
       otherDatabase && indexNodesByFile(cluster.nodes)(entry.file).length > 0 ? entry : [],
@@ -105,28 +87,10 @@ function listGapsAroundNodes(cluster: Cluster, workspace: WorkspaceContext): rea
   ]
 }
 
-function listGapsAroundSchema(cluster: Cluster, { coverage, clusters }: WorkspaceContext): readonly NotAnalyzed[] {
-  const own = listClusterPaths(cluster)
-  const others = clusters.filter(other => !hasKnownNodes(other))
+function listGapsAroundSchema(cluster: Cluster, workspace: WorkspaceContext): readonly NotAnalyzed[] {
   // Its own clients are simulated, wherever their contact points lead.
-  const settled = listUnconnectedGaps(cluster.clients, clusters)
-  return coverage.notAnalyzed
+  const settled = listUnconnectedGaps(cluster.clients, workspace.clusters)
+  return workspace.coverage.notAnalyzed
     .filter(entry => !settled.some(other => isDeepEqual(other, entry)))
-    .filter(({ file }) => own.has(file) || !others.some(other => listClusterPaths(other).has(file)))
+    .filter(createGapFilter(cluster, workspace))
 }
-
-const listClientPaths = ({ span, codeFile, options, skipped }: Client): readonly string[] => [
-  ...(codeFile ? [codeFile.path] : []),
-  ...[span, ...options.values(), ...skipped.map(entry => entry.span)].map(at => getOriginPath(at)),
-]
-
-const listClusterPaths = memoize(({ nodes, schemas, clients, mesh }: Cluster): ReadonlySet<string> => {
-  const deployments = unique(nodes.flatMap(({ deployment }) => deployment ?? []))
-  return new Set([
-    ...nodes.flatMap(node => [...getNodeFilePaths(node)]),
-    ...deployments.flatMap(({ paths, gapPaths, overlayFiles }) => [...paths, ...gapPaths, ...overlayFiles]),
-    ...schemas.map(getCqlSchemaPath),
-    ...clients.flatMap(listClientPaths),
-    ...(mesh?.interfaces ?? []).map(({ file }) => file.file.path),
-  ])
-})

@@ -8,7 +8,9 @@ import { isAnythingDown } from '../../analysis/network/reachability.ts'
 import { isLocalLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { type AssumedClientSetting, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
+import type { ClusterOutput } from '../../syntax/saved-output/saved-output.ts'
 import { listExpectedRequests } from '../requests/expected-requests.ts'
 import { buildScenario, type ScenarioOptions } from '../scenario/scenario.ts'
 import {
@@ -33,6 +35,7 @@ export type GateObstacle =
       readonly kind: 'unknown-state' | 'unlocated' | 'misplaced' | 'changing'
       readonly nodes: readonly Node[]
     }
+  | { readonly kind: 'past-output'; readonly output: ClusterOutput }
   | { readonly kind: 'assumed-datacenter'; readonly setting: AssumedClientSetting }
   | { readonly kind: 'assumed-switch'; readonly datacenters: readonly string[] }
 
@@ -57,6 +60,9 @@ export function listGateObstacles(input: GateInput, options: ScenarioOptions): r
     ...listClientObstacles(input),
     failsForUnplacedClient(input, options) && { kind: 'unplaced-client' },
     ...listNodeObstacles(input, options),
+    ...(options.allUp ? [] : listPastOutputs(scenario.cluster).slice(0, 1)).map(
+      output => ({ kind: 'past-output', output }) as const,
+    ),
   ]
   return obstacles.filter(obstacle => obstacle !== false)
 }
@@ -94,6 +100,16 @@ function listClientObstacles({ subject, assessment }: GateInput): readonly GateO
     ...settings.map(setting => ({ kind: 'assumed-datacenter', setting }) as const),
     ...(datacenters.length > 0 ? [{ kind: 'assumed-switch', datacenters } as const] : []),
   ]
+}
+
+/** Lists the output that shows a node as up, where nothing shows that it still is. */
+function listPastOutputs({ nodes }: Cluster): readonly ClusterOutput[] {
+  return nodes.flatMap(({ observed }) => {
+    const outputs = (observed?.views ?? []).flatMap(({ record, output }) =>
+      record.state?.value === 'up' ? output : [],
+    )
+    return outputs.some(({ timing }) => timing === 'present' || timing === 'recent') ? [] : outputs
+  })
 }
 
 function listNodeObstacles({ subject, failure }: GateInput, { allUp }: ScenarioOptions): readonly GateObstacle[] {

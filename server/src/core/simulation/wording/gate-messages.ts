@@ -11,9 +11,11 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import { listSeedsWithoutFiles } from '../../model/cluster/unknown-seeds.ts'
 import { isKeyspaceListWhole } from '../../model/observed/keyspace-evidence.ts'
 import { lacksOwnInfo } from '../../model/observed/state-doubts.ts'
+import type { ClusterOutput, OutputTiming } from '../../syntax/saved-output/saved-output.ts'
 import { needsAssumedRole } from '../assessment/assess-request.ts'
 import { refusesClients } from '../assessment/simulated-failure.ts'
 import { getClusterAnalysisInput } from '../scenario/cluster-projection.ts'
+import { nameSavedFile } from '../scenario/saved-state.ts'
 import type { Scenario, ScenarioOptions } from '../scenario/scenario.ts'
 import { countsForVerdict, type RequestResult } from '../verdict/assess-failure.ts'
 import { listDatacentersLeftByDrivers, sortByDatacenter } from '../verdict/lost-datacenters.ts'
@@ -104,6 +106,8 @@ export function describeObstacle(obstacle: GateObstacle, scenario: Scenario): st
         msg`The state of [node|nodes] ${obstacle.nodes} is unknown.`,
         !savedState && 'Add the output of `nodetool status`, or use `--all-up`.',
       )
+    case 'past-output':
+      return describePastOutput(obstacle.output)
     case 'unlocated':
       return msg`The datacenter or rack of [node|nodes] ${obstacle.nodes} is unknown. Add the output of \`nodetool status\`.`
     case 'misplaced':
@@ -111,6 +115,20 @@ export function describeObstacle(obstacle: GateObstacle, scenario: Scenario): st
     case 'changing':
       return msg`Writes may fail while [node|nodes] ${obstacle.nodes} [is|are] joining, leaving or moving. Wait until that has finished.`
   }
+}
+
+const pastOutputCauses: { readonly [T in OutputTiming]?: string } = {
+  committed: 'Git does not see it as new or modified',
+  old: 'it was saved more than an hour ago',
+  future: 'its time of modification is in the future',
+}
+
+function describePastOutput({ span, timing }: ClusterOutput): string {
+  const cause = (timing && pastOutputCauses[timing]) ?? 'its age is unknown'
+  return joinSentences(
+    `The output in ${nameSavedFile(span.file.path)} does not show which nodes are up now, because ${cause}.`,
+    "Save it again, or pipe fresh output into this command with the path `-`: `ssh NODE 'nodetool status; nodetool describecluster; nodetool ring; nodetool info' | foretell simulate - …`.",
+  )
 }
 
 function describeAssumedReplication({ observed }: Cluster): string {

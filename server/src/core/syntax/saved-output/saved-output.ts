@@ -47,6 +47,12 @@ export interface KeyspaceRecord {
   readonly durableWrites?: boolean | undefined
 }
 
+/**
+ * When output was saved. Only `present` output shows how the cluster runs now. A `recent` file is under an hour old,
+ * but Git does not know it. The others say why output is from an unknown past.
+ */
+export type OutputTiming = 'present' | 'recent' | 'committed' | 'old' | 'future'
+
 interface OutputBase {
   readonly span: Span
   /** The output is cut off or damaged, so it may lack nodes, tokens, keyspaces or settings. */
@@ -55,11 +61,11 @@ interface OutputBase {
    * Nothing shows damage, but the output may list only some nodes or keyspaces: it lacks the closing lines that
    * nodetool prints, or it is a selection such as `DESCRIBE KEYSPACE`. What it lists is reliable, what it lacks is not.
    */
-  readonly mayBeIncomplete?: boolean
+  readonly mayBeIncomplete?: boolean | undefined
   /** The host that printed the output, if a prompt or a command line such as `nodetool -h` names it. */
   readonly host?: string | undefined
-  /** It shows how the cluster runs now. Only the workspace can tell (`markPresentOutput`). */
-  readonly isPresent?: true
+  /** Only the workspace can tell (`markPresentOutput`). Undefined if nothing is known. */
+  readonly timing?: OutputTiming | undefined
 }
 
 /** Output that describes nodes, keyspaces or the cluster as a whole. */
@@ -89,7 +95,7 @@ export interface ClusterOutput extends OutputBase {
   /** The closing note says that the user keyspaces differ in replication. */
   readonly hasMixedReplication?: boolean
   /** The format has no closing line, so output that was cut off between two statements looks whole. */
-  readonly hasOpenEnd?: boolean
+  readonly hasOpenEnd?: boolean | undefined
   /** The number of joining, leaving and moving nodes, which `nodetool describecluster` prints from Cassandra 4.0. */
   readonly changingCount?: number
   /** The node counts that `nodetool describecluster` prints from Cassandra 4.0. */
@@ -160,5 +166,7 @@ export interface ParsedSavedOutput {
   readonly secrets: readonly SavedSecret[]
   /** Text that looks like such output but could not be read, or was cut off. */
   readonly skipped: readonly SkippedOutput[]
+  /** Later output has replaced all of it, so no cluster uses the file. */
+  readonly isReplaced?: boolean
   readonly problems: readonly never[]
 }

@@ -1,0 +1,142 @@
+/**
+ * Takes out of older saved output what the present output says too. The rest stays: a fresh `nodetool status` replaces
+ * the members and their states, but not the keyspaces that only an older `describecluster` shows.
+ */
+
+import type { Model } from '../model/build-model.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { hasNodeFiles, listObservedNodes } from '../model/observed/cluster-membership.ts'
+import { isSettingsOutput, memberListKinds } from '../model/observed/identity-keys.ts'
+import { isLocalOutput } from '../model/observed/keyed-outputs.ts'
+import { listsAllKeyspaces } from '../model/observed/merge-outputs.ts'
+import type { ObservedNode } from '../model/observed/observed.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import type {
+  ClusterOutput,
+  NodeRecord,
+  ParsedSavedOutput,
+  SavedOutput,
+  SettingsOutput,
+} from '../syntax/saved-output/saved-output.ts'
+import { isLaterOutput } from './present-output.ts'
+import { listReferencedPaths } from './project-config-file.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
+
+/** What later output says about the clusters of one file. */
+interface LaterOutput {
+  readonly outputs: readonly SavedOutput[]
+  /** The nodes of those clusters, with the records of older and later output. */
+  readonly nodes: readonly ObservedNode[]
+}
+
+/** `build` gives the model of all files, which tells whose output each is. It runs only if their times differ. */
+export function replaceOlderOutput(
+  files: readonly ParsedFile[],
+  options: WorkspaceOptions,
+  build: () => Model,
+): readonly ParsedFile[] {
+  const saved = files.filter(parsed => parsed.kind === 'saved-output')
+  const listLater = (file: SourceFile) =>
+    saved.filter(other => other.outputs[0]?.timing === 'present' && isLaterOutput(other.file, file, options))
+  if (saved.every(({ file }) => listLater(file).length === 0)) return files
+
+  const { clusters, configs } = build()
+  const tokenFiles = new Set(configs.all.flatMap(listReferencedPaths))
+  return files.map(parsed => {
+    if (parsed.kind !== 'saved-output' || tokenFiles.has(parsed.file.path)) return parsed
+
+    const related = listRelatedClusters(parsed.file, clusters)
+    const isRelated = (output: SavedOutput): boolean =>
+      output.kind === 'wg-show' || related.some(({ observed }) => observed?.outputs.includes(output))
+    const outputs = listLater(parsed.file).flatMap(later => later.outputs.filter(isRelated))
+    const nodes = related.flatMap(listObservedNodes).map(({ observed }) => observed!)
+    return outputs.length === 0 ? parsed : keepUnreplaced(parsed, { outputs, nodes })
+  })
+}
+
+export const isInUse = (parsed: ParsedFile): boolean => parsed.kind !== 'saved-output' || !parsed.isReplaced
+
+/** A file that joins no cluster, such as a damaged one, may be about any. */
+function listRelatedClusters(file: SourceFile, clusters: readonly Cluster[]): readonly Cluster[] {
+  const own = clusters.filter(({ observed }) => observed?.outputs.some(({ span }) => span.file === file))
+  return clusters.filter(cluster => own.length === 0 || own.some(other => maybeSameCluster(cluster, other)))
+}
+
+/** A rebuilt cluster has the same addresses, and other host IDs. So may staging, which has its own files. */
+function maybeSameCluster(a: Cluster, b: Cluster): boolean {
+  if (a === b) return true
+  const names = new Set([a, b].flatMap(({ observed }) => observed?.clusterName?.value ?? []))
+  if (names.size > 1 || [a, b].every(hasNodeFiles)) return false
+
+  const listAliases = (cluster: Cluster) => listObservedNodes(cluster).flatMap(({ observed }) => observed!.aliases)
+  const aliases = new Set(listAliases(a))
+  return listAliases(b).some(alias => aliases.has(alias))
+}
+
+const isMemberList = (output: SavedOutput): boolean =>
+  output.kind !== 'wg-show' && memberListKinds.includes(output.kind)
+
+function keepUnreplaced(parsed: ParsedSavedOutput, later: LaterOutput): ParsedSavedOutput {
+  const outputs = parsed.outputs.flatMap(output => reduceOutput(output, later) ?? [])
+  // What is wrong with an old list of members no longer matters.
+  const skipped = later.outputs.some(isMemberList) ? [] : parsed.skipped
+  const isSame = skipped.length === parsed.skipped.length && parsed.outputs.every(output => outputs.includes(output))
+  return isSame ? parsed : { ...parsed, outputs, skipped, isReplaced: outputs.length === 0 }
+}
+
+function reduceOutput(output: SavedOutput, later: LaterOutput): SavedOutput | undefined {
+  if (output.kind === 'wg-show') {
+    const key = output.publicKey?.value
+    const isRepeated = later.outputs.some(other => other.kind === 'wg-show' && key && other.publicKey?.value === key)
+    return isRepeated ? undefined : output
+  }
+
+  if (isLocalOutput(output) && isRepeatedForNode(output, later)) return undefined
+  return isSettingsOutput(output) ? output : reduceClusterOutput(output, later)
+}
+
+/** Checks whether the same command ran on that node later, or whether the node is no longer among the members. */
+function isRepeatedForNode(output: ClusterOutput | SettingsOutput, later: LaterOutput): boolean {
+  const listOutputs = ({ views, settings }: ObservedNode) => [...views.map(view => view.output), ...settings]
+  const getCommand = (each: ClusterOutput | SettingsOutput) =>
+    each.kind === 'nodetool-get' ? each.settings[0]?.name.value : each.kind
+
+  const node = later.nodes.find(each => listOutputs(each).includes(output))
+  const repeated = (node ? listOutputs(node) : []).filter(other => later.outputs.includes(other))
+  const isGone = later.outputs.some(isMemberList) && !repeated.some(isMemberList)
+  return isGone || repeated.some(other => getCommand(other) === getCommand(output))
+}
+
+function reduceClusterOutput(output: ClusterOutput, later: LaterOutput): ClusterOutput | undefined {
+  const laterOutputs = later.outputs.filter(other => 'keyspaces' in other)
+  const repeated = new Set(laterOutputs.flatMap(({ keyspaces }) => keyspaces.map(({ name }) => name.value)))
+  const keyspaces = laterOutputs.some(listsAllKeyspaces)
+    ? []
+    : output.keyspaces.filter(({ name }) => !repeated.has(name.value))
+
+  const laterLists = laterOutputs.filter(isMemberList)
+  if (output.kind === 'keyspaces' || laterLists.length === 0) {
+    if (keyspaces.length === output.keyspaces.length) return output
+    return keyspaces.length + output.nodes.length > 0 ? { ...output, keyspaces } : undefined
+  }
+
+  // The members that remain still show whose output this is.
+  const members = later.nodes.filter(({ views }) => views.some(view => laterLists.includes(view.output)))
+  const remaining = new Set(members.flatMap(({ views }) => views.map(({ record }) => record)))
+  const nodes = output.nodes.filter(record => remaining.has(record)).map(keepIdentity)
+  const { span, isIncomplete, mayBeIncomplete, hasOpenEnd, host, timing, clusterName, partitioner } = output
+  const rest = { span, isIncomplete, mayBeIncomplete, hasOpenEnd, host, timing, clusterName, partitioner, keyspaces }
+  if (!isMemberList(output)) return isLocalOutput(output) ? { ...rest, kind: output.kind, nodes } : output
+
+  // Tokens move only with the members.
+  const hasTokens = ({ nodes }: ClusterOutput) => nodes.some(({ tokens }) => tokens?.length)
+  const hasSameMembers = nodes.length === output.nodes.length && nodes.length === members.length
+  if (hasSameMembers && hasTokens(output) && !laterLists.some(hasTokens)) return { ...rest, kind: output.kind, nodes }
+  return keyspaces.length > 0 ? { ...rest, kind: 'keyspaces', nodes } : undefined
+}
+
+/** Leaves out the state, place and load of a node. */
+function keepIdentity({ span, address, hostName, port, hostId, isLocal, tokens }: NodeRecord): NodeRecord {
+  return { span, address, hostName, port, hostId, tokens, ...(isLocal && { isLocal }) }
+}

@@ -1,0 +1,28 @@
+/** Tells the workspaces of a session when saved output was written, and whether it is new or modified in Git. */
+
+import { memoize } from '../core/cache/memoize.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
+import type { FileState } from '../core/workspace/workspace-options.ts'
+import type { LanguageServerSession } from './session-state.ts'
+import { pathToUri } from './uri-paths.ts'
+
+interface Answer {
+  readonly state: FileState | undefined
+  readonly askedAt: number
+}
+
+/** A commit loads the base again, so the answers last as long as that. */
+const getAnswers = memoize((_base: NonNullable<LanguageServerSession['base']>) => new WeakMap<SourceFile, Answer>())
+
+/** Git runs only once the client compares with a revision, which it does not do in an untrusted workspace. */
+export function getFileState({ base, host, roots }: LanguageServerSession, file: SourceFile): FileState | undefined {
+  const uri = pathToUri(roots, file.path)
+  if (!base?.commits || uri === undefined) return undefined
+
+  const answers = getAnswers(base)
+  if (!answers.has(file)) answers.set(file, { state: host.getFileState?.(uri, file.text), askedAt: Date.now() })
+
+  // The file grows older while the editor stays open.
+  const { state, askedAt } = answers.get(file)!
+  return state && { ...state, ageSeconds: state.ageSeconds + (Date.now() - askedAt) / 1000 }
+}
