@@ -42,15 +42,15 @@ function missingWays(line, files) {
     files.flatMap(({ text }) => [...text.matchAll(/@Command\(\s*name\s*=\s*"(\w+)"/g)].map(match => match[1])),
   )
   const has = way => commands.has(way.split(' ')[1])
-  return Object.keys(settingActivationOverrides).flatMap(name => {
-    const { command } = findSettingNameInSeries(line, name) === undefined ? {} : getSettingActivation(line, name)
-    const ways = command?.call.replace(' or ', ' or nodetool ').split(' or ') ?? []
+  return Object.keys(settingNeeds).flatMap(name => {
+    const command = findSettingNameInSeries(line, name) === undefined ? undefined : findLiveCommand(line, name)
+    const ways = [command?.set, command?.off, command?.get].filter(Boolean).map(way => `nodetool ${way}`)
     return ways.filter(way => !has(way)).map(way => `${line}: ${name} is not changed by ${way}`)
   })
 }
 
-const { settingActivationOverrides } = await loadSources('server/src/core/catalog/setting-activation-table.ts')
-const { getSettingActivation } = await loadSources('server/src/core/catalog/setting-activation.ts')
+const { settingNeeds } = await loadSources('server/src/core/catalog/setting-needs-table.ts')
+const { findLiveCommand } = await loadSources('server/src/core/catalog/setting-needs.ts')
 const { findSettingNameInSeries } = await loadSources('server/src/core/catalog/settings-catalog.ts')
 const wrongWays = []
 const { allRules } = await loadSources('server/src/core/rules/all-rules.ts')

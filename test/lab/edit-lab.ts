@@ -6,7 +6,7 @@
 import { execFileSync } from 'node:child_process'
 import { rmSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import type { PlanReport } from '../../server/src/core/plans/plan-report.ts'
+import type { PlanReport } from '../../server/src/cli/print-json.ts'
 import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
 import { createRepository } from '../e2e/repository.ts'
 import { createClusterState } from '../unit/plans/plan-fixtures.ts'

@@ -66,7 +66,7 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
   const failsRun = ({ severity }: Finding) => meetsSeverityThreshold(severity, failOn)
   const shown = { ...report, added: revealFindings(report.added, failsRun) }
   const body = isSilent ? '' : printInFormat({ report: shown, base, missing, format, verbose }, formatPath, host)
-  const text = body + printPlanCommand(shown, values, positionals)
+  const text = body + printPlanCommand(shown, values, positionals, host)
   // The github format consists of workflow commands, and escapes the text inside them.
   const safeText = format === 'github' ? text : escapeCiCommands(text)
   const writeFailed = writeReport(safeText, values['output-file'], host)
@@ -78,14 +78,24 @@ export async function runDiffCommand(argv: readonly string[], host: CliHost): Pr
 
 /** A help that names `foretell plan` lacks the base and the folder, and is not shown if its finding is folded. */
 function printPlanCommand(
-  { added }: ChangeReport,
+  { added, changes }: ChangeReport,
   { base, format }: CliCommandOptions<'diff'>,
   paths: readonly string[],
+  host: CliHost,
 ): string {
-  const words = [...(base === undefined ? [] : [`--base ${quoteShellWord(base)}`]), ...paths.map(quoteShellWord)]
+  // Whoever reads a pull request has its branch, which may lack later commits of the base.
+  const isBranchPoint = format === 'markdown' && base !== undefined && !base.includes('...') && !host.isFolder?.(base)
+  const words = [
+    ...(base === undefined ? [] : [`--base ${quoteShellWord(isBranchPoint ? `${base}...` : base)}`]),
+    ...paths.map(quoteShellWord),
+  ]
+
+  const offers = added.filter(({ plan }) => plan?.isTyped)
+  const hasProcedure =
+    changes.some(({ action }) => action.kind === 'procedure') && added.every(({ severity }) => severity !== 'error')
   const isNeeded =
     (format === 'pretty' || format === 'markdown') &&
-    added.some(({ plan, causedBy }) => plan?.isTyped && (words.length > 0 || causedBy))
+    (offers.length > 0 ? words.length > 0 || offers.some(({ causedBy }) => causedBy) : hasProcedure)
   return isNeeded
     ? `\nTo get the steps of this edit, run ${code(escapeControlCharacters(['foretell plan', ...words].join(' ')))}.\n`
     : ''

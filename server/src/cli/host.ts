@@ -152,6 +152,8 @@ export interface CommitHistory {
 export interface ComparisonCliHosts {
   /** The commit of a base that is a Git revision. */
   readonly commit?: string
+  /** Checks whether that commit is no ancestor of HEAD. */
+  isBesideHead?(): boolean
   readonly before: CliHost
   readonly after: CliHost
   /** Files of the revision whose contents are unavailable. Neither they nor their current versions can be assessed. */

@@ -21,6 +21,8 @@ export interface Revisions {
   readonly missing: readonly FileAccessError[]
   /** Names the base even after further commits. */
   readonly lastingName: string
+  /** Checks whether the base is a commit that HEAD does not have. */
+  isBaseBesideHead(): boolean
   /** Yields the base, and then the revision before each commit that changed a file that Foretell reads. */
   walkBack(): Iterable<Revision>
   /** Says why `walkBack` has ended, if that may hide steps. `hasBegun` is set if it has passed one. */
@@ -90,6 +92,7 @@ export function loadRevisions(
       hiddenEdits: hosts.hiddenEdits?.map(({ path, cause }) => ({ path: toRootRelative(path), cause })),
     },
     missing: hosts.missing.map(({ path, reason }) => ({ path: host.formatPath(folder, path), reason })),
+    isBaseBesideHead: () => given.base !== undefined && hosts.isBesideHead?.() === true,
     lastingName: hosts.commit?.slice(0, 12) ?? baseName,
     ...createHistory(base, { open, isRead }, hosts.after),
     loadHead: () => (baseName === 'HEAD' ? base : open('HEAD')),

@@ -1,16 +1,18 @@
 /** `foretell plan`: generates the steps of a procedure or of the user's edit, and simulates each step. */
 
-import { type EditPlanOptions, planEdit } from '../core/change-review/edit-plan/plan-edit.ts'
+import { formatWithoutBaseNotes } from '../core/change-review/change-groups.ts'
+import type { EditPlanOptions } from '../core/change-review/edit-plan/edit-plan-options.ts'
+import { type EditAnswer, planEdit } from '../core/change-review/edit-plan/plan-edit.ts'
 import { type ResumedPlan, resumePlan } from '../core/change-review/edit-plan/resume-plan.ts'
-import { quoteShellWord } from '../core/format/escape.ts'
-import { joinSentences } from '../core/format/message-template.ts'
+import type { Result } from '../core/control-flow/result.ts'
+import { escapeControlCharacters, quoteShellWord } from '../core/format/escape.ts'
+import { code, joinSentences } from '../core/format/message-template.ts'
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import { findNamedRequest, generateNamedPlan, type NamedPlanRequest } from '../core/plans/named-plan.ts'
-import type { Plan } from '../core/plans/plan.ts'
-import { describePlanError } from '../core/plans/plan-error.ts'
+import { isSimulated } from '../core/plans/plan.ts'
+import { describePlanError, type PlanError } from '../core/plans/plan-error.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage } from '../core/plans/plan-page.ts'
-import { buildEmptyPlanReport, buildPlanReport } from '../core/plans/plan-report.ts'
 import { describeMissingCluster, renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { type CliCommandOptions, parseCliArguments } from './arguments.ts'
@@ -18,9 +20,9 @@ import { getCoverageStatus, printCoverage } from './coverage.ts'
 import type { CliHost } from './host.ts'
 import { loadRevisions, type Revisions } from './load-revisions.ts'
 import { type LoadedWorkspace, loadWorkspace, selectClusters } from './load-workspace.ts'
-import { printReportJson } from './print-json.ts'
+import { printStop } from './print-changes.ts'
+import { planToJson, printReportJson } from './print-json.ts'
 import { printPlan } from './print-plan.ts'
-import { printProse } from './print-prose.ts'
 import { createTerminalLayout } from './terminal-text.ts'
 import { requireOk, UsageError } from './usage.ts'
 import { writeNextStep } from './write-step.ts'
@@ -58,21 +60,38 @@ function planOwnEdit(path: string | undefined, values: Options, host: CliHost): 
     base: `--base ${quoteShellWord(revisions.lastingName)}`,
     isBaseGiven: values.base !== undefined,
   }
-  const result = requireOk(planEdit(base.snapshot, current.snapshot, { ...getEditOptions(values, host), again }))
-  if (result.kind === 'plan') return printResult(result.plan, current, values, host)
-
-  const text = joinSentences(
-    result.text,
-    result.isIdle && `Foretell compared the files in this folder with ${base.name}.`,
-    result.isIdle && 'For edits that are committed but not deployed, name the deployed revision with `--base`.',
-    result.isIdle && 'To plan a change before you edit, name a procedure from `foretell plan --help`.',
+  const answer = requirePlan(
+    planEdit(base.snapshot, current.snapshot, { ...getEditOptions(revisions, values, host), again }),
   )
-  const report = { ...buildEmptyPlanReport(text), coverage: current.snapshot.coverage }
-  host.write(values.format === 'json' ? `${printReportJson(report, current.formatPath)}\n` : printProse(text, host))
-  return getStatus(current, values)
+  const hints = [
+    `Foretell compared the files with ${base.name}.`,
+    'For edits that are committed but not deployed, name the deployed revision with `--base`.',
+    'To plan a change before you edit, name a procedure from `foretell plan --help`.',
+  ]
+  const notes = [
+    ...(answer.isIdle ? [joinSentences(...hints)] : []),
+    ...formatWithoutBaseNotes(answer.report, current.formatPath),
+  ]
+  return printAnswer(addNotes(answer, notes, describeSideBase(revisions)), current, values, host)
 }
 
-const getEditOptions = ({ cluster }: Options, host: CliHost): EditPlanOptions => ({ cluster, today: host.today() })
+function requirePlan<T>(result: Result<T, PlanError>, notes: readonly string[] = []): T {
+  if (result.ok) return result.value
+  throw new UsageError(joinSentences(describePlanError(result.error, 'flags'), ...notes))
+}
+
+const getEditOptions = ({ base, facts }: Revisions, { cluster }: Options, host: CliHost): EditPlanOptions => ({
+  cluster,
+  facts,
+  baseName: base.name,
+  today: host.today(),
+})
+
+/** Such a plan would also undo the commits that only the base has. */
+const describeSideBase = ({ base, isBaseBesideHead }: Revisions): string | undefined =>
+  isBaseBesideHead()
+    ? `${base.name} has commits that your branch lacks, so this plan also undoes them. For only your own edits, use ${code(`--base ${quoteShellWord(`${base.name}...`)}`)}.`
+    : undefined
 
 function requireRevisions(path: string | undefined, values: Options, host: CliHost): Revisions {
   const revisions = loadRevisions(path, { ...values, forgivesHead: true }, host)
@@ -90,14 +109,18 @@ function requireRevisions(path: string | undefined, values: Options, host: CliHo
 function planProcedure(named: NamedPlanRequest, path: string | undefined, values: Options, host: CliHost): number {
   const needsGit = values.write || values.base !== undefined
   const revisions = needsGit ? requireRevisions(path, values, host) : findRevisions(path, values, host)
-  const { plan: started, notes } = findStartedPlan(named, revisions, values, host)
+  const { answer: started, notes } = findStartedPlan(named, revisions, values, host)
 
   const folder = revisions?.current ?? loadWorkspace({ ...values, paths: path === undefined ? [] : [path] }, host)
-  const plan = addNotes(started ?? planFromFiles(named, folder, values, notes), notes)
-  if (!revisions || !values.write) return printResult(plan, folder, values, host)
+  const answer = addNotes(
+    started ?? planFromFiles(named, folder, values, notes),
+    notes,
+    revisions && describeSideBase(revisions),
+  )
+  if (!revisions || !values.write) return printAnswer(answer, folder, values, host)
 
-  const written = writeNextStep(plan, { ...named, cluster: values.cluster }, revisions, host)
-  const status = printResult(written.plan, folder, values, host)
+  const written = writeNextStep(answer.plans[0]!, { ...named, cluster: values.cluster }, revisions, host)
+  const status = printAnswer({ ...answer, plans: [written.plan] }, folder, values, host)
   // The message comes last, because a plan is longer than the screen.
   if (values.format === 'pretty') host.write(`\n${written.message}`)
   else host.writeStderr(written.message)
@@ -118,19 +141,16 @@ function findStartedPlan(
   revisions: Revisions | undefined,
   values: Options,
   host: CliHost,
-): Pick<ResumedPlan, 'plan' | 'notes'> {
-  if (!revisions) return { plan: undefined, notes: [] }
+): ResumedPlan {
+  if (!revisions) return { answer: undefined, notes: [] }
   const { base, current, walkBack, describeLimit } = revisions
-  const options = getEditOptions(values, host)
+  const options = getEditOptions(revisions, values, host)
+  if (values.base !== undefined)
+    return { answer: requirePlan(planEdit(base.snapshot, current.snapshot, { ...options, named })), notes: [] }
 
-  if (values.base !== undefined) {
-    const result = requireOk(planEdit(base.snapshot, current.snapshot, { ...options, named }))
-    return { plan: result.kind === 'plan' ? result.plan : undefined, notes: [] }
-  }
-
-  const { plan, notes } = resumePlan(named, current.snapshot, walkBack(), options)
-  const limit = describeLimit(plan !== undefined)
-  return { plan, notes: limit === undefined ? notes : [...notes, limit] }
+  const { answer, notes } = resumePlan(named, current.snapshot, walkBack(), options)
+  const limit = describeLimit(answer !== undefined)
+  return { answer, notes: limit === undefined ? notes : [...notes, limit] }
 }
 
 function planFromFiles(
@@ -138,37 +158,62 @@ function planFromFiles(
   folder: LoadedWorkspace,
   values: Options,
   notes: readonly string[],
-): Plan {
+): PlanAnswer {
   const { snapshot, formatPath } = folder
   selectClusters(snapshot.clusters, values.cluster)
   if (snapshot.clusters.length === 0)
     throw new UsageError(describeMissingCluster(mapCoveragePaths(snapshot.coverage, formatPath)))
 
-  const plan = generateNamedPlan(named, snapshot, values.cluster)
-  if (!plan.ok) throw new UsageError(joinSentences(describePlanError(plan.error, 'flags'), ...notes))
-  return plan.value
+  return { plans: [requirePlan(generateNamedPlan(named, snapshot, values.cluster), notes)] }
 }
 
-function addNotes(plan: Plan, notes: readonly string[]): Plan {
-  if (notes.length === 0) return plan
-  const { states = [], lines = [] } = plan.progress ?? {}
-  return { ...plan, progress: { states, lines: [...lines, ...notes.map(text => ({ kind: 'to do', text }) as const)] } }
+/** Without a `report`, the plan is for files that do not have its edits. */
+type PlanAnswer = Pick<EditAnswer, 'plans'> & Partial<EditAnswer>
+
+/** Adds lines to the summary of the first plan. The `warning` comes before all others. */
+function addNotes(answer: PlanAnswer, notes: readonly string[], warning: string | undefined): PlanAnswer {
+  if (notes.length === 0 && warning === undefined) return answer
+  const plan = answer.plans[0]!
+  const lines = [
+    ...(warning === undefined ? [] : [{ kind: 'bad', text: warning } as const]),
+    ...(plan.progress?.lines ?? []),
+    ...notes.map(text => ({ kind: 'to do', text }) as const),
+  ]
+  return { ...answer, plans: answer.plans.with(0, { ...plan, progress: { states: [], ...plan.progress, lines } }) }
 }
 
-function printResult(plan: Plan, folder: LoadedWorkspace, values: Options, host: CliHost): number {
-  const { snapshot, formatPath } = folder
-  const { format } = values
-  const buildPage = () => buildPlanPage(plan, { isVerbose: values.verbose === true })
-  const coverage = mapCoveragePaths(snapshot.coverage, formatPath)
+function printAnswer(answer: PlanAnswer, folder: LoadedWorkspace, values: Options, host: CliHost): number {
+  const { plans, report, fails } = answer
+  const { snapshot, formatPath, incomplete } = folder
+  const coverage = report?.coverage ?? snapshot.coverage
+
+  if (values.format === 'json')
+    host.write(`${printReportJson(planToJson(plans, report?.added ?? [], coverage), formatPath)}\n`)
+  else host.write(printText(answer, folder, values, host))
+
+  if (incomplete) return 2
+  return fails ? 1 : getCoverageStatus(coverage, values['require-complete'])
+}
+
+function printText(
+  { plans, report, stopping = [] }: PlanAnswer,
+  folder: LoadedWorkspace,
+  values: Options,
+  host: CliHost,
+): string {
+  const { snapshot, formatPath, root } = folder
+  const isVerbose = values.verbose === true
   const layout = createTerminalLayout(host.terminal)
 
-  if (format === 'json')
-    host.write(`${printReportJson({ ...buildPlanReport(plan), coverage: snapshot.coverage }, formatPath)}\n`)
-  else if (format === 'markdown') host.write(renderPlanMarkdown(buildPage()) + renderCoverageMarkdown(coverage))
-  else host.write(printPlan(buildPage(), layout) + printCoverage(coverage, layout))
+  // A simulation also rests on the files that the edit leaves alone.
+  const gaps = report && !plans.some(isSimulated) ? report.touched : (report?.coverage ?? snapshot.coverage)
+  const coverage = mapCoveragePaths(gaps, formatPath)
+  const place = root === '' ? [] : [`The paths in this plan start at ${escapeControlCharacters(formatPath(''))}.`]
+  const pages = plans.map(plan =>
+    buildPlanPage({ ...plan, notes: [...plan.notes, ...(plan.steps.length > 0 ? place : [])] }, { isVerbose }),
+  )
 
-  return getStatus(folder, values)
+  if (values.format === 'markdown') return pages.map(renderPlanMarkdown).join('\n') + renderCoverageMarkdown(coverage)
+  if (report && stopping.length > 0) return printStop({ report, stopping }, formatPath, layout, isVerbose)
+  return pages.map(page => printPlan(page, layout)).join('\n') + printCoverage(coverage, layout)
 }
-
-const getStatus = ({ incomplete, snapshot }: LoadedWorkspace, values: Options): number =>
-  incomplete ? 2 : getCoverageStatus(snapshot.coverage, values['require-complete'])

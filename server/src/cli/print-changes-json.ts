@@ -1,8 +1,8 @@
 /** JSON output of `foretell diff`, version 1. Scripts rely on this format, so any change to it needs a new version. */
 
-import { formatLiveCommand } from '../core/catalog/setting-activation.ts'
+import { getCommand, type ReviewedChange } from '../core/change-review/change-actions.ts'
 import type { ChangeReport } from '../core/change-review/change-report.ts'
-import type { RevisionChange } from '../core/changes/change.ts'
+import { omitUndefined } from '../core/collections/omit-undefined.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
 import type { FileAccessError } from './host.ts'
@@ -49,8 +49,8 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
   }
 }
 
-function changeToJson(change: RevisionChange, formatPath: DiffOutputContext['formatPath']) {
-  const { kind, nodes, key, before = null, after = null, takesEffect, command, override, steps, span, side } = change
+function changeToJson(change: ReviewedChange, formatPath: DiffOutputContext['formatPath']) {
+  const { kind, nodes, key, before = null, after = null, takesEffect, action, override, steps, span, side } = change
   return {
     kind,
     nodes: nodes.map(({ name }) => name),
@@ -58,7 +58,8 @@ function changeToJson(change: RevisionChange, formatPath: DiffOutputContext['for
     before,
     after,
     takesEffect,
-    ...(command === undefined ? {} : { command: formatLiveCommand(command) }),
+    action: action.kind,
+    ...omitUndefined({ command: getCommand(change), procedure: action.kind === 'procedure' ? action.name : undefined }),
     ...(override === undefined ? {} : { override }),
     ...(steps === undefined ? {} : { steps }),
     file: formatPath(span.file.path),

@@ -3,12 +3,14 @@
 import {
   type ChangeGroup,
   type ChangeReportRow,
+  describeStop,
   describeStreamedAmount,
   formatWithoutBaseNotes,
   groupChanges,
   summarizeChangeReport,
 } from '../core/change-review/change-groups.ts'
 import type { ChangeReport } from '../core/change-review/change-report.ts'
+import type { EditAnswer } from '../core/change-review/edit-plan/plan-edit.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { code } from '../core/format/message-template.ts'
@@ -30,15 +32,13 @@ export function printChanges(
   verbose: boolean,
 ): string {
   const { paint } = layout
-  const formatLocation = (span: Span) =>
-    replaceControlCharacters(
-      `${escapeControlCharacters(formatPath(span.file.path))}:${offsetToPosition(span.file, span.start).line + 1}`,
-    )
   const rowLayout = { ...layout, width: layout.width - 2 }
   const printGroup = ({ title, rows }: ChangeGroup): string[] => [
     '',
     paint.bold(title),
-    ...rows.flatMap(row => printRow(row, formatLocation(row.span), rowLayout, verbose)).map(line => `  ${line}`),
+    ...rows
+      .flatMap(row => printRow(row, formatLocation(row.span, formatPath), rowLayout, verbose))
+      .map(line => `  ${line}`),
   ]
 
   const hidesDetails = !verbose && report.added.some(({ detail }) => detail !== '')
@@ -54,6 +54,34 @@ export function printChanges(
     ].flatMap(note => ['', ...wordWrap(note, layout.width)]),
   ]
   return `${lines.join('\n')}\n${printCoverage(mapCoveragePaths(verbose ? report.coverage : report.touched, formatPath), layout, listAllEditsCommand)}`
+}
+
+const formatLocation = ({ file, start }: Span, formatPath: (path: string) => string): string =>
+  replaceControlCharacters(
+    `${escapeControlCharacters(formatPath(file.path))}:${offsetToPosition(file, start).line + 1}`,
+  )
+
+/** Prints the errors that leave an edit without a plan. */
+export function printStop(
+  { report, stopping: errors }: Pick<EditAnswer, 'report' | 'stopping'>,
+  formatPath: (path: string) => string,
+  layout: TerminalLayout,
+  verbose: boolean,
+): string {
+  const rowLayout = { ...layout, width: layout.width - 2 }
+  const rows = (verbose ? errors : foldConsequences(errors)).flatMap(finding =>
+    printRow(
+      { finding, text: finding.headline, span: finding.span },
+      formatLocation(finding.span, formatPath),
+      rowLayout,
+      verbose,
+    ),
+  )
+  const headline = wordWrap(
+    replaceControlCharacters(escapeControlCharacters(describeStop(report, errors))),
+    layout.width,
+  )
+  return `${[...headline.map(line => layout.paint.bold(line)), ...rows.map(line => `  ${line}`)].join('\n')}\n`
 }
 
 function printRow(

@@ -6,6 +6,8 @@ import { stringifyCiSafeJson } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { getRuleDocsLocation } from '../core/help/documentation-url.ts'
 import type { QueryCount } from '../core/model/client/checked-statements.ts'
+import type { PrintablePlan } from '../core/plans/plan.ts'
+import { buildPlansReport } from '../core/plans/plan-report.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { reportRemedy } from '../core/remedies/reported-remedies.ts'
 import type { FirstStart } from '../core/reports/first-start.ts'
@@ -148,4 +150,11 @@ export function printReportJson(report: unknown, formatPath: (path: string) => s
   return stringifyCiSafeJson(report, (key, value) =>
     key === 'file' && typeof value === 'string' ? formatPath(value) : value,
   )
+}
+
+export type PlanReport = ReturnType<typeof planToJson>
+
+/** `findings` are those that the edit brings. Paths are left as they are. */
+export function planToJson(plans: readonly PrintablePlan[], findings: readonly Finding[], coverage: Coverage) {
+  return { ...buildPlansReport(plans), findings: findingsToJson(findings, path => path), coverage }
 }

@@ -6,14 +6,22 @@ const labelWidth = 9
 const margin = '  '
 
 export function printPlan(page: PlanPage, layout: TerminalLayout): string {
+  const isNote = page.steps.length === 0 && page.summary.every(({ kind }) => kind === 'to do')
+  const lines = isNote
+    ? wrapProse(page.summary.map(({ text }) => text).join(' '), layout.width)
+    : printPage(page, layout)
+  return `${lines.join('\n')}\n`
+}
+
+function printPage(page: PlanPage, layout: TerminalLayout): readonly string[] {
   const { title, summary, outline, rationale, notes, steps } = page
   const { paint, width } = layout
   const symbols = { good: paint.green('✓'), bad: paint.red('✗'), unknown: paint.blue('?'), 'to do': paint.cyan('→') }
-  const lines = wrapProse(title, width).map(line => paint.bold(line))
+  const lines = steps.length > 0 ? wrapProse(title, width).map(line => paint.bold(line)) : []
   const printItem = (symbol: string, text: string) =>
     lines.push(...wrapProse(text, width - 2).map((line, index) => `${index === 0 ? symbol : ' '} ${line}`))
   for (const { kind, text } of summary) printItem(symbols[kind], text)
-  lines.push('', ...wrapProse(outline, width))
+  if (outline !== '') lines.push(...(summary.length > 0 ? [''] : []), ...wrapProse(outline, width))
   if (steps.length > 1)
     for (const [index, { title, problem }] of steps.entries())
       printItem(problem ? symbols[problem] : ' ', `${index + 1}. ${title}`)
@@ -25,7 +33,7 @@ export function printPlan(page: PlanPage, layout: TerminalLayout): string {
     if (step.problem) lines.push(`${lines.pop()} ${symbols[step.problem]}`)
     lines.push(...printStepLines(step, layout))
   }
-  return `${lines.join('\n')}\n`
+  return lines
 }
 
 /** A blank line keeps the undo apart from what to run. */

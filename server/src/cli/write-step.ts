@@ -7,7 +7,7 @@ import { joinSentences, msg } from '../core/format/message-template.ts'
 import { formatList } from '../core/format/text-format.ts'
 import { formatNames } from '../core/plans/name-lists.ts'
 import type { NamedPlanRequest } from '../core/plans/named-plan.ts'
-import { hasEdits, type Plan } from '../core/plans/plan.ts'
+import { hasEdits, type PrintablePlan } from '../core/plans/plan.ts'
 import { isFreeOfSecrets } from '../core/plans/plan-report.ts'
 import { listPlaceholders } from '../core/plans/plan-summary.ts'
 import { isSecretName } from '../core/source/redact-secrets.ts'
@@ -22,11 +22,11 @@ import { UsageError } from './usage.ts'
 
 /** Returns the plan with the step marked as made, and a message. Throws a UsageError if it writes nothing. */
 export function writeNextStep(
-  plan: Plan,
+  plan: PrintablePlan,
   { cluster, ...named }: NamedPlanRequest & { readonly cluster: string | undefined },
   revisions: Revisions,
   host: CliHost,
-): { readonly plan: Plan; readonly message: string } {
+): { readonly plan: PrintablePlan; readonly message: string } {
   const addsSecret = requireCommitted(revisions)
   const next = draftNextStep(plan, named, revisions.current.snapshot, cluster)
   if (!next.ok) throw refuse(next.error)
@@ -39,7 +39,7 @@ export function writeNextStep(
   )
   const written = describeWritten(next.value, !marked.includes('open'), addsSecret, revisions)
   return {
-    plan: { ...plan, progress: { lines, states: marked } },
+    plan: { ...plan, progress: { ...plan.progress, lines, states: marked, isNamed: true } },
     message: printProse(written, host) + printEarlierCommands(plan, index, host),
   }
 }
@@ -137,7 +137,7 @@ function describeWritten(
   )
 }
 
-function printEarlierCommands({ steps }: Plan, index: number, host: CliHost): string {
+function printEarlierCommands({ steps }: PrintablePlan, index: number, host: CliHost): string {
   // The commands of the previous edit come after that edit, so they may be the very ones that have not run.
   const first = Math.max(
     0,

@@ -5,7 +5,7 @@
  * Every report is what the command line prints with `--format json`.
  */
 
-import { buildCheckReport, type CheckReport } from '../cli/print-json.ts'
+import { buildCheckReport, type CheckReport, type PlanReport, planToJson } from '../cli/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import { lazy } from '../core/cache/memoize.ts'
 import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
@@ -13,8 +13,8 @@ import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { planEdit } from '../core/change-review/edit-plan/plan-edit.ts'
 import type { Result } from '../core/control-flow/result.ts'
 import { sketchCluster, sketchScenario } from '../core/new-cluster/sketch.ts'
-import { findNamedRequest } from '../core/plans/named-plan.ts'
-import { buildEmptyPlanReport, buildPlanReport, type PlanReport } from '../core/plans/plan-report.ts'
+import { findNamedRequest, generateNamedPlan } from '../core/plans/named-plan.ts'
+import { describePlanError } from '../core/plans/plan-error.ts'
 import type { PlanOptions } from '../core/plans/plan-request.ts'
 import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { renderMarkdown } from '../core/reports/document.ts'
@@ -195,11 +195,16 @@ function plan(
 ): PlanReport {
   if (!base && procedure === undefined) throw new RangeError('A plan needs option base or procedure.')
   const named = procedure === undefined ? undefined : unwrap(findNamedRequest(procedure, options))
-  const deployed = base ? createSnapshot([...base].map(removeByteOrderMark)) : snapshot
+  const deployed = base && createSnapshot([...base].map(removeByteOrderMark))
 
-  const result = unwrap(planEdit(deployed, snapshot, { named, cluster, today: date }))
-  const report = result.kind === 'plan' ? buildPlanReport(result.plan) : buildEmptyPlanReport(result.text)
-  return { ...report, coverage: snapshot.coverage }
+  const result = deployed
+    ? planEdit(deployed, snapshot, { named, cluster, today: date })
+    : generateNamedPlan(named!, snapshot, cluster)
+  if (!result.ok) throw new RangeError(describePlanError(result.error, 'flags'))
+  const { value } = result
+  return 'plans' in value
+    ? planToJson(value.plans, value.report.added, value.report.coverage)
+    : planToJson([value], [], snapshot.coverage)
 }
 
 function requireUndeployed(snapshot: Snapshot, cluster: string | undefined): UndeployedStatement {

@@ -3,7 +3,7 @@
 import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
 import type { LruCache } from '../core/cache/lru-cache.ts'
 import { type FilledValues, fillValues } from '../core/format/fill-values.ts'
-import type { Plan, PlannedFileChange, PlannedStep } from '../core/plans/plan.ts'
+import type { PlannedFileChange, PlannedStep, PrintablePlan } from '../core/plans/plan.ts'
 import { replaceChangedLines } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { PlanResponse } from './plan-requests.ts'
@@ -27,7 +27,7 @@ export interface EditTarget {
 }
 
 /** Lists the edits that are left to make, for each step. */
-export function listStepEdits({ steps, progress }: Plan): readonly StepEdits[] {
+export function listStepEdits({ steps, progress }: PrintablePlan): readonly StepEdits[] {
   const { states = [], lines = [] } = progress ?? {}
   const isDone = (index: number) => states[index] === 'made' || states[index] === 'overtaken'
   const hasWrongEdit = lines.some(({ kind }) => kind === 'bad')

@@ -1,6 +1,6 @@
 /** Test helpers that edit the files of `foretell new` as a person would, and read the plan of the edit. */
 import { expect } from 'vitest'
-import type { PlanReport } from '../../../server/src/core/plans/plan-report.ts'
+import type { PlanReport } from '../../../server/src/cli/print-json.ts'
 import { createKey, type Repository } from './repository.ts'
 
 export const yamls = /cassandra\.yaml$/

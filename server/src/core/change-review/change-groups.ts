@@ -4,8 +4,7 @@
  * with its old and new value.
  */
 
-import type { LiveCommand } from '../catalog/setting-activation.ts'
-import { type ChangeEffect, changeEffects, type RevisionChange } from '../changes/change.ts'
+import { type ChangeEffect, changeEffects } from '../changes/change.ts'
 import { isMeshChange } from '../changes/mesh-changes.ts'
 import type { MovedData } from '../changes/moved-data.ts'
 import { groupBy } from '../collections/group-by.ts'
@@ -23,6 +22,7 @@ import { type Severity, severities } from '../rules/rule.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
+import { describeAction, type ReviewedChange } from './change-actions.ts'
 import type { ChangeReport } from './change-report.ts'
 
 export interface ChangeReportRow {
@@ -69,7 +69,7 @@ const severitiesWithoutFinding: { readonly [K in ChangeGroup['kind']]?: Severity
  * severity, the findings that no change explains come last.
  */
 export function groupChanges({ changes, added }: ChangeReport): readonly ChangeGroup[] {
-  const reported = new Set<RevisionChange>()
+  const reported = new Set<ReviewedChange>()
   const groups = new Map<ChangeEffect | 'state', ChangeReportRow[]>(
     [...changeEffects, 'state' as const].map(key => [key, []]),
   )
@@ -96,8 +96,8 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
 
     const group = chooseGroup(finding, related[0])
     for (const change of related) if (isReplaceable(change, finding, group)) reported.add(change)
-    const command = group === 'live' && related[0]?.kind === 'setting' ? related[0].command : undefined
-    const note = command !== undefined && { note: describeLiveCommand(command) }
+    const action = group === 'live' && related[0]?.kind === 'setting' ? describeAction(related[0]) : undefined
+    const note = action !== undefined && { note: action }
     groups.get(group)!.push({ finding, text: finding.headline, span: finding.span, ...note })
   }
 
@@ -106,7 +106,12 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
   const unreported = groupBy(mergeClusters(changes.filter(change => !reported.has(change))), change =>
     isMeshChange(change)
       ? change.steps
-      : JSON.stringify([change.takesEffect, getSection(change), change.nodes.map(({ name }) => name)]),
+      : JSON.stringify([
+          change.takesEffect,
+          describeAction(change),
+          getSection(change),
+          change.nodes.map(({ name }) => name),
+        ]),
   )
   for (const similar of unreported.values()) {
     const { takesEffect, span, steps } = similar[0]!
@@ -119,12 +124,22 @@ export function groupChanges({ changes, added }: ChangeReport): readonly ChangeG
 }
 
 /** One edit of a shared file changes each cluster that uses it. */
-function mergeClusters(changes: readonly RevisionChange[]): readonly RevisionChange[] {
+function mergeClusters(changes: readonly ReviewedChange[]): readonly ReviewedChange[] {
   const alike = groupBy(changes, change => {
     const { kind, key, before, after, takesEffect, description, steps, span } = change
     return isMeshChange(change)
       ? change
-      : JSON.stringify([kind, key, before, after, takesEffect, description, steps, getLineKey(span)])
+      : JSON.stringify([
+          kind,
+          key,
+          before,
+          after,
+          takesEffect,
+          describeAction(change),
+          description,
+          steps,
+          getLineKey(span),
+        ])
   })
   return [...alike.values()].map(group => ({ ...group[0]!, nodes: group.flatMap(({ nodes }) => nodes) }))
 }
@@ -134,7 +149,7 @@ function mergeClusters(changes: readonly RevisionChange[]): readonly RevisionCha
  * view does not say that every node will build it. The steps of a tunnel edit give way to an error, and to a change
  * rule that gives its own order.
  */
-function isReplaceable(change: RevisionChange, { severity }: Finding, group: ChangeGroup['kind']): boolean {
+function isReplaceable(change: ReviewedChange, { severity }: Finding, group: ChangeGroup['kind']): boolean {
   if (isMeshChange(change)) return change.hostChanges.length <= 1 && (severity === 'error' || group !== 'state')
 
   const { steps, kind } = change
@@ -161,7 +176,7 @@ function getTitle(kind: ChangeGroup['kind'], rows: readonly ChangeReportRow[]): 
   return kind === 'refused' && isImmediate ? 'Will be rejected' : groupTitles[kind]
 }
 
-const sectionNames: { readonly [K in RevisionChange['kind']]?: string } = {
+const sectionNames: { readonly [K in ReviewedChange['kind']]?: string } = {
   wireguard: 'WireGuard settings',
   'java-option': 'JVM options',
 }
@@ -170,7 +185,7 @@ const sectionNames: { readonly [K in RevisionChange['kind']]?: string } = {
  * Returns the top-level setting that contains a change, or the program that the change configures. Any other change is
  * its own section.
  */
-const getSection = ({ kind, key, description = '' }: RevisionChange) =>
+const getSection = ({ kind, key, description = '' }: ReviewedChange) =>
   kind === 'setting' ? key.split('.')[0]! : (sectionNames[kind] ?? `${kind} ${key} ${description}`)
 
 function refersToNode({ rule, occurrences }: Finding, node: Node): boolean {
@@ -205,7 +220,7 @@ const groupsByRule: Readonly<Record<string, ChangeGroup['kind']>> = {
   'change/ttl-shortened': 'loses-data',
 }
 
-function chooseGroup({ rule, effect, severity }: Finding, change: RevisionChange | undefined): ChangeEffect | 'state' {
+function chooseGroup({ rule, effect, severity }: Finding, change: ReviewedChange | undefined): ChangeEffect | 'state' {
   if (effect === 'refuses') return 'refused'
   if (!rule.startsWith('change/')) return 'state'
   if (effect === 'loses-data') return 'loses-data'
@@ -226,22 +241,20 @@ function getLineKey(span: Span): string {
  * Describes changes to one section on the same nodes. A single change is described in full, and several are listed by
  * name.
  */
-function describeChanges(changes: readonly RevisionChange[]): string {
-  const [first] = changes as readonly [RevisionChange]
-  if (changes.length === 1 || first.description !== undefined) return describeChange(first)
+function describeChanges(changes: readonly ReviewedChange[]): string {
+  const [first] = changes as readonly [ReviewedChange]
+  if (changes.length === 1 || first.description !== undefined)
+    return joinSentences(describeChange(first), describeAction(first))
   const names = changes.map(({ kind, key }) => (kind === 'setting' ? key.slice(key.indexOf('.') + 1) : key))
-  return msg`Changes to ${getSection(first)}${formatOnNodes(first)}: ${names}.`
+  return joinSentences(msg`Changes to ${getSection(first)}${formatOnNodes(first)}: ${names}.`, describeAction(first))
 }
 
-const formatOnNodes = ({ nodes }: RevisionChange): string => (nodes.length > 0 ? msg` on [node|nodes] ${nodes}` : '')
+const formatOnNodes = ({ nodes }: ReviewedChange): string => (nodes.length > 0 ? msg` on [node|nodes] ${nodes}` : '')
 
-/**
- * Describes one change, such as `max_hint_window: 3h → 30m on db1 and 5 more`, with the command that applies it sooner.
- */
-function describeChange(change: RevisionChange): string {
-  const { kind, key, before, after, command, description } = change
-  const liveHint = kind === 'setting' && command !== undefined && describeLiveCommand(command)
-  if (description !== undefined) return joinSentences(description, liveHint)
+/** Describes one change, such as `max_hint_window: 3h → 30m on db1 and 5 more`. */
+export function describeChange(change: ReviewedChange): string {
+  const { kind, key, before, after, description } = change
+  if (description !== undefined) return description
   switch (kind) {
     case 'node-added':
       return `Node ${key} will join the cluster.`
@@ -254,11 +267,11 @@ function describeChange(change: RevisionChange): string {
     case 'replication':
       return `Keyspace ${code(key)} will have RF ${after}. It had RF ${before}.`
     default:
-      return joinSentences(describeValueChange(change), command !== undefined && describeLiveCommand(command))
+      return describeValueChange(change)
   }
 }
 
-function describeValueChange(change: RevisionChange): string {
+function describeValueChange(change: ReviewedChange): string {
   const { kind, before, after } = change
   const [subject, onNodes] = [formatChangeKey(change), formatOnNodes(change)]
   if (before === after) return `${subject} changes${onNodes}. The values are not shown.`
@@ -269,13 +282,8 @@ function describeValueChange(change: RevisionChange): string {
   return `${subject}: ${before ?? 'not set'} → ${after ?? 'not set'}${onNodes}.`
 }
 
-function formatChangeKey({ kind, key }: RevisionChange): string {
+function formatChangeKey({ kind, key }: ReviewedChange): string {
   return kind === 'release' ? 'Cassandra version' : key
-}
-
-function describeLiveCommand({ tool, call, unit }: LiveCommand): string {
-  const action = tool === 'jmx' ? `call ${code(call)} over JMX` : `use ${code(call)}${unit ? ` (in ${unit})` : ''}`
-  return `To apply the change without a restart, ${action} on each node.`
 }
 
 /** Returns true if the report has no changes or findings. Parts of the edit may still not have been analyzed. */
@@ -304,6 +312,8 @@ export function summarizeChangeReport(report: ChangeReport): string {
   if (procedures.some(({ isOutOfOrder }) => isOutOfOrder))
     return 'This edit skips or combines steps that must be done in order.'
   if (warnings > 0) return msg`This edit causes ${warnings} new [warning|warnings].`
+  if (report.changes.some(({ action }) => action.kind === 'manual'))
+    return 'Foretell knows no safe way to apply a part of this edit.'
   if (isEmptyChangeReport(report))
     return formatAllClear({ kind: 'no-changes', isPartial: report.withoutBase.length > 0 }, report.touched)
   const regressions = summarizeToleranceChanges(resilience).filter(({ isRegression }) => isRegression)
@@ -313,6 +323,10 @@ export function summarizeChangeReport(report: ChangeReport): string {
     ? 'After this edit, the cluster will tolerate fewer failures.'
     : formatAllClear({ kind: 'no-new-findings' }, report.touched)
 }
+
+/** Says that errors leave the edit without a plan. */
+export const describeStop = (report: ChangeReport, errors: readonly Finding[]): string =>
+  joinSentences(summarizeChangeReport({ ...report, added: errors }), 'There are no steps until that is fixed.')
 
 /** Names the files that could not be compared, in one line. */
 export function formatWithoutBaseNotes(

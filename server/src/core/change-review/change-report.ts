@@ -4,7 +4,6 @@
  * that has to move.
  */
 
-import type { RevisionChange } from '../changes/change.ts'
 import { computeMovedData, type MovedData } from '../changes/moved-data.ts'
 import { listResilienceChanges, type ResilienceChange } from '../changes/resilience-changes.ts'
 import { runToCompletion, type Task } from '../control-flow/task.ts'
@@ -16,6 +15,7 @@ import { type Coverage, createCoverage } from '../source/not-analyzed.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
 import { copyLineEnds, copyScriptBases } from '../workspace/align-revisions.ts'
 import { listSavedOutputPaths, type Snapshot } from '../workspace/snapshot.ts'
+import type { ReviewedChange } from './change-actions.ts'
 import { computeEditCoverage, selectTouchedGaps } from './coverage/edit-coverage.ts'
 import {
   type ComparisonFacts,
@@ -23,10 +23,12 @@ import {
   type FileWithoutBase,
   listUncomparedFiles,
 } from './coverage/unreadable-bases.ts'
-import { reviewRevisions } from './review-revisions.ts'
+import { type RevisionReview, reviewRevisions } from './review-revisions.ts'
 
 export interface ChangeReport {
-  readonly changes: readonly RevisionChange[]
+  readonly changes: readonly ReviewedChange[]
+  /** What was compared, and the changes of each cluster. A plan puts those in order. */
+  readonly review: Pick<RevisionReview, 'aligned' | 'byCluster' | 'comparison'>
   readonly added: readonly Finding[]
   readonly fixed: readonly Finding[]
   readonly resilience: readonly ResilienceChange[]
@@ -71,6 +73,7 @@ export function* buildChangeReportTask(
   const gaps = computeEditCoverage(review, before, after).notAnalyzed
   const coverage = createCoverage([...edits, ...gaps.filter(gap => !edits.some(({ file }) => file === gap.file))])
   return {
+    review,
     changes: changes.map(change => ({ ...change, span: resolveOrigin(change.span) })),
     added: added.map(finding => {
       const effect = getEffectOnRunningNode(finding)

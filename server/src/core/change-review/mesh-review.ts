@@ -8,12 +8,13 @@ import { unique } from '../collections/lists.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatNames } from '../plans/name-lists.ts'
-import { listTunnelSteps } from './tunnel-steps.ts'
+import { listTunnelSteps } from '../plans/tunnel-steps.ts'
+import type { ReviewedChange } from './change-actions.ts'
 
-export function addTunnelSteps(changes: readonly RevisionChange[]): readonly RevisionChange[] {
-  const completed = new Map<RevisionChange, RevisionChange>()
+export function addTunnelSteps(changes: readonly ReviewedChange[]): readonly ReviewedChange[] {
+  const completed = new Map<RevisionChange, ReviewedChange>()
   for (const batch of groupBy(changes.filter(isMeshChange), getBatch).values()) {
-    const steps = listTunnelSteps(batch)
+    const steps = listTunnelSteps(batch).flatMap(({ text }) => text ?? [])
     const description = describeHosts(batch.flatMap(({ hostChanges }) => hostChanges))
     for (const change of batch) completed.set(change, { ...change, steps, ...(description && { description }) })
   }

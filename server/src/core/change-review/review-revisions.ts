@@ -3,9 +3,8 @@
  * of order becomes a finding, and a new version comes with its upgrade steps.
  */
 
-import type { RevisionChange } from '../changes/change.ts'
 import type { ChangedCluster, MisorderedProcedure } from '../changes/comparison.ts'
-import { listClusterChanges, listRevisionChanges } from '../changes/list-changes.ts'
+import { type ClusterChanges, listChangesByCluster, listClusterChanges, sortChanges } from '../changes/list-changes.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import { listResilienceChanges } from '../changes/resilience-changes.ts'
 import { listSettingChanges } from '../changes/setting-changes.ts'
@@ -19,6 +18,7 @@ import { markNewKeyspaces } from '../workspace/new-keyspaces.ts'
 import { markOldStatements } from '../workspace/old-statements.ts'
 import { markPassingFindings } from '../workspace/passing-findings.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
+import { addActions, type ReviewedChange } from './change-actions.ts'
 import { addTunnelSteps } from './mesh-review.ts'
 import { describeSeedChange } from './seed-change.ts'
 import { markStoppedScripts } from './stopped-scripts.ts'
@@ -27,7 +27,8 @@ import { addUpgradeSteps } from './upgrade-change.ts'
 export interface RevisionReview extends RevisionComparison {
   /** The snapshots that were compared. A file that is unreadable in one revision is unreadable in both of these. */
   readonly aligned: BeforeAfter<Snapshot>
-  readonly changes: readonly RevisionChange[]
+  readonly changes: readonly ReviewedChange[]
+  readonly byCluster: readonly ClusterChanges<ReviewedChange>[]
   readonly procedures: readonly RecognizedProcedure[]
 }
 
@@ -78,14 +79,18 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
 
   yield 'checking the changes'
   const compared = compareRevisions(before, after, today, { ...comparison, clusters })
-  const changes = addTunnelSteps(listRevisionChanges(comparison)).map(change =>
-    describeSeedChange(addUpgradeSteps(change, comparison), comparison),
-  )
+  const byCluster = listChangesByCluster(comparison).map(({ cluster, changes }) => {
+    const described = addTunnelSteps(addActions(changes, comparison)).map(change =>
+      describeSeedChange(addUpgradeSteps(change, comparison), comparison),
+    )
+    return { cluster, changes: markStoppedScripts(described, compared.added) }
+  })
   const added = markNewKeyspaces(markOldStatements(compared.added, comparison), comparison)
   return {
     ...compared,
     added: markPassingFindings(added, procedures.flat(), after),
-    changes: markStoppedScripts(changes, compared.added),
+    changes: sortChanges(byCluster),
+    byCluster,
     procedures: procedures.flat(),
     aligned: { before, after },
   }

@@ -1,13 +1,13 @@
 /** Completes the change of a seed list with the seeds that come and go. */
 
-import type { RevisionChange } from '../changes/change.ts'
 import type { ModelComparison } from '../changes/comparison.ts'
 import { listSeedTexts } from '../changes/setting-changes.ts'
 import { msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import type { Node } from '../model/node/node.ts'
+import type { ReviewedChange } from './change-actions.ts'
 
-export function describeSeedChange(change: RevisionChange, { clusters, templates }: ModelComparison): RevisionChange {
+export function describeSeedChange(change: ReviewedChange, { clusters, templates }: ModelComparison): ReviewedChange {
   if (change.kind !== 'setting' || change.key !== 'seed_provider') return change
   const cluster = clusters.find(({ after }) => after.nodes.includes(change.nodes[0]!))
   const pair = (cluster?.nodes ?? templates).find(({ after }) => after === change.nodes[0])

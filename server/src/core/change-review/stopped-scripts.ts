@@ -1,7 +1,8 @@
 /** A statement is not called applicable if a finding says that the migration tool skips or fails on its script. */
 
-import type { ChangeEffect, RevisionChange } from '../changes/change.ts'
+import type { ChangeEffect } from '../changes/change.ts'
 import type { Finding } from '../findings/finding.ts'
+import type { ReviewedChange } from './change-actions.ts'
 
 const effectsByRule: Readonly<Record<string, ChangeEffect>> = {
   'change/migration-out-of-order': 'ignored',
@@ -11,15 +12,16 @@ const effectsByRule: Readonly<Record<string, ChangeEffect>> = {
 
 /** Such a change also gets the place of its finding, which then stands for it in the text. */
 export function markStoppedScripts(
-  changes: readonly RevisionChange[],
+  changes: readonly ReviewedChange[],
   added: readonly Finding[],
-): readonly RevisionChange[] {
+): readonly ReviewedChange[] {
   const stopping = added.filter(({ rule }) => effectsByRule[rule]).flatMap(({ occurrences }) => occurrences)
   const byPath = new Map(stopping.map(finding => [finding.span.file.path, finding]))
   return changes.map(change => {
     const finding = change.takesEffect === 'live' ? byPath.get(change.span.file.path) : undefined
     if (!finding) return change
-    const { command: _, ...rest } = change
-    return { ...rest, takesEffect: effectsByRule[finding.rule]!, otherSpans: [{ span: finding.span, side: 'after' }] }
+    const takesEffect = effectsByRule[finding.rule]!
+    const action = takesEffect === 'refused' ? ({ kind: 'refused' } as const) : change.action
+    return { ...change, takesEffect, action, otherSpans: [{ span: finding.span, side: 'after' }] }
   })
 }

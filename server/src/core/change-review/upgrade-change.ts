@@ -1,16 +1,16 @@
 /** Completes the change of a Cassandra version with the steps of the upgrade and the defaults that change with it. */
 
 import { findIntermediateSeries } from '../catalog/upgrade-path.ts'
-import type { RevisionChange } from '../changes/change.ts'
 import type { ModelComparison } from '../changes/comparison.ts'
 import { listChangedDefaults } from '../changes/setting-changes.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { isOlderVersion, listUpgradeSteps } from '../rules/shared/upgrade-requirements.ts'
+import type { ReviewedChange } from './change-actions.ts'
 
 const maxListedDefaults = 6
 
-export function addUpgradeSteps(change: RevisionChange, { clusters }: ModelComparison): RevisionChange {
+export function addUpgradeSteps(change: ReviewedChange, { clusters }: ModelComparison): ReviewedChange {
   if (change.kind !== 'release') return change
   const cluster = clusters.find(({ after }) => after.nodes.includes(change.nodes[0]!))
   const pair = cluster?.nodes.find(({ after }) => after === change.nodes[0])

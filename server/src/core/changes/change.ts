@@ -4,11 +4,11 @@
  * from them.
  */
 
-import type { LiveCommand } from '../catalog/setting-activation.ts'
 import type { Node } from '../model/node/node.ts'
 import type { Span } from '../source/span.ts'
 import type { SchemaObjectKind } from '../syntax/cql/schema-operations.ts'
 import type { EditedSpan } from './edited-span.ts'
+import type { SchemaChange } from './schema/schema-change.ts'
 
 /**
  * The ways in which a change takes effect, most severe first:
@@ -71,14 +71,14 @@ export interface RevisionChange {
   /** The nodes in the new revision, or in the old revision if they were removed. */
   readonly nodes: readonly Node[]
   readonly key: string
-  /** For WireGuard, the `key` without its interface and peer: a setting, or `peer` for a whole section. */
+  /** The `key` without its client, or its interface and peer: a setting, or `peer` for a whole section. */
   readonly option?: string
   /** The value for display. Undefined if it is absent, secret or unknown. */
   readonly before: string | undefined
   readonly after: string | undefined
   readonly takesEffect: ChangeEffect
-  /** The command that applies the change without a restart, such as `nodetool setmaxhintwindow`. */
-  readonly command?: LiveCommand
+  /** What a statement does to the schema. */
+  readonly schemaChange?: SchemaChange
   /** The option that would let the node start anyway. */
   readonly override?: string
   readonly span: Span

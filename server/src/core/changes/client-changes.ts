@@ -87,6 +87,7 @@ export function listClientChanges({ before, after }: BeforeAfter<Client>): reado
       {
         ...createChange(after, `${key} changes from ${oldText} to ${newText}`),
         key: `${after.name} ${key}`,
+        option: key,
         before: oldText === 'not set' ? undefined : oldText,
         after: newText === 'not set' ? undefined : newText,
         span: newSettings.get(key)?.spans[0] ?? after.span,

@@ -5,7 +5,8 @@
 
 import { memoize } from '../cache/memoize.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
-import { getSettingActivation, type SettingActivation } from '../catalog/setting-activation.ts'
+import { getSettingNeed } from '../catalog/setting-needs.ts'
+import { groupBy } from '../collections/group-by.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Node } from '../model/node/node.ts'
 import { listStatedValues } from '../project-config/read-stated-facts.ts'
@@ -22,9 +23,7 @@ import {
   listResourceChanges,
   listZoneChanges,
 } from './deployment/list-deployment-changes.ts'
-import { isOperatorManaged } from './deployment/match-operators.ts'
 import { listOverriddenNodes } from './deployment/operator-changes.ts'
-import { keepsStorage } from './deployment/storage-changes.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
 import { matchByKeys } from './match-by-keys.ts'
 import { mergeIdenticalChanges } from './merge-changes.ts'
@@ -33,23 +32,52 @@ import type { ModelRevision } from './model-revision.ts'
 import { listJvmOptionChanges } from './option-changes.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from './saved-state.ts'
 import { listSchemaChanges } from './schema/list-schema-changes.ts'
+import { listSchemaOnlyClusters } from './schema-only-clusters.ts'
 import { listSettingChanges, type SettingChange } from './setting-changes.ts'
 import { getVersionSpan } from './version-changes.ts'
 
-/** Lists all changes, most severe first. Changes with the same effect are in file order. */
-export const listRevisionChanges: (comparison: ModelComparison) => readonly RevisionChange[] = memoize(comparison => {
+/** The changes of one cluster, or those that belong to none. */
+export interface ClusterChanges<Change extends RevisionChange = RevisionChange> {
+  readonly cluster: ChangedCluster | undefined
+  readonly changes: readonly Change[]
+}
+
+/** A schema that several clusters share has the same changes in each. */
+export const listChangesByCluster: (comparison: ModelComparison) => readonly ClusterChanges[] = memoize(comparison => {
   const { clusters, templates, outsideClusters } = comparison
-  const changes = removeRepeatedSchemaChanges([
-    ...clusters.flatMap(listClusterChanges),
-    ...clusters.flatMap(listChangesOfClients),
+  const schemaOnly = listSchemaOnlyClusters(comparison)
+  const findOwner = ({ key, span }: RevisionChange) =>
+    schemaOnly.find(({ after }) => after.schemas.some(({ file }) => file.path === span.file.path)) ??
+    schemaOnly.find(({ before }) => before.keyspaces.some(({ name }) => name === key))
+  const schemas = groupBy(listSchemaChanges(outsideClusters), findOwner)
+
+  const others = [
     ...mergeIdenticalChanges(templates.flatMap(pair => listNodeChanges(pair, undefined))),
     ...mergeIdenticalChanges(listResourceChanges(outsideClusters)),
-    ...listSchemaChanges(outsideClusters),
+    ...(schemas.get(undefined) ?? []),
     ...listStatedChanges(comparison),
     ...listMeshChanges(matchStandaloneInterfaces(comparison)),
-  ])
-  return changeEffects.flatMap(effect => changes.filter(change => change.takesEffect === effect))
+  ]
+  return [
+    ...clusters.map(cluster => ({
+      cluster,
+      changes: [...listClusterChanges(cluster), ...listChangesOfClients(cluster)],
+    })),
+    ...schemaOnly.map(cluster => ({
+      cluster,
+      changes: [...(schemas.get(cluster) ?? []), ...cluster.clients.flatMap(listClientChanges)],
+    })),
+    { cluster: undefined, changes: others },
+  ]
 })
+
+/** Lists each change once, most severe first. Changes with the same effect are in file order. */
+export function sortChanges<Change extends RevisionChange>(
+  parts: readonly ClusterChanges<Change>[],
+): readonly Change[] {
+  const changes = removeRepeatedSchemaChanges(parts.flatMap(part => part.changes))
+  return changeEffects.flatMap(effect => changes.filter(change => change.takesEffect === effect))
+}
 
 function listStatedChanges({ before, after }: ModelComparison): readonly RevisionChange[] {
   const list = ({ configs }: ModelRevision) =>
@@ -114,8 +142,7 @@ function listChangesOfClients({ before, after, clients }: ChangedCluster): reado
 
 const operatorSettings: ReadonlySet<string> = new Set(['cluster_name', 'seed_provider', 'num_tokens'])
 
-/** A schema that several clusters share has the same changes in each. */
-function removeRepeatedSchemaChanges(changes: readonly RevisionChange[]): readonly RevisionChange[] {
+function removeRepeatedSchemaChanges<Change extends RevisionChange>(changes: readonly Change[]): readonly Change[] {
   const seen = new Set<string>()
   return changes.filter(({ kind, key, nodes, span, before, after }) => {
     const identity = JSON.stringify([kind, key, before, after, span.file.path, span.start])
@@ -154,15 +181,13 @@ export function findEditedSize({ nodes }: ChangedCluster, node: Node): Span | un
 function listNodeChanges(pair: BeforeAfter<Node>, cluster: Cluster | undefined): readonly RevisionChange[] {
   if (pair.before === pair.after) return []
   const conflicts = findSavedStateConflicts(pair)
-  const settings = listSettingChanges(pair).map(change => {
-    const conflict = conflicts.find(({ fact }) => fact === change.name)
-    const settingChange = toSettingChange(pair.after, change, conflict)
-    // In a container, a new path may lead to the same files.
-    const isDirectory = change.name === 'data_file_directories' || change.name === 'commitlog_directory'
-    return isDirectory && keepsStorage(pair, change.name)
-      ? { ...settingChange, takesEffect: 'restart' as const }
-      : settingChange
-  })
+  const settings = listSettingChanges(pair).map(change =>
+    toSettingChange(
+      pair.after,
+      change,
+      conflicts.find(({ fact }) => fact === change.name),
+    ),
+  )
   const locations = conflicts.flatMap(conflict =>
     conflict.fact === 'datacenter' || conflict.fact === 'rack' ? [toLocationChange(pair.after, conflict)] : [],
   )
@@ -198,31 +223,12 @@ function diffVersion({ before, after }: BeforeAfter<Node>, cluster: Cluster | un
   ]
 }
 
-function toSettingChange(node: Node, change: SettingChange, conflict: SavedStateConflict | undefined): RevisionChange {
-  const activation = getActivationOnNode(node, change.name)
-  return {
-    kind: 'setting',
-    nodes: [node],
-    key: change.name,
-    before: change.before,
-    after: change.after,
-    takesEffect: conflict ? getConflictEffect(conflict) : getSettingEffect(activation, change),
-    ...(activation.command === undefined ? {} : { command: activation.command }),
-    span: change.span,
-    side: change.side,
-  }
-}
-
-/** An operator restarts the pods after every edit of their configuration, so no setting is applied live. */
-function getActivationOnNode(node: Node, name: string): SettingActivation {
-  const activation = getSettingActivation(node.version.series, name)
-  return activation.when === 'live' && isOperatorManaged(node) ? { when: 'restart' } : activation
-}
-
 /** A setting that is checked against the node's saved state has no effect if it does not conflict with that state. */
-function getSettingEffect({ when: effect }: SettingActivation, { becomesUnknown }: SettingChange): ChangeEffect {
-  if (effect !== 'saved') return effect
-  return becomesUnknown ? 'restart' : 'ignored'
+function toSettingChange(node: Node, change: SettingChange, conflict: SavedStateConflict | undefined): RevisionChange {
+  const { name, before, after, span, side, becomesUnknown } = change
+  const usual = getSettingNeed(name).kind === 'saved' && !becomesUnknown ? 'ignored' : 'restart'
+  const takesEffect = conflict ? getConflictEffect(conflict) : usual
+  return { kind: 'setting', nodes: [node], key: name, before, after, takesEffect, span, side }
 }
 
 function getConflictEffect({ reaction }: SavedStateConflict): ChangeEffect {

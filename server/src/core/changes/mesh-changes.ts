@@ -14,7 +14,8 @@ export interface MeshChange extends RevisionChange {
   readonly edits: readonly TunnelEdit[]
 }
 
-export const isMeshChange = (change: RevisionChange): change is MeshChange => change.kind === 'wireguard'
+export const isMeshChange = <Change extends RevisionChange>(change: Change): change is Change & MeshChange =>
+  change.kind === 'wireguard'
 
 export function listMeshChanges(match: MeshMatch): readonly MeshChange[] {
   const byHost = groupBy(listHostChanges(match), host => host.after ?? host.before ?? host.name)

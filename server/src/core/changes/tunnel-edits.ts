@@ -32,6 +32,7 @@ const effectByWireGuardKey: { readonly [K in WireGuardSettingName]?: ChangeEffec
   AllowedIPs: 'ordered',
   Address: 'ordered',
   FwMark: 'live',
+  MTU: 'live',
   PersistentKeepalive: 'live',
 }
 

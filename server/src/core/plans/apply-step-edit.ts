@@ -31,8 +31,10 @@ export interface AppliedStepEdit {
 export function applyStepEdit(
   before: PlanClusterState,
   drafts: FileTextByPath,
-  hosts: readonly NewHost[],
+  requested: readonly NewHost[],
 ): Result<AppliedStepEdit> {
+  const renamed = (before.typed?.change.nodes ?? []).filter(pair => pair.before.name !== pair.after.name)
+  const hosts = [...requested, ...renamed.map(({ after: { name } }) => ({ name, address: '' }))]
   const { contents, versions } = extractVersionEdits(before, drafts)
   const { written, unwritten } = writeToSources(before, contents, hosts, versions.size > 0)
   const files = listFileChanges(before.snapshot, written)
@@ -54,7 +56,11 @@ export function applyStepEdit(
     if (!reference) return []
     return [{ kind: 'add', node, reference, changes: listYamlChanges(reference.yaml!.file, node.yaml!.file.text) }]
   })
-  return ok({ files, pendingEdits: [...additions, ...others.edits, ...edits], after: { snapshot, cluster, overrides } })
+  return ok({
+    files,
+    pendingEdits: [...additions, ...others.edits, ...edits],
+    after: { ...before, snapshot, cluster, overrides },
+  })
 }
 
 /** Separates the drafts that can be written to workspace files from those that cannot. */

@@ -1,16 +1,40 @@
-/** Lists the procedures that an edit may be part of, each with the request that would generate its plan. */
+/**
+ * Lists the procedures that an edit needs, each with the request that generates its plan, and the changes that it puts
+ * in order. `diff` recognizes their steps, and `plan` prints them.
+ */
 
-import { isSeriesBefore } from '../catalog/cassandra-version.ts'
-import { listResizedDatacenters } from '../changes/changed-factors.ts'
+import { memoize } from '../cache/memoize.ts'
+import { listAnyFactorChanges } from '../changes/changed-factors.ts'
+import { matchInterfaces } from '../changes/changed-interfaces.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
+import { findRotationPlan, listHostChanges } from '../changes/host-changes.ts'
+import { listClusterChanges } from '../changes/list-changes.ts'
+import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import { findMissingOption, findPendingReplacement, listEditedReplacements } from '../changes/replacements.ts'
+import { listTunnelEdits } from '../changes/tunnel-edits.ts'
+import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import { type Cluster, hasShownNodes, type Keyspace } from '../model/cluster/cluster.ts'
 import { isNameBeingAdded } from '../model/cluster/marked-new.ts'
 import { getClientEncryption, getInternodeEncryption } from '../model/node/encryption.ts'
 import { getNodeDatacenter, type Node } from '../model/node/node.ts'
 import { getBooleanSetting, getClassSetting, getNumberSetting, getStringSetting } from '../model/node/setting.ts'
+import { formatCassandraVersion } from '../rules/shared/upgrade-requirements.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
+import {
+  type Claim,
+  ofAddress,
+  ofClients,
+  ofJoining,
+  ofKey,
+  ofKeyspaces,
+  ofLeaving,
+  ofMachine,
+  ofResource,
+  ofSettings,
+  ofSystemKeyspaces,
+  ofVersion,
+} from './claims.ts'
 import { isContainer } from './deployed/platform.ts'
 import { sortNaturally } from './name-lists.ts'
 import type { NewHost, PlanRequest } from './procedure.ts'
@@ -20,61 +44,107 @@ export interface CandidateProcedure {
   /** The name of the procedure. */
   readonly name: string
   readonly request: PlanRequest
+  readonly claims: Claim
+  /** Every node of the cluster restarts. */
+  readonly restartsNodes?: boolean
 }
 
-export function listCandidateProcedures(change: ChangedCluster): readonly CandidateProcedure[] {
-  return [
+/** Each procedure may rely on those before it. */
+const safeOrder: readonly string[] = [
+  // Every other procedure needs all nodes up.
+  ...['replace-node', 'remove-node'],
+  // A new node copies the settings of the others, and streams only from nodes of its own version.
+  ...['change-snitch', 'upgrade', 'rotate-key', 'change-address', 'internode-encryption'],
+  ...['client-encryption', 'change-client-port', 'login'],
+  // Nodes come before their replicas, and replicas go before their nodes.
+  ...['change-strategy', 'add-datacenter', 'add-node', 'change-factor', 'remove-datacenter', 'decommission'],
+]
+
+/** They are in a safe order. */
+export const listCandidateProcedures: (change: ChangedCluster) => readonly CandidateProcedure[] = memoize(change =>
+  [
     ...listDatacenterCandidates(change),
     ...listNodeCandidates(change),
     ...listReplicationCandidates(change),
     ...listSettingCandidates(change),
-  ]
-}
+    ...listKeyCandidates(change),
+  ].toSorted((a, b) => safeOrder.indexOf(a.name) - safeOrder.indexOf(b.name)),
+)
 
-export const createCandidate = (name: string, request: Partial<PlanRequest>): CandidateProcedure => ({
+const createCandidate = (
+  name: string,
+  request: Partial<PlanRequest>,
+  ...claims: readonly Claim[]
+): CandidateProcedure => ({
   name,
   request: { hosts: [], ...request },
+  claims: (change, node) => claims.some(claim => claim(change, node)),
 })
 
 const listDatacenterNames = ({ datacenters }: Cluster) => datacenters.map(({ name }) => name as string)
 
-function listDatacenterCandidates({ before, after, added, removed }: ChangedCluster): readonly CandidateProcedure[] {
+function listDatacenterCandidates(change: ChangedCluster): readonly CandidateProcedure[] {
+  const { before, after, added, removed, keyspaces } = change
   const [oldNames, newNames] = [new Set(listDatacenterNames(before)), new Set(listDatacenterNames(after))]
-  const losesAllReplicas = (name: string) =>
-    before.keyspaces.some(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem) &&
-    !after.keyspaces.some(keyspace => (findRfByDatacenter(keyspace)?.get(name) ?? 0) > 0 && !keyspace.isSystem)
-
-  // The edit decides which keyspaces the new datacenter gets.
-  const selectKeyspaces = (datacenter: string): Partial<PlanRequest> => {
-    const names = after.keyspaces.filter(
-      keyspace => !keyspace.isSystem && getRfIn(keyspace, datacenter) > 0 && findKeyspace(before, keyspace.name),
+  const holdsData = (cluster: Cluster, name: string) =>
+    cluster.keyspaces.some(keyspace => getRfIn(keyspace, name) > 0 && !keyspace.isSystem)
+  const losesAllReplicas = (name: string) => holdsData(before, name) && !holdsData(after, name)
+  const inDatacenter = (name: string) =>
+    ofKeyspaces(
+      keyspaces.pairs.filter(pair => getRfIn(pair.before, name) !== getRfIn(pair.after, name)).map(pair => pair.after),
     )
-    return {
-      datacenter,
-      ignoresAssumptions: true,
-      ...(names.length > 0 ? { keyspace: names.map(({ name }) => name).join(',') } : {}),
-    }
-  }
 
+  // A datacenter that is marked as new has its nodes already, and the edit is a later step.
+  const joining = [...newNames].filter(name => !oldNames.has(name) || isNameBeingAdded(before, name))
+  const leaving = [...oldNames].filter(name =>
+    newNames.has(name) ? losesAllReplicas(name) : removed.some(node => getNodeDatacenter(node) === name),
+  )
   return [
-    ...[...newNames]
-      .filter(name => !oldNames.has(name))
-      .map(datacenter =>
-        createCandidate('add-datacenter', {
-          ...selectKeyspaces(datacenter),
-          hosts: listNewHosts(datacenter, added, after),
-        }),
-      ),
-    // Later steps of the same procedure, in which the nodes already exist and the cluster starts to rely on them.
-    ...[...newNames]
-      .filter(name => oldNames.has(name) && isNameBeingAdded(before, name))
-      .map(datacenter => createCandidate('add-datacenter', selectKeyspaces(datacenter))),
-    ...[...oldNames]
-      .filter(name =>
-        newNames.has(name) ? losesAllReplicas(name) : removed.some(node => getNodeDatacenter(node) === name),
+    ...joining.map(datacenter => {
+      const hosts = listNewHosts(datacenter, added, after)
+      const request = { datacenter, hosts, ...selectKeyspaces(change, datacenter) }
+      return createCandidate(
+        'add-datacenter',
+        request,
+        ofJoining(hosts),
+        ofResource(datacenter),
+        inDatacenter(datacenter),
+        ofSystemKeyspaces,
       )
-      .map(datacenter => createCandidate('remove-datacenter', { datacenter })),
+    }),
+    ...(keyspaces.pairs.some(pair => mayBeMisspelled(pair, after)) ? [] : leaving).map(datacenter => {
+      const nodes = removed.filter(node => getNodeDatacenter(node) === datacenter)
+      return createCandidate(
+        'remove-datacenter',
+        { datacenter },
+        ofLeaving(nodes),
+        ofResource(datacenter),
+        inDatacenter(datacenter),
+        ofClients('local-datacenter'),
+      )
+    }),
   ]
+}
+
+/** The edit decides which keyspaces a new datacenter gets, and their RFs. */
+function selectKeyspaces({ before, after }: ChangedCluster, datacenter: string): Partial<PlanRequest> {
+  const keyspaces = after.keyspaces.filter(
+    keyspace => getRfIn(keyspace, datacenter) > 0 && findKeyspace(before, keyspace.name),
+  )
+  const to = joinFactors(keyspaces.map(keyspace => getRfIn(keyspace, datacenter)))
+  return keyspaces.every(({ isSystem }) => isSystem) ? {} : { keyspace: keyspaces.map(({ name }) => name).join(), to }
+}
+
+const joinFactors = (rfs: readonly number[]): string => (unique(rfs).length === 1 ? rfs.slice(0, 1) : rfs).join()
+
+/** Replicas that leave a datacenter for a name without nodes are more likely a slip than the end of that datacenter. */
+function mayBeMisspelled({ before, after }: BeforeAfter<Keyspace>, cluster: Cluster): boolean {
+  const listOnly = (keyspace: Keyspace, other: Keyspace) =>
+    [...(findRfByDatacenter(keyspace)?.keys() ?? [])].filter(
+      name => getRfIn(keyspace, name) > 0 && getRfIn(other, name) === 0,
+    )
+  const hasNodes = (name: string) => cluster.datacenters.some(other => other.name === name && other.nodes.length > 0)
+  return listOnly(before, after).length > 0 && !listOnly(after, before).every(hasNodes)
 }
 
 function listNewHosts(datacenter: string, nodes: readonly Node[], cluster: Cluster): readonly NewHost[] {
@@ -88,7 +158,7 @@ function listNewHosts(datacenter: string, nodes: readonly Node[], cluster: Clust
 }
 
 /** Adds the address at which the peers of a new host call it. */
-export function withEndpoint(host: NewHost, { mesh }: Cluster): NewHost {
+function withEndpoint(host: NewHost, { mesh }: Cluster): NewHost {
   const peers = mesh?.interfaces.flatMap(iface => iface.peers) ?? []
   const endpoint = peers.find(peer => peer.remote?.host.name === host.name && peer.endpoint)?.endpoint?.host
   return { ...host, ...omitUndefined({ endpoint }) }
@@ -107,41 +177,81 @@ function listNodeCandidates(change: ChangedCluster): readonly CandidateProcedure
   )
   const decommissioned = removed.filter(node => newNames.has(getNodeDatacenter(node) ?? ''))
   return [
-    ...grown.map(datacenter =>
-      createCandidate('add-node', { datacenter, hosts: listNewHosts(datacenter, added, after) }),
-    ),
-    ...decommissioned.map(({ name, observed }) =>
-      createCandidate(observed?.state === 'down' ? 'remove-node' : 'decommission', { node: name }),
+    ...grown.map(datacenter => {
+      const hosts = listNewHosts(datacenter, added, after)
+      return createCandidate('add-node', { datacenter, hosts }, ofJoining(hosts))
+    }),
+    ...decommissioned.map(node =>
+      createCandidate(
+        node.observed?.state === 'down' ? 'remove-node' : 'decommission',
+        { node: node.name },
+        ofLeaving([node]),
+      ),
     ),
     ...replacements.flatMap(({ node, dead, obstacle }) => {
-      const to = knownValue(node.addresses.effectiveBroadcast)
-      return obstacle === 'inherited'
-        ? []
-        : createCandidate('replace-node', { node: dead!.name, ...omitUndefined({ to }) })
+      const [from, to] = [dead!, node].map(({ addresses }) => knownValue(addresses.effectiveBroadcast))
+      const request = { node: dead!.name, ...(to !== undefined && to !== from && { to }) }
+      return obstacle === 'inherited' ? [] : createCandidate('replace-node', request, ofMachine(node), ofAddress(node))
     }),
     ...nodePairs.flatMap(pair => {
       const [from, to] = [pair.before, pair.after].map(node => knownValue(node.addresses.effectiveBroadcast))
       const keepsDisk = !findPendingReplacement(change, pair.after) && !findMissingOption(change, pair)
       return from !== undefined && to !== undefined && from !== to && keepsDisk
-        ? [createCandidate('change-address', { node: pair.before.name, to })]
+        ? [createCandidate('change-address', { node: pair.before.name, to }, ofAddress(pair.after))]
         : []
     }),
   ]
 }
 
 /** One plan changes the RF of a keyspace in all its datacenters. */
-function listReplicationCandidates({ keyspaces }: ChangedCluster): readonly CandidateProcedure[] {
-  return keyspaces.pairs
-    .filter(({ after }) => !after.isSystem)
-    .flatMap(pair => {
-      const changes = listResizedDatacenters(pair)
-      if (changes.length === 0) return []
-      return createCandidate('change-factor', {
-        keyspace: pair.after.name,
-        datacenter: changes.map(({ datacenter }) => datacenter).join(),
-        to: changes.map(({ after }) => after).join(),
-      })
-    })
+function listReplicationCandidates({ before, after, keyspaces }: ChangedCluster): readonly CandidateProcedure[] {
+  const toStrategyChange = (keyspace: Keyspace) => {
+    const factors = [...(findRfByDatacenter(keyspace)?.values() ?? [])].filter(rf => rf > 0)
+    const request = { keyspace: keyspace.name, to: String(Math.min(...factors)) }
+    return factors.length > 0 ? [createCandidate('change-strategy', request, ofKeyspaces([keyspace]))] : []
+  }
+  const isRunning = (name: string) => !hasShownNodes(after) || before.datacenters.some(other => other.name === name)
+
+  const changed = keyspaces.pairs.flatMap(pair => {
+    if (mayBeMisspelled(pair, after)) return []
+    if (pair.before.replication.kind === 'simple' && pair.after.replication.kind !== 'simple')
+      return toStrategyChange(pair.after)
+
+    const factors = listAnyFactorChanges(pair).filter(
+      ({ datacenter, after: rf, before: old }) =>
+        rf > 0 && (datacenter === undefined || old > 0 || isRunning(datacenter)),
+    )
+    if (factors.length === 0) return []
+    const datacenter = factors.map(factor => factor.datacenter).join()
+    const request = {
+      keyspace: pair.after.name,
+      ...(datacenter && { datacenter }),
+      to: joinFactors(factors.map(factor => factor.after)),
+    }
+    return createCandidate('change-factor', request, ofKeyspaces([pair.after]))
+  })
+  return [...keyspaces.added.filter(({ isSystem }) => isSystem).flatMap(toStrategyChange), ...changed]
+}
+
+/** Foretell's placeholder stands for a new key too. Another machine in the place of a node has its own procedure. */
+function listKeyCandidates(change: ChangedCluster): readonly CandidateProcedure[] {
+  const match = matchInterfaces(change)
+  const rekeyed = [
+    ...listHostChanges(match).flatMap(host => findRotationPlan(host)?.options.node ?? []),
+    ...listTunnelEdits(match).flatMap(({ change: { option }, peer }) =>
+      option === 'PublicKey' && peer?.after?.section.publicKey.kind === 'unknown'
+        ? (peer.before?.remote?.host.name ?? [])
+        : [],
+    ),
+  ]
+  const isReplaced = (name: string) =>
+    change.nodes.some(
+      pair =>
+        pair.before.name === name && (findMissingOption(change, pair) || findPendingReplacement(change, pair.after)),
+    )
+  return unique(rekeyed)
+    .filter(node => !isReplaced(node))
+    .map(node => createCandidate('rotate-key', { node }, ofKey(node)))
 }
 
 /**
@@ -166,45 +276,40 @@ function listSettingCandidates(change: ChangedCluster): readonly CandidateProced
   const authorizer = findChangedValue(change, node => getClassSetting(node, 'authorizer'))
   const port = findChangedValue(change, node => getNumberSetting(node, 'native_transport_port'))
   const snitch = findChangedValue(change, node => node.snitch)
-  const upgraded = nodes.find(
-    ({ before, after }) => after.version.stated && isSeriesBefore(before.version.series, after.version.series),
-  )
-  const seeds = findReplacedSeeds(nodes)
 
-  // Some edits are later steps of a procedure. A new storage_compatibility_mode continues an upgrade to the version
-  // that the nodes already have, and a change of `optional` alone is a step toward their present encryption mode.
+  // Some edits are steps of a procedure. A new storage_compatibility_mode continues an upgrade to the version that the
+  // nodes already have. Nodes that start to accept TLS are on their way to using it, unless they use it already.
   const mode = findChangedValue(change, node => getStringSetting(node, 'storage_compatibility_mode'))
   const optional = findChangedValue(change, node =>
     getBooleanSetting(node, 'server_encryption_options.optional', false),
   )
-  const [first] = nodes
-  const outboundEncryption = first && knownValue(getInternodeEncryption(first.after))
-  const targetSeries = upgraded?.after.version.series ?? (mode && first?.after.version.series)
+  const [upgraded] = listClusterChanges(change).flatMap(({ kind, nodes }) => (kind === 'release' ? nodes : []))
+  const version = upgraded ? formatCassandraVersion(upgraded.version) : mode && nodes[0]?.after.version.series
+  const outbound = nodes[0] && knownValue(getInternodeEncryption(nodes[0].after))
+  const tlsMode = internode?.to ?? (optional && (outbound === 'none' && optional.to ? 'all' : outbound))
   const enablesAuth = authenticator?.from === 'AllowAllAuthenticator' || authorizer?.from === 'AllowAllAuthorizer'
 
-  return [
-    ...(internode ? [createCandidate('internode-encryption', { to: internode.to })] : []),
-    ...(optional && !internode && outboundEncryption
-      ? [createCandidate('internode-encryption', { to: outboundEncryption })]
-      : []),
-    // Going from `on` to `optional` is a step toward `off`, and going from `off` to `optional` is one toward `on`.
-    ...(clients
-      ? [createCandidate('client-encryption', { to: clients.to === 'off' || clients.from === 'on' ? 'off' : 'on' })]
-      : []),
-    ...(enablesAuth ? [createCandidate('login', {})] : []),
-    ...(port ? [createCandidate('change-client-port', { to: String(port.to) })] : []),
-    ...(snitch ? [createCandidate('change-snitch', { to: snitch.to })] : []),
-    ...(targetSeries ? [createCandidate('upgrade', { to: targetSeries })] : []),
-    ...(seeds ? [createCandidate('change-seeds', { to: seeds })] : []),
+  // Going from `on` to `optional` is a step toward `off`, and going from `off` to `optional` is one toward `on`.
+  const clientMode = clients && (clients.to === 'off' || clients.from === 'on' ? 'off' : 'on')
+  const candidates = [
+    tlsMode && createCandidate('internode-encryption', { to: tlsMode }, ofSettings('server_encryption_options')),
+    clientMode &&
+      createCandidate(
+        'client-encryption',
+        { to: clientMode },
+        ofSettings('client_encryption_options'),
+        ofClients('TLS'),
+      ),
+    enablesAuth && createCandidate('login', {}, ofSettings('authenticator', 'authorizer'), ofClients('credentials')),
+    port &&
+      createCandidate(
+        'change-client-port',
+        { to: String(port.to) },
+        ofSettings('native_transport_port'),
+        ofClients('contact-points'),
+      ),
+    snitch && createCandidate('change-snitch', { to: snitch.to }, ofSettings('endpoint_snitch')),
+    version && createCandidate('upgrade', { to: version }, ofVersion, ofSettings('storage_compatibility_mode')),
   ]
-}
-
-/** Returns the new seed list if it has no seed in common with the old list. */
-function findReplacedSeeds(nodes: ChangedCluster['nodes']): string | undefined {
-  for (const { before, after } of nodes) {
-    const [oldSeeds, newSeeds] = [before, after].map(({ seeds }) => knownValue(seeds)?.map(({ value }) => value.text))
-    if (oldSeeds && newSeeds && newSeeds.length > 0 && !oldSeeds.some(seed => newSeeds.includes(seed)))
-      return newSeeds.join(',')
-  }
-  return undefined
+  return candidates.flatMap(candidate => (candidate ? { ...candidate, restartsNodes: true } : []))
 }

@@ -43,6 +43,7 @@ export function listContactPointSteps({ cluster }: PlanClusterState, { name }: N
   return [
     {
       title: `Give ${formatClients(clients)} another contact point`,
+      purpose: 'clients',
       guarantee: 'as before',
       edit(state) {
         // After an edit that removes the node and skips this step, the client no longer belongs to the cluster.

@@ -16,7 +16,6 @@ import { formatNames, formatNodes } from './name-lists.ts'
 import { nodetoolCommands, quoteCqlName } from './operator-commands.ts'
 import type { PlanRequest, PlanStepAction } from './procedure.ts'
 import { findKeyspace, findRfByDatacenter, getRfIn } from './replication-edits.ts'
-import type { JoinKind } from './stop-joining-node.ts'
 import { describeStreamingRetry } from './stop-joining-node.ts'
 import { describeRebuildRetry } from './streamed-ranges.ts'
 
@@ -192,12 +191,7 @@ export function listRemoveNodeActions(
 }
 
 /** Builds the first start of a node that streams its data, as a new node or in place of a dead one. */
-export function buildStreamingStartAction(
-  cluster: Cluster,
-  node: string,
-  kind: JoinKind,
-  option?: string,
-): PlanStepAction {
+export function buildStreamingStartAction(cluster: Cluster, node: string, option?: string): PlanStepAction {
   const withOption = option === undefined ? '' : ` and the JVM option ${code(option)}`
   return {
     kind: 'do',
@@ -206,6 +200,6 @@ export function buildStreamingStartAction(
       `${code(nodetoolCommands.netstats)} on it shows "Mode: NORMAL".`,
       `On another node, ${code(nodetoolCommands.status)} shows it as UN, with its share of the Load.`,
     ),
-    retry: describeStreamingRetry(cluster, kind),
+    retry: describeStreamingRetry(cluster),
   }
 }

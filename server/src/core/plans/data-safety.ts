@@ -25,6 +25,7 @@ import { authKeyspaceName } from '../model/keyspace/logins.ts'
 import type { PlanClusterState, PlanStepAction } from './procedure.ts'
 import { hasIrreversibleAction, listUndoActions } from './step-actions.ts'
 import { assumeStreamedRanges, checkRebuild, type StreamedRanges, updateStreamedRanges } from './streamed-ranges.ts'
+import { getFormerName } from './typed-edit.ts'
 
 interface StepWithActions {
   readonly actions: readonly PlanStepAction[]
@@ -54,7 +55,7 @@ export function checkDataSafety(
   start: PlanClusterState,
   steps: readonly StepWithActions[],
 ): readonly (readonly string[])[] {
-  const initial = getReplicaLayout(start.cluster)
+  const initial = getLayoutByFormerNames(start)
   let position: Position = {
     series: start.cluster.version.series,
     states: createReplicaStates(initial),
@@ -63,7 +64,7 @@ export function checkDataSafety(
     failures: [],
   }
   const walked = steps.map(({ actions, after }, index): WalkedStep => {
-    const [before, layout] = [position.states.layout, getReplicaLayout(after.cluster)]
+    const [before, layout] = [position.states.layout, getLayoutByFormerNames(after)]
     position = advance(position, layout, actions)
     return { index, actions, before, layout, end: position }
   })
@@ -72,6 +73,13 @@ export function checkDataSafety(
   if (results.some(risks => risks.length > 0)) return results
   const detours = walkDetours(walked)
   return steps.map((_, index) => unique(detours.flatMap(detour => (detour.index === index ? detour.text : []))))
+}
+
+/** A replacement takes over the data of the dead node, under any name. */
+function getLayoutByFormerNames(state: PlanClusterState): ReplicaLayout {
+  const layout = getReplicaLayout(state.cluster)
+  const entries = [...layout.datacenterByNode].map(([name, place]) => [getFormerName(state, name), place] as const)
+  return state.typed ? { ...layout, datacenterByNode: new Map(entries) } : layout
 }
 
 const describeRisks = ({ risks, failures }: Position): readonly string[] => [...describeDataRisks(risks), ...failures]

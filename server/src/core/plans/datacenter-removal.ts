@@ -53,6 +53,7 @@ export function createMoveClientsStep(removal: DatacenterRemoval): PlanStep {
 
   return {
     title: `Move the clients of datacenter ${datacenter} to ${successor}`,
+    purpose: 'clients',
     guarantee: 'as before',
     preconditions: ({ cluster }) => checkSuccessorReplicas(cluster, removal),
     edit(state) {

@@ -5,6 +5,8 @@ export interface EditDescription {
   readonly changes: readonly EditChange[]
   /** Whether Foretell has no text edit for it, so that the editor cannot apply it. */
   readonly isManual: boolean
+  /** It says what to deploy of the user's files, and needs no edit. */
+  readonly isDeployment?: boolean
   /** Set for a new migration, whose `changes` are its statements. */
   readonly migrationPath?: string
 }

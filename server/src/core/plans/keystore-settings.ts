@@ -3,11 +3,16 @@
  * fill in.
  */
 
+import { unique } from '../collections/lists.ts'
 import type { Node } from '../model/node/node.ts'
 import { getSetting, getStringSetting } from '../model/node/setting.ts'
 import { knownValue } from '../source/fact.ts'
 import { isDeploymentDefault } from '../source/rendered-file.ts'
+import { getSpanText } from '../source/span.ts'
 import { isContainer } from './deployed/platform.ts'
+import type { PlanClusterState } from './procedure.ts'
+import { findTypedNode } from './typed-edit.ts'
+import { listYamlChanges } from './yaml-changes.ts'
 
 type StoreKind = 'keystore' | 'truststore'
 
@@ -39,8 +44,28 @@ function breaksOtherSection(node: Node, section: EncryptionSection): boolean {
   )
 }
 
-/** Lists the store settings that the node lacks, as key-value pairs. Passwords are placeholders to fill in. */
-export function listMissingTlsStoreSettings(
+/** The procedures take these through their stages. */
+const stagedKeys: readonly string[] = ['enabled', 'optional', 'internode_encryption']
+
+/** Lists the keys and values that a node needs from its first stage on: those that are typed, and those it lacks. */
+export function listTlsStoreSettings(
+  state: PlanClusterState,
+  node: Node,
+  section: EncryptionSection,
+  stores: readonly StoreKind[],
+): readonly (readonly [string, string])[] {
+  const typed = findTypedNode(state, node.name)
+  const changes = typed && node.yaml ? listYamlChanges(node.yaml.file, typed.yaml!.file.text) : []
+  const values = changes.flatMap(({ to }) => {
+    const [first, key, deeper] = to?.keys ?? []
+    if (first !== section || typeof key !== 'string' || deeper !== undefined || stagedKeys.includes(key)) return []
+    return [[key, to!.text.startsWith('[') ? to!.text : getSpanText(to!.span)] as const]
+  })
+  return [...values, ...listMissingSettings(typed ?? node, section, stores)]
+}
+
+/** Passwords are placeholders to fill in. */
+function listMissingSettings(
   node: Node,
   section: EncryptionSection,
   stores: readonly StoreKind[],
@@ -55,4 +80,28 @@ export function listMissingTlsStoreSettings(
       ...(isSetInFile(node, section, passwordKey) ? [] : [[passwordKey, `\${${passwordKey.toUpperCase()}}`] as const]),
     ]
   })
+}
+
+/** Names the keystore that the user has typed. Each node may have its own. */
+export function describeKeystorePlace(state: PlanClusterState, section: EncryptionSection): string {
+  const paths = unique(
+    state.cluster.nodes.flatMap(({ name }) => {
+      const typed = findTypedNode(state, name)
+      return (typed && knownValue(getStringSetting(typed, `${section}.keystore`))) ?? []
+    }),
+  ).filter(path => path !== defaultKeystorePath)
+  return paths.length === 1
+    ? `at ${paths[0]}`
+    : `at the configured path${paths.length > 1 ? `, such as ${paths[0]}` : ''}`
+}
+
+/** Returns the last value of `optional`. The user's files may have the final mode without it. */
+export function getFinalOptional(
+  state: PlanClusterState,
+  node: Node,
+  section: EncryptionSection,
+  isFinal: (typed: Node) => boolean,
+): string | undefined {
+  const typed = findTypedNode(state, node.name)
+  return typed && isFinal(typed) && !isSetInFile(typed, section, 'optional') ? undefined : 'false'
 }

@@ -136,7 +136,7 @@ function validateHosts(
       `Datacenter ${datacenter} already has data, and its new nodes must stream it.`,
       text`Use ${mentionPlan('add-node')} instead.`,
     )
-  return validateNodeCopyable(state, reference)
+  return validateNodeCopyable(state, reference, hosts)
 }
 
 /**

@@ -7,11 +7,14 @@ import { formatYamlScalar } from '../format/escape.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { listInterfaceSources } from '../model/mesh/mesh-interfaces.ts'
 import { getNodeDatacenter, getNodeFilePaths, type Node } from '../model/node/node.ts'
+import { getBooleanSetting } from '../model/node/setting.ts'
 import { knownValue } from '../source/fact.ts'
 import { baseName, dirName } from '../source/source-file.ts'
 import { removeYamlKey, setYamlValue } from '../syntax/yaml/yaml-edits.ts'
 import { listEditableNodeFiles, type PlanFileDrafts, validateNodesEditable } from './file-drafts.ts'
 import type { NewHost, PlanClusterState } from './procedure.ts'
+import { listSeedNames, writeSeedsOfFile } from './seed-lists.ts'
+import { draftTypedFiles, findTypedNode, getFormerName } from './typed-edit.ts'
 
 export interface NewNode extends NewHost {
   readonly datacenter: string
@@ -23,9 +26,14 @@ export interface NewNode extends NewHost {
 const addressSettings = ['listen_address', 'broadcast_address', 'rpc_address', 'broadcast_rpc_address'] as const
 
 /** Returns an error message if the files of `reference` cannot be copied for a new node. */
-export function validateNodeCopyable(state: PlanClusterState, reference: Node): string | undefined {
+export function validateNodeCopyable(
+  state: PlanClusterState,
+  reference: Node,
+  hosts: readonly NewHost[],
+): string | undefined {
   const problem = validateNodesEditable(state, [reference])
-  if (problem !== undefined || (state.overrides && reference.deployed)) return problem
+  const areTyped = hosts.every(({ name }) => findTypedNode(state, name)?.yamlIsShared === false)
+  if (problem !== undefined || areTyped || (state.overrides && reference.deployed)) return problem
   const { listen, effectiveBroadcast } = reference.addresses
   const advice = 'Write the files of the new nodes yourself, and then run the plan again.'
   if (knownValue(listen) !== knownValue(effectiveBroadcast) || knownValue(listen) === undefined)
@@ -43,7 +51,7 @@ export function validateNodeCopyable(state: PlanClusterState, reference: Node): 
 
 /**
  * Writes the new node's cassandra.yaml, its datacenter and rack, and a copy of every other file that only the reference
- * node uses.
+ * node uses. A node that the user has typed gets its own files instead.
  */
 export function draftNewNodeFiles(
   drafts: PlanFileDrafts,
@@ -51,6 +59,48 @@ export function draftNewNodeFiles(
   reference: Node,
   node: NewNode,
 ): void {
+  const typed = findTypedNode(state, node.name)
+  if (typed) {
+    const path = draftTypedNode(drafts, state, reference, typed)
+    const text = drafts.read(path)
+    const skips = knownValue(getBooleanSetting(typed, 'auto_bootstrap', true)) === false
+    if (skips === node.bootstraps)
+      drafts.write(
+        path,
+        skips ? removeYamlKey(text, ['auto_bootstrap']) : setYamlValue(text, ['auto_bootstrap'], 'false'),
+      )
+  } else copyNodeFiles(drafts, state, reference, node)
+
+  // A topology file lists all nodes, so the new node is added to every copy of it.
+  for (const { topology } of state.cluster.nodes) {
+    if (!topology) continue
+    const text = drafts.read(topology.file.path)
+    const line = `${node.address.replaceAll(':', '\\:')}=${node.datacenter}:${node.rack}\n`
+    if (!text.includes(line)) drafts.write(topology.file.path, `${text}${text.endsWith('\n') ? '' : '\n'}${line}`)
+  }
+}
+
+/** Returns the path of its cassandra.yaml. It starts with the seeds of `reference` if its own have not all joined. */
+export function draftTypedNode(drafts: PlanFileDrafts, state: PlanClusterState, reference: Node, typed: Node): string {
+  const { file } = typed.yaml!
+  const place = { name: typed.name, datacenter: getNodeDatacenter(typed) ?? '' }
+  const path = typed.deployed ? getNewNodeFilePath(reference.yaml!.file.path, reference, place) : file.path
+  if (typed.deployed) drafts.write(path, file.text)
+  else draftTypedFiles(drafts, state, typed)
+
+  const former = getFormerName(state, typed.name)
+  const absent = [
+    typed,
+    ...state.typed!.change.added.filter(node => !state.cluster.nodes.some(({ name }) => name === node.name)),
+  ]
+  const names = new Set(absent.flatMap(listSeedNames))
+  const seeds = knownValue((state.cluster.nodes.find(({ name }) => name === former) ?? reference).seeds)
+  const isEarly = knownValue(typed.seeds)?.some(({ value }) => names.has(value.address ?? value.host))
+  if (isEarly && seeds) writeSeedsOfFile(drafts, path, () => seeds.map(({ value }) => value.text))
+  return path
+}
+
+function copyNodeFiles(drafts: PlanFileDrafts, state: PlanClusterState, reference: Node, node: NewNode): void {
   const sharedPaths = new Set(
     state.cluster.nodes.flatMap(other => (other.name === reference.name ? [] : [...getNodeFilePaths(other)])),
   )
@@ -66,19 +116,12 @@ export function draftNewNodeFiles(
     else if (kind === 'rackdc') drafts.write(newPath, adaptRackdc(text, node))
     else drafts.write(newPath, text)
   }
-  // A topology file lists all nodes, so the new node is added to every copy of it.
-  for (const { topology } of state.cluster.nodes) {
-    if (!topology) continue
-    const text = drafts.read(topology.file.path)
-    const line = `${node.address.replaceAll(':', '\\:')}=${node.datacenter}:${node.rack}\n`
-    if (!text.includes(line)) drafts.write(topology.file.path, `${text}${text.endsWith('\n') ? '' : '\n'}${line}`)
-  }
 }
 
 /**
  * Returns the path of a reference node's file, with the node and datacenter names replaced by those of the new node.
  */
-export function getNewNodeFilePath(path: string, reference: Node, node: NewNode): string {
+export function getNewNodeFilePath(path: string, reference: Node, node: Pick<NewNode, 'name' | 'datacenter'>): string {
   const referenceName = reference.name.slice(reference.name.lastIndexOf('/') + 1)
   const datacenter = getNodeDatacenter(reference)
   const folders = dirName(path)

@@ -5,7 +5,7 @@
 
 import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
-import { formatIpAddress, type IpPrefix, parseIpPrefix } from '../ip/ip-network.ts'
+import { formatIpAddress, type IpPrefix, parseIpAddress, parseIpPrefix } from '../ip/ip-network.ts'
 import type { Mesh, MeshInterface } from '../model/mesh/mesh.ts'
 import { formatNamedPeer, suggestPeerSection } from '../model/mesh/mesh-queries.ts'
 import { formatHostPlaceholder } from '../model/mesh/placeholders.ts'
@@ -111,10 +111,12 @@ interface PeerOptions {
 /** Builds the [Peer] section for a new host, with placeholders for the values that are not known yet. */
 export function buildPeerSection({ name, address, endpoint }: NewHost, options: PeerOptions): readonly string[] {
   const { port, key = formatHostPlaceholder(name, 'PUBLIC_KEY'), routes = [] } = options
-  const endpointHost = endpoint ?? formatHostPlaceholder(name, 'ENDPOINT')
+  const given = endpoint ?? formatHostPlaceholder(name, 'ENDPOINT')
+  const endpointHost = parseIpAddress(given)?.family === 6 ? `[${given}]` : given
+  const hasPort = endpointHost.lastIndexOf(':') > endpointHost.lastIndexOf(']')
   return formatNamedPeer(name, {
     key,
-    endpoint: `${endpointHost.includes(':') ? `[${endpointHost}]` : endpointHost}:${port || defaultListenPort}`,
+    endpoint: hasPort ? endpointHost : `${endpointHost}:${port || defaultListenPort}`,
     routes: [parseIpPrefix(address) ?? [], routes].flat(),
   })
 }
@@ -156,37 +158,49 @@ export function buildTunnelCommands({ cluster }: PlanClusterState, tunnels: NewT
   const iface = peers.find(({ node }) => node?.name === reference.name)
   if (!iface) return []
 
-  const name = quoteShellWord(iface.interfaceName)
-  const newHostsLabel = formatNodes(hosts, 'host')
   const others = cluster.mesh!.interfaces.filter(({ host }) => !hosts.some(other => other.name === host.name))
-  const keyFile = quoteShellWord(findPrivateKeyFile(iface) ?? getUsualKeyFile(iface.interfaceName))
-  const placeholder = code(formatHostPlaceholder(hosts[0]?.name ?? 'HOST', 'PUBLIC_KEY'))
-
   return [
-    {
-      kind: 'run',
-      on: newHostsLabel,
-      // A second run must not replace a key that the peers already have.
-      command: `[ -s ${keyFile} ] || (umask 077; wg genkey > ${keyFile}); wg pubkey < ${keyFile}`,
-      verify: joinSentences(
-        `It prints the public key. Before you deploy the files, put it in place of ${placeholder}${hosts.length > 1 ? ' and so on' : ''}.`,
-        hasInlineKey(iface) && `The private key is in ${keyFile}. Do not commit it unencrypted.`,
-      ),
-      undo: `On ${newHostsLabel}, delete ${keyFile}, unless it existed before this plan.`,
-    },
+    buildKeyAction(iface, hosts, false),
     {
       kind: 'do',
       instruction: `Deploy the WireGuard files to /etc/wireguard, with mode 0600. ${describeDropIns(iface, tunnels.areNodes)}`,
     },
     ...buildTunnelSyncActions(peers, peers.length === others.length ? 'each existing host' : formatHosts(peers)),
     ...hosts.flatMap(({ address }) => listRouteActions(peers, address)),
-    {
-      kind: 'run',
-      on: newHostsLabel,
-      command: formatEnableCommand(iface.interfaceName),
-      verify: describeHandshakeCheck(iface.interfaceName),
-      retry: `On a host without systemd, run ${code(`wg-quick up ${name}`)}, now and at every boot.`,
-      undo: `On ${newHostsLabel}, run ${code(`systemctl disable --now ${formatTunnelUnit(iface.interfaceName)}`)}.`,
-    },
+    buildEnableAction(iface, hosts),
   ]
+}
+
+type Hosts = readonly { readonly name: string }[]
+
+/** `iface` is that of a new host, or its model. If the key `isTyped`, the files of the peers have it already. */
+export function buildKeyAction(iface: MeshInterface, hosts: Hosts, isTyped: boolean): PlanStepAction {
+  const on = formatNodes(hosts, 'host')
+  const keyFile = quoteShellWord(findPrivateKeyFile(iface) ?? getUsualKeyFile(iface.interfaceName))
+  const placeholder = code(formatHostPlaceholder(hosts[0]?.name ?? 'HOST', 'PUBLIC_KEY'))
+  return {
+    kind: 'run',
+    on,
+    // A second run must not replace a key that the peers already have.
+    command: `[ -s ${keyFile} ] || (umask 077; wg genkey > ${keyFile}); wg pubkey < ${keyFile}`,
+    verify: isTyped
+      ? 'It prints the public key that your files have. If not, correct them first.'
+      : joinSentences(
+          `It prints the public key. Before you deploy the files, put it in place of ${placeholder}${hosts.length > 1 ? ' and so on' : ''}.`,
+          hasInlineKey(iface) && `The private key is in ${keyFile}. Do not commit it unencrypted.`,
+        ),
+    undo: `On ${on}, delete ${keyFile}, unless it existed before this plan.`,
+  }
+}
+
+export function buildEnableAction({ interfaceName }: MeshInterface, hosts: Hosts): PlanStepAction {
+  const on = formatNodes(hosts, 'host')
+  return {
+    kind: 'run',
+    on,
+    command: formatEnableCommand(interfaceName),
+    verify: describeHandshakeCheck(interfaceName),
+    retry: `On a host without systemd, run ${code(`wg-quick up ${quoteShellWord(interfaceName)}`)}, now and at every boot.`,
+    undo: `On ${on}, run ${code(`systemctl disable --now ${formatTunnelUnit(interfaceName)}`)}.`,
+  }
 }

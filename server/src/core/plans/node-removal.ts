@@ -9,7 +9,7 @@ import { getNodeDatacenter, getNodeFilePaths, type Node } from '../model/node/no
 import { knownValue } from '../source/fact.ts'
 import { listEditableNodeFiles, type PlanFileDrafts, writeProjectConfig } from './file-drafts.ts'
 import type { PlanClusterState } from './procedure.ts'
-import { chooseSeeds, listSeedNames, writeSeeds } from './seed-lists.ts'
+import { chooseSeeds, findTypedSeeds, listSeedNames, writeSeeds } from './seed-lists.ts'
 
 const createNodeMatcher = (nodes: readonly Node[]) => {
   const names = new Set<string>(nodes.map(({ name }) => name))
@@ -30,7 +30,12 @@ export function removeFromSeedLists(drafts: PlanFileDrafts, state: PlanClusterSt
   const addresses = new Set(leaving.flatMap(listSeedNames))
   const isLeavingSeed = (seed: string) => addresses.has(normalizeIpAddress(seed) ?? seed)
   const datacenters = new Set(leaving.map(getNodeDatacenter))
+  const typed = findTypedSeeds(
+    state,
+    state.cluster.nodes.filter(node => !isLeavingNode(node)),
+  )
   writeSeeds(drafts, state, seeds => {
+    if (typed) return typed
     const kept = seeds.filter(seed => !isLeavingSeed(seed))
     if (kept.length === seeds.length) return seeds
     const candidates = state.cluster.nodes.filter(

@@ -9,12 +9,18 @@ import { code, joinSentences } from '../format/message-template.ts'
 import { renderOn } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
-import type { EditDescription } from './edit-description.ts'
-import { findRecoveryStep, type Plan, type PlannedStep, type PlanSummaryLine, type StepEditState } from './plan.ts'
+import {
+  findRecoveryStep,
+  type PlanSummaryLine,
+  type PrintablePlan,
+  type PrintableStep,
+  type StepEditState,
+} from './plan.ts'
 import { describeOutline, findStepProblem, listSummarizedResults, summarizePlan } from './plan-summary.ts'
 import type { PlanPrecondition } from './procedure.ts'
 import { hasIrreversibleAction } from './step-actions.ts'
 import { describeStepEdits } from './step-edits.ts'
+import { describeClientTolerance, getClientResilienceRows } from './step-tolerance.ts'
 import { buildUndoLines, buildWorkLines, type PlanLine } from './work-lines.ts'
 
 export type { PlanLine }
@@ -40,31 +46,32 @@ export interface PlanPage {
   readonly isVerbose: boolean
 }
 
-export function buildPlanPage(plan: Plan, { isVerbose = false } = {}): PlanPage {
+export function buildPlanPage(plan: PrintablePlan, { isVerbose = false } = {}): PlanPage {
   const edits = describeStepEdits(plan)
   const firstRestart = plan.steps.findIndex(({ actions }) => actions.some(({ kind }) => kind === 'restart'))
   const steps = plan.steps.map((step, index): PlanStepPage => {
     const problem = findStepProblem(step)
-    const state = plan.progress?.states[index] ?? 'open'
+    const state = (plan.progress?.isNamed && plan.progress.states[index]) || 'open'
     return {
       title: step.title + titleSuffixes[state],
       ...(problem && { problem }),
       isIrreversible: hasIrreversibleAction(step.actions),
       lines: [
         ...buildPreconditionLines(plan.steps, index, isVerbose),
-        ...buildWorkLines(
-          step,
-          listOpenEdits(edits[index]!, state),
-          index > firstRestart ? firstRestart + 1 : undefined,
-        ),
-        ...buildResultLines(plan, index),
-        ...(isVerbose || step.hasCaution ? [{ label: 'Risk', kind: 'text', text: step.outOfOrder } as const] : []),
+        ...buildWorkLines(step, edits[index]!, index > firstRestart ? firstRestart + 1 : undefined),
+        ...buildResultLines(plan, index, isVerbose),
+        ...((isVerbose || step.hasCaution) && step.outOfOrder !== ''
+          ? [{ label: 'Risk', kind: 'text', text: step.outOfOrder } as const]
+          : []),
         ...buildUndoLines(step, edits[index]!),
       ],
     }
   })
   return {
-    title: `Cluster ${formatClusterName(plan.cluster)}: ${plan.title.charAt(0).toLowerCase()}${plan.title.slice(1)}`,
+    title:
+      plan.cluster === ''
+        ? plan.title
+        : `Cluster ${formatClusterName(plan.cluster)}: ${plan.title.charAt(0).toLowerCase()}${plan.title.slice(1)}`,
     summary: summarizePlan(plan, edits),
     outline: describeOutline(plan),
     rationale: plan.isRationaleBackground && !isVerbose ? '' : plan.rationale,
@@ -81,12 +88,6 @@ const titleSuffixes: { readonly [S in StepEditState]: string } = {
   overtaken: '',
 }
 
-/** A migration that the files are past would take their replication back. */
-function listOpenEdits(edits: readonly EditDescription[], state: StepEditState): readonly EditDescription[] {
-  if (state === 'made') return [{ where: 'Your files have this edit.', changes: [], isManual: false }]
-  return state === 'overtaken' ? edits.filter(({ migrationPath }) => migrationPath === undefined) : edits
-}
-
 function formatPrecondition({ description, isMet, verifyWith }: PlanPrecondition): string {
   return joinSentences(
     isMet === false && 'Not met:',
@@ -96,7 +97,11 @@ function formatPrecondition({ description, isMet, verifyWith }: PlanPrecondition
 }
 
 /** Lists the preconditions of a step. If it has all the manual checks of an earlier step, it refers to that step. */
-function buildPreconditionLines(steps: readonly PlannedStep[], index: number, isVerbose: boolean): readonly PlanLine[] {
+function buildPreconditionLines(
+  steps: readonly PrintableStep[],
+  index: number,
+  isVerbose: boolean,
+): readonly PlanLine[] {
   const isShown = ({ isMet, verifyWith }: PlanPrecondition) => isVerbose || isMet !== true || verifyWith !== undefined
   const listTexts = (stepIndex: number, status: boolean | undefined) => {
     // These hold until the end of the plan, so only the first step that needs them shows them.
@@ -109,11 +114,18 @@ function buildPreconditionLines(steps: readonly PlannedStep[], index: number, is
     return unique(selected.map(formatPrecondition))
   }
 
+  const listRepeatable = (stepIndex: number) => {
+    const lasting = steps[stepIndex]!.preconditions.filter(({ topic }) =>
+      ['paused-repairs', 'manual-rollout', 'once'].includes(topic ?? ''),
+    )
+    return listTexts(stepIndex, undefined).filter(text => !lasting.map(formatPrecondition).includes(text))
+  }
+
   const earlier = [...steps.keys()].slice(0, index)
   const checks = listTexts(index, undefined)
   const [repeated] = earlier
-    .map(i => ({ number: i + 1, texts: listTexts(i, undefined) }))
-    .filter(({ texts }) => texts.length > 1 && texts.every(text => checks.includes(text)))
+    .map(i => ({ number: i + 1, texts: listRepeatable(i) }))
+    .filter(({ texts }) => texts.join().length > maxRepeatedLength && texts.every(text => checks.includes(text)))
     .sort((a, b) => b.texts.length - a.texts.length)
   const met = listTexts(index, true).filter(text => !earlier.some(i => listTexts(i, true).includes(text)))
 
@@ -147,8 +159,7 @@ function shortenRepeatedLines(steps: readonly PlanStepPage[]): readonly PlanStep
       const first = firstSteps.get(`${label} ${text}`) ?? index + 1
       if (first <= index)
         return isWhole && position > start ? [] : [{ label, kind: 'text', text: `As in step ${first}.` }]
-      // A reference to a step with several such texts would be ambiguous.
-      if (isWhole || alike.length === 1) firstSteps.set(`${label} ${text}`, first)
+      firstSteps.set(`${label} ${text}`, first)
       return [line]
     })
     return { ...step, lines }
@@ -165,19 +176,24 @@ function isWholeBlock(lines: readonly PlanLine[], alike: readonly PlanLine[]): b
 }
 
 /** Lists what the step changes for data and clients, except for what the summary says. */
-function buildResultLines(plan: Plan, index: number): readonly PlanLine[] {
+function buildResultLines(plan: PrintablePlan, index: number, isVerbose: boolean): readonly PlanLine[] {
   const step = plan.steps[index]!
-  const { tolerance, guarantee, dataRisks, isUnchanged } = step.result
+  const { tolerance, guarantee, dataRisks } = step.result
   // The simulated tolerance counts dead nodes as up, so it holds only once they are replaced or removed.
-  const recovery = findRecoveryStep(plan)?.index ?? -1
-  const previous = index === recovery ? [] : (plan.steps[index - 1]?.result.tolerance ?? [])
-  const isNews = index === recovery || (index > recovery && !isUnchanged)
-  const summarized = listSummarizedResults(plan, step)
+  const first = findRecoveryStep(plan)?.index ?? 0
+  const initial = plan.start && !isVerbose ? describeClientTolerance(getClientResilienceRows(plan.start.cluster)) : []
+  const earlier = plan.steps
+    .slice(first, index)
+    .map(({ result }) => result.tolerance)
+    .findLast(({ length }) => length > 0)
+  const isToday = tolerance.join() === initial.join()
+  const news = index < first ? [] : tolerance.filter(text => !(earlier ?? initial).includes(text))
+  const summarized = listSummarizedResults(step)
   const toLines = (kind: PlanLine['kind'], texts: readonly string[]) =>
     texts.filter(text => !summarized.includes(text)).map((text): PlanLine => ({ label: 'After', kind, text }))
   return [
     ...toLines('fails', dataRisks),
-    ...toLines('text', isNews ? tolerance.filter(text => !previous.includes(text)) : []),
+    ...toLines('text', isToday && news.length > 0 ? ['Requests tolerate the same failures as today.'] : news),
     ...toLines(guarantee.isMet === false ? 'fails' : 'to check', guarantee.reasons),
     ...buildFindingLines(plan, index),
   ]
@@ -187,7 +203,7 @@ function buildResultLines(plan: Plan, index: number): readonly PlanLine[] {
  * Lists the new findings after a step. A finding that persists is shown once. For findings that a later step resolves,
  * only the rules and the number of that step are shown.
  */
-function buildFindingLines({ steps, surface }: Plan, index: number): readonly PlanLine[] {
+function buildFindingLines({ steps, surface, progress }: PrintablePlan, index: number): readonly PlanLine[] {
   const findResolvingStep = (id: string) => {
     const laterIndex = steps.findIndex(
       ({ result }, i) => i > index && !result.findings.some(finding => finding.id === id),
@@ -198,7 +214,7 @@ function buildFindingLines({ steps, surface }: Plan, index: number): readonly Pl
   const headlinesByResolvingStep = new Map<number, Map<string, string>>()
   const previousIds = new Set(steps[index - 1]?.result.findings.map(({ id }) => id))
   for (const { id, rule, severity, headline, helpText } of steps[index]!.result.findings) {
-    if (previousIds.has(id) && severity !== 'error') continue
+    if (previousIds.has(id) || progress?.namedFindings?.has(id)) continue
     const resolvingStep = severity === 'error' ? undefined : findResolvingStep(id)
     const text = joinSentences(`${headline}.`, helpText !== '' && `${renderOn(surface, helpText)}.`)
     if (resolvingStep !== undefined)

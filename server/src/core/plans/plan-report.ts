@@ -5,7 +5,7 @@
 
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
-import type { Coverage } from '../source/not-analyzed.ts'
+import { joinSentences } from '../format/message-template.ts'
 import { toOneBasedRange } from '../source/one-based-range.ts'
 import { containsSecret } from '../source/redact-secrets.ts'
 import { describeUndo, describeVerification } from './action-wording.ts'
@@ -13,16 +13,16 @@ import { type EditDescription, formatEditChange } from './edit-description.ts'
 import {
   findRecoveryStep,
   getPlannedFileChangeKind,
-  type Plan,
   type PlannedFileChange,
-  type PlannedStep,
+  type PrintablePlan,
+  type PrintableStep,
 } from './plan.ts'
 import { describeOutline, listPlaceholders, summarizePlan } from './plan-summary.ts'
 import type { PlanStepAction } from './procedure.ts'
 import { hasIrreversibleAction, listUndoActions } from './step-actions.ts'
 import { describeStepEdits } from './step-edits.ts'
 
-export function buildPlanReport(plan: Plan) {
+export function buildPlanReport(plan: PrintablePlan) {
   const { name, cluster, title, rationale, notes, steps } = plan
   const edits = describeStepEdits(plan)
   // The simulated tolerance counts dead nodes as up, so it holds only once they are replaced or removed.
@@ -43,26 +43,29 @@ export function buildPlanReport(plan: Plan) {
   }
 }
 
-export type PlanReport = ReturnType<typeof buildPlanReport> & { readonly coverage: Coverage }
+/** Joins the reports of several clusters. Each step then names its own. */
+export function buildPlansReport(plans: readonly PrintablePlan[]): ReturnType<typeof buildPlanReport> {
+  const reports = plans.map(buildPlanReport)
+  if (reports.length === 1) return reports[0]!
 
-/** The report for an edit that needs no steps. `text` says why. */
-export function buildEmptyPlanReport(text: string): ReturnType<typeof buildPlanReport> {
-  const summary = [{ kind: 'to do', text } as const]
+  const prefix = (cluster: string, text: string) => (cluster === '' ? text : `Cluster ${cluster}: ${text}`)
   return {
-    version: 1,
+    ...reports[0]!,
     name: 'edit',
     cluster: '',
-    title: 'No steps',
+    title: 'Apply your edit',
     why: '',
-    summary,
-    outline: '',
-    notes: [],
-    steps: [],
+    outline: joinSentences(...reports.map(({ cluster, outline }) => outline && prefix(cluster, outline))),
+    summary: reports.flatMap(({ cluster, summary }) =>
+      summary.map(line => ({ ...line, text: prefix(cluster, line.text) })),
+    ),
+    notes: unique(reports.flatMap(({ notes }) => notes)),
+    steps: reports.flatMap(({ cluster, steps }) => steps.map(step => ({ ...step, cluster }))),
   }
 }
 
 function toStepJson(
-  { title, preconditions, files, actions, guarantee, result, outOfOrder }: PlannedStep,
+  { title, preconditions, files, actions, guarantee, result, outOfOrder }: PrintableStep,
   edits: readonly EditDescription[],
   hasTolerance: boolean,
 ) {

@@ -13,7 +13,14 @@ import { listGapsAffecting, outageAspects } from '../source/not-analyzed.ts'
 import type { EditChange, EditDescription } from './edit-description.ts'
 import { formatNames, formatNodes } from './name-lists.ts'
 import { listNextSteps } from './next-steps.ts'
-import { findRecoveryStep, type Plan, type PlannedStep, type PlanSummaryLine } from './plan.ts'
+import {
+  findRecoveryStep,
+  isSimulated,
+  type Plan,
+  type PlanSummaryLine,
+  type PrintablePlan,
+  type PrintableStep,
+} from './plan.ts'
 import { hasIrreversibleAction, listRestartedNodes } from './step-actions.ts'
 import {
   describeClientTolerance,
@@ -27,7 +34,7 @@ interface StepProblem {
   readonly kind: 'bad' | 'unknown'
   /** `steps` is a phrase such as `steps 2 and 3`, and `title` is the title of the first of those steps. */
   readonly describe: (steps: string, isPlural: boolean, title: string) => string
-  readonly listDetails: (step: PlannedStep) => readonly string[]
+  readonly listDetails: (step: PrintableStep) => readonly string[]
 }
 
 /** From the worst to the mildest. */
@@ -91,25 +98,22 @@ const stepProblems: readonly StepProblem[] = [
   },
 ]
 
-function listPausedKeyspaces({ actions }: PlannedStep): readonly string[] {
+function listPausedKeyspaces({ actions }: PrintableStep): readonly string[] {
   return actions.flatMap(({ data }) => (data?.kind === 'restrict-reads' && data.to === 'paused' ? data.keyspaces : []))
 }
 
 /** Returns the kind of a step's worst problem, or undefined if it has none. */
-export const findStepProblem = (step: PlannedStep): StepProblem['kind'] | undefined =>
+export const findStepProblem = (step: PrintableStep): StepProblem['kind'] | undefined =>
   stepProblems.find(({ listDetails }) => listDetails(step).length > 0)?.kind
 
 /** Lists the results of a step that the summary states, so that the step need not repeat them. */
-export function listSummarizedResults(plan: Plan, step: PlannedStep): readonly string[] {
-  const results =
-    summarizeProblems(plan).length > 0
-      ? stepProblems.map(({ listDetails }) => unique(listDetails(step)))
-      : [isVerified(plan) ? listClaimedTolerance(plan) : []]
-  return results.flatMap(texts => texts.slice(0, maxSummaryResults))
+export function listSummarizedResults(step: PrintableStep): readonly string[] {
+  return stepProblems.flatMap(({ listDetails }) => unique(listDetails(step)).slice(0, maxSummaryResults))
 }
 
 /** Says how long the plan is, and from where it cannot be undone. */
-export function describeOutline({ steps }: Plan): string {
+export function describeOutline({ steps, start }: PrintablePlan): string {
+  if (steps.length === 0) return ''
   const restarts = [
     ...groupBy(
       steps.flatMap(({ actions }) => listRestartedNodes(actions)),
@@ -121,12 +125,23 @@ export function describeOutline({ steps }: Plan): string {
   const restartText =
     restarts.length === 0 ? 'no restart' : pluralize(rounds, restarts.length === 1 ? 'restart' : 'rolling restart')
   const noReturn = steps.findIndex(({ actions }) => hasIrreversibleAction(actions)) + 1
-  const undo = noReturn > 0 ? `Step ${noReturn} is the point of no return.` : 'Every step can be undone.'
-  return `This plan has ${pluralize(steps.length, 'step')} and needs ${restartText}. ${undo}`
+  // A step that is not simulated may restart nodes, or change data, in ways that the plan does not know.
+  const isKnown = start !== undefined && steps.every(({ purpose }) => purpose !== 'statements')
+  const needs =
+    start || steps.every(({ actions }) => actions.every(({ kind }) => kind !== 'do')) ? ` and needs ${restartText}` : ''
+  return joinSentences(
+    `This plan has ${pluralize(steps.length, 'step')}${needs}.`,
+    noReturn > 0 ? `Step ${noReturn} is the point of no return.` : isKnown && 'Every step can be undone.',
+  )
 }
 
-export function summarizePlan(plan: Plan, edits: readonly (readonly EditDescription[])[]): readonly PlanSummaryLine[] {
+export function summarizePlan(
+  plan: PrintablePlan,
+  edits: readonly (readonly EditDescription[])[],
+): readonly PlanSummaryLine[] {
   const problems = summarizeProblems(plan)
+  if (!isSimulated(plan)) return [...problems, ...(plan.progress?.lines.filter(({ kind }) => kind === 'to do') ?? [])]
+
   const warning = formatCoverageWarning(plan.start.snapshot.coverage)
   const results =
     problems.length === 0
@@ -135,7 +150,7 @@ export function summarizePlan(plan: Plan, edits: readonly (readonly EditDescript
 
   // A line with a check mark names the loss itself.
   const loss = results[0]!.kind === 'good' ? '' : describeLoss(plan, 'This plan')
-  const placeholders = listNewPlaceholders(edits.filter((_, index) => plan.progress?.states[index] !== 'made').flat())
+  const placeholders = listNewPlaceholders(edits.flat())
   const toDo = `Fill in ${formatNames(placeholders)} in the edits.`
   return [
     ...results,
@@ -149,10 +164,10 @@ export function summarizePlan(plan: Plan, edits: readonly (readonly EditDescript
 }
 
 /** Lists what takes the check mark away, the certain problems first. */
-function summarizeProblems(plan: Plan): readonly PlanSummaryLine[] {
+function summarizeProblems(plan: PrintablePlan): readonly PlanSummaryLine[] {
   const lines = [
     ...stepProblems.flatMap(problem => summarizeProblem(problem, plan.steps)),
-    ...summarizeFailingRequests(plan),
+    ...(isSimulated(plan) ? summarizeFailingRequests(plan) : []),
     ...(plan.progress?.lines.filter(({ kind }) => kind !== 'to do') ?? []),
   ]
   return lines.toSorted((a, b) => Number(b.kind === 'bad') - Number(a.kind === 'bad'))
@@ -226,7 +241,7 @@ function listDeadNodeWarnings(plan: Plan): readonly PlanSummaryLine[] {
 }
 
 /** Builds one line for each distinct problem. Steps with the same problem share a line. */
-function summarizeProblem({ kind, describe, listDetails }: StepProblem, steps: readonly PlannedStep[]) {
+function summarizeProblem({ kind, describe, listDetails }: StepProblem, steps: readonly PrintableStep[]) {
   const stepsByText = new Map<string, string[]>()
   for (const [index, step] of steps.entries()) {
     const text = joinResults(unique(listDetails(step)))
@@ -262,25 +277,24 @@ function buildSuccessLine(plan: Plan): PlanSummaryLine {
 
 const isVerified = ({ start }: Plan): boolean => listGapsAffecting(start.snapshot.coverage, outageAspects).length === 0
 
-const keepsTolerance = ({ steps }: Plan): boolean => steps.every(({ result }) => result.isUnchanged)
-
-const listClaimedTolerance = (plan: Plan): readonly string[] =>
-  findRecoveryStep(plan) || keepsTolerance(plan) ? plan.steps.at(-1)!.result.tolerance : []
-
 function describeSuccess(plan: Plan): string {
   const { steps } = plan
-  const tolerance = joinResults(listClaimedTolerance(plan))
   const loss = describeLoss(plan, 'But this plan')
-  if (findRecoveryStep(plan)) return joinSentences('After this plan, all nodes are up.', tolerance, loss)
+  if (findRecoveryStep(plan)) return joinSentences('After this plan, all nodes are up.', loss)
 
-  const hasDowntime = steps.some(({ preconditions }) => preconditions.some(({ topic }) => topic === 'prediction'))
-  const prefix = steps.length === 1 ? 'After this step' : 'After each step'
+  // The user's statements and release are not simulated.
+  const end = steps.findIndex(
+    ({ purpose, result }) =>
+      (purpose === 'statements' || purpose === 'clients') &&
+      result.guarantee.isMet === undefined &&
+      result.guarantee.reasons.length === 0,
+  )
+  const subject = end > 0 ? `Before step ${end + 1}, requests` : 'Requests'
   return joinSentences(
-    keepsTolerance(plan)
-      ? `${prefix}, the cluster tolerates the same failures as today. ${tolerance}`
-      : `${prefix}, requests that work today will still work, and those that tolerate 1 node failure still will.`,
+    steps.every(({ result }) => result.isUnchanged)
+      ? `${subject} keep working, and tolerate the same failures as today.`
+      : `${subject} keep working, and those that tolerate 1 node failure still do.`,
     loss,
-    hasDowntime && 'Requests also succeed while this plan has nodes down.',
   )
 }
 

@@ -9,8 +9,10 @@ import type { EditDescription } from './edit-description.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from './procedure.ts'
 import type { ClientResilienceRow, StepGuaranteeResult } from './step-tolerance.ts'
 
-export interface Plan {
+/** A plan as the reader gets it. Without a `start`, no step is simulated, so it promises nothing. */
+export interface PrintablePlan {
   readonly name: string
+  /** Empty for an edit that belongs to no cluster. */
   readonly cluster: string
   readonly title: string
   readonly rationale: string
@@ -19,15 +21,26 @@ export interface Plan {
   readonly notes: readonly string[]
   /** Whose commands its texts name. */
   readonly surface: Surface
-  readonly start: PlanClusterState
-  readonly steps: readonly PlannedStep[]
+  readonly start?: PlanClusterState
+  readonly steps: readonly PrintableStep[]
   /** Set if the plan was compared with files that may have its edits. */
   readonly progress?: {
     /** For each step that has edits. */
     readonly states: readonly (StepEditState | undefined)[]
     readonly lines: readonly PlanSummaryLine[]
+    /** The ids of the findings that those lines cover. */
+    readonly namedFindings?: ReadonlySet<string>
+    /** The user has named the procedure, and may make its edits one step at a time. */
+    readonly isNamed?: boolean
   }
 }
+
+export interface Plan extends PrintablePlan {
+  readonly start: PlanClusterState
+  readonly steps: readonly PlannedStep[]
+}
+
+export const isSimulated = (plan: PrintablePlan): plan is Plan => plan.start !== undefined
 
 /** A step is `overtaken` if the files have the edit of a later one in its place. It says nothing about commands. */
 export type StepEditState = 'open' | 'partly made' | 'made' | 'overtaken'
@@ -37,10 +50,10 @@ export interface PlanSummaryLine {
   readonly text: string
 }
 
-export const hasEdits = ({ files, pendingEdits, manualEdits = [] }: PlannedStep): boolean =>
+export const hasEdits = ({ files, pendingEdits, manualEdits = [] }: PrintableStep): boolean =>
   files.length + pendingEdits.length + manualEdits.length > 0
 
-export interface PlannedStep {
+export interface PrintableStep {
   readonly title: string
   readonly purpose: PlanStep['purpose']
   readonly preconditions: readonly PlanPrecondition[]
@@ -48,11 +61,17 @@ export interface PlannedStep {
   readonly pendingEdits: readonly PendingEdit[]
   /** The edits on nodes that only saved output knows. */
   readonly manualEdits?: readonly EditDescription[]
+  /** What to deploy or edit, if that is not the step's edits, because the user's files have them. */
+  readonly shownEdits?: readonly EditDescription[]
   readonly actions: readonly PlanStepAction[]
   readonly guarantee: PlanStep['guarantee']
   readonly outOfOrder: string
   readonly hasCaution: boolean
   readonly result: PlanStepResult
+  readonly after?: PlanClusterState
+}
+
+export interface PlannedStep extends PrintableStep {
   /** The state with the edits of this step and of all earlier steps. */
   readonly after: PlanClusterState
 }
@@ -85,8 +104,10 @@ export interface PlanStepResult {
 }
 
 /** Finds the step that replaces or removes the dead nodes of a plan. The files still show them as healthy before it. */
-export function findRecoveryStep({ steps }: Plan): { index: number; deadNodes: readonly string[] } | undefined {
-  const listDeadNodes = ({ actions }: PlannedStep) =>
+export function findRecoveryStep({
+  steps,
+}: PrintablePlan): { index: number; deadNodes: readonly string[] } | undefined {
+  const listDeadNodes = ({ actions }: PrintableStep) =>
     actions.flatMap(({ data }) => (data?.kind === 'replace' || data?.kind === 'remove-node' ? data.nodes : []))
   const index = steps.findLastIndex(step => listDeadNodes(step).length > 0)
   return index < 0 ? undefined : { index, deadNodes: steps.flatMap(listDeadNodes) }

@@ -9,6 +9,7 @@
  */
 
 import type { RingReplication } from '../analysis/ring/cluster-topology.ts'
+import type { ChangedCluster } from '../changes/comparison.ts'
 import type { DataOperation } from '../changes/data-operation.ts'
 import type { Result } from '../control-flow/result.ts'
 import type { Wording } from '../format/text.ts'
@@ -28,6 +29,14 @@ export interface PlanClusterState {
   readonly hasPlannedPlaceholders?: boolean
   /** Set if the files lack nodes: the size of each datacenter, which the operator has to check. */
   readonly assumedSizes?: MapReplicas | undefined
+  /** Set if the plan is to end in the user's files. */
+  readonly typed?: TypedEdit | undefined
+}
+
+/** The user's files, and how they change the cluster that the plan starts with. */
+export interface TypedEdit {
+  readonly snapshot: Snapshot
+  readonly change: ChangedCluster
 }
 
 /** The new text of each file, by path. An undefined text deletes the file. */
@@ -45,6 +54,8 @@ export interface PlanPrecondition<W extends Wording = string> {
   readonly description: W
   /** Undefined if the files cannot decide it, so that it must be checked on the running cluster. */
   readonly isMet?: boolean
+  /** The rule whose finding it states. */
+  readonly rule?: string
   /** The command that checks the precondition. */
   readonly verifyWith?: string
   /** A CQL query that checks the precondition. `generatePlan` turns it into a cqlsh command for a live node. */
@@ -55,8 +66,16 @@ export interface PlanPrecondition<W extends Wording = string> {
    * - `new-host`: about a host or its files, which an operator provides by itself.
    * - `low-disk-space`: a forecast that the summary warns about.
    * - `read-level`: an assumption about the level at which clients read today.
+   * - `once`: no other step has the same check.
    */
-  readonly topic?: 'prediction' | 'paused-repairs' | 'manual-rollout' | 'new-host' | 'low-disk-space' | 'read-level'
+  readonly topic?:
+    | 'prediction'
+    | 'paused-repairs'
+    | 'manual-rollout'
+    | 'new-host'
+    | 'low-disk-space'
+    | 'read-level'
+    | 'once'
 }
 
 export type PlanStepAction = PlanActionContent & {
@@ -104,10 +123,12 @@ export interface PlanStep {
   /** In the imperative, and unique within the procedure. */
   readonly title: string
   /**
-   * The step only maintains the seed lists or the JVM option of a replacement, as an operator does by itself. Or it
-   * deploys an edit that the user has typed, and that the plan does not have.
+   * - `seeds`, `replace-option`: it only maintains those, as an operator does by itself.
+   * - `typed-edit`: it deploys an edit that the user has typed, and that the plan does not have.
+   * - `clients`: the application is deployed.
+   * - `statements`: it runs the user's statements.
    */
-  readonly purpose?: 'seeds' | 'replace-option' | 'typed-edit'
+  readonly purpose?: 'seeds' | 'replace-option' | 'typed-edit' | 'clients' | 'statements'
   readonly preconditions?: (before: PlanClusterState) => readonly PlanPrecondition<Wording>[]
   readonly edit?: (before: PlanClusterState) => FileTextByPath
   /** Lists the actions to take, in order, once the files of the step are in place. */
@@ -144,7 +165,7 @@ export interface NewHost {
   readonly name: string
   readonly address: string
   readonly rack?: string
-  /** The underlay address that peers connect to, without a port. */
+  /** The underlay address that peers connect to. Without a port, it gets that of the other hosts. */
   readonly endpoint?: string
 }
 
@@ -160,8 +181,6 @@ export interface PlanRequest {
   readonly acceptsDataLoss?: boolean
   /** Omits the steps that rest on an assumed default, because a change review cannot see whether they were done. */
   readonly ignoresAssumptions?: boolean
-  /** The nodes whose typed edit needs a restart. */
-  readonly editedNodes?: readonly string[]
   /** The host IDs that saved output shows, by node. */
   readonly hostIds?: ReadonlyMap<string, string>
 }

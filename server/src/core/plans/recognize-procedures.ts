@@ -6,6 +6,7 @@
  */
 
 import { lazy, memoize } from '../cache/memoize.ts'
+import { listResizedDatacenters } from '../changes/changed-factors.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import { isOperatorManaged } from '../changes/deployment/match-operators.ts'
 import { listReplicationRisks } from '../changes/replication-risks.ts'
@@ -57,6 +58,8 @@ export interface RecognizedStep {
   readonly tolerance: readonly string[]
 }
 
+type Request = Pick<CandidateProcedure, 'name' | 'request'>
+
 /** Further candidates of one procedure would be similar. */
 const maxCandidatesPerProcedure = 3
 
@@ -67,13 +70,14 @@ export function recognizeProcedures(
 ): readonly RecognizedProcedure[] {
   return [...groupBy(listCandidateProcedures(change), ({ name }) => name).values()]
     .flatMap(alike => alike.slice(0, maxCandidatesPerProcedure))
-    .filter(({ name }) => isApplicable(name, change))
+    .filter(candidate => isApplicable(candidate, change))
+    .map(({ name, request }): Request => ({ name, request: { ...request, ignoresAssumptions: true } }))
     .concat(listLeavingDatacenters(change))
     .flatMap(candidate => matchProcedure(candidate, change, before, after) ?? [])
 }
 
 /** Before the nodes of a datacenter leave, and after its data has, the plan takes them out of the seed lists. */
-function listLeavingDatacenters({ before, after }: ChangedCluster): readonly CandidateProcedure[] {
+function listLeavingDatacenters({ before, after }: ChangedCluster): readonly Request[] {
   const hasSeed = (cluster: Cluster, name: string): boolean =>
     [...(collectSeedNodes(cluster, cluster.nodes) ?? [])].some(seed => getNodeDatacenter(seed) === name)
   return after.datacenters
@@ -84,9 +88,16 @@ function listLeavingDatacenters({ before, after }: ChangedCluster): readonly Can
     .map(({ name }) => ({ name: 'remove-datacenter', request: { hosts: [], datacenter: name } }))
 }
 
-function isApplicable(name: string, { before, keyspaces }: ChangedCluster): boolean {
+/** Checks whether the files can show how far the procedure has come. */
+function isApplicable({ name, request }: Request, { before, nodes, keyspaces }: ChangedCluster): boolean {
   // An image tag or a resource has one version for all its nodes, so the edit cannot show the order of the rollout.
-  if (name === 'upgrade') return !before.nodes.some(({ deployed }) => deployed?.version)
+  if (name === 'upgrade') return !before.nodes.some(({ deployed }) => deployed?.version) && !nodes.some(isPatched)
+  // Their steps differ only in their commands.
+  if (name === 'change-strategy' || name === 'rotate-key') return false
+  if (name === 'change-factor')
+    return keyspaces.pairs.some(
+      pair => pair.after.name === request.keyspace && !pair.after.isSystem && listResizedDatacenters(pair).length > 0,
+    )
   // Only the new node's own seed list matters, so one edit may do several steps. The rules review a replacement.
   if (name === 'replace-node') return false
   // Naming the next step would lead to the decommission of the only nodes that have the data.
@@ -95,17 +106,19 @@ function isApplicable(name: string, { before, keyspaces }: ChangedCluster): bool
   return !(operatorProcedures.has(name) && before.nodes.every(isOperatorManaged))
 }
 
+const isPatched = ({ before, after }: ChangedCluster['nodes'][number]): boolean =>
+  before.version.series === after.version.series && before.version.patch !== after.version.patch
+
 /** An operator performs the steps of these procedures itself, in order, after a single edit of its resource. */
 const operatorProcedures: ReadonlySet<string> = new Set([
   'add-datacenter',
   'add-node',
   'decommission',
-  'change-seeds',
   'change-address',
 ])
 
 function matchProcedure(
-  { name, request }: CandidateProcedure,
+  { name, request }: Request,
   change: ChangedCluster,
   before: Snapshot,
   after: Snapshot,

@@ -17,19 +17,30 @@ export function addReplicationChecks({ start, steps }: Plan): readonly PlannedSt
     start.cluster.keyspaces.map(keyspace => [keyspace.name as string, getRingReplication(keyspace)]),
   )
 
+  let hasChecked = false
   return steps.map(step => {
     const alters = step.actions.flatMap(action => (action.kind === 'cql' && action.alters) || [])
     if (alters.length === 0) return step
 
+    const isFirst = !hasChecked
+    hasChecked = true
     const names = unique(alters.map(({ keyspace }) => keyspace))
     const byMap = groupBy(names, name => describeReplication(present.get(name)))
     const description = joinSentences(
       ...[...byMap].map(([map, group]) => msg`[Keyspace|Keyspaces] ${group.map(code)} [has|have] ${map}.`),
-      'Otherwise, the ALTER has already run, or would undo another change.',
+      isFirst
+        ? 'Otherwise, the ALTER has already run, or would undo another change.'
+        : 'Check that as before the first ALTER.',
     )
 
     for (const { keyspace, replication } of alters) present.set(keyspace, replication)
-    return { ...step, preconditions: [{ description, query: listKeyspacesQuery }, ...step.preconditions] }
+    return {
+      ...step,
+      preconditions: [
+        { description, topic: 'once' as const, ...(isFirst && { query: listKeyspacesQuery }) },
+        ...step.preconditions,
+      ],
+    }
   })
 }
 

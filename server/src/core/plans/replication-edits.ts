@@ -49,8 +49,9 @@ export function writeReplicationMigration(
   const paths = [...state.snapshot.parsed.keys()]
   for (const [name, factors] of factorsByName) {
     const keyspace = findKeyspace(state.cluster, name)
-    if (typeof factors !== 'number' && hasFactors(keyspace, factors)) continue
-    const anchor = findAnchorPath(state, keyspace ?? state.cluster.keyspaces.at(-1))
+    // Saved output is no script, so a keyspace that only it has gets no migration.
+    if (keyspace?.isObserved || (typeof factors !== 'number' && hasFactors(keyspace, factors))) continue
+    const anchor = findAnchorPath(state, keyspace ?? state.cluster.keyspaces.findLast(({ isObserved }) => !isObserved))
     const path = findNextMigrationPath(anchor, paths)
     const text = drafts.read(path) || findMigrationHeader(drafts.read(anchor))
     drafts.write(path, `${text}${formatAlterKeyspace(name, formatReplicationMap(factors))}\n`)

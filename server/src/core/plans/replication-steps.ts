@@ -54,7 +54,7 @@ export function buildAlterAction(
 ): PlanStepAction {
   return {
     ...buildAlterStatement(name, factors),
-    verify: '`nodetool describecluster` shows one schema version for all live nodes.',
+    verify: schemaAgreementCheck,
     undo:
       before === undefined
         ? `Restore the previous replication of keyspace ${code(name)} with ALTER KEYSPACE, and run ${formatRepair({ keyspace: name })}.`
@@ -142,3 +142,5 @@ export function listAssumedReadPreconditions(cluster: Cluster, names: Iterable<s
   )
   return [{ description, topic: 'read-level' }]
 }
+
+export const schemaAgreementCheck = '`nodetool describecluster` shows one schema version for all live nodes.'

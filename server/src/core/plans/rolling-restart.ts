@@ -10,6 +10,7 @@ import { listWorkloadConfigs } from '../model/client/client-workloads.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { getNodeDatacenter, type Node } from '../model/node/node.ts'
 import { noFailoverNote } from '../reports/restart-document.ts'
+import { listExpectedRequests } from '../simulation/requests/expected-requests.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { assessFailure, prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { InterruptedWorkload } from '../simulation/verdict/restart-plan.ts'
@@ -119,6 +120,11 @@ export function listRestartPreconditions(state: PlanClusterState, datacenter?: s
   ]
 }
 
+const listDeclaredPlaces = (cluster: Cluster): readonly string[] =>
+  listExpectedRequests(cluster).requests.flatMap(({ client, isLocationAssumed, source }) =>
+    isLocationAssumed || source === 'login' ? [] : client,
+  )
+
 const firstNodeDown: Failure = { ...noFailure, hosts: new Set([0]) }
 
 function predictRestart(
@@ -139,13 +145,19 @@ function predictRestart(
   const affected = unique(
     certain.map(row => (row.login ? 'logins' : `keyspace ${code(row.keyspace)} ${describeRequestLevel(row)}`)),
   )
+  const places = unique(certain.map(({ clientDatacenter }) => clientDatacenter))
+  const assumed = places.filter(place => !listDeclaredPlaces(cluster).includes(place))
+  const where = cluster.datacenters.length > 1 ? ` for clients in ${formatList(places, 4)}` : ''
   const views = interrupted.find(workload => workload.views)?.views
   const login = interrupted.find(workload => workload.login)?.login
   const onset = login && describeRoleOnset(buildScenario(cluster).logins!)
 
   const description = joinSentences(
     'Client requests must succeed while any one node is down.',
-    affected.length > 0 && `A restart will interrupt ${formatList(affected, 4)}.`,
+    affected.length > 0 && `A restart will interrupt ${formatList(affected, 4)}${where}.`,
+    where !== '' &&
+      assumed.length > 0 &&
+      `Foretell only assumes that ${formatList(assumed, 4)} ${assumed.length > 1 ? 'have' : 'has'} clients. If not, declare a workload with its \`clients\` in foretell.yaml.`,
     certain.some(({ needsFailover }) => needsFailover) && noFailoverNote,
     login === 'stated' && `Requests whose role cannot be read fail ${onset}.`,
     login === 'assumed' &&

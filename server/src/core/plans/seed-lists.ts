@@ -1,6 +1,8 @@
 /** Edits to seed lists, and the actions that make running nodes load them. */
 
 import { isVersionCertainlySince } from '../catalog/cassandra-version.ts'
+import { listSeedTexts } from '../changes/setting-changes.ts'
+import { normalizeIpAddress } from '../ip/ip-network.ts'
 import { findSeedsScalar } from '../model/node/identity-settings.ts'
 import type { Node } from '../model/node/node.ts'
 import { knownValue } from '../source/fact.ts'
@@ -16,16 +18,37 @@ export function writeSeeds(
   { cluster }: PlanClusterState,
   update: (seeds: readonly string[]) => readonly string[],
 ): void {
-  for (const path of new Set(cluster.nodes.flatMap(({ yaml }) => yaml?.file.path ?? []))) {
-    const text = drafts.read(path)
-    const scalar = findSeedsScalar(parseCassandraYaml({ path, text }))
-    if (!scalar || scalar.placeholder) continue
-    const seeds = scalar.text.split(',').flatMap(seed => seed.trim() || [])
-    const newSeeds = update(seeds)
-    if (newSeeds.join() === seeds.join()) continue
-    const separator = scalar.text.includes(', ') ? ', ' : ','
-    drafts.write(path, `${text.slice(0, scalar.span.start)}"${newSeeds.join(separator)}"${text.slice(scalar.span.end)}`)
-  }
+  for (const path of new Set(cluster.nodes.flatMap(({ yaml }) => yaml?.file.path ?? [])))
+    writeSeedsOfFile(drafts, path, update)
+}
+
+export function writeSeedsOfFile(
+  drafts: PlanFileDrafts,
+  path: string,
+  update: (seeds: readonly string[]) => readonly string[],
+): void {
+  const text = drafts.read(path)
+  const scalar = findSeedsScalar(parseCassandraYaml({ path, text }))
+  if (!scalar || scalar.placeholder) return
+
+  const seeds = scalar.text.split(',').flatMap(seed => seed.trim() || [])
+  const newSeeds = update(seeds)
+  if (newSeeds.join() === seeds.join()) return
+  const separator = scalar.text.includes(', ') ? ', ' : ','
+  drafts.write(path, `${text.slice(0, scalar.span.start)}"${newSeeds.join(separator)}"${text.slice(scalar.span.end)}`)
+}
+
+/** Returns the seed list that the user has typed, if it is new, the same for all nodes, and has only these members. */
+export function findTypedSeeds({ typed }: PlanClusterState, members: readonly Node[]): readonly string[] | undefined {
+  const lists = (typed?.change.nodes ?? []).map(listSeedTexts)
+  const seeds = lists[0]?.after
+  const names = new Set(members.flatMap(listSeedNames))
+  const isUsable =
+    lists.every(list => list?.after.join() === seeds?.join()) &&
+    lists.some(list => list?.before.join() !== seeds?.join())
+  return isUsable && seeds?.length && seeds.every(seed => names.has(normalizeIpAddress(seed) ?? seed))
+    ? seeds
+    : undefined
 }
 
 /**

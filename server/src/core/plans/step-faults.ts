@@ -15,10 +15,12 @@ import { listJoiningNodes, listRestartedNodes } from './step-actions.ts'
 /** Steps move lines and change the nodes that a headline names, so neither identifies a fault. */
 const getKey = ({ rule, span }: Fault): string => `${rule} ${span.file.path}`
 
-const indexFaults = memoize(({ snapshot }: PlanClusterState) => groupBy(snapshot.faults.standing, getKey))
+const indexFaults = memoize(({ snapshot }: Pick<PlanClusterState, 'snapshot'>) =>
+  groupBy(snapshot.faults.standing, getKey),
+)
 
 /** The nodes that are rendered from one file may get their edits in different steps. */
-function listAlike(state: PlanClusterState, fault: Fault): readonly Fault[] {
+function listAlike(state: Pick<PlanClusterState, 'snapshot'>, fault: Fault): readonly Fault[] {
   const listNames = ({ reach }: Fault) => (reach.kind === 'nodes' ? reach.nodes.map(({ name }) => name) : [''])
   const names = new Set(listNames(fault))
   return (indexFaults(state).get(getKey(fault)) ?? []).filter(other => listNames(other).some(name => names.has(name)))
@@ -54,9 +56,10 @@ export function admitFaults(
   const end = steps.at(-1)?.after ?? start
 
   /** Returns a fault as the files have it at a step, unless the step need not wait for it. */
-  const follow = (fault: ClusterFault, { after }: PlannedStep): ClusterFault | [] => {
+  const follow = (fault: ClusterFault, { after, purpose }: PlannedStep): ClusterFault | [] => {
     // Only saved output shows this fault, so no step can tell that it has gone.
     if (listAlike(start, fault).length === 0) return fault
+    if (purpose === 'typed-edit' && start.typed && listAlike(start.typed, fault).length === 0) return []
     // A fault that the plan removes does not block it, but a node cannot start before that.
     const alike = fault.preventsStart || listAlike(end, fault).length > 0 ? listAlike(after, fault) : []
     if (alike.length === 0) return []

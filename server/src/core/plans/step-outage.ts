@@ -111,7 +111,10 @@ export function listRecoveryActions(
 }
 
 /** Formats the longest outage for which hints cover every write. Undefined if any outage needs a repair. */
-export function formatHintCoverage({ cluster }: PlanClusterState, targets: readonly string[]): string | undefined {
+export function formatHintCoverage(
+  { cluster }: Pick<PlanClusterState, 'cluster'>,
+  targets: readonly string[],
+): string | undefined {
   const { failure } = parseFailure(targets, getClusterAnalysisInput(cluster)).named
   const seconds = buildFailureTimeline(cluster, failure, undefined, undefined).find(
     ({ event }) => event === 'hints-stop' || event === 'hints-expire' || event === 'hints-full',

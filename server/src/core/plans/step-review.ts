@@ -28,7 +28,8 @@ const rulesAboutOrder: ReadonlySet<string> = new Set([
 export function reviewStepEdit(before: Snapshot, after: Snapshot, surface: Surface): readonly PlanPrecondition[] {
   if (before === after) return []
   const standing = new Set(after.findings.map(({ id }) => id))
-  const toPrecondition = ({ headline, helpText, severity }: Finding): PlanPrecondition => ({
+  const toPrecondition = ({ rule, headline, helpText, severity }: Finding): PlanPrecondition => ({
+    rule,
     description: joinSentences(`${headline}.`, helpText !== '' && `${renderOn(surface, helpText)}.`),
     ...(severity === 'error' && { isMet: false }),
   })

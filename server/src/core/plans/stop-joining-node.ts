@@ -50,8 +50,8 @@ export function describeStop(cluster: Cluster, kind: JoinKind): string {
 }
 
 /** Since 5.0, `nodetool bootstrap resume` is disabled, because it can leave a node with inconsistent data. */
-export function describeStreamingRetry(cluster: Cluster, kind: JoinKind): string {
+export function describeStreamingRetry(cluster: Cluster): string {
   return isSince(cluster.version.series, '5.0')
-    ? `If streaming fails, stop the new node. ${describeStop(cluster, kind)}`
+    ? 'If streaming fails, stop the new node as the undo of this step says, and start again.'
     : 'If streaming fails, run `nodetool bootstrap resume` on the new node.'
 }

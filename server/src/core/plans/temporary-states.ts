@@ -22,6 +22,18 @@ export function pauseRepairsForRestarts(steps: readonly PlannedStep[]): readonly
   return steps.with(index, { ...step, preconditions: [...step.preconditions, noRepairPrecondition] })
 }
 
+const streamingOperations: readonly string[] = ['bootstrap', 'replace', 'rebuild', 'decommission', 'remove-node']
+
+/** A stream fails if its table no longer exists. */
+export function keepTablesWhileStreaming(steps: readonly PlannedStep[]): readonly PlannedStep[] {
+  const index = steps.findIndex(({ actions }) =>
+    actions.some(({ data }) => streamingOperations.includes(data?.kind ?? '')),
+  )
+  const step = steps[index]
+  const precondition = { description: 'Nothing drops a table while data streams.', topic: 'once' } as const
+  return step ? steps.with(index, { ...step, preconditions: [...step.preconditions, precondition] }) : steps
+}
+
 const restoreRolloutAction: PlanStepAction = {
   kind: 'do',
   instruction: joinSentences(

@@ -6,12 +6,24 @@ import { describeBatches, restartCheck } from './action-wording.ts'
 import { isManagedByOperator } from './deployed/platform.ts'
 import { type EditChange, type EditDescription, formatEditChange } from './edit-description.ts'
 import { formatNodes } from './name-lists.ts'
-import type { PlannedStep } from './plan.ts'
+import type { PrintableStep } from './plan.ts'
 import type { PlanStepAction } from './procedure.ts'
 import { hasIrreversibleAction, listUndoActions } from './step-actions.ts'
 
 export interface PlanLine {
-  readonly label: 'Before' | 'Edit' | 'Do' | 'CQL' | 'Run' | 'Restart' | 'Verify' | 'Retry' | 'Undo' | 'After' | 'Risk'
+  readonly label:
+    | 'Before'
+    | 'Edit'
+    | 'Deploy'
+    | 'Do'
+    | 'CQL'
+    | 'Run'
+    | 'Restart'
+    | 'Verify'
+    | 'Retry'
+    | 'Undo'
+    | 'After'
+    | 'Risk'
   /**
    * `text` is prose, a `command` is copied verbatim, and a `change` is one line of an edit. The other kinds
    * give the status of a check.
@@ -31,7 +43,7 @@ interface DiffLine {
 
 /** `restartStep` is the number of an earlier step that says how to check a restarted node. */
 export function buildWorkLines(
-  { actions, after }: PlannedStep,
+  { actions, after }: PrintableStep,
   edits: readonly EditDescription[],
   restartStep: number | undefined,
 ): readonly PlanLine[] {
@@ -44,13 +56,14 @@ export function buildWorkLines(
   const editLines = edits.flatMap(edit => buildEditLines(edit, actions))
   const lastRemoval = actions.findLastIndex(({ data }) => data?.kind === 'decommission' || data?.kind === 'remove-node')
   // A node must leave the ring before its files, service or pod are removed. Only an operator does that by itself.
-  if (lastRemoval < 0 || edits.length === 0 || isManagedByOperator(after.cluster))
+  if (lastRemoval < 0 || edits.length === 0 || (after && isManagedByOperator(after.cluster)))
     return [...editLines, ...actionLines.flat()]
   const reload = actions.findIndex(({ purpose }, i) => i > lastRemoval && purpose === 'reload-tunnels')
+  const label = edits[0]!.isDeployment ? 'Deploy' : 'Edit'
   const position = reload < 0 ? actions.length : reload
   return [
     ...actionLines.slice(0, position).flat(),
-    { label: 'Edit', kind: 'text', text: 'Edit only after `nodetool status` no longer lists the removed nodes.' },
+    { label, kind: 'text', text: `${label} only after \`nodetool status\` no longer lists the removed nodes.` },
     ...editLines,
     ...actionLines.slice(position).flat(),
   ]
@@ -60,6 +73,7 @@ const maxListedChanges = 40
 
 function buildEditLines(edit: EditDescription, actions: readonly PlanStepAction[]): readonly PlanLine[] {
   const { where, changes } = edit
+  if (edit.isDeployment) return [{ label: 'Deploy', kind: 'text', text: where }]
   const migration = describeMigration(edit, actions)
   if (migration !== undefined) return [{ label: 'Edit', kind: 'text', text: migration }]
   const omitted = changes.length - maxListedChanges
@@ -133,7 +147,7 @@ function buildFollowUpLines(
   ]
 }
 
-export function buildUndoLines({ actions }: PlannedStep, edits: readonly EditDescription[]): readonly PlanLine[] {
+export function buildUndoLines({ actions }: PrintableStep, edits: readonly EditDescription[]): readonly PlanLine[] {
   const undo = listUndoActions(actions)
   const lines = undo.flatMap((action, index): readonly PlanLine[] => [
     ...(action.kind === 'cql' && index === 0 ? [{ label: 'Undo', kind: 'text', text: 'In cqlsh:' } as const] : []),
@@ -141,7 +155,7 @@ export function buildUndoLines({ actions }: PlannedStep, edits: readonly EditDes
   ])
   // An undo in prose says itself what to do with the files.
   const isListed = actions.some(action => typeof action.undo === 'object' && action.undo.length > 0)
-  if (!isListed || edits.length === 0 || hasIrreversibleAction(actions)) return lines
+  if (!isListed || edits.every(({ isDeployment }) => isDeployment) || hasIrreversibleAction(actions)) return lines
   const text = joinSentences(
     edits.some(({ migrationPath }) => migrationPath !== undefined) && 'Update your schema files to match.',
     edits.some(({ migrationPath }) => migrationPath === undefined) && 'Revert the edits of this step.',

@@ -3,20 +3,8 @@
  * never show whether a command has run.
  */
 
-import { listSettingChanges } from '../../changes/setting-changes.ts'
-import { listPossiblePlaceholders } from '../../model/mesh/placeholders.ts'
 import type { Plan } from '../../plans/plan.ts'
-import type { Snapshot } from '../../workspace/snapshot.ts'
-import { type Difference, listDifferences, needsOnlyRestart, wholeUnit } from './differences.ts'
-import { listManualEdits } from './manual-edits.ts'
-
-/** The user's edit of one cluster. */
-export interface Edit {
-  readonly base: Snapshot
-  readonly edited: Snapshot
-  readonly cluster: string
-  readonly differences: readonly Difference[]
-}
+import { type Difference, type Edit, listDifferences, type TypedDifference, wholeUnit } from './differences.ts'
 
 export interface ComparedPlan {
   readonly plan: Plan
@@ -24,84 +12,50 @@ export interface ComparedPlan {
   readonly changes: readonly (readonly Difference[])[]
   /** After each step, where the user's files differ in something that the plan is about. */
   readonly gaps: readonly (readonly Difference[])[]
-  /** The user's edits that some step makes too. */
-  readonly matched: readonly Difference[]
-  /** The user's values that no step has, for something that the plan is about. */
-  readonly unmatched: readonly Difference[]
+  /** The user's edits that some step makes too, each with the index of the first such step. */
+  readonly matched: ReadonlyMap<TypedDifference, number>
+  /** The user's values that no step has, each with the index of the last step that changes it. */
+  readonly unmatched: ReadonlyMap<TypedDifference, number>
+  /** For each unit that the user has edited, the index of the last step that deploys it from the user's files. */
+  readonly lastSteps: ReadonlyMap<string, number>
 }
 
 export function compareWithSteps(plan: Plan, edit: Edit): ComparedPlan {
-  const { edited, cluster, differences } = edit
   const states = [plan.start, ...plan.steps.map(({ after }) => after)].map(({ snapshot }) => snapshot)
-
-  const written = plan.steps.map((_, index) => listDifferences(states[index]!, states[index + 1]!, cluster))
-  const unwritten = differences.filter(difference => !written.flat().some(other => isSameEdit(other, difference)))
-  const manual = plan.steps.map(step => listManualEdits(step, unwritten))
-  const changes = written.map((own, index) => [...own, ...manual[index]!])
+  const changes = plan.steps.map((_, index) => listDifferences(states[index]!, states[index + 1]!, edit))
   const planned = new Set(changes.flat().map(({ id }) => id))
-  const own = differences.filter(({ id }) => planned.has(id))
+  const own = edit.differences.filter(({ id }) => planned.has(id))
 
-  // The plan decides all settings of a node that it adds, and not only those in which the user's node is new.
+  // A new node comes from the user's files, so it differs from them only in what passes through stages.
   const newNodes = new Set(own.flatMap(({ unitId, change }) => (change.kind === 'node-added' ? unitId : [])))
-  const isRelevant = (gap: Difference): boolean =>
-    (planned.has(gap.id) || newNodes.has(gap.unitId)) && !isFreeChoice(gap, edit, newNodes.has(gap.unitId))
-  const gaps = states.slice(1).map((state, index) => {
-    const done = manual.slice(0, index + 1).flat()
-    return listDifferences(state, edited, cluster).filter(
-      gap => isRelevant(gap) && !done.some(other => isSameEdit(other, gap)),
+  const gaps = states
+    .slice(1)
+    .map(state =>
+      listDifferences(state, edit.edited, edit).filter(gap => planned.has(gap.id) || newNodes.has(gap.unitId)),
     )
-  })
 
-  const isReached = ({ id, unitId }: Difference): boolean =>
-    gaps.some(open => !open.some(gap => gap.id === id || (gap.unitId === unitId && gap.topic === wholeUnit)))
-  const ofNewNodes = gaps.flat().filter(({ unitId, topic }) => newNodes.has(unitId) && topic !== wholeUnit)
-  return {
-    plan,
-    changes,
-    gaps,
-    matched: own.filter(isReached),
-    unmatched: [...own, ...ofNewNodes].filter(difference => !isReached(difference)),
-  }
-}
-
-/** All lines of a [Peer] section share one id. */
-const isSameEdit = (a: Difference, b: Difference): boolean => a.id === b.id && a.change.option === b.change.option
-
-/** Checks whether the user's value is as good as the plan's. The rules still judge it. */
-function isFreeChoice(gap: Difference, edit: Edit, isNewNode: boolean): boolean {
-  const { id, change, tunnelEdit } = gap
-  const typed = edit.differences.filter(other => other.id === id)
-
-  if (tunnelEdit) {
-    const isNewPeer = typed.some(other => other.tunnelEdit?.peer && !other.tunnelEdit.peer.before)
-    if (isNewPeer) return change.option !== 'peer' && change.option !== 'AllowedIPs'
-    const { file } = tunnelEdit.interfaces.before
-    const settings = tunnelEdit.peer ? (tunnelEdit.peer.before?.section.settings ?? []) : file.interface.settings
-    const isOpen = listPossiblePlaceholders(file).some(
-      ({ setting }) => setting.key === change.option && settings.includes(setting),
+  const changedIds = changes.map(step => new Set(step.map(({ id }) => id)))
+  const gapIds = gaps.map(step => new Set(step.map(({ id }) => id)))
+  const [matched, unmatched] = [new Map<TypedDifference, number>(), new Map<TypedDifference, number>()]
+  for (const difference of own) {
+    const { id, unitId } = difference
+    const index = gapIds.findIndex(
+      (open, at) => changedIds[at]!.has(id) && !open.has(id) && !open.has(`${unitId} ${wholeUnit}`),
     )
-    return isOpen && typed.some(other => other.change.option === change.option)
+    if (index >= 0) matched.set(difference, index)
+    else
+      unmatched.set(
+        difference,
+        changedIds.findLastIndex(ids => ids.has(id)),
+      )
   }
 
-  // The keystores of a plan are only examples.
-  if (change.kind === 'setting' && /_options\.(?:key|trust)store/.test(change.key) && typed.length > 0) return true
-  const hasOwnToken = change.key === 'initial_token' && change.before !== undefined && change.after !== undefined
-  return isNewNode && (hasOwnToken || needsOnlyRestart(gap) || isAsOnOtherNode(gap, edit))
-}
-
-/** These decide whether and where a node gets data, so another node's value proves nothing. */
-const joinSettings: ReadonlySet<string> = new Set(['auto_bootstrap', 'initial_token'])
-
-/** The user may have copied another node than the plan does. */
-function isAsOnOtherNode({ unit, change: { kind, key } }: Difference, { base, edited }: Edit): boolean {
-  const node = edited.nodes.find(({ name }) => name === unit.name)
-  if (!node || kind !== 'setting' || joinSettings.has(key)) return false
-  return base.nodes.some(
-    other =>
-      other.yaml &&
-      other.clusterName.kind === 'known' &&
-      node.clusterName.kind === 'known' &&
-      other.clusterName.value === node.clusterName.value &&
-      !listSettingChanges({ before: other, after: node }).some(({ name }) => name === key),
-  )
+  // A unit that still has a staged value then is as the user typed it only after a later step.
+  const openUnits = gaps.map(step => new Set(step.map(({ unitId }) => unitId)))
+  const lastSteps = new Map<string, number>()
+  for (const [{ unitId }, index] of [...matched, ...unmatched].filter(([other]) => other.change.kind !== 'stated')) {
+    const whole = openUnits.findIndex((open, at) => at >= index && !open.has(unitId))
+    lastSteps.set(unitId, Math.max(lastSteps.get(unitId) ?? 0, index, whole))
+  }
+  return { plan, changes, gaps, matched, unmatched, lastSteps }
 }

@@ -1,69 +1,66 @@
-/** Finds what `diff` says about an edit, and what the steps of its plan do not take care of. */
+/** Decides what the findings of `diff` mean for a plan: which errors stop it, and what its summary must name. */
 
 import { unique } from '../../collections/lists.ts'
+import { foldConsequences } from '../../findings/consequences.ts'
 import { type Finding, isErrorOrWarning } from '../../findings/finding.ts'
-import { joinSentences } from '../../format/message-template.ts'
-import { renderOn } from '../../format/text.ts'
-import { formatList } from '../../format/text-format.ts'
+import { joinSentences, msg } from '../../format/message-template.ts'
+import { renderOn, type Surface } from '../../format/text.ts'
 import { findMigrationName } from '../../model/keyspace/migration-name.ts'
+import { formatSourceLocation } from '../../plans/deployed/platform.ts'
+import { manualRules } from '../../plans/generate-plan.ts'
 import type { PlanSummaryLine } from '../../plans/plan.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
 import { compareRevisions } from '../../workspace/compare-revisions.ts'
-import type { ChangeReport } from '../change-report.ts'
-import type { ComparedPlan, Edit } from './compare-steps.ts'
-import type { Difference } from './differences.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { ComparedPlan } from './compare-steps.ts'
+import type { Edit } from './differences.ts'
+import { rulesAnsweredByStatements } from './statement-steps.ts'
 
-const maxListedFindings = 3
+/** These errors may be meant, or are only not finished, so their edit keeps its steps. */
+const mayBeMeant = ({ rule }: Finding): boolean =>
+  rule.startsWith('assertions/') || rule === 'change/data-dropped' || rule === 'wireguard/unfilled-values'
 
-/** `isForeign` tells whether a file belongs only to other clusters. */
-export function reviewEdit(
-  { added, touched }: ChangeReport,
-  edit: Edit,
-  parts: readonly ComparedPlan[],
-  isForeign: (path: string) => boolean,
-): readonly PlanSummaryLine[] {
-  const surface = parts[0]?.plan.surface ?? 'terminal'
-  const inFiles = new Set(edit.edited.findings.map(({ id }) => id))
-  const isOwn = (finding: Finding) => isErrorOrWarning(finding) && !isForeign(getOriginPath(finding.span))
-  const shown = new Set(
-    parts.flatMap(({ plan }) => plan.steps.flatMap(({ result }) => result.findings.map(({ id }) => id))),
-  )
-  const candidates = added.filter(finding => isOwn(finding) && !shown.has(finding.id) && !isAltered(finding, parts))
-
-  // A warning about deploying the edit at once is answered by the steps, if their own edits together would get it too.
-  const names = new Set(parts.map(({ plan }) => plan.name))
-  const unanswered = candidates.filter(({ id, plan }) => inFiles.has(id) || !names.has(plan?.procedure ?? ''))
-  const inherent = unanswered.some(({ id }) => !inFiles.has(id)) ? listInherentRules(edit, parts) : new Set<string>()
-  const findings = unanswered.filter(({ id, rule }) => inFiles.has(id) || !inherent.has(rule))
-
-  const lines = findings
-    .toSorted((a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'))
-    .map(({ id, severity, headline, helpText, plan, span }): PlanSummaryLine => {
-      const help = !plan && helpText !== '' && `${renderOn(surface, helpText)}.`
-      const place = joinSentences(`in ${getOriginPath(span)}: ${headline}.`, help)
-      if (severity === 'error') return { kind: 'bad', text: `Your edit brings an error ${place}` }
-      return { kind: inFiles.has(id) ? 'to do' : 'unknown', text: `Your edit brings a warning ${place}` }
-    })
-  const listed = lines.toSorted((a, b) => Number(a.kind === 'to do') - Number(b.kind === 'to do'))
-
-  const unread = unique(touched.notAnalyzed.map(({ file }) => file)).filter(path => !isForeign(path))
-  return [
-    ...listed.slice(0, maxListedFindings),
-    ...(unread.length > 0
-      ? [{ kind: 'unknown', text: `Your edit of ${formatList(unread, 4)} was not fully analyzed.` } as const]
-      : []),
-  ]
+export interface EditFindings {
+  /** The errors that leave the edit without steps. */
+  readonly stopping: readonly Finding[]
+  /** The other errors and warnings that the steps do not take care of. */
+  readonly open: readonly Finding[]
+  /** The errors about deploying the edit at once, which its steps avoid. */
+  readonly avoided: readonly Finding[]
 }
 
-/** A step runs the ALTER that an edited CREATE stands for. An edited migration still has its checksum to answer for. */
-function isAltered({ rule, span }: Finding, parts: readonly ComparedPlan[]): boolean {
-  const path = getOriginPath(span)
-  const isInScript = ({ unit, change }: Difference) => unit.kind === 'keyspace' && getOriginPath(change.span) === path
-  return (
-    rule === 'change/schema-edit-ignored' &&
-    !findMigrationName(path) &&
-    parts.some(({ matched }) => matched.some(isInScript))
+export function sortFindings(added: readonly Finding[], edit: Edit, parts: readonly ComparedPlan[]): EditFindings {
+  const standing = new Set(edit.edited.findings.map(({ id }) => id))
+  const findings = added.filter(isErrorOrWarning)
+
+  // A finding about deploying the edit at once is answered by the steps, if their own edits together would get it too.
+  const names = new Set(parts.map(({ plan }) => plan.name))
+  const ofChange = findings.filter(({ id }) => !standing.has(id))
+  const isNamed = ({ plan }: Finding) => names.has(plan?.procedure ?? '')
+  const inherent = ofChange.every(isNamed) ? new Set<string>() : listInherentRules(edit, parts)
+  const answered = ofChange.filter(
+    finding => isNamed(finding) || inherent.has(finding.rule) || isAnsweredByAction(finding),
   )
+
+  const remaining = findings.filter(finding => !answered.includes(finding))
+  const stopping = remaining.filter(
+    finding => finding.severity === 'error' && !mayBeMeant(finding) && !isEnded(finding, parts),
+  )
+  return { stopping, open: remaining, avoided: answered.filter(({ severity }) => severity === 'error') }
+}
+
+/** An edited migration still has its checksum to answer for. */
+function isAnsweredByAction({ rule, span, severity }: Finding): boolean {
+  if (severity === 'error' || (rule === 'change/schema-edit-ignored' && findMigrationName(getOriginPath(span))))
+    return false
+  return rulesAnsweredByStatements.has(rule) || rule === 'change/directory-moved'
+}
+
+/** Checks whether a step of a procedure has the same error, and the last one ends it or has the user end it. */
+function isEnded({ rule }: Finding, parts: readonly ComparedPlan[]): boolean {
+  const has = ({ findings }: Snapshot) => findings.some(other => other.rule === rule && other.severity === 'error')
+  const states = parts.flatMap(({ plan }) => plan.steps.map(({ after }) => after.snapshot))
+  return states.some(has) && (manualRules.has(rule) || !has(states.at(-1)!))
 }
 
 function listInherentRules({ base }: Edit, parts: readonly ComparedPlan[]): ReadonlySet<string> {
@@ -74,4 +71,24 @@ function listInherentRules({ base }: Edit, parts: readonly ComparedPlan[]): Read
   })
   const states = unique(ends.map(({ after }) => after.snapshot))
   return new Set(states.flatMap(state => compareRevisions(base, state, undefined).added.map(({ rule }) => rule)))
+}
+
+const maxListed = 3
+
+/** Gives each cause one line. An error has its help, and a warning leaves that to `diff` or to its step. */
+export function describeFindings(findings: readonly Finding[], surface: Surface): readonly PlanSummaryLine[] {
+  const causes = foldConsequences(findings).toSorted(
+    (a, b) => Number(b.severity === 'error') - Number(a.severity === 'error'),
+  )
+  const lines = causes.slice(0, maxListed).map(({ severity, headline, helpText, span }): PlanSummaryLine => {
+    const text = `${headline} (${formatSourceLocation(span)}).`
+    return severity === 'error'
+      ? { kind: 'bad', text: joinSentences(text, helpText !== '' && `${renderOn(surface, helpText)}.`) }
+      : { kind: 'to do', text: `Warning: ${text}` }
+  })
+
+  const omitted = causes.length - maxListed
+  return omitted > 0
+    ? [...lines, { kind: 'to do', text: msg`The review of this edit has ${omitted} more [finding|findings].` }]
+    : lines
 }

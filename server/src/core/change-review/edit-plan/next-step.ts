@@ -5,7 +5,7 @@ import { applyStepEdit } from '../../plans/apply-step-edit.ts'
 import { addAssumedNodes } from '../../plans/assumed-nodes.ts'
 import { enableOverrides } from '../../plans/deployed/adapt-plan.ts'
 import { type NamedPlanRequest, selectPlanCluster } from '../../plans/named-plan.ts'
-import { hasEdits, type Plan, type PlannedFileChange } from '../../plans/plan.ts'
+import { hasEdits, isSimulated, type PlannedFileChange, type PrintablePlan } from '../../plans/plan.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
 export interface NextStep {
@@ -15,7 +15,7 @@ export interface NextStep {
 }
 
 export function draftNextStep(
-  plan: Plan,
+  plan: PrintablePlan,
   named: NamedPlanRequest,
   snapshot: Snapshot,
   cluster?: string,
@@ -27,7 +27,8 @@ export function draftNextStep(
   const isDone = (index: number) => states[index] === 'made' || states[index] === 'overtaken'
   const index = plan.steps.findIndex((step, other) => hasEdits(step) && !isDone(other))
   const step = plan.steps[index]
-  if (!step) return err('No step has edits left, but the commands of the plan may still have to run.')
+  if (!step || !isSimulated(plan))
+    return err('No step has edits left, but the commands of the plan may still have to run.')
   const later = plan.steps.findIndex((_, other) => other > index && isDone(other))
   if (later >= 0) return err(`Your files have the edit of step ${later + 1}, so they are past step ${index + 1}.`)
 

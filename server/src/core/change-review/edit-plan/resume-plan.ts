@@ -4,14 +4,12 @@
  */
 
 import { code } from '../../format/message-template.ts'
-import { generateNamedPlan, type NamedPlanRequest, selectPlanCluster } from '../../plans/named-plan.ts'
-import type { Plan } from '../../plans/plan.ts'
+import { type NamedPlanRequest, selectPlanCluster } from '../../plans/named-plan.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { alignBase, withAlignedOutput } from './align-edit.ts'
-import { listOpenEdits } from './chain-procedures.ts'
-import { type ComparedPlan, compareWithSteps, type Edit } from './compare-steps.ts'
-import { type Difference, hasNoEffect, isSchemaAddition, needsOnlyRestart } from './differences.ts'
-import { addProgress, createEdit, type EditPlanOptions } from './plan-edit.ts'
+import { createEdit, hasNoEffect, type TypedDifference } from './differences.ts'
+import type { EditPlanOptions } from './edit-plan-options.ts'
+import { type EditAnswer, planEdit, planNamed } from './plan-edit.ts'
 
 export interface Revision {
   /** As `--base` takes it. */
@@ -21,27 +19,29 @@ export interface Revision {
 
 export interface ResumedPlan {
   /** Undefined if the files have none of its edits. */
-  readonly plan: Plan | undefined
+  readonly answer: EditAnswer | undefined
   /** Which base was used, and why no earlier one. */
   readonly notes: readonly string[]
 }
 
-/** No step depends on a table. But a plan from before a new keyspace would leave that out. */
-function isUnrelated(difference: Difference): boolean {
-  const { kind } = difference.change
+/** No step depends on a setting or a table. But a plan from before a new keyspace would leave that out. */
+function isUnrelated({ change: { action, kind, takesEffect } }: TypedDifference): boolean {
+  if (action.kind === 'statement') return kind !== 'keyspace-added' && takesEffect === 'live'
   return (
-    needsOnlyRestart(difference) ||
-    kind === 'table-option' ||
-    (isSchemaAddition(difference) && kind !== 'keyspace-added')
+    action.kind === 'release' ||
+    (action.kind === 'restart' && action.work === undefined) ||
+    (action.kind === 'command' && kind !== 'wireguard')
   )
 }
 
-const isHarmless = (difference: Difference): boolean => isUnrelated(difference) || hasNoEffect(difference)
+const isHarmless = (difference: TypedDifference): boolean => isUnrelated(difference) || hasNoEffect(difference)
 
-/** Several plans have the user edit the clients. Such an edit must hide no step, so the plan only names it. */
-const endsSearch = (difference: Difference): boolean => !isHarmless(difference) && difference.change.kind !== 'client'
+/** Several plans have the user edit the clients. Such an edit must hide no step. */
+const endsSearch = (difference: TypedDifference): boolean =>
+  !isHarmless(difference) && difference.change.kind !== 'client'
 
-const getValueKey = ({ id, change }: Difference): string => `${id} ${change.before}`
+const getValueKey = ({ id, change, tunnelEdit }: TypedDifference): string =>
+  `${id} ${(tunnelEdit?.change ?? change).before}`
 
 /** `revisions` start with the last commit, and are read only as far as needed. */
 export function resumePlan(
@@ -50,23 +50,16 @@ export function resumePlan(
   revisions: Iterable<Revision>,
   options: EditPlanOptions,
 ): ResumedPlan {
-  let start: { readonly name: string; readonly edit: Edit; readonly part: ComparedPlan } | undefined
+  let start: (Revision & { readonly settled: ReadonlySet<string> }) | undefined
   let head: { readonly name: string; readonly uncommitted: ReadonlySet<string> } | undefined
   let seen = new Set<string>()
 
   const finish = (...notes: readonly string[]): ResumedPlan => {
-    if (!start) return { plan: undefined, notes }
-    const { name, edit, part } = start
-    const deployed = edit.differences.filter(other => !head!.uncommitted.has(other.id) && isHarmless(other))
-    const origin = `This plan starts at commit ${name}. For a new one that starts now, add ${code(`--base ${head!.name}`)}.`
-    const plan = addProgress([part], edit, options, deployed)
-    return { plan, notes: [...(name === head!.name ? [] : [origin]), ...notes] }
-  }
-
-  const compare = (base: Snapshot, files: Snapshot) => {
-    const plan = generateNamedPlan(named, base, options.cluster, options.surface)
-    const edit = plan.ok && createEdit(base, files, plan.value.cluster)
-    return plan.ok && edit ? { edit, part: compareWithSteps(plan.value, edit) } : undefined
+    const result =
+      start && planEdit(start.snapshot, edited, { ...options, named, baseName: start.name, settled: start.settled })
+    if (!start || !result?.ok) return { answer: undefined, notes }
+    const origin = `This plan starts at commit ${start.name}. For a new one that starts now, add ${code(`--base ${head!.name}`)}.`
+    return { answer: result.value, notes: [...(start.name === head!.name ? [] : [origin]), ...notes] }
   }
 
   for (const { name, snapshot } of revisions) {
@@ -74,21 +67,33 @@ export function resumePlan(
     const cluster = selectPlanCluster(named, base, options.cluster)
     if (!cluster.ok) return finish()
 
-    const edit = createEdit(base, edited, cluster.value.name)
-    head ??= { name, uncommitted: new Set(edit.differences.map(({ id }) => id)) }
-    const added = edit.differences.filter(difference => !seen.has(getValueKey(difference)))
-    seen = new Set(edit.differences.map(getValueKey))
-    if (added.every(isUnrelated)) continue
+    const { differences } = createEdit(base, edited, cluster.value.name)
+    head ??= { name, uncommitted: new Set(differences.map(({ id }) => id)) }
+    const added = differences.filter(difference => !seen.has(getValueKey(difference)))
+    seen = new Set(differences.map(getValueKey))
 
-    const compared = withAlignedOutput(snapshot, edited, compare, result => result?.part.plan)
-    const part = compared?.part
-    const isAdded = ({ id }: Difference) => added.some(other => other.id === id)
-    const hasStep = part?.matched.some(other => isAdded(other) && other.change.kind !== 'stated') === true
+    // A step may make an edit that is otherwise unrelated, as that of the seeds.
+    const compare = (from: Snapshot, to: Snapshot) =>
+      planNamed(named, createEdit(from, to, cluster.value.name), options)
+    const isCandidate = added.some(
+      other => !isUnrelated(other) || other.change.key === 'seed_provider' || other.change.kind === 'client',
+    )
+    const part = isCandidate
+      ? withAlignedOutput(snapshot, edited, compare, result => (result.ok ? result.value.plan : undefined))
+      : undefined
+    const matched = part?.ok ? [...part.value.matched.keys()] : []
+    const isMatched = ({ id }: TypedDifference) => matched.some(other => other.id === id)
+    const hasStep = added.some(other => isMatched(other) && (other.change.kind !== 'stated' || start !== undefined))
 
     // An older base would undo what another change has done since.
-    const others = name === head.name ? [] : listOpenEdits(edit, part ? [part] : []).filter(isAdded)
+    const isClaimed = ({ change, node }: TypedDifference) => part?.ok && part.value.candidate.claims(change, node)
+    const others = name === head.name ? [] : added.filter(other => !isMatched(other) && !isClaimed(other))
     if (others.some(endsSearch)) return hasStep ? finish(describeMixedCommit(name)) : finish()
-    if (compared && (hasStep || (start && compared.part.matched.length > 0))) start = { name, ...compared }
+
+    const deployed = differences.filter(
+      other => !head!.uncommitted.has(other.id) && !isMatched(other) && !endsSearch(other),
+    )
+    if (hasStep) start = { name, snapshot, settled: new Set(deployed.map(({ id }) => id)) }
   }
   return finish()
 }

@@ -1,26 +1,13 @@
-/** Decides which edits of a plan the user's files have, and from which step on each of those files may be deployed. */
+/** Decides which edits of a plan the user's files have, and until which step those files must not be deployed. */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { unique } from '../../collections/lists.ts'
-import { hasEdits, type PlannedStep, type StepEditState } from '../../plans/plan.ts'
-import type { ComparedPlan, Edit } from './compare-steps.ts'
-import type { Difference } from './differences.ts'
-
-/** A unit that the user has edited, and that the plan is about. */
-export interface Release {
-  readonly difference: Difference
-  /** The index of the step that deploys it. Undefined if no step has it exactly as it is. */
-  readonly step: number | undefined
-  /** The earlier steps that deploy it in another state. */
-  readonly earlierSteps: readonly number[]
-}
-
-interface ComparedStep {
-  readonly step: PlannedStep
-  readonly part: ComparedPlan
-  readonly units: readonly string[]
-  readonly gaps: readonly Difference[]
-}
+import { hasEdits, type StepEditState } from '../../plans/plan.ts'
+import { listRestartedNodes } from '../../plans/step-actions.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import type { ComparedPlan } from './compare-steps.ts'
+import type { Difference, Edit } from './differences.ts'
+import { formatFiles } from './edit-names.ts'
+import type { OrderedStep } from './ordered-step.ts'
 
 /** The step that adds nodes marks them in foretell.yaml, and a later one removes the mark. */
 const isRemovedMark = ({ id, change }: Difference, { changes, gaps }: ComparedPlan, index: number): boolean =>
@@ -28,78 +15,89 @@ const isRemovedMark = ({ id, change }: Difference, { changes, gaps }: ComparedPl
   changes[index]!.some(other => other.change.kind === 'node-added') &&
   !gaps.at(-1)!.some(gap => gap.id === id)
 
-const listSteps = (parts: readonly ComparedPlan[]): readonly ComparedStep[] =>
-  parts.flatMap(part =>
-    part.plan.steps.map((step, index) => ({
-      step,
-      part,
-      units: unique(part.changes[index]!.map(({ unitId }) => unitId)),
-      gaps: part.gaps[index]!.filter(gap => !isRemovedMark(gap, part, index)),
-    })),
-  )
-
-const hasUnitOf = ({ gaps }: ComparedStep, unitId: string): boolean => !gaps.some(gap => gap.unitId === unitId)
-
-export function listReleases(parts: readonly ComparedPlan[]): readonly Release[] {
-  const steps = listSteps(parts)
-  const byUnit = groupBy(
-    parts.flatMap(part => [...part.matched, ...part.unmatched].map(difference => ({ part, difference }))),
-    ({ difference }) => difference.unitId,
-  )
-
-  return [...byUnit].map(([unitId, edits]) => {
-    // A file with the edits of several procedures waits for the last of them.
-    const [{ difference }, { part }] = [edits[0]!, edits.at(-1)!]
-    const isExact = (step: ComparedStep) => step.units.includes(unitId) && hasUnitOf(step, unitId)
-    const own = steps.findIndex(step => step.part === part && isExact(step))
-
-    // A new node may have a setting that only a later procedure gives it.
-    const isLater = (step: ComparedStep) => parts.indexOf(step.part) > parts.indexOf(part) && isExact(step)
-    const index = own < 0 && difference.change.kind === 'node-added' ? steps.findIndex(isLater) : own
-    const earlierSteps = steps.flatMap(({ units }, other) => (other < index && units.includes(unitId) ? other : []))
-    return { difference, step: index < 0 ? undefined : index, earlierSteps }
-  })
-}
-
 /** Returns undefined for a step without edits. */
-export function listStepStates(
-  parts: readonly ComparedPlan[],
-  releases: readonly Release[],
-  { base, edited }: Edit,
-): readonly (StepEditState | undefined)[] {
-  const releaseByUnit = new Map(releases.map(release => [release.difference.unitId, release]))
+export function listStepStates(steps: readonly OrderedStep[], edit: Edit): readonly (StepEditState | undefined)[] {
   const states: (StepEditState | undefined)[] = []
-
-  for (const [index, compared] of listSteps(parts).entries()) {
-    const { step, part, units } = compared
+  for (const ordered of steps) {
     const follows = ['made', 'overtaken'].includes(states.findLast(Boolean) ?? '')
-
-    // The comparison of values leaves out some parts of foretell.yaml, and files that no node reads.
-    if (units.length === 0) {
-      const isIn = ({ parsed }: typeof base) =>
-        step.files.every(({ path, text }) => parsed.get(path)?.file.text === text)
-      const isMade = step.files.length > 0 && isIn(edited) && (follows || !isIn(base))
-      states.push(hasEdits(step) ? toState(isMade, false) : undefined)
-      continue
-    }
-
-    // A step that only takes an earlier edit back looks made from the start.
-    const own = units.flatMap(unitId => releaseByUnit.get(unitId) ?? [])
-    const isAhead = own.some(({ earlierSteps }) => earlierSteps.includes(index))
-    const isExact = units.every(unitId => hasUnitOf(compared, unitId)) && (own.length > 0 || follows)
-    const isBegun = part.matched.some(
-      ({ id, unitId }) =>
-        units.includes(unitId) && isChangedBy(compared, id) && !compared.gaps.some(gap => gap.id === id),
-    )
-    states.push(isAhead ? 'overtaken' : toState(isExact, isBegun))
+    const hasValues = (ordered.origin?.part.changes[ordered.origin.index]?.length ?? 0) > 0
+    states.push(hasValues ? compareValues(ordered, follows) : compareTexts(ordered, edit, follows))
   }
   return states
 }
 
-const isChangedBy = ({ part, step }: ComparedStep, id: string): boolean =>
-  part.changes[part.plan.steps.indexOf(step)]!.some(change => change.id === id)
+/** The comparison of values leaves out some parts of foretell.yaml, and files that no node reads. */
+function compareTexts({ step }: OrderedStep, { base, edited }: Edit, follows: boolean): StepEditState | undefined {
+  if (!hasEdits(step)) return undefined
+  const isIn = ({ parsed }: Snapshot) => step.files.every(({ path, text }) => parsed.get(path)?.file.text === text)
+  return step.files.length > 0 && isIn(edited) && (follows || !isIn(base)) ? 'made' : 'open'
+}
 
-function toState(isMade: boolean, isBegun: boolean): StepEditState {
-  if (isMade) return 'made'
+/** `follows` says that the edit before it is made. A step that only takes an edit back looks made from the start. */
+function compareValues({ releases, origin }: OrderedStep, follows: boolean): StepEditState {
+  const { part, index } = origin!
+  const changes = part.changes[index]!
+  const units = new Set(changes.map(({ unitId }) => unitId))
+  const isChosen = ({ id }: Difference) => [...part.unmatched].some(([other, last]) => other.id === id && last <= index)
+  const gaps = part.gaps[index]!.filter(
+    gap => units.has(gap.unitId) && !isRemovedMark(gap, part, index) && !isChosen(gap),
+  )
+
+  const isBegun = releases.some(other => changes.some(({ id }) => id === other.id))
+  if (gaps.length === 0 && (isBegun || follows)) return 'made'
+  if ([...units].some(unitId => (part.lastSteps.get(unitId) ?? -1) > index)) return 'overtaken'
   return isBegun ? 'partly made' : 'open'
+}
+
+const maxHolds = 2
+
+/** Says from which step on the files that a procedure orders may be deployed as they are. */
+export function describeHolds(steps: readonly OrderedStep[]): readonly string[] {
+  const ordered = steps
+    .flatMap(({ releases, origin }, at) =>
+      releases
+        .filter(({ change }) => change.action.kind === 'procedure')
+        .map(difference => {
+          const delay = origin ? (origin.part.lastSteps.get(difference.unitId) ?? 0) - origin.index : 0
+          return { difference, index: at + Math.max(0, delay) }
+        }),
+    )
+    .toSorted((a, b) => a.index - b.index)
+  // A file waits for the last of its edits. One script may hold several keyspaces.
+  const getFile = ({ difference }: (typeof ordered)[number]) =>
+    difference.unit.kind === 'keyspace' ? formatFiles([difference]) : difference.unitId
+  const lasts = [...groupBy(ordered, getFile).values()].map(group => group.at(-1)!)
+
+  const removes = (index: number) =>
+    steps[index]!.step.actions.some(({ data }) => data?.kind === 'decommission' || data?.kind === 'remove-node')
+  const holds = [...groupBy(lasts, ({ index }) => index)]
+    .filter(([index]) => index > 0 || removes(index))
+    .sort(([a], [b]) => a - b)
+  const describeTime = (index: number) =>
+    removes(index)
+      ? `until \`nodetool status\` no longer lists the nodes of step ${index + 1}`
+      : `before step ${index + 1}`
+
+  if (holds.length > maxHolds)
+    return [`Do not deploy your files as they are ${describeTime(holds.at(-1)![0])}. Each step says what to deploy.`]
+  return holds.map(
+    ([index, group]) =>
+      `Do not deploy ${formatFiles(group.map(({ difference }) => difference))} ${describeTime(index)}.`,
+  )
+}
+
+/** Says so if the procedure goes on after the user's files, with edits of its own. */
+export function describeEnd(
+  steps: readonly OrderedStep[],
+  states: readonly (StepEditState | undefined)[],
+): readonly string[] {
+  const next = states.findIndex(
+    (state, index) => state === 'open' && index > states.findLastIndex(other => other && other !== 'open'),
+  )
+  const changesNodes = steps
+    .slice(next)
+    .some(({ step }) => listRestartedNodes(step.actions).length > 0 && hasEdits(step))
+  return next > 0 && changesNodes
+    ? [`Your files end before step ${next + 1}. From there on, the steps finish the procedure with further edits.`]
+    : []
 }

@@ -90,7 +90,16 @@ type Row = Pick<RevisionChange, 'kind' | 'takesEffect'> & Partial<RevisionChange
 function toRevisionChange(change: SchemaChange): RevisionChange {
   const { name, span, action } = change
   const side = action === 'deleted' ? 'before' : 'after'
-  return { nodes: [], key: name, before: undefined, after: undefined, span, side, ...createRow(change) }
+  return {
+    nodes: [],
+    key: name,
+    before: undefined,
+    after: undefined,
+    span,
+    side,
+    schemaChange: change,
+    ...createRow(change),
+  }
 }
 
 function createRow(change: SchemaChange): Row {
@@ -168,17 +177,20 @@ export function describeSchemaAttribute(change: AttributeChange, formatName: Nam
   return `${kind === 'option' ? name : `the ${name}`} of ${describeSchemaObject(change, formatName)}`
 }
 
+export const formatAlterKeyword = ({ operation: { objectKind } }: SchemaChange): string =>
+  `ALTER ${objectKind === 'view' ? 'MATERIALIZED VIEW' : objectKind.toUpperCase()}`
+
 const maxDisplayLength = 80
 
 function createAttributeRow(change: AttributeChange): Row {
-  const { attribute, operation, name } = change
+  const { attribute, name } = change
   const isShown = (value: SchemaAttribute | undefined) =>
     !value || (value.display.length <= maxDisplayLength && !containsSecret(`${value.name}=${value.display}`))
   // Show both values or neither, because a hidden value next to a visible one would look as if it were not set.
   const areShown = isShown(change.before) && isShown(change.after)
   const [before, after] = areShown ? [change.before?.display, change.after?.display] : []
 
-  const command = `ALTER ${operation.objectKind === 'view' ? 'MATERIALIZED VIEW' : operation.objectKind.toUpperCase()}`
+  const command = formatAlterKeyword(change)
   // A dependent index or view does not make the ALTER impossible. It only has to be dropped first.
   const isAlterable = canAlter(change) && (change.obstacle?.kind ?? 'dependent') === 'dependent'
 
@@ -192,7 +204,6 @@ function createAttributeRow(change: AttributeChange): Row {
     before,
     after,
     takesEffect: isAlterable ? 'live' : 'ignored',
-    ...(isAlterable ? { command: { tool: 'cql', call: command } } : {}),
     description: joinSentences(
       isNewColumn ? `${subject} is new.` : subject + difference,
       attribute.name === 'default_time_to_live' &&

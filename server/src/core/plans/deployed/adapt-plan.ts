@@ -21,7 +21,7 @@ export function enableOverrides(state: PlanClusterState): PlanClusterState {
   if (state.overrides || !state.cluster.nodes.some(({ deployed }) => deployed)) return state
   const snapshot = applyOverrides(state.snapshot, noOverrides)
   const cluster = snapshot.clusters.find(({ name }) => name === state.cluster.name)
-  return cluster ? { snapshot, cluster, overrides: noOverrides } : state
+  return cluster ? { ...state, snapshot, cluster, overrides: noOverrides } : state
 }
 
 export function adaptRequestToDeployment(

@@ -9,11 +9,11 @@ import { getNodePlatform, getPlatform, isContainer } from './platform.ts'
 const when = 'before you run the commands that follow it, unless its step says when.'
 
 export function addDeployNote(plan: Plan): Plan {
-  const note = describeDeployment(plan)
+  const note = describeDeployNote(plan)
   return note === undefined ? plan : { ...plan, notes: [...plan.notes, note] }
 }
 
-function describeDeployment({ start: { cluster }, steps }: Plan): string | undefined {
+export function describeDeployNote({ start: { cluster }, steps }: Plan): string | undefined {
   const hasEdits = steps.some(({ files, pendingEdits }) => files.length + pendingEdits.length > 0)
   if (getPlatform(cluster) === 'ansible' && hasEdits)
     return joinSentences(

@@ -128,7 +128,7 @@ function dropOperatorWork(step: PlannedStep): readonly PlannedStep[] {
   const actions = step.actions.filter(action => !isDropped(action))
   const files = managesKeyspaces ? step.files.flatMap(file => dropStatements(file, step.actions, actions)) : step.files
   const isEmpty = pendingEdits.length + files.length === 0 && step.result.dataRisks.length === 0
-  return step.purpose !== undefined && step.purpose !== 'typed-edit' && isEmpty
+  return (step.purpose === 'seeds' || step.purpose === 'replace-option') && isEmpty
     ? []
     : [{ ...step, files, pendingEdits, actions }]
 }
@@ -211,7 +211,7 @@ function adaptRestart(
     restarts: action.batches.flat(),
   }
 
-  if (step.pendingEdits.length > 0) {
+  if (step.pendingEdits.length > 0 || step.purpose === 'typed-edit') {
     const pace = listParallelRacks(step.after.cluster, nodes).length > 0 ? 'one rack at a time' : 'one at a time'
     const effect = `The Kubernetes operator drains and restarts the pods ${pace}, so do not restart them yourself.`
     const apply = buildApplyAction(nodes, effect, undo)

@@ -2,7 +2,7 @@
 
 import { parseCassandraVersion } from '../../catalog/cassandra-version.ts'
 import type { DeployedNode } from '../../deployments/deployment.ts'
-import type { Node } from '../../model/node/node.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -30,13 +30,15 @@ interface NodeOverrides {
 }
 
 /** Overrides every deployed node, so that a later edit of a shared source cannot reach the wrong nodes. */
-export function overrideNodes({ cluster, overrides }: PlanClusterState, drafts: NodeDrafts): NodeOverrides {
+export function overrideNodes(state: PlanClusterState, drafts: NodeDrafts): NodeOverrides {
+  const { cluster, overrides, typed } = state
   const deployedNodes = cluster.nodes.filter(({ deployed }) => deployed)
   const edits: PendingEdit[] = []
   const references = new Map<string, Node>()
   const replacements = new Map(deployedNodes.map(node => [node.deployed!, reviseNode(node, drafts, edits)]))
   for (const host of drafts.hosts) {
-    const added = createNode(host, deployedNodes, drafts.texts)
+    const own = typed?.change.after.nodes.find(({ name }) => name === host.name)
+    const added = createNode(host, deployedNodes, drafts.texts, own)
     if (!added) continue
     replacements.get(added.reference.deployed!)!.push(added.node)
     references.set(host.name, added.reference)
@@ -105,14 +107,24 @@ function rebase(node: Node, { texts, versions, upgraded }: NodeDrafts) {
   return { deployed, texts: new Map(texts).set(newYaml.path, text) }
 }
 
-/** Creates the node for a new host, if the step drafts its cassandra.yaml. */
-function createNode(host: NewHost, nodes: readonly Node[], texts: FileTextByPath) {
+/** Creates the node for a new host, if the step drafts its cassandra.yaml. All else comes from a `typed` one. */
+function createNode(host: NewHost, nodes: readonly Node[], texts: FileTextByPath, typed: Node | undefined) {
   const files = [...texts].flatMap(([path, text]): SourceFile[] =>
     text !== undefined && baseName(dirName(path)) === host.name ? [{ path, text }] : [],
   )
   const findDraft = ({ path }: SourceFile) => files.find(file => baseName(file.path) === baseName(path))
   const candidates = nodes.filter(({ yaml }) => yaml && findDraft(yaml.file))
   if (candidates.length === 0 || nodes.some(({ deployed }) => deployed!.name === host.name)) return undefined
+
+  if (typed?.deployed && typed.yaml) {
+    const reference = candidates.find(node => getNodeDatacenter(node) === getNodeDatacenter(typed)) ?? candidates[0]!
+    const revise = (file: SourceFile) => {
+      const text = file === typed.deployed!.cassandraYaml ? findDraft(reference.yaml!.file)!.text : file.text
+      const name = baseName((file === typed.deployed!.cassandraYaml ? reference.yaml!.file : file).path)
+      return reviseRenderedFile(file, { path: `${dirName(files[0]!.path)}/${name}`, text }, typed.deployed!.span)
+    }
+    return { node: mapDeployedFiles({ ...typed.deployed, wireguard: [] }, revise), reference }
+  }
 
   const isInSameDatacenter = ({ rackdc, location }: Node) => {
     const lines = (rackdc && findDraft(rackdc.file)?.text.replaceAll(' ', '').split('\n')) ?? []

@@ -57,6 +57,7 @@ import {
 import { chooseSeeds, writeSeeds } from '../seed-lists.ts'
 import { listUndoActions } from '../step-actions.ts'
 import { listForgetRangesActions } from '../streamed-ranges.ts'
+import { findTypedNode } from '../typed-edit.ts'
 import { createTunnelStep } from './add-site.ts'
 import { listStrategySteps } from './change-strategy.ts'
 
@@ -233,6 +234,7 @@ const createStartStep = (
     const newHosts = hosts.filter(({ name }) => !state.cluster.nodes.some(node => node.name === name))
     for (const host of newHosts) {
       draftNewNodeFiles(drafts, state, reference, host)
+      if (findTypedNode(state, host.name)) continue
       const token = chooseEvenToken(state.cluster, reference, nodeNames.indexOf(host.name), nodeNames.length)
       writeInitialToken(drafts, reference, host, token)
     }

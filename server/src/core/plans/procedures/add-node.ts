@@ -38,6 +38,7 @@ import { createDatacenterOption } from '../procedure-options.ts'
 import { getRfIn } from '../replication-edits.ts'
 import { listRepairSteps } from '../replication-steps.ts'
 import { describeStop } from '../stop-joining-node.ts'
+import { findTypedNode } from '../typed-edit.ts'
 import { createTunnelStep } from './add-site.ts'
 
 export const addNodeProcedure: Procedure = {
@@ -65,7 +66,7 @@ export const addNodeProcedure: Procedure = {
           `Use --new ${withoutRack.name}=${withoutRack.address},RACK.`,
         ),
       )
-    const problem = validateHosts(nodes, hosts) ?? validateNodeCopyable(state, reference)
+    const problem = validateHosts(nodes, hosts) ?? validateNodeCopyable(state, reference, hosts)
     if (problem !== undefined) return err(problem)
 
     const joining = hosts.map(host => ({ ...host, datacenter: name, rack: host.rack!, bootstraps: true }))
@@ -142,12 +143,13 @@ const createJoinStep = (host: NewNode, { name: referenceName, version }: Node, a
     if (!reference || state.cluster.nodes.some(({ name }) => name === host.name)) return drafts.contents
 
     draftNewNodeFiles(drafts, state, reference, host)
+    if (findTypedNode(state, host.name)) return drafts.contents
     writeInitialToken(drafts, reference, host, splitLargestRange(state.cluster, reference, host.datacenter))
     return drafts.contents
   },
   actions: ({ cluster }) => [
     {
-      ...buildStreamingStartAction(cluster, host.name, 'bootstrap'),
+      ...buildStreamingStartAction(cluster, host.name),
       undo: listLeaveActions(cluster, host),
       data: { kind: 'bootstrap', nodes: [host.name] },
     },

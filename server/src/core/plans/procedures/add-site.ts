@@ -6,12 +6,15 @@
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { describeReload } from '../../rules/shared/tunnel-reload.ts'
+import { ofJoining } from '../claims.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { validateNodeCopyable } from '../new-node-files.ts'
 import type { NewTunnels } from '../new-tunnels.ts'
 import { buildTunnelCommands, draftNewNodeTunnels, findFullMeshInterfaces } from '../new-tunnels.ts'
-import type { PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
+import type { NewHost, PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
 import { findNetworkTool, reachCheck, requireWgQuick } from '../sync-tunnels.ts'
+import { listTunnelSteps } from '../tunnel-steps.ts'
+import { draftTypedTunnels, listTypedMeshChanges } from '../typed-edit.ts'
 
 export const addSiteProcedure: Procedure = {
   name: 'add-site',
@@ -36,7 +39,7 @@ export const addSiteProcedure: Procedure = {
           'Otherwise, the files do not show which tunnels a new host needs.',
         ),
       )
-    const problem = validateNodeCopyable(state, reference)
+    const problem = validateNodeCopyable(state, reference, hosts)
     if (problem !== undefined) return err(problem)
     const newHosts = hosts.map(host => ({ ...host, datacenter, rack: '', bootstraps: true }))
     return ok({
@@ -51,7 +54,8 @@ export const addSiteProcedure: Procedure = {
  * Creates the step that connects new hosts to all other hosts. If the mesh has gateways, the operator has to write the
  * files.
  */
-export function createTunnelStep({ cluster }: PlanClusterState, subject: string, tunnels: NewTunnels): PlanStep {
+export function createTunnelStep(start: PlanClusterState, subject: string, tunnels: NewTunnels): PlanStep {
+  const { cluster } = start
   const step = {
     title: `Set up tunnels to ${subject}`,
     guarantee: 'as before',
@@ -60,10 +64,24 @@ export function createTunnelStep({ cluster }: PlanClusterState, subject: string,
     outOfOrder: 'If a node can reach only some of the other nodes, the rest will see it as down.',
   } as const
 
+  // The user may have typed the tunnels of only some hosts, which a full mesh completes.
+  const typed = listTypedMeshChanges(start).filter(change => ofJoining(tunnels.hosts)(change, undefined))
+  const isTyped = ({ name }: NewHost) =>
+    typed.some(({ hostChanges }) => hostChanges.some(({ after }) => (after?.node ?? after?.host)?.name === name))
+  if (typed.length > 0 && (!findFullMeshInterfaces(cluster.mesh) || tunnels.hosts.every(isTyped)))
+    return {
+      ...step,
+      edit(state) {
+        const drafts = createPlanFileDrafts(state)
+        draftTypedTunnels(drafts, state, typed)
+        return drafts.contents
+      },
+      actions: () => listTunnelSteps(typed).flatMap(({ actions }) => actions),
+    }
+
   if (!findFullMeshInterfaces(cluster.mesh))
     return {
       ...step,
-      purpose: 'typed-edit',
       actions: () => [
         {
           kind: 'do',

@@ -1,7 +1,4 @@
-/**
- * Procedure: changes the seeds. The new seeds are first added next to the old ones, so that a starting node can always
- * reach a seed.
- */
+/** Procedure: changes the seeds. They must be members, and a running node needs no seeds, so one step will do. */
 
 import { err, ok } from '../../control-flow/result.ts'
 import { joinSentences } from '../../format/message-template.ts'
@@ -42,44 +39,22 @@ export const changeSeedsProcedure: Procedure = {
     const problem = validateNodesEditable(state, nodes)
     if (problem !== undefined) return err(problem)
 
-    const isNewSeed = (seed: string) => newSeeds.includes(seed)
     return ok({
       title: `Change the seeds to ${formatList(newSeeds, 6)}`,
       isRationaleBackground: true,
       rationale:
         'A starting node finds the other nodes through its seeds. If no seed responds, the node may fail to start.',
-      steps: [
-        createSeedStep(
-          'Add the new seeds and keep the old ones',
-          seeds =>
-            newSeeds.every(seed => seeds.includes(seed))
-              ? seeds
-              : [...seeds, ...newSeeds.filter(seed => !seeds.includes(seed))],
-          'If you replace all seeds at once and the new seeds are down, a node may fail to restart.',
-        ),
-        {
-          ...createSeedStep(
-            'Remove the old seeds',
-            seeds => (seeds.every(isNewSeed) ? seeds : newSeeds),
-            'Do not replace or remove the old seed nodes before this step is done.',
-          ),
-          hasCaution: true,
-        },
-      ],
+      steps: [createSeedStep(newSeeds)],
     })
   },
 }
 
-const createSeedStep = (
-  title: string,
-  update: (seeds: readonly string[]) => readonly string[],
-  outOfOrder: string,
-): PlanStep => ({
-  title,
+const createSeedStep = (newSeeds: readonly string[]): PlanStep => ({
+  title: 'Deploy the new seed list',
   guarantee: 'as before',
   edit(state) {
     const drafts = createPlanFileDrafts(state)
-    writeSeeds(drafts, state, update)
+    writeSeeds(drafts, state, seeds => (seeds.toSorted().join() === newSeeds.toSorted().join() ? seeds : newSeeds))
     return drafts.contents
   },
   preconditions: () => [
@@ -101,7 +76,8 @@ const createSeedStep = (
           }
         : action,
     ),
-  outOfOrder,
+  outOfOrder: 'Do not replace or remove the old seed nodes before this step is done.',
+  hasCaution: true,
 })
 
 /** Lists each node by the name that the seed lists already use for it, or else by its address. */

@@ -13,7 +13,7 @@ import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import { checkOthers, formatCqlshCommand } from '../cqlsh-command.ts'
 import { draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
-import { listMissingTlsStoreSettings } from '../keystore-settings.ts'
+import { describeKeystorePlace, getFinalOptional, listTlsStoreSettings } from '../keystore-settings.ts'
 import { createValueError } from '../plan-error.ts'
 import type { PlanStep, Procedure } from '../procedure.ts'
 import { createEnumOption } from '../procedure-options.ts'
@@ -51,7 +51,7 @@ export const clientEncryptionProcedure: Procedure = {
         `until ${to === 'on' ? 'every' : 'no'} client uses TLS.`,
       ),
       steps: [
-        createAcceptBothStep(to === 'on' ? 'off' : 'on'),
+        createAcceptBothStep(to === 'on' ? 'off' : 'on', describeKeystorePlace(state, section)),
         createSwitchClientsStep(to, state.cluster.nodes),
         createEnforceStep(to),
       ],
@@ -63,24 +63,27 @@ export const clientEncryptionProcedure: Procedure = {
  * Creates the step that makes TLS optional on the nodes in state `from`. Nodes that are further along are left
  * unchanged.
  */
-const createAcceptBothStep = (from: 'on' | 'off'): PlanStep =>
+const createAcceptBothStep = (from: 'on' | 'off', keystorePlace: string): PlanStep =>
   createRollingStep({
     title: 'Accept clients with and without TLS',
     preconditions: [
       {
-        description:
-          'Each node has a keystore with its own certificate, at the configured path and readable by Cassandra.',
+        description: `Cassandra can read a keystore with the node's own certificate ${keystorePlace}.`,
       },
     ],
     describeCheck: node =>
-      `Node ${node.name} must accept both ${formatSession(node, false)} and ${formatSession(node, true)}. ${checkOthers}`,
+      joinSentences(
+        `Node ${node.name} must accept both ${formatSession(node, false)} and ${formatSession(node, true)}.`,
+        checkOthers,
+        'For `--ssl`, set `SSL_CERTFILE`, or `certfile` in cqlshrc, to the certificate of your CA.',
+      ),
     outOfOrder: 'Without this step, each restarted node rejects the clients that still use the old TLS setting.',
-    write(drafts, { cluster }) {
-      for (const node of cluster.nodes.filter(candidate => getTlsState(candidate) === from)) {
+    write(drafts, state) {
+      for (const node of state.cluster.nodes.filter(candidate => getTlsState(candidate) === from)) {
         const values = [
           ['enabled', 'true'],
           ['optional', 'true'],
-          ...listMissingTlsStoreSettings(node, section, ['keystore']),
+          ...(from === 'off' ? listTlsStoreSettings(state, node, section, ['keystore']) : []),
         ] as const
         for (const [key, value] of values) draftSettingEdit(drafts, [node], [section, key], value)
       }
@@ -89,6 +92,7 @@ const createAcceptBothStep = (from: 'on' | 'off'): PlanStep =>
 
 const createSwitchClientsStep = (to: 'on' | 'off', nodes: readonly Node[]): PlanStep => ({
   title: to === 'on' ? 'Enable TLS in every client' : 'Disable TLS in every client',
+  purpose: 'clients',
   guarantee: 'as before',
   actions: () => [
     {
@@ -119,9 +123,11 @@ const createEnforceStep = (to: 'on' | 'off'): PlanStep =>
         checkOthers,
       ),
     outOfOrder: 'Any client that still uses the old TLS setting will be rejected.',
-    write(drafts, { cluster }) {
-      const nodes = cluster.nodes.filter(node => getTlsState(node) !== to)
-      draftSettingEdit(drafts, nodes, [section, 'enabled'], String(to === 'on'))
-      draftSettingEdit(drafts, nodes, [section, 'optional'], 'false')
+    write(drafts, state) {
+      for (const node of state.cluster.nodes.filter(candidate => getTlsState(candidate) !== to)) {
+        const optional = getFinalOptional(state, node, section, typed => getTlsState(typed) === to)
+        draftSettingEdit(drafts, [node], [section, 'enabled'], String(to === 'on'))
+        draftSettingEdit(drafts, [node], [section, 'optional'], optional)
+      }
     },
   })

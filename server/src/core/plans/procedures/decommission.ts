@@ -51,6 +51,8 @@ export const decommissionProcedure: Procedure = {
     if (problem !== undefined) return err(problem)
     return ok({
       title: `Decommission node ${name}`,
+      // The plan of an edit names that condition itself.
+      ...(state.typed && { isRationaleBackground: true }),
       rationale: joinTexts(
         'The node streams its data to the others before it leaves.',
         text`If it is dead, use ${mentionPlan('remove-node')} instead.`,

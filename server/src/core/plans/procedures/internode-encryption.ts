@@ -14,9 +14,14 @@ import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getStringSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { draftSettingEdit, validateClusterEditable } from '../file-drafts.ts'
-import { defaultKeystorePath, listMissingTlsStoreSettings } from '../keystore-settings.ts'
+import {
+  defaultKeystorePath,
+  describeKeystorePlace,
+  getFinalOptional,
+  listTlsStoreSettings,
+} from '../keystore-settings.ts'
 import { createValueError } from '../plan-error.ts'
-import type { PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, Procedure } from '../procedure.ts'
 import { createEnumOption } from '../procedure-options.ts'
 import { createRollingStep, type RollingChange } from '../rolling-restart.ts'
 
@@ -89,7 +94,7 @@ export const internodeEncryptionProcedure: Procedure = {
         'To stay connected, all nodes accept connections with and without TLS',
         'before they change how they connect.',
       ),
-      steps: mode === 'none' ? createDisableSteps(nodes) : createEnableSteps(mode, nodes),
+      steps: mode === 'none' ? createDisableSteps(nodes) : createEnableSteps(mode, state),
     })
   },
 }
@@ -98,13 +103,13 @@ export const internodeEncryptionProcedure: Procedure = {
 const createOptionsStep = (
   step: Omit<RollingChange, 'write'>,
   isAffected: (node: Node) => boolean,
-  getValues: (node: Node) => readonly (readonly [string, string])[],
+  getValues: (node: Node, state: PlanClusterState) => readonly (readonly [string, string | undefined])[],
 ): PlanStep =>
   createRollingStep({
     ...step,
     write(drafts, state) {
       for (const node of state.cluster.nodes.filter(isAffected))
-        for (const [key, value] of getValues(node)) draftSettingEdit(drafts, [node], [section, key], value)
+        for (const [key, value] of getValues(node, state)) draftSettingEdit(drafts, [node], [section, key], value)
     },
   })
 
@@ -137,18 +142,19 @@ const acceptUnencryptedStep = createOptionsStep(
 )
 
 /** Creates the steps that enable TLS, or that change which connections use it. */
-function createEnableSteps(mode: InternodeEncryption, nodes: readonly Node[]): readonly PlanStep[] {
+function createEnableSteps(mode: InternodeEncryption, state: PlanClusterState): readonly PlanStep[] {
+  const { nodes } = state.cluster
   const isNarrowing = mode !== 'all' && nodes.some(node => knownValue(getInternodeEncryption(node)) === 'all')
   // If nodes fall back to unencrypted connections, the first two steps may be combined in one edit.
   const fallsBack = nodes.every(supportsTlsFallback) && !isNarrowing
   return [
-    isNarrowing ? acceptUnencryptedStep : createKeystoreStep(nodes, fallsBack),
+    isNarrowing ? acceptUnencryptedStep : createKeystoreStep(state, fallsBack),
     createConnectStep(mode, fallsBack),
     ...(mode === 'all' ? [requireTlsStep] : []),
   ]
 }
 
-const createKeystoreStep = (nodes: readonly Node[], fallsBack: boolean): PlanStep =>
+const createKeystoreStep = (start: PlanClusterState, fallsBack: boolean): PlanStep =>
   createOptionsStep(
     {
       title: 'Add a keystore and truststore to every node',
@@ -156,11 +162,11 @@ const createKeystoreStep = (nodes: readonly Node[], fallsBack: boolean): PlanSte
       preconditions: [
         {
           description: joinSentences(
-            'Each node has a keystore with its own certificate, and a truststore with the CA that signed them all,',
-            'at the configured paths and readable by Cassandra.',
+            `Cassandra can read a keystore with the node's own certificate ${describeKeystorePlace(start, section)},`,
+            'and a truststore with the CA that signed them all.',
           ),
         },
-        ...listOperatorPreconditions(nodes),
+        ...listOperatorPreconditions(start.cluster.nodes),
       ],
       verify: describeListenerCheck('optionally encrypted'),
       outOfOrder: joinSentences(
@@ -170,9 +176,9 @@ const createKeystoreStep = (nodes: readonly Node[], fallsBack: boolean): PlanSte
       ),
     },
     node => !acceptsTls(node),
-    node => [
+    (node, state) => [
       ['internode_encryption', 'none'],
-      ...listMissingTlsStoreSettings(node, section, ['keystore', 'truststore']),
+      ...listTlsStoreSettings(state, node, section, ['keystore', 'truststore']),
       ['optional', 'true'],
     ],
   )
@@ -204,7 +210,7 @@ const requireTlsStep = createOptionsStep(
   },
   // A node that connects with TLS requires it unless `optional` is true (EncryptionOptions.applyConfig).
   node => (connectsWithTls(node) ? isOptional(node) === true : isOptional(node) !== false),
-  () => [['optional', 'false']],
+  (node, state) => [['optional', getFinalOptional(state, node, section, typed => hasReachedMode(typed, 'all'))]],
 )
 
 const createDisableSteps = (nodes: readonly Node[]): readonly PlanStep[] => [

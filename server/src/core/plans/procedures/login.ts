@@ -267,6 +267,7 @@ const grantPermissionsStep = createFirstNodeStep({
 
 const configureClientsStep: PlanStep = {
   title: 'Configure every client with its credentials',
+  purpose: 'clients',
   guarantee: 'as before',
   actions: ({ cluster }) => [
     {

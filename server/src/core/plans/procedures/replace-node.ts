@@ -3,6 +3,7 @@
  * tokens and streams their data from the other replicas.
  */
 
+import { findPendingReplacement } from '../../changes/replacements.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
@@ -14,6 +15,7 @@ import { prepareAddressRename } from '../../refactorings/rename-address.ts'
 import { describeReload } from '../../rules/shared/tunnel-reload.ts'
 import { knownValue } from '../../source/fact.ts'
 import { isRendered } from '../../source/rendered-file.ts'
+import { baseName } from '../../source/source-file.ts'
 import { applyEdits, type TextEdit } from '../../source/text-edit.ts'
 import { clockPrecondition } from '../cluster-checks.ts'
 import { buildConfirmDeadAction, buildNodeRepairAction, buildStreamingStartAction } from '../data-commands.ts'
@@ -27,10 +29,12 @@ import { validateDeadNodes } from '../dead-nodes.ts'
 import { needsAddresses } from '../deployed/adapt-plan.ts'
 import { createPlanFileDrafts, draftSettingEdit, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { buildLiveSeedReloadAction, listSeedRemovalSteps } from '../leaving-steps.ts'
+import { draftTypedNode } from '../new-node-files.ts'
+import { removeFromSeedLists, removeNodeFiles } from '../node-removal.ts'
 import { getReloadSeedsCommand, nodetoolCommands } from '../operator-commands.ts'
 import type { PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { createNodeOption } from '../procedure-options.ts'
-import { writeSeeds } from '../seed-lists.ts'
+import { writeSeedsOfFile } from '../seed-lists.ts'
 import { buildOutagePrecondition } from '../step-outage.ts'
 import { describeStop, isHibernating } from '../stop-joining-node.ts'
 import {
@@ -41,9 +45,8 @@ import {
   listRouteActions,
   listTunnelChecks,
 } from '../sync-tunnels.ts'
+import { draftTypedTunnels, findTypedNode, getFormerName, listTypedMeshChanges } from '../typed-edit.ts'
 import { computeRenderedEdits } from './change-address.ts'
-
-const replaceFlag = '-Dcassandra.replace_address_first_boot='
 
 interface Replacement {
   readonly node: Node
@@ -51,11 +54,15 @@ interface Replacement {
   readonly oldAddress: string | undefined
   /** Undefined if the new node keeps the address. */
   readonly newAddress: string | undefined
+  /** The new machine, if the user's files have it. */
+  readonly typed: Node | undefined
+  /** The system property that names the dead node. */
+  readonly property: string
 }
 
 /** Saved output names a node by its address, which the new node may not have. */
-const getNewName = ({ node, oldAddress, newAddress }: Replacement): string =>
-  (node.name === oldAddress ? newAddress : undefined) ?? node.name
+const getNewName = ({ node, oldAddress, newAddress, typed }: Replacement): string =>
+  typed?.name ?? (node.name === oldAddress ? newAddress : undefined) ?? node.name
 
 export const replaceNodeProcedure: Procedure = {
   name: 'replace-node',
@@ -83,23 +90,18 @@ export const replaceNodeProcedure: Procedure = {
     if (problem !== undefined) return err(problem)
     const oldAddress = knownValue(node.addresses.effectiveBroadcast)
 
-    // The old address is then gone from the files, and with it the seed lists and tunnels that the plan has to change.
-    const typed = findReplacement(node)
-    if (
-      to !== undefined &&
-      to === oldAddress &&
-      typed?.target !== undefined &&
-      typed.stage !== 'done' &&
-      !hasAddress(node, typed.target)
-    )
-      return err(
-        joinSentences(
-          `Your files already give node ${name} the address ${to}, in place of ${typed.target}.`,
-          'Run the plan on the files as they were before that edit.',
-        ),
-      )
+    // The old address may be gone from the files, and with it the seed lists and tunnels that the plan has to change.
+    if (to !== undefined && to === oldAddress && !node.observed) return err(describeOwnAddress(node, to))
 
-    const replacement = { node, oldAddress, newAddress: to === oldAddress ? undefined : to }
+    const own = findTypedNode(state, name)
+    const typed = own && findPendingReplacement(state.typed!.change, own)
+    const replacement = {
+      node,
+      oldAddress,
+      newAddress: to === oldAddress ? undefined : to,
+      typed: typed?.node,
+      property: typed?.property ?? 'cassandra.replace_address_first_boot',
+    }
     const addressEdits = computeAddressEdits(state, replacement)
     if (!addressEdits.ok) return addressEdits
     const seedSteps = listSeedRemovalSteps(state, [node], seedWarning)
@@ -111,12 +113,33 @@ export const replaceNodeProcedure: Procedure = {
         ...seedSteps,
         createReplaceStep(replacement),
         createRepairStep(replacement),
-        createRemoveFlagStep(name, getNewName(replacement)),
-        ...(seedSteps.length > 0 ? [createSeedRestoreStep(state, replacement)] : []),
+        createFinalStep(state, replacement, seedSteps.length > 0 && !hasOtherSeeds(state, node)),
       ],
     })
   },
 }
+
+function describeOwnAddress(node: Node, to: string): string {
+  const typed = findReplacement(node)
+  const target = typed?.stage !== 'done' && !hasAddress(node, typed?.target) ? typed?.target : undefined
+  return joinSentences(
+    `Your files already give node ${node.name} the address ${to}${target === undefined ? '' : `, in place of ${target}`}.`,
+    target === undefined && 'If the dead node had it too, give no new address. Otherwise:',
+    'Run the plan on the files as they were before that edit.',
+  )
+}
+
+/** Checks whether the user has chosen other seeds for good, and not those that the plan has for a while. */
+function hasOtherSeeds(state: PlanClusterState, node: Node): boolean {
+  const draft = (from: PlanClusterState) => {
+    const drafts = createPlanFileDrafts(from)
+    removeFromSeedLists(drafts, from, [node])
+    return [...drafts.contents.values()].join()
+  }
+  return state.typed !== undefined && draft(state) !== draft({ ...state, typed: undefined })
+}
+
+const formatOption = ({ property, oldAddress }: Replacement): string => `-D${property}=${oldAddress ?? 'ADDRESS'}`
 
 const seedWarning = joinSentences(
   'The new node will not start if it is in its own seed list.',
@@ -187,12 +210,17 @@ function createReplaceStep(replacement: Replacement): PlanStep {
           drafts.write(file.path, applyEdits(file, edits.value))
 
       const current = findNode(state, name)
+      if (current && replacement.typed) {
+        draftTypedMachine(drafts, state, current, replacement.typed)
+        return drafts.contents
+      }
+
       if (current && knownValue(getBooleanSetting(current, 'auto_bootstrap', true)) === false)
         draftSettingEdit(drafts, [current], ['auto_bootstrap'], undefined)
 
       const path = findOwnOptionsPath(state, name)
       if (path !== undefined && oldAddress !== undefined)
-        drafts.write(path, `${readWithoutFlag(drafts, path).trimEnd()}\n${replaceFlag}${oldAddress}\n`)
+        drafts.write(path, `${readWithoutFlag(drafts, path).trimEnd()}\n${formatOption(replacement)}\n`)
       return drafts.contents
     },
     actions: state => listReplaceActions(state, replacement),
@@ -203,27 +231,40 @@ function createReplaceStep(replacement: Replacement): PlanStep {
   }
 }
 
+/** Puts the user's files of the new machine in the place of those of the dead one. */
+function draftTypedMachine(drafts: PlanFileDrafts, state: PlanClusterState, dead: Node, typed: Node): void {
+  if (typed.name !== dead.name) removeNodeFiles(drafts, state, [dead])
+  if (typed.name === dead.name && typed.deployed)
+    for (const { file } of [...dead.jvmOptions, ...(dead.environmentScript ? [dead.environmentScript] : [])]) {
+      const own = typed.files.find(({ path }) => baseName(path) === baseName(file.path))
+      if (own) drafts.write(file.path, own.text)
+    }
+
+  draftTypedNode(drafts, state, dead, typed)
+  const tunnels = listTypedMeshChanges(state).filter(({ hostChanges }) =>
+    hostChanges.some(({ after }) => after?.node === typed),
+  )
+  draftTypedTunnels(drafts, state, tunnels)
+}
+
 function listReplaceActions({ cluster }: PlanClusterState, replacement: Replacement): readonly PlanStepAction[] {
-  const { node, oldAddress, newAddress } = replacement
+  const { node, oldAddress, newAddress, typed } = replacement
+  const name = typed?.name ?? node.name
   // The other hosts have to reload WireGuard only if the address changes, because their AllowedIPs contain it.
   const peers =
-    newAddress === undefined ? [] : (cluster.mesh?.interfaces ?? []).filter(({ host }) => host.name !== node.name)
+    newAddress === undefined ? [] : (cluster.mesh?.interfaces ?? []).filter(({ host }) => host.name !== name)
   const lookUp = `Replace ADDRESS with the address of the dead node, which \`${nodetoolCommands.status}\` shows.`
-  const iface = cluster.mesh?.interfaces.find(({ host, file }) => host.name === node.name && !file.managed)
+  const iface = cluster.mesh?.interfaces.find(({ host, file }) => host.name === name && !file.managed)
   const tunnel = joinSentences(
     `Bring up WireGuard on the new host, and enable it at boot${iface ? ` with ${code(formatEnableCommand(iface.interfaceName))}` : ''}.`,
-    `If its key or endpoint is new, update its ${findNetworkTool(cluster.mesh) ? 'peer entry' : '[Peer] section'} on the other hosts first.`,
+    (!typed || peers.length === 0) &&
+      `If its key or endpoint is new, update its ${findNetworkTool(cluster.mesh) ? 'peer entry' : '[Peer] section'} on the other hosts first.`,
     iface && peers.length === 0 && describeReload(iface.peers.flatMap(({ remote }) => remote ?? [])),
     iface && describeDropIns(iface, true),
   )
 
   const kind = newAddress === undefined ? 'same-address' : 'new-address'
-  const start = buildStreamingStartAction(
-    cluster,
-    getNewName(replacement),
-    kind,
-    replaceFlag + (oldAddress ?? 'ADDRESS'),
-  )
+  const start = buildStreamingStartAction(cluster, getNewName(replacement), formatOption(replacement))
 
   return [
     buildConfirmDeadAction([node]),
@@ -232,7 +273,7 @@ function listReplaceActions({ cluster }: PlanClusterState, replacement: Replacem
     ...(node.wireguard.length > 0 ? [{ kind: 'do' as const, instruction: tunnel }] : []),
     ...buildTunnelSyncActions(peers, 'each other host'),
     ...(newAddress === undefined ? [] : listRouteActions(peers, newAddress)),
-    ...listTunnelChecks(cluster.mesh, node),
+    ...listTunnelChecks(cluster.mesh, typed ?? node),
     {
       ...start,
       retry: joinSentences(start.retry, isHibernating(cluster, kind) && describeHibernateRecovery(cluster, oldAddress)),
@@ -276,47 +317,49 @@ const createRepairStep = (replacement: Replacement): PlanStep => ({
   hasCaution: true,
 })
 
-const createRemoveFlagStep = (name: string, newName: string): PlanStep => ({
-  title: 'Remove the replace_address_first_boot option',
-  purpose: 'replace-option',
-  guarantee: 'as before',
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    const path = findOwnOptionsPath(state, name)
-    if (path !== undefined) drafts.write(path, readWithoutFlag(drafts, path))
-    return drafts.contents
-  },
-  actions: () => [
-    {
-      kind: 'do',
-      instruction: joinSentences(
-        `From now on, start node ${newName} without the JVM option replace_address_first_boot.`,
-        `No restart is needed.`,
-      ),
+/** One step ends both temporary edits. Between two steps, the files would look as if the node had not started. */
+function createFinalStep(start: PlanClusterState, replacement: Replacement, restoresSeeds: boolean): PlanStep {
+  const { node, typed, property } = replacement
+  const [name, option] = [getNewName(replacement), property.replace('cassandra.', '')]
+
+  return {
+    title: `Remove the ${option} option${restoresSeeds ? `, and add node ${name} to the seed lists again` : ''}`,
+    purpose: 'replace-option',
+    guarantee: 'as before',
+    edit(state) {
+      const drafts = createPlanFileDrafts(state)
+      const path = findOwnOptionsPath(state, typed?.name ?? node.name)
+      if (path !== undefined) drafts.write(path, readWithoutFlag(drafts, path))
+      if (restoresSeeds) restoreSeeds(drafts, state, start, replacement)
+      return drafts.contents
     },
-  ],
-  outOfOrder: 'If you used the older option replace_address, remove it too, or the next start will fail.',
-  hasCaution: true,
-})
+    actions: ({ cluster }) => [
+      {
+        kind: 'do',
+        instruction: `From now on, start node ${name} without the JVM option ${option}. No restart is needed.`,
+      },
+      ...(restoresSeeds ? [buildLiveSeedReloadAction(cluster)] : []),
+    ],
+    outOfOrder: 'With the older option replace_address left in place, the next start fails.',
+    hasCaution: !typed,
+  }
+}
 
 /** Gives each node the seed list that it has in `start`, with the new address in place of the old one. */
-const createSeedRestoreStep = (start: PlanClusterState, { node, oldAddress, newAddress }: Replacement): PlanStep => ({
-  title: `Add node ${getNewName({ node, oldAddress, newAddress })} to the seed lists again`,
-  purpose: 'seeds',
-  guarantee: 'as before',
-  edit(state) {
-    const drafts = createPlanFileDrafts(state)
-    for (const current of state.cluster.nodes) {
-      const original = findNode(start, current.name)?.seeds
-      const seeds = (original && knownValue(original))?.map(({ value: { text, address } }) =>
-        newAddress !== undefined && address !== undefined && address === oldAddress
-          ? text.replace(address, newAddress)
-          : text,
-      )
-      if (seeds) writeSeeds(drafts, { ...state, cluster: { ...state.cluster, nodes: [current] } }, () => seeds)
-    }
-    return drafts.contents
-  },
-  actions: ({ cluster }) => [buildLiveSeedReloadAction(cluster)],
-  outOfOrder: 'If you do this before the replacement is finished, the new node will not start.',
-})
+function restoreSeeds(
+  drafts: PlanFileDrafts,
+  state: PlanClusterState,
+  start: PlanClusterState,
+  replacement: Replacement,
+): void {
+  const { oldAddress, newAddress } = replacement
+  for (const { name, yaml } of state.cluster.nodes) {
+    const original = findNode(start, getFormerName(start, name))?.seeds
+    const seeds = (original && knownValue(original))?.map(({ value: { text, address } }) =>
+      newAddress !== undefined && address !== undefined && address === oldAddress
+        ? text.replace(address, newAddress)
+        : text,
+    )
+    if (seeds && yaml) writeSeedsOfFile(drafts, yaml.file.path, () => seeds)
+  }
+}

@@ -13,7 +13,6 @@ import {
   schemaAgreementPrecondition,
   stableRingPrecondition,
 } from '../cluster-checks.ts'
-import { formatNodes } from '../name-lists.ts'
 import type { PlanClusterState, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
 import { createDatacenterOption, createNodeOption } from '../procedure-options.ts'
 import {
@@ -44,8 +43,7 @@ export const rollingRestartProcedure: Procedure = {
     const { label, nodes } = selection.value
     const { sequentialReason } = getRestartPlan(cluster)
     const groups = nodes.length === 1 ? [selection.value] : groupNodesByDatacenter(cluster, nodes)
-    const purpose = request.editedNodes && ({ purpose: 'typed-edit' } as const)
-    const steps = groups.map((group, index) => ({ ...createRestartStep(group, index === 0), ...purpose }))
+    const steps = groups.map((group, index) => createRestartStep(group, index === 0))
     return ok({
       title: `Restart ${label}`,
       isRationaleBackground: true,
@@ -67,10 +65,6 @@ interface NodeSelection {
 }
 
 function selectNodes(request: PlanRequest, { nodes, datacenters }: Cluster): Result<NodeSelection> {
-  const edited = nodes.filter(({ name }) => request.editedNodes?.includes(name))
-  if (edited.length > 0)
-    return ok({ label: edited.length < nodes.length ? formatNodes(edited) : 'every node', nodes: edited })
-
   if (request.node !== undefined && request.datacenter !== undefined)
     return err('rolling-restart takes either --dc or --node, but not both.')
   if (request.node !== undefined) {
@@ -115,7 +109,7 @@ const createRestartStep = ({ label, nodes }: NodeSelection, isFirst: boolean): P
       : 'If you start a batch before the previous one is up, too many replicas of some data may be down.',
 })
 
-function describeFailedStart(state: PlanClusterState, node: string): string {
+export function describeFailedStart(state: PlanClusterState, node: string): string {
   return joinSentences(
     'If a node does not start, restart no other node. Read its system.log, and restore its previous configuration.',
     describeRepairAfterDowntime(state, node, 'the node'),

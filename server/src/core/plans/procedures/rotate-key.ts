@@ -16,6 +16,7 @@ import { describeRepairAfterDowntime } from '../cluster-checks.ts'
 import type { FileTextByPath, PlanClusterState, PlanStep, PlanStepAction, Procedure } from '../procedure.ts'
 import { listTunnelOutagePreconditions, withoutClients } from '../step-outage.ts'
 import { buildTunnelSyncActions, formatHosts, requireWgQuick } from '../sync-tunnels.ts'
+import { listTypedMeshChanges } from '../typed-edit.ts'
 
 export const rotateKeyProcedure: Procedure = {
   name: 'rotate-key',
@@ -48,7 +49,11 @@ export const rotateKeyProcedure: Procedure = {
         'After the key changes, each tunnel is down until its peer has reloaded the new public key.',
         'So the files are put in place first.',
       ),
-      steps: [createKeyStep, createRolloutStep, createSwitchStep].map(create => create(host.interfaces[0]!, mesh)),
+      steps: [
+        createKeyStep(host.interfaces[0]!),
+        createRolloutStep(host.interfaces[0]!, mesh, findTypedKey(state, name) !== undefined),
+        createSwitchStep(host.interfaces[0]!, mesh),
+      ],
     })
   },
 }
@@ -90,14 +95,21 @@ function createKeyStep(iface: MeshInterface): PlanStep {
   }
 }
 
-function createRolloutStep(iface: MeshInterface, mesh: Mesh): PlanStep {
+const findTypedKey = (state: PlanClusterState, name: string): string | undefined =>
+  listTypedMeshChanges(state)
+    .flatMap(({ hostChanges }) => hostChanges)
+    .find(({ kind, before }) => kind === 'rekeyed' && before?.host.name === name)?.values?.to
+
+function createRolloutStep(iface: MeshInterface, mesh: Mesh, isTyped: boolean): PlanStep {
   const { name } = iface.host
   const { newKey } = getShellWords(iface)
   const peers = listSectionsWithKey(iface, mesh).map(peer => peer.iface)
   const outsiders = iface.peers.filter(({ remote }) => !remote).length
 
   const copy = joinSentences(
-    `Replace ${code(formatHostPlaceholder(name, 'PUBLIC_KEY'))} with the public key from step 1.`,
+    isTyped
+      ? 'If the public key that was just generated is not the one in your files, put it there.'
+      : `Replace ${code(formatHostPlaceholder(name, 'PUBLIC_KEY'))} with the public key from step 1.`,
     hasInlineKey(iface) &&
       joinSentences(
         `Replace ${code(formatHostPlaceholder(name, 'PRIVATE_KEY'))} with`,
@@ -198,14 +210,15 @@ function buildKeepKeyAction(iface: MeshInterface): PlanStepAction {
  * Replaces both keys with placeholders: the public key in the files of the peers, and the private key if the host's
  * file contains it.
  */
-function draftKeyPlaceholders({ cluster: { mesh } }: PlanClusterState, name: string): FileTextByPath {
+function draftKeyPlaceholders(state: PlanClusterState, name: string): FileTextByPath {
+  const { mesh } = state.cluster
   const iface = mesh?.interfaces.find(({ host }) => host.name === name)
   if (!mesh || !iface) return new Map()
   const privateKeySpan = iface.file.settings.findLast(({ key }) => key === 'PrivateKey')?.valueSpan
   const edits: readonly TextEdit[] = [
     ...(privateKeySpan ? [{ span: privateKeySpan, newText: formatHostPlaceholder(name, 'PRIVATE_KEY') }] : []),
     ...listSectionsWithKey(iface, mesh).flatMap(({ section: { publicKeySpan: span } }) =>
-      span ? [{ span, newText: formatHostPlaceholder(name, 'PUBLIC_KEY') }] : [],
+      span ? [{ span, newText: findTypedKey(state, name) ?? formatHostPlaceholder(name, 'PUBLIC_KEY') }] : [],
     ),
   ]
   return new Map(edits.map(({ span: { file } }) => [file.path, applyEdits(file, edits)]))

@@ -30,7 +30,7 @@ type PlanGenerator = (request: PlanRequest, state: PlanClusterState) => Result<P
 export function generateSavedOutputPlan(
   procedure: string,
   request: PlanRequest,
-  { snapshot, cluster }: PlanClusterState,
+  { snapshot, cluster, typed }: PlanClusterState,
   generate: PlanGenerator,
 ): Result<Plan, PlanError> {
   const running = getRunningCluster(cluster)
@@ -70,7 +70,7 @@ export function generateSavedOutputPlan(
     ),
   )
   const resolved = { ...request, hostIds, ...omitUndefined({ node }) }
-  const result = generate(resolved, { snapshot: standIn, cluster: planned })
+  const result = generate(resolved, { snapshot: standIn, cluster: planned, typed })
   const conflict = describeOutputConflict(cluster, procedure, resolved, result.ok ? result.value : undefined)
   if (conflict !== undefined) return err(conflict)
   if (!result.ok) return result
@@ -131,15 +131,17 @@ function addSaveAction(steps: readonly PlannedStep[], start: Cluster, { files }:
  * Completes the steps of several plans, of which only the first was generated with the saved output of `cluster`. The
  * others continue from its stand-in files.
  */
-export function joinSavedOutputPlans([first, ...later]: readonly Plan[], cluster: Cluster): readonly PlannedStep[] {
-  const steps = [
-    ...first!.steps.map(step => ({
-      ...step,
-      actions: step.actions.filter(({ purpose }) => purpose !== 'save-output'),
-    })),
-    ...later.flatMap(plan => plan.steps.map(step => describeStandInEdits(step, cluster))),
-  ]
-  return addSaveAction(steps, first!.start.cluster, getSavedState(getRunningCluster(cluster), false)!)
+export function joinSavedOutputPlans(
+  all: readonly PlannedStep[],
+  first: Plan,
+  cluster: Cluster,
+): readonly PlannedStep[] {
+  const steps = all.map((step, index) =>
+    index < first.steps.length
+      ? { ...step, actions: step.actions.filter(({ purpose }) => purpose !== 'save-output') }
+      : describeStandInEdits(step, cluster),
+  )
+  return addSaveAction(steps, first.start.cluster, getSavedState(getRunningCluster(cluster), false)!)
 }
 
 function listSavedStateNotes({ nodes, version }: Cluster, state: SavedState): readonly string[] {

@@ -18,7 +18,7 @@ import {
   type UpgradeRequirements,
 } from '../../rules/shared/upgrade-requirements.ts'
 import { knownValue } from '../../source/fact.ts'
-import { getOriginPath } from '../../source/rendered-file.ts'
+import { getOriginPath, isDeploymentDefault } from '../../source/rendered-file.ts'
 import { pauseRepairsAction, schemaAgreementPrecondition, stableRingPrecondition } from '../cluster-checks.ts'
 import { isManagedByOperator } from '../deployed/platform.ts'
 import { findTargetImage } from '../deployed/version-edits.ts'
@@ -164,6 +164,8 @@ function listBlockers(
       .filter(
         ({ span, effect, allowsUpgrade }) => effect !== 'tidies' && !allowsUpgrade && !yamlPaths.has(span.file.path),
       )
+      // The new image brings its own defaults.
+      .filter(({ span }) => !isDeploymentDefault(span))
       .map(problem => ({ span: problem.span, message: composeMessage(problem) })),
   ]
   const descriptions = [...groupBy(problems, ({ message }) => renderText(message)).values()].map(group => {

@@ -1,12 +1,10 @@
 /** Reports a changed data, commit log or hints directory. The node no longer finds the files in the old directory. */
-import { findStorageChange, keepsStorage } from '../../changes/deployment/storage-changes.ts'
-import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+
+import { findStorageChange } from '../../changes/deployment/storage-changes.ts'
+import { listAbandonedDirectories } from '../../changes/setting-actions.ts'
 import { bulletList, joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import type { Node } from '../../model/node/node.ts'
-import { getSetting } from '../../model/node/setting.ts'
-import { trimEndChars } from '../../strings/trim.ts'
 import { defineRule } from '../rule.ts'
 import { createSettingRevertFixes, describeNodeCapitalized, getSettingSpan } from './change-advice.ts'
 
@@ -59,7 +57,8 @@ data_file_directories: [/srv/a, /srv/b]
     for (const pair of nodes)
       for (const name of Object.keys(consequences)) {
         const abandoned = listAbandonedDirectories(pair, name)
-        if (abandoned.length === 0 || isDecidedByVolumes(pair, name)) continue
+        // `change/storage-replaced` reports a new volume.
+        if (abandoned.length === 0 || findStorageChange(pair)) continue
         yield {
           span: getSettingSpan(pair.after, name),
           headline: text`${describeNodeCapitalized(pair.after)} will no longer use the files in ${abandoned} (${name})`,
@@ -73,12 +72,6 @@ data_file_directories: [/srv/a, /srv/b]
   },
 })
 
-/** In a container, a new path may lead to the same files. `change/storage-replaced` reports a new volume. */
-function isDecidedByVolumes(pair: BeforeAfter<Node>, name: string): boolean {
-  const setting = name === 'commitlog_directory' ? name : 'data_file_directories'
-  return findStorageChange(pair) !== undefined || (name === setting && keepsStorage(pair, setting))
-}
-
 const consequences: Readonly<Record<string, string>> = {
   data_file_directories: joinSentences(
     'The data there will be missing.',
@@ -87,19 +80,3 @@ const consequences: Readonly<Record<string, string>> = {
   commitlog_directory: 'Without a clean shutdown, writes that are only in the old commit log will be lost.',
   hints_directory: 'The hints stored there will never be delivered.',
 }
-
-/**
- * Lists the directories of the old revision that the new revision no longer uses. Empty unless the setting is known in
- * both.
- */
-function listAbandonedDirectories({ before, after }: BeforeAfter<Node>, name: string): readonly string[] {
-  const [oldFact, newFact] = [getSetting(before, name), getSetting(after, name)]
-  if (oldFact.kind !== 'known' || newFact.kind !== 'known') return []
-  const newPaths = new Set([newFact.value].flat().map(normalizePath))
-  return [oldFact.value]
-    .flat()
-    .map(normalizePath)
-    .filter(path => !newPaths.has(path))
-}
-
-const normalizePath = (path: unknown) => trimEndChars(String(path), '/')

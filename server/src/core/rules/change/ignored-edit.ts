@@ -1,4 +1,4 @@
-import { getSettingActivation } from '../../catalog/setting-activation.ts'
+import { getSettingNeed } from '../../catalog/setting-needs.ts'
 import { listOverriddenNodes } from '../../changes/deployment/operator-changes.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { findSavedStateConflicts } from '../../changes/saved-state.ts'
@@ -53,7 +53,7 @@ allocate_tokens_for_local_replication_factor: 3
       yield* checkRegisteredState(pair)
       for (const { name, after, side } of listSettingChanges(pair)) {
         if (side === 'before' || after === undefined || exemptSettings.has(name)) continue
-        if (getSettingActivation(pair.after.version.series, name).when !== 'ignored') continue
+        if (getSettingNeed(name).kind !== 'first-start') continue
         yield {
           span: getSettingSpan(pair.after, name),
           headline: text`${describeNodeCapitalized(pair.after)} will keep its tokens, so this edit of ${name} has no effect on it`,

@@ -3,6 +3,8 @@ import { findEditedSpan } from '../../changes/edited-span.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { findPendingReplacement } from '../../changes/replacements.ts'
 import { findSavedStateConflicts, type SavedStateConflict } from '../../changes/saved-state.ts'
+import { getSettingAction } from '../../changes/setting-actions.ts'
+import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { claimedDatacenterEntity, claimedRackEntity, type Entity, nodeSettingEntity } from '../../model/entity.ts'
@@ -11,7 +13,12 @@ import { isDeploymentDefault } from '../../source/rendered-file.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 import { defineRule, type Fix, type Violation, type ViolationText } from '../rule.ts'
 import { addSetting } from '../shared/line-edits.ts'
-import { createRevertFixes, describeNodeCapitalized } from './change-advice.ts'
+import {
+  createRevertFixes,
+  createSettingRevertFixes,
+  describeNodeCapitalized,
+  getSettingSpan,
+} from './change-advice.ts'
 
 export default defineRule({
   id: 'change/immutable-setting',
@@ -21,6 +28,7 @@ export default defineRule({
   title: 'edit of a setting that cannot change after a node has joined',
   description:
     'Reports a change of the cluster name, partitioner, number of tokens, datacenter or rack of an existing node. ' +
+    'Also reports turning `uuid_sstable_identifiers_enabled` off again. ' +
     'After the change, the node will not start, or will start without its data.',
   rationale: joinParagraphs(
     'The node usually will not start. It saved its cluster name, partitioner, number of tokens, datacenter and rack ' +
@@ -84,6 +92,21 @@ partitioner: Murmur3Partitioner
 })
 
 function* checkSavedState(pair: BeforeAfter<Node>): Iterable<Violation> {
+  for (const { name, before } of listSettingChanges(pair)) {
+    const action = getSettingAction(pair, name)
+    if (action.kind !== 'refused') continue
+    yield {
+      span: getSettingSpan(pair.after, name),
+      effect: 'refuses',
+      headline: text`${describeNodeCapitalized(pair.after)} will not start because ${name} is turned off`,
+      detail: action.why,
+      help: `Restore ${code(`${name}: ${before}`)}`,
+      entities: [nodeSettingEntity(pair.after, name)],
+      relatedEntities: [pair.after],
+      fixes: () => createSettingRevertFixes(pair.before, pair.after, name),
+    }
+  }
+
   for (const conflict of findSavedStateConflicts(pair)) {
     if (conflict.reaction !== 'refuses' && conflict.reaction !== 'starts-empty') continue
     // A single line that changes both the datacenter and the rack is reported once.

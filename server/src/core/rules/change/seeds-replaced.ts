@@ -8,7 +8,7 @@ import type { ChangedCluster } from '../../changes/comparison.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { listRunningSeries } from '../../changes/running-series.ts'
 import { unique } from '../../collections/lists.ts'
-import { joinParagraphs, numberedList } from '../../format/message-template.ts'
+import { joinParagraphs } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -32,13 +32,8 @@ export default defineRule({
       'non-seed node starts only if it reaches a seed or a node that it already knows.',
     'In Cassandra 6.0, a node that has already joined can restart without a seed.',
   ),
-  remedy: joinParagraphs(
-    numberedList(
-      'Add the new seeds to every seed list.',
-      'Restart the nodes, or run `nodetool reloadseeds` (Cassandra 4.0 and later).',
-      'Remove the old seeds.',
-    ),
-  ),
+  remedy:
+    'Keep an old seed until the new ones have joined. Then deploy the lists, and run `nodetool reloadseeds` (Cassandra 4.0 and later).',
   errorMessages: ['Unable to gossip with any peers'],
   sources: [
     'Cassandra: Gossiper.doShadowRound (Unable to gossip with any peers)',
@@ -53,7 +48,7 @@ seed_provider:
   - class_name: org.apache.cassandra.locator.SimpleSeedProvider
     parameters:
       - seeds: "10.20.1.13"
-#              ^^^^^^^^^^^^ 💡 warning[change/seeds-replaced]: one at a time
+#              ^^^^^^^^^^^^ 💡 warning[change/seeds-replaced]: have joined
 `,
   moreInvalid: [
     `
@@ -112,7 +107,7 @@ const descriptions = {
     predicate: 'will keep none of its old seeds',
     detail:
       'If the new seeds are down during a restart, the node can find the cluster only through nodes that it already knows.',
-    help: 'Replace the seeds one at a time',
+    help: 'Deploy it only when the new seeds have joined and are up',
   },
 }
 

@@ -1,4 +1,4 @@
-import { getSettingActivation } from '../../catalog/setting-activation.ts'
+import { canChangeAtRuntime, findLiveCommand, formatLiveCommand } from '../../catalog/setting-needs.ts'
 import { acceptsSetting, getLatestSettingName } from '../../catalog/settings-catalog.ts'
 import { bulletList, code, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
@@ -129,8 +129,7 @@ function findDrift(node: Node, name: string, { value, span }: Known<SettingValue
 
   // If the file matched at startup, someone changed the running node, which only a live setting allows. Without a log
   // (`differedAtStart` is undefined), either side may have changed.
-  const isLive =
-    getSettingActivation(node.version.series, name).when === 'live' || name === 'hinted_handoff_disabled_datacenters'
+  const isLive = canChangeAtRuntime(node.version.series, name) || name === 'hinted_handoff_disabled_datacenters'
   if (differedAtStart === false) return isLive ? { output, cause: 'node-changed' } : undefined
   return isExplicit || (isLive && hasReliableDefaults(node)) ? { output, cause: 'unknown' } : undefined
 }
@@ -142,17 +141,18 @@ function* checkSetting(node: Node, name: string): Iterable<Violation> {
   if (!drift) return
 
   const { output, cause } = drift
+  const live = findLiveCommand(node.version.series, name)
   const command =
     name === 'hinted_handoff_disabled_datacenters' && String(configured.value) === ''
-      ? { tool: 'nodetool', call: 'nodetool enablehintsfordc' }
-      : getSettingActivation(node.version.series, name).command
+      ? 'nodetool enablehintsfordc'
+      : live && formatLiveCommand(live, configured.value)
 
   const printed = findPrintedSetting(output, name)!
   const fileName = getNodeSettingName(node, name)
   const fileText = knownValue(getRawNodeSetting(node, name))
   const runningText = output.settings.find(setting => setting.name.value === fileName)?.value.value
   const shownName = runningText === undefined ? printed.name : fileName
-  const application = command?.tool === 'nodetool' ? code(command.call) : 'a restart'
+  const application = command ? code(command) : 'a restart'
 
   yield {
     span: configured.span ?? node.span,

@@ -349,6 +349,17 @@ export const topologyErrors: readonly KnownError[] = [
   },
   {
     kind: 'operation',
+    messages: ['CF … was dropped during streaming'],
+    meaning: 'A transfer of data broke off, because its table was dropped meanwhile.',
+    causes: [
+      cause(
+        'Someone or a job drops tables while a node streams.',
+        'Pause whatever drops tables or keyspaces until the streaming has ended, and then start it again.',
+      ),
+    ],
+  },
+  {
+    kind: 'operation',
     precedence: 'broad',
     messages: [
       ...['Stream # …', 'StreamException:', 'node:', 'bootstrap:', 'error:'].map(start => `${start} Stream failed`),

@@ -61,6 +61,7 @@ const defaultClasses: { readonly [name: string]: string } = {
   authorizer: 'AllowAllAuthorizer',
   role_manager: 'CassandraRoleManager',
   network_authorizer: 'AllowAllNetworkAuthorizer',
+  internode_authenticator: 'AllowAllInternodeAuthenticator',
 }
 
 /** Returns the class that Cassandra uses when a setting is unset, or undefined if the setting has no default class. */

@@ -1,0 +1,148 @@
+/** Gives each change its action. `diff`, `plan`, the editor and the library read it from here. */
+
+import { memoize } from '../cache/memoize.ts'
+import { getSettingNeed } from '../catalog/setting-needs.ts'
+import type { ChangeEffect, RevisionChange } from '../changes/change.ts'
+import type { ChangeAction } from '../changes/change-action.ts'
+import type { ModelComparison } from '../changes/comparison.ts'
+import { listChangesByCluster } from '../changes/list-changes.ts'
+import { isMeshChange } from '../changes/mesh-changes.ts'
+import { formatAlterKeyword } from '../changes/schema/list-schema-changes.ts'
+import { getJavaOptionAction, getSettingAction } from '../changes/setting-actions.ts'
+import { groupBy } from '../collections/group-by.ts'
+import { code, joinSentences } from '../format/message-template.ts'
+import type { Node } from '../model/node/node.ts'
+import { listCandidateProcedures } from '../plans/candidate-procedures.ts'
+import { needsTunnelRestart } from '../plans/tunnel-steps.ts'
+
+export interface ReviewedChange extends RevisionChange {
+  readonly action: ChangeAction
+}
+
+/** The nodes of one change can have different actions. `node` is one of them, and undefined if it has none. */
+export type ActionLookup = (change: RevisionChange, node: Node | undefined) => ChangeAction
+
+export const getActionLookup: (comparison: ModelComparison) => ActionLookup = memoize(comparison => {
+  const pairs = new Map(
+    [...comparison.clusters.flatMap(({ nodes }) => nodes), ...comparison.templates].map(pair => [pair.after, pair]),
+  )
+  const getOwn: ActionLookup = (change, node) => {
+    const pair = node && pairs.get(node)
+    return change.kind === 'setting' && pair && getSettingNeed(change.key).kind !== 'saved'
+      ? getSettingAction(pair, change.key)
+      : getUsualAction(change)
+  }
+
+  const claims = new Map<RevisionChange, ReturnType<typeof listCandidateProcedures>>()
+  const restarted = new Set<Node | undefined>()
+  for (const { cluster, changes } of listChangesByCluster(comparison)) {
+    const candidates = cluster ? listCandidateProcedures(cluster) : []
+    for (const change of changes) claims.set(change, candidates)
+    if (candidates.some(({ restartsNodes }) => restartsNodes))
+      for (const { after } of cluster!.nodes) restarted.add(after)
+  }
+
+  const getClaimed: ActionLookup = (change, node) => {
+    const own = getOwn(change, node)
+    const owner = claims.get(change)?.find(candidate => candidate.claims(change, node))
+    return owner && (own.kind !== 'refused' || owner.name === 'replace-node')
+      ? { kind: 'procedure', name: owner.name, otherwise: own }
+      : own
+  }
+  for (const change of claims.keys())
+    for (const node of change.nodes) if (getClaimed(change, node).kind === 'restart') restarted.add(node)
+
+  // A node that restarts anyway gets no command.
+  return (change, node) => {
+    const action = getClaimed(change, node)
+    const pair = action.kind === 'command' && action.command && restarted.has(node) && pairs.get(node!)
+    return pair ? getSettingAction(pair, change.key, { restarts: true }) : action
+  }
+})
+
+const noProcedure = (why: string): ChangeAction => ({ kind: 'manual', why })
+
+/** The action of anything but a setting, unless a procedure claims it. */
+function getUsualAction(change: RevisionChange): ChangeAction {
+  const { kind, takesEffect, nodes } = change
+  if (takesEffect === 'refused') return { kind: 'refused' }
+  if (takesEffect === 'ignored') return { kind: 'none' }
+
+  switch (kind) {
+    case 'java-option':
+      return getJavaOptionAction(change)
+    case 'client':
+      return { kind: 'release' }
+    case 'wireguard':
+      return { kind: 'command' }
+    case 'replication':
+      return noProcedure('It moves replicas, and none of the procedures leads to this replication.')
+    case 'node-added':
+    case 'node-removed':
+      return noProcedure('Data has to be streamed, and none of the procedures fits this edit.')
+    case 'release':
+      return takesEffect === 'restart' ? { kind: 'restart' } : noProcedure('An upgrade needs the files of its nodes.')
+  }
+
+  if (nodes.length === 0 && kind !== 'resource') return { kind: 'statement' }
+  if (takesEffect === 'restart') return { kind: 'restart' }
+  if (takesEffect === 'live') return { kind: 'command' }
+  return noProcedure(
+    takesEffect === 'loses-data' ? 'The nodes would start without their data.' : 'It changes which nodes own the data.',
+  )
+}
+
+/** Splits each change by the actions of its nodes. Changes of a mesh stay whole. */
+export function addActions(changes: readonly RevisionChange[], comparison: ModelComparison): readonly ReviewedChange[] {
+  const getAction = getActionLookup(comparison)
+
+  return changes.flatMap(change => {
+    const nodes = isMeshChange(change) ? [] : change.nodes
+    const groups = [...groupBy(nodes, node => JSON.stringify(getAction(change, node))).values()]
+    return (groups.length > 1 ? groups : [change.nodes]).map(group => {
+      const action = getAction(change, group[0])
+      return { ...change, nodes: group, action, takesEffect: getEffect(change, action) }
+    })
+  })
+}
+
+/** When a setting or a Java option takes effect follows from its action. */
+function getEffect(change: RevisionChange, action: ChangeAction): ChangeEffect {
+  const { kind, takesEffect } = change
+  if (isMeshChange(change))
+    return takesEffect !== 'ordered' && change.edits.some(needsTunnelRestart) ? 'restart' : takesEffect
+  if ((kind !== 'setting' && kind !== 'java-option') || takesEffect !== 'restart') return takesEffect
+  if (action.kind === 'restart') return action.work === undefined ? 'restart' : 'loses-data'
+  if (action.kind === 'command') return 'live'
+  if (action.kind === 'none') return 'ignored'
+  return action.kind === 'refused' ? 'refused' : 'ordered'
+}
+
+/** Says in a line how the change is applied, unless its effect or its steps say so. */
+export function describeAction({ action }: ReviewedChange): string | undefined {
+  switch (action.kind) {
+    case 'command':
+      return action.command && `To apply it without a restart, run ${code(action.command.run)} on each node.`
+    case 'restart':
+      return (
+        joinSentences(
+          action.before && `Before the restart, make sure: ${action.before}`,
+          action.work && `Stop one node at a time. ${action.work}`,
+          action.after && `After the restart: ${action.after}`,
+        ) || undefined
+      )
+    case 'refused':
+    case 'manual':
+      return action.why
+    default:
+      return undefined
+  }
+}
+
+/** Names the nodetool command with its value, or the kind of ALTER. */
+export function getCommand({ action, schemaChange }: ReviewedChange): string | undefined {
+  if (action.kind === 'command') return action.command?.run
+  return action.kind === 'statement' && schemaChange?.action === 'changed'
+    ? formatAlterKeyword(schemaChange)
+    : undefined
+}

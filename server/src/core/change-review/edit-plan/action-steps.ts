@@ -1,0 +1,196 @@
+/** The steps of the edits that need no procedure: tunnels, commands, and one rolling restart. */
+
+import type { NodeCommand, RestartAction } from '../../changes/change-action.ts'
+import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
+import { isMeshChange } from '../../changes/mesh-changes.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { ok } from '../../control-flow/result.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import type { Surface } from '../../format/text.ts'
+import { restartCheck } from '../../plans/action-wording.ts'
+import { schemaAgreementPrecondition, stableRingPrecondition } from '../../plans/cluster-checks.ts'
+import { generatePlan } from '../../plans/generate-plan.ts'
+import { formatNodes } from '../../plans/name-lists.ts'
+import type { PrintableStep } from '../../plans/plan.ts'
+import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from '../../plans/procedure.ts'
+import { describeFailedStart, rollingRestartProcedure } from '../../plans/procedures/restart-nodes.ts'
+import { buildConfigRestartActions, listRestartPreconditions } from '../../plans/rolling-restart.ts'
+import { listNodeOutagePreconditions } from '../../plans/step-outage.ts'
+import { checkUnderlayMtu, listMtuRepairActions } from '../../plans/tunnel-mtu.ts'
+import { findNewMtu, listTunnelSteps } from '../../plans/tunnel-steps.ts'
+import { type ChainedPart, getEndState } from './chain-procedures.ts'
+import type { Edit, TypedDifference } from './differences.ts'
+import { formatEdits } from './edit-names.ts'
+import { createPlainStep, getOwnAction, type OrderedStep } from './ordered-step.ts'
+
+const toChecks = (texts: readonly (string | undefined)[]): readonly PlanPrecondition[] =>
+  unique(texts.flatMap(text => text ?? [])).map(description => ({ description }))
+
+export function createTunnelSteps({ cluster }: Edit, differences: readonly TypedDifference[]): readonly OrderedStep[] {
+  const changes = unique(differences.map(({ change }) => change)).filter(isMeshChange)
+
+  // A host that moves or is replaced has an order of its own. The other edits need only one reload.
+  const isAlone = ({ hostChanges }: (typeof changes)[number]) =>
+    hostChanges.some(({ kind, isReplacement }) => isReplacement || kind === 'readdressed')
+  return [...groupBy(changes, change => isAlone(change) && change).values()].map(batch => {
+    const edits = batch.flatMap(change => change.edits)
+    const mtus = [...groupBy(edits, findNewMtu)].flatMap(([mtu, own]) =>
+      mtu === undefined ? [] : { mtu, interfaces: own.map(({ interfaces }) => interfaces.before) },
+    )
+    const preconditions = mtus.map(({ mtu, interfaces }) => checkUnderlayMtu(cluster?.after.config, interfaces, mtu))
+    const actions = [
+      ...listTunnelSteps(batch).flatMap(step => step.actions),
+      ...mtus
+        .slice(0, 1)
+        .flatMap(({ mtu, interfaces }) => (cluster ? listMtuRepairActions(cluster.before, interfaces, mtu) : [])),
+    ]
+    const releases = differences.filter(({ change }) => batch.some(other => other === change))
+    return createPlainStep({ title: 'Update the tunnels', preconditions, actions }, releases)
+  })
+}
+
+export function createCommandStep(edit: Edit, differences: readonly TypedDifference[]): readonly OrderedStep[] {
+  if (differences.length === 0) return []
+  const needs = differences.flatMap(difference => {
+    const action = getOwnAction(difference)
+    return action.kind === 'command' && action.command ? { ...action, command: action.command, difference } : []
+  })
+
+  const actions = [...groupBy(needs, ({ command }) => `${command.run} ${command.undo}`).values()].map(group =>
+    buildCommandAction(
+      group[0]!.command,
+      nameNodes(
+        edit,
+        group.map(({ difference }) => difference),
+        'each node',
+      ),
+    ),
+  )
+  const title = `Apply your edit of ${formatEdits(differences)}`
+  return [createPlainStep({ title, preconditions: toChecks(needs.map(({ before }) => before)), actions }, differences)]
+}
+
+function buildCommandAction({ run, check, undo }: NodeCommand, on: string): PlanStepAction {
+  return {
+    kind: 'run',
+    on,
+    command: run,
+    ...(check !== undefined && { verify: `${code(check)} shows the change.` }),
+    undo: `Restore the previous files, and ${undo === undefined ? 'restart the nodes one at a time' : `run ${code(undo)}`}.`,
+  }
+}
+
+/** A file without a cluster stands for an unknown number of nodes. */
+function nameNodes({ cluster }: Edit, differences: readonly TypedDifference[], all: string): string {
+  const nodes = unique(differences.flatMap(({ node }) => node ?? []))
+  const own = nodes.filter(node => cluster?.after.nodes.includes(node))
+  if (own.length === 0) return `${all} that has these files`
+  return own.length < cluster!.nodes.length ? formatNodes(own) : all
+}
+
+const listRestartActions = (differences: readonly TypedDifference[]): readonly RestartAction[] =>
+  differences.map(getOwnAction).filter(action => action.kind === 'restart')
+
+/** Adds what the released settings need before and after their restart. */
+export function addRestartNeeds<Step extends PrintableStep>(step: Step, releases: readonly TypedDifference[]): Step {
+  const needs = listRestartActions(releases.filter(({ change }) => change.action.kind === 'restart'))
+  const afterward = unique(needs.flatMap(({ after }) => after ?? []))
+  return {
+    ...step,
+    preconditions: [...step.preconditions, ...toChecks(needs.map(({ before }) => before))],
+    actions: [...step.actions, ...afterward.map(instruction => ({ kind: 'do', instruction }) as const)],
+  }
+}
+
+/** The nodes of a cluster are simulated. Those of a template, or of foretell.yaml, get the same in words. */
+export function createRestartSteps(
+  edit: Edit,
+  differences: readonly TypedDifference[],
+  parts: readonly ChainedPart[],
+  surface: Surface,
+): readonly OrderedStep[] {
+  const own = differences.filter(({ node }) => node && edit.cluster?.after.nodes.includes(node))
+  const step = own.length > 0 ? planRestart(edit, own, parts, surface) : undefined
+  const others = step ? differences.filter(other => !own.includes(other)) : differences
+
+  return [...(step ? [step] : []), ...(others.length > 0 ? [describeRestart(edit, others)] : [])].map(ordered => ({
+    ...ordered,
+    step: addRestartNeeds(ordered.step, ordered.releases),
+  }))
+}
+
+const formatTitle = (edit: Edit, differences: readonly TypedDifference[]): string =>
+  `Restart ${nameNodes(edit, differences, 'every node')} for ${formatEdits(differences)}`
+
+const describeWork = (differences: readonly TypedDifference[]): string =>
+  joinSentences(...unique(listRestartActions(differences).map(({ work }) => work)))
+
+function planRestart(
+  edit: Edit,
+  releases: readonly TypedDifference[],
+  parts: readonly ChainedPart[],
+  surface: Surface,
+): OrderedStep | undefined {
+  const byNode = groupBy(releases, ({ unit }) => unit.name)
+  const listNodes = ({ cluster }: PlanClusterState) => cluster.nodes.filter(({ name }) => byNode.has(name))
+
+  const step: PlanStep = {
+    title: formatTitle(edit, releases),
+    purpose: 'typed-edit',
+    guarantee: 'as before',
+    preconditions(state) {
+      const [node, second] = listNodes(state)
+      return [
+        ...(node && !second
+          ? [stableRingPrecondition, ...listNodeOutagePreconditions(state, node)]
+          : listRestartPreconditions(state)),
+        schemaAgreementPrecondition,
+      ]
+    },
+    actions: state =>
+      [...groupBy(listNodes(state), ({ name }) => describeWork(byNode.get(name)!))].flatMap(([work, nodes]) => {
+        const undo = 'Restore the previous files, move the data back, and restart in the same way.'
+        const details = work === '' ? {} : { instruction: work, undo }
+        const retry = describeFailedStart(state, nodes[0]!.name)
+        return buildConfigRestartActions(state, nodes, details).map(action => ({ ...action, retry }))
+      }),
+    outOfOrder: 'If you start a batch before the previous one is up, too many replicas of some data may be down.',
+  }
+
+  const outline = { title: step.title, rationale: '', isRationaleBackground: true, steps: [step] } as const
+  const request = { hosts: [] }
+  const plan = generatePlan(
+    { ...rollingRestartProcedure, plan: () => ok(outline) },
+    request,
+    getEndState(edit, parts),
+    surface,
+  )
+  if (!plan.ok) return undefined
+
+  const candidate = { name: rollingRestartProcedure.name, request, claims: () => false }
+  const part = {
+    plan: plan.value,
+    changes: [[]],
+    gaps: [[]],
+    matched: new Map(),
+    unmatched: new Map(),
+    lastSteps: new Map(),
+    candidate,
+  }
+  return { step: plan.value.steps[0]!, releases, origin: { part, index: 0 } }
+}
+
+function describeRestart(edit: Edit, releases: readonly TypedDifference[]): OrderedStep {
+  const work = describeWork(releases)
+  const instruction = releases.every(({ node }) => node && isOperatorManaged(node))
+    ? 'The operator restarts the pods by itself, so do not restart them yourself.'
+    : joinSentences('On one node at a time, run `nodetool drain` and stop Cassandra.', work, 'Then start it again.')
+  const undo = `Restore the previous files, ${work === '' ? '' : 'move the data back, '}and restart in the same way.`
+
+  const actions = [{ kind: 'do', instruction, verify: restartCheck, undo }] as const
+  return createPlainStep(
+    { title: formatTitle(edit, releases), preconditions: [stableRingPrecondition], actions },
+    releases,
+  )
+}

@@ -1,0 +1,255 @@
+/** Makes one plan of the ordered steps of an edit, with the lines that the reader needs before the first. */
+
+import { listResilienceChanges } from '../../changes/resilience-changes.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { quoteShellWord } from '../../format/escape.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
+import type { Surface } from '../../format/text.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
+import { hasShownNodes } from '../../model/cluster/cluster.ts'
+import { resumeRepairsAction } from '../../plans/cluster-checks.ts'
+import { describeDeployNote } from '../../plans/deployed/deploy-note.ts'
+import { getPlatform } from '../../plans/deployed/platform.ts'
+import type { Plan, PlannedStep, PlanSummaryLine, PrintablePlan, PrintableStep } from '../../plans/plan.ts'
+import { describePlanError } from '../../plans/plan-error.ts'
+import { formatPlanRequest } from '../../plans/plan-request.ts'
+import { joinSavedOutputPlans } from '../../plans/saved-output/saved-output-plan.ts'
+import { getClientResilienceRows } from '../../plans/step-tolerance.ts'
+import { describeToleranceChange, summarizeToleranceChanges } from '../../reports/tolerance-changes.ts'
+import type { ChangeReport } from '../change-report.ts'
+import type { Chain } from './chain-procedures.ts'
+import { addDeployments } from './deployments.ts'
+import { type Edit, hasNoEffect, type TypedDifference } from './differences.ts'
+import { describeFindings, type EditFindings } from './edit-findings.ts'
+import { formatEdits } from './edit-names.ts'
+import type { EditPlanOptions } from './edit-plan-options.ts'
+import { orderEdit } from './order-edit.ts'
+import { getOwnAction, type OrderedStep } from './ordered-step.ts'
+import { listConditions } from './other-readings.ts'
+import { describeEnd, describeHolds, listStepStates } from './step-states.ts'
+
+interface PlanInput {
+  readonly edit: Edit
+  readonly chain: Chain
+  readonly findings: EditFindings
+  readonly report: ChangeReport
+  /** The first plan of an edit also says what concerns all of them. */
+  readonly isFirst: boolean
+}
+
+const toDo = (text: string): PlanSummaryLine => ({ kind: 'to do', text })
+
+/** Creates a plan without steps. */
+export function createNote(lines: readonly PlanSummaryLine[], surface: Surface, cluster = ''): PrintablePlan {
+  const texts = { title: 'No steps', rationale: '', isRationaleBackground: true, notes: [] }
+  return { name: 'edit', cluster, ...texts, surface, steps: [], progress: { states: [], lines } }
+}
+
+export function assemblePlan(
+  input: PlanInput,
+  options: EditPlanOptions,
+): { plan: PrintablePlan; fails: boolean; isIdle: boolean } {
+  const { edit, chain, findings, report } = input
+  const { surface = 'terminal', named, baseName = 'the base' } = options
+  const { steps: ordered, unplaced, notes } = orderEdit(edit, chain, report, surface)
+  const steps = joinProcedures(ordered, input)
+
+  const errors = [...findings.open, ...(named ? [] : findings.avoided)]
+  const problems = [
+    ...describeUnplaced(unplaced, chain, options),
+    ...describeFindings(errors, surface),
+    ...describeWholeEdit(input),
+  ]
+  const hasStepError = steps.some(({ step }) => step.result.findings.some(({ severity }) => severity === 'error'))
+  const fails = unplaced.length > 0 || hasStepError || errors.some(({ severity }) => severity === 'error')
+  const cluster = edit.cluster?.before.name ?? ''
+
+  if (steps.length === 0) {
+    const isIdle = problems.length === 0
+    const lines = [
+      ...problems,
+      ...(problems.every(({ kind }) => kind === 'to do') ? [toDo(describeIdle(input, isIdle))] : []),
+    ]
+    return { plan: createNote(lines, surface, cluster), fails, isIdle }
+  }
+
+  const conditions = named ? [] : chain.parts.flatMap(part => listConditions(part.candidate, surface))
+  const states = listStepStates(steps, edit)
+  const progress = {
+    states,
+    lines: [
+      ...problems,
+      ...describeLosses(input),
+      ...[...describeHolds(steps), ...(named ? [] : describeEnd(steps, states)), ...notes, ...conditions].map(toDo),
+    ],
+    namedFindings: new Set(findings.open.map(({ id }) => id)),
+    isNamed: named !== undefined,
+  }
+  const printed = addDeployments({ edit, steps, unread: report.touched.notAnalyzed, baseName })
+  const plans = unique(steps.flatMap(({ origin }) => origin?.part.plan ?? []))
+  const plan = { ...describePlans(plans, printed, input, options), cluster, surface, progress }
+  return { plan: plans[0] ? addStates(plan, printed, plans[0]) : { ...plan, steps: printed }, fails, isIdle: false }
+}
+
+/** A step that is not simulated leaves the state as it is. */
+function addStates(plan: Omit<PrintablePlan, 'steps'>, steps: readonly PrintableStep[], { start }: Plan): Plan {
+  const planned: PlannedStep[] = []
+  for (const step of steps) {
+    const previous = planned.at(-1)
+    const result = { ...step.result, rows: previous?.result.rows ?? getClientResilienceRows(start.cluster) }
+    planned.push(step.after ? { ...step, after: step.after } : { ...step, result, after: previous?.after ?? start })
+  }
+  return { ...plan, start, steps: planned }
+}
+
+/** Repairs stay paused from one procedure to the next, and saved output is renewed once. */
+function joinProcedures(steps: readonly OrderedStep[], { edit, report }: PlanInput): readonly OrderedStep[] {
+  const plans = unique(steps.flatMap(({ origin }) => origin?.part.plan ?? []))
+  const observed = edit.cluster?.before.observed && edit.cluster.before
+  const joined =
+    observed && plans.length > 1
+      ? joinSavedOutputPlans(
+          steps.flatMap(({ step, origin }) => (origin ? { ...step, after: step.after! } : [])),
+          plans[0]!,
+          observed,
+        )
+      : undefined
+
+  // A warning that only follows from an edit that is not simulated would be a false alarm.
+  const standing = new Set(edit.edited.findings.map(({ id }) => id))
+  const lastIndex = steps.findLastIndex(({ origin }) => origin)
+  const goesBeyond = steps.some(({ origin }) =>
+    origin?.part.gaps
+      .at(-1)
+      ?.some(
+        gap =>
+          origin.part.matched.size > 0 &&
+          !gap.change.kind.startsWith('node-') &&
+          origin.part.changes.flat().some(({ id }) => id === gap.id),
+      ),
+  )
+  const lasting = new Set(goesBeyond ? [] : steps[lastIndex]?.step.result.findings.map(({ id }) => id))
+  const lastResume = steps.findLastIndex(({ step }) => step.actions.includes(resumeRepairsAction))
+
+  // The states do not have the user's edits of the clients either.
+  const areClientsReady =
+    steps.some(({ releases }) => releases.some(({ change }) => change.kind === 'client')) &&
+    report.added.every(({ rule }) => !rule.startsWith('client/') && rule !== 'change/client-broken')
+
+  let count = 0
+  return steps.map((ordered, index) => {
+    if (!ordered.origin) return ordered
+    const step = joined?.[count++] ?? ordered.step
+    const pauses = ordered.origin.part.plan.steps.some(({ preconditions }) =>
+      preconditions.some(({ topic }) => topic === 'paused-repairs'),
+    )
+    const actions = step.actions.filter(action => action !== resumeRepairsAction || index === lastResume || !pauses)
+    const findings = step.result.findings.filter(
+      ({ id, severity }) => severity === 'error' || standing.has(id) || !lasting.has(id),
+    )
+    const preconditions = step.preconditions.filter(({ rule }) => rule !== 'change/client-broken' || !areClientsReady)
+    return { ...ordered, step: { ...step, preconditions, actions, result: { ...step.result, findings } } }
+  })
+}
+
+function describeUnplaced(
+  unplaced: readonly TypedDifference[],
+  { refusals }: Chain,
+  options: EditPlanOptions,
+): readonly PlanSummaryLine[] {
+  const explain = (difference: TypedDifference): string => {
+    const { change, node } = difference
+    const refusal = refusals.find(({ candidate }) => candidate.claims(change, node))
+    if (refusal) return describePlanError(refusal.error, options.surface === 'editor' ? 'answers' : 'flags')
+    if (options.named && change.action.kind === 'procedure') return 'It is not a part of this procedure.'
+    const action = getOwnAction(difference)
+    return (action.kind === 'manual' || action.kind === 'refused' ? action.why : undefined) ?? 'Cassandra rejects it.'
+  }
+  return [...groupBy(unplaced, explain)].map(([why, group]) => ({
+    kind: 'bad',
+    text: joinSentences(`No step deploys your edit of ${formatEdits(group)}.`, why),
+  }))
+}
+
+function describeWholeEdit({ report: { touched, review }, isFirst }: PlanInput): readonly PlanSummaryLine[] {
+  if (!isFirst) return []
+  const { addedClusters, removedClusters } = review.comparison
+  const [added, removed] = [addedClusters, removedClusters].map(clusters => clusters.filter(hasShownNodes))
+  const unread = unique(touched.notAnalyzed.map(({ file }) => file))
+
+  return [
+    unread.length > 0 && `Review your edit of ${formatList(unread, 3)} yourself, because it was not fully analyzed.`,
+    added!.length > 0 && msg`[Cluster|Clusters] ${added!} [is|are] new, so no step covers [it|them].`,
+    removed!.length > 0 &&
+      msg`[Cluster|Clusters] ${removed!} [is|are] no longer in the files, and no step stops [it|them].`,
+  ].flatMap(text => (text ? { kind: 'unknown', text } : []))
+}
+
+/** The steps are simulated without the release and the statements, so the end state is that of the review. */
+function describeLosses({ edit, findings, chain }: PlanInput): readonly PlanSummaryLine[] {
+  const isSimulated =
+    chain.parts.length > 0 &&
+    !edit.differences.some(({ change }) => change.kind === 'client' || change.kind === 'stated')
+  const own = edit.cluster && !isSimulated ? listResilienceChanges(edit.cluster) : []
+  const [worst] = summarizeToleranceChanges(own).filter(({ isRegression }) => isRegression)
+  if (!worst || findings.open.some(({ rule }) => rule === 'change/tolerance-lost')) return []
+  return [{ kind: worst.changesAvailability ? 'bad' : 'to do', text: describeToleranceChange(worst) }]
+}
+
+function describeIdle({ edit, report }: PlanInput, isIdle: boolean): string {
+  const ignored = edit.differences.filter(other => hasNoEffect(other) && other.change.kind !== 'stated')
+  const files = report.withoutBase.length > 0 ? ' in the files that could be compared' : ''
+  return joinSentences(
+    isIdle ? `There is nothing to do, because no edit${files} changes a running cluster.` : 'The edit needs no steps.',
+    ignored.length > 0 && `Your edit of ${formatEdits(ignored)} has no effect on it.`,
+  )
+}
+
+function describePlans(
+  plans: readonly Plan[],
+  steps: readonly PrintableStep[],
+  { chain, edit }: PlanInput,
+  options: EditPlanOptions,
+) {
+  const procedures = chain.parts.map(({ plan }) => plan)
+  const isWhole = steps.length === procedures.flatMap(plan => plan.steps).length
+  const titles = [
+    ...procedures.map(({ title }) => title.charAt(0).toLowerCase() + title.slice(1)),
+    ...(isWhole ? [] : ['apply your other edits']),
+  ]
+  const warnings = plans.filter(({ isRationaleBackground }) => !isRationaleBackground)
+
+  // The steps say when to deploy the user's files.
+  const hasOwnEdits = steps.some(({ shownEdits = [] }) => shownEdits.some(({ isDeployment }) => !isDeployment))
+  const usesAnsible = plans.some(({ start }) => getPlatform(start.cluster) === 'ansible')
+  const notes = plans.flatMap(plan =>
+    plan.notes.filter(note => hasOwnEdits || usesAnsible || note !== describeDeployNote(plan)),
+  )
+  return {
+    name: procedures.length === 1 && (isWhole || options.named) ? procedures[0]!.name : 'edit',
+    title: procedures.length > 0 ? capitalize(titles.join(', then ')) : 'Apply your edit',
+    rationale: joinSentences(...unique((warnings.length > 0 ? warnings : plans).map(({ rationale }) => rationale))),
+    isRationaleBackground: warnings.length === 0,
+    notes: [
+      ...unique(notes),
+      ...(procedures.length > 0 && steps.length > 1 ? [describeReturn(chain, edit, isWhole, options)] : []),
+    ],
+  }
+}
+
+/** Once the edit is committed, only a named procedure looks back by itself. */
+function describeReturn({ parts }: Chain, edit: Edit, isWhole: boolean, { again, cluster }: EditPlanOptions): string {
+  const [{ candidate }, second] = [parts[0]!, parts[1]]
+  const isNamed = !second && isWhole
+  const selection = joinSentences(
+    isNamed && formatPlanRequest(candidate.name, candidate.request),
+    (!isNamed || again?.isBaseGiven) && again?.base,
+  )
+  const several = edit.edited.clusters.length > 1 && `--cluster ${quoteShellWord(cluster ?? edit.cluster!.before.name)}`
+
+  return joinSentences(
+    'Files do not show which commands have run, so start at the first step that you have not finished.',
+    again && `To get this plan again, run ${code(joinSentences('foretell plan', selection, ...again.files, several))}.`,
+  )
+}

@@ -1,0 +1,340 @@
+/**
+ * Prints the state of each step against the user's files: "Deploy your files, but with `optional: true`". So nobody
+ * has to set an edit aside, and a team can commit each stage.
+ */
+
+import type { RevisionChange } from '../../changes/change.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { getNodeFilePaths } from '../../model/node/node.ts'
+import { getSetting } from '../../model/node/setting.ts'
+import { formatSourceLocation, getNodePlatform, isContainer } from '../../plans/deployed/platform.ts'
+import type { EditDescription } from '../../plans/edit-description.ts'
+import { formatNames } from '../../plans/name-lists.ts'
+import type { PlannedFileChange, PrintableStep } from '../../plans/plan.ts'
+import { listRestartedNodes } from '../../plans/step-actions.ts'
+import { describeEditsOfStep } from '../../plans/step-edits.ts'
+import { formatNotAnalyzedLocation } from '../../reports/coverage-text.ts'
+import type { NotAnalyzed } from '../../source/not-analyzed.ts'
+import { type Difference, type Edit, hasNoEffect, type TypedDifference, type Unit, wholeUnit } from './differences.ts'
+import { formatEdits, getPath } from './edit-names.ts'
+import { getOwnAction, type OrderedStep } from './ordered-step.ts'
+
+export interface DeploymentContext {
+  readonly edit: Edit
+  readonly steps: readonly OrderedStep[]
+  /** The edits that were not analyzed. */
+  readonly unread: readonly NotAnalyzed[]
+  /** As the user knows it, such as `HEAD`. */
+  readonly baseName: string
+}
+
+/** Gives each step the lines that say what to deploy, in place of the edits that the user has made already. */
+export function addDeployments(context: DeploymentContext): readonly PrintableStep[] {
+  const { edit, steps } = context
+  const releaseIndexes = new Map(steps.flatMap(({ releases }, index) => releases.map(other => [other, index] as const)))
+
+  return steps.map((ordered, index) => {
+    const { step, releases } = ordered
+    const typedUnits = listTypedUnits(steps, index)
+    const held = edit.differences.filter(
+      other => !hasNoEffect(other) && (releaseIndexes.get(other) ?? Infinity) > index,
+    )
+    const describe = (kind: Unit['kind']) =>
+      describeDeployment(
+        typedUnits.filter(unit => unit.kind === kind),
+        { ...context, index, held },
+      )
+
+    const lines = [
+      ...describe('tunnel'),
+      ...describe('node'),
+      ...describeStatements(context, index),
+      ...describeClients(ordered, held),
+    ]
+    const shownEdits = [
+      ...lines.map((where): EditDescription => ({ where, changes: [], isManual: false, isDeployment: true })),
+      ...describeOwnEdits(ordered, typedUnits, edit),
+    ]
+    const loadsFiles =
+      typedUnits.some(({ kind }) => kind === 'node') || releases.some(({ unit }) => unit.kind === 'tunnel')
+    const checks = loadsFiles ? listUnreadChecks(context) : []
+    return { ...step, shownEdits, preconditions: [...step.preconditions, ...checks] }
+  })
+}
+
+const listChanges = ({ origin }: OrderedStep): readonly Difference[] => origin?.part.changes[origin.index] ?? []
+
+/** Lists what a step deploys from the user's files. After the last of the user's edits, a procedure has its own. */
+function listTypedUnits(steps: readonly OrderedStep[], index: number): readonly Unit[] {
+  const ordered = steps[index]!
+  const { part, index: own = 0 } = ordered.origin ?? {}
+  const toCome = steps.slice(index).filter(({ origin }) => origin?.part === part)
+  const released = new Set(
+    toCome.flatMap(({ releases }) =>
+      releases.filter(other => other.change.kind !== 'stated').map(({ unitId }) => unitId),
+    ),
+  )
+  const isTyped = ({ unitId }: Difference) => released.has(unitId) || (part?.lastSteps.get(unitId) ?? -1) >= own
+  return [
+    ...new Map(
+      [...listChanges(ordered), ...ordered.releases].filter(isTyped).map(({ unit, unitId }) => [unitId, unit]),
+    ).values(),
+  ]
+}
+
+interface StepContext extends DeploymentContext {
+  readonly index: number
+  /** The user's edits that this step does not release yet. */
+  readonly held: readonly TypedDifference[]
+}
+
+function describeDeployment(units: readonly Unit[], context: StepContext): readonly string[] {
+  const { edit, steps, index } = context
+  const { releases } = steps[index]!
+  if (units.length === 0) return []
+
+  // The files of a host that is gone are deployed nowhere.
+  const isGone = ({ name, kind }: Unit) =>
+    releases.some(
+      ({ unit, topic, change }) => unit.kind === kind && unit.name === name && topic === wholeUnit && isRemoval(change),
+    )
+  const targets = units.filter(unit => !isGone(unit))
+  const isShared = edit.cluster?.before.nodes.some(isContainer) === true
+  if (targets.length === 0 && (!isShared || units[0]!.kind === 'tunnel')) return []
+
+  const gapsByUnit = (targets.length > 0 ? targets : units).map(unit => ({ unit, gaps: listGaps(unit, context) }))
+  const describeGap = createGapWording(
+    gapsByUnit.flatMap(({ gaps }) => gaps),
+    context,
+  )
+  const groups = groupBy(gapsByUnit, ({ gaps }) => joinValues(gaps.map(describeGap)))
+
+  const noun = units[0]!.kind === 'tunnel' ? 'your WireGuard files' : 'your files'
+  return [...groups].map(([exceptions, group]) => {
+    const names = group.map(({ unit }) => getPresentName(unit, edit))
+    const place =
+      targets.length === 0 ||
+      (groups.size === 1 &&
+        coversAll(
+          group.map(({ unit }) => unit),
+          edit,
+        ))
+        ? ''
+        : ` to ${formatNames(names)}`
+    const restored = joinValues(
+      listRestored(
+        group.map(({ unit }) => unit),
+        context,
+      ),
+    )
+    const ending = restored === '' ? '' : ` as they are, ${restored}`
+    const state = exceptions === '' ? ending : `, but ${exceptions}`
+    return joinSentences(`Deploy ${noun}${place}${state}.`, describeTiming(context))
+  })
+}
+
+const joinValues = (texts: readonly string[]): string =>
+  texts.length > 0 ? formatList(unique(texts), texts.length) : ''
+
+const isRemoval = ({ kind, side }: RevisionChange): boolean =>
+  kind === 'node-removed' || (kind === 'wireguard' && side === 'before')
+
+function getPresentName({ name }: Unit, { cluster }: Edit): string {
+  return cluster?.nodes.find(({ before }) => before.name === name)?.after.name ?? name
+}
+
+/** Files without a cluster have no names that the user would know. */
+function coversAll(units: readonly Unit[], { cluster }: Edit): boolean {
+  const names = new Set(units.map(({ name }) => name))
+  if (!cluster || cluster.nodes.length === 0) return units[0]!.kind === 'node'
+  return cluster.nodes.every(({ before }) => names.has(before.name))
+}
+
+/** A crash would start a node on an empty directory, and a playbook may restart it. */
+function describeTiming({ edit, steps, index }: StepContext): string | undefined {
+  const { origin, releases } = steps[index]!
+  if (releases.map(getOwnAction).some(action => action.kind === 'restart' && action.work !== undefined))
+    return 'Do that for each node only when it has stopped.'
+
+  const usesAnsible = edit.cluster?.before.nodes.some(node => getNodePlatform(node) === 'ansible')
+  const isFirst =
+    steps.findIndex((_, other) =>
+      listTypedUnits(steps, other).some(({ kind }) => kind === 'node' || kind === 'tunnel'),
+    ) === index
+  return usesAnsible && isFirst && !origin && steps.every(other => !other.origin?.part.matched.size)
+    ? 'If the playbook restarts Cassandra or WireGuard, run it for one host at a time with `--limit`.'
+    : undefined
+}
+
+/** Lists where a unit differs from the user's files at a step: its stage, and the edits that must wait. */
+function listGaps(unit: Unit, { edit, steps, index, held }: StepContext): readonly Difference[] {
+  const { step, origin } = steps[index]!
+  const isHere = (other: Difference) => other.unit.kind === unit.kind && other.unit.name === unit.name
+  const adopted = steps
+    .slice(0, index + 1)
+    .flatMap(({ releases }) => releases.filter(other => !origin?.part.matched.has(other)))
+  const staged = (origin?.part.gaps[origin.index] ?? []).filter(
+    gap => isHere(gap) && !adopted.some(({ id }) => id === gap.id),
+  )
+
+  // A plain setting may be deployed early, unless a restart would then load it.
+  const restarts = listRestartedNodes(step.actions).includes(unit.name)
+  const mayWait = ({ change: { action, kind } }: TypedDifference) =>
+    !restarts &&
+    kind !== 'wireguard' &&
+    (action.kind === 'command' || (action.kind === 'restart' && action.work === undefined))
+  const isPlanned = (other: TypedDifference) => origin?.part.matched.has(other) || origin?.part.unmatched.has(other)
+
+  // Applying a manifest also adds or removes its pods.
+  const hasPods =
+    unit.kind === 'node' &&
+    edit.cluster?.before.nodes.some(node => isContainer(node) && getNodePlatform(node) !== 'compose')
+  const isApplied = (other: TypedDifference) =>
+    other.topic === wholeUnit
+      ? hasPods && other.unit.kind === 'node' && !isHere(other)
+      : isHere(other) && !isPlanned(other)
+  return [
+    ...staged.filter(({ topic }) => topic !== wholeUnit),
+    ...held.filter(other => isApplied(other) && !mayWait(other)),
+  ]
+}
+
+/** The last stage names each value that an earlier one has changed. */
+function listRestored(units: readonly Unit[], context: StepContext): readonly string[] {
+  const { steps, index } = context
+  const ids = new Set(units.map(({ kind, name }) => `${kind} ${name}`))
+  const earlier = steps.slice(0, index).flatMap(({ origin }, at) => {
+    const deployed = listTypedUnits(steps, at).filter(({ kind, name }) => ids.has(`${kind} ${name}`))
+    return origin?.part === steps[index]!.origin?.part
+      ? deployed.flatMap(
+          unit =>
+            origin?.part.gaps[origin.index]?.filter(
+              gap => gap.unit.name === unit.name && gap.unit.kind === unit.kind,
+            ) ?? [],
+        )
+      : []
+  })
+  const previous = new Set(listChanges(steps[index]!).map(({ id }) => id))
+  const changes = earlier.filter(({ id }) => previous.has(id)).map(({ change }) => change)
+  return unique(
+    changes
+      .filter(({ kind }) => kind === 'setting')
+      .flatMap(change => describeValue({ ...change, before: change.after, after: change.before }) ?? []),
+  )
+}
+
+/** A value that differs between the nodes, or that is secret, is given by its place in the base. */
+function createGapWording(gaps: readonly Difference[], { edit, baseName }: StepContext): (gap: Difference) => string {
+  const valuesByTopic = groupBy(gaps, ({ topic }) => topic)
+
+  return ({ change: whole, tunnelEdit, topic, node, id }) => {
+    const change = tunnelEdit?.change ?? whole
+    const values = unique(valuesByTopic.get(topic)!.map(other => (other.tunnelEdit?.change ?? other.change).before))
+    const known = values.length <= 2 ? describeValue(change) : undefined
+    if (known !== undefined) return known
+    if (!edit.differences.some(other => other.id === id)) return `with a value for ${code(change.key)}`
+
+    const old = edit.cluster?.nodes.find(({ after }) => after === node)?.before
+    const fact = old && change.kind === 'setting' ? getSetting(old, change.key) : undefined
+    if (fact?.kind === 'absent') return `without ${code(change.key)}`
+    const place = fact?.span && valuesByTopic.get(topic)!.length === 1 ? ` (${formatSourceLocation(fact.span)})` : ''
+    return `with ${code(change.key)} as in ${baseName}${place}`
+  }
+}
+
+/** Describes the `before` side of a change. Returns undefined for a value that is secret, unknown or cut short. */
+function describeValue({ kind, key, before, after }: RevisionChange): string | undefined {
+  if (kind === 'node-added') return `without node ${key}`
+  if (kind === 'node-removed') return `with node ${key} still in them`
+  if (before === undefined) return after === undefined ? undefined : `without ${code(key)}`
+  if (before.endsWith('…')) return undefined
+  if (kind === 'release') return `with Cassandra ${before}`
+  if (before === 'set') return `with ${code(key)}`
+  if (kind !== 'setting') return `with ${code(key)} at ${before}`
+
+  const [section, nested] = key === 'seed_provider' ? ['seeds'] : key.split(/\.(.*)/)
+  return nested === undefined
+    ? `with ${code(`${section}: ${before}`)}`
+    : `with ${code(`${nested}: ${before}`)} in ${code(section!)}`
+}
+
+/** The step prints its ALTER, so a script that has the same statement need not run. */
+function describeStatements({ steps }: DeploymentContext, index: number): readonly string[] {
+  const paths = unique(
+    steps[index]!.releases.filter(({ unit, change }) => unit.kind === 'keyspace' && change.side === 'after').map(
+      getPath,
+    ),
+  )
+  return paths.length > 0 ? [`The ALTER below applies ${formatList(paths)}.`] : []
+}
+
+/** The release of new code has its own step. */
+function describeClients({ origin, releases }: OrderedStep, held: readonly TypedDifference[]): readonly string[] {
+  const clients = releases.filter(({ change }) => change.kind === 'client')
+  if (!origin || clients.length === 0) return []
+  const waits = held.some(({ change }) => change.kind === 'client' || change.action.kind === 'statement')
+  return [
+    `Deploy the application with your edit of ${formatEdits(clients)}${waits ? ', but with none of your other edits' : ''}.`,
+  ]
+}
+
+const unitsByFileKind: Readonly<Record<string, Unit['kind']>> = { cql: 'keyspace', wireguard: 'tunnel' }
+
+/** Describes the edits of a procedure that the user's files neither have nor are past. */
+function describeOwnEdits(
+  ordered: OrderedStep,
+  typedUnits: readonly Unit[],
+  { base, edited }: Edit,
+): readonly EditDescription[] {
+  const { origin } = ordered
+  if (!origin) return []
+  const { plan, gaps } = origin.part
+  const step = plan.steps[origin.index]!
+
+  const changes = listChanges(ordered)
+  const isTyped = (unit: Unit) => typedUnits.some(({ kind, name }) => kind === unit.kind && name === unit.name)
+  const listUnits = (kind: Unit['kind']) =>
+    changes.flatMap(({ unit, change }) => (unit.kind === kind && change.kind !== 'stated' ? unit : []))
+  const isCovered = (kind: Unit['kind']) => listUnits(kind).length > 0 && listUnits(kind).every(isTyped)
+
+  const read = ({ parsed }: typeof base, path: string) => parsed.get(path)?.file.text
+  const isNeeded = ({ path, text }: PlannedFileChange): boolean => {
+    const kind = (step.after.snapshot.parsed.get(path) ?? base.parsed.get(path))?.kind
+    if (text === read(edited, path)) return false
+    // What only marks the progress is not needed for files that are past it.
+    if (kind === 'foretell-yaml')
+      return (
+        typedUnits.length === 0 ||
+        gaps.at(-1)!.some(gap => gap.change.kind === 'stated' && changes.some(({ id }) => id === gap.id))
+      )
+
+    const isClient = changes.some(other => other.change.kind === 'client' && getPath(other) === path)
+    const unit = isClient ? 'file' : (unitsByFileKind[kind ?? ''] ?? 'node')
+    return !isCovered(unit) && (read(base, path) === read(edited, path) || !listUnits(unit).some(isTyped))
+  }
+
+  const pendingEdits = step.pendingEdits.filter(({ node }) =>
+    node
+      ? !isTyped({ kind: 'node', name: node.name }) && !isCovered('node')
+      : !isCovered('keyspace') && !isCovered('tunnel'),
+  )
+  const own = { ...step, files: step.files.filter(isNeeded), pendingEdits }
+  return describeEditsOfStep(own, plan.steps[origin.index - 1]?.after ?? plan.start, new Map())
+}
+
+/** A restart loads the whole file. */
+function listUnreadChecks({ edit, unread }: DeploymentContext): PrintableStep['preconditions'] {
+  const loaded = new Set(
+    edit.differences.flatMap(difference => [
+      getPath(difference),
+      ...(difference.node ? getNodeFilePaths(difference.node) : []),
+    ]),
+  )
+  const places = unread.filter(({ file }) => loaded.has(file)).map(formatNotAnalyzedLocation)
+  return places.length > 0
+    ? [{ description: `You have checked your edit of ${formatList(unique(places), 4)} yourself, or taken it out.` }]
+    : []
+}
