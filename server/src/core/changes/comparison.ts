@@ -90,6 +90,11 @@ export interface ModelComparison {
   readonly templates: readonly BeforeAfter<Node>[]
 }
 
+export const listEdits = ({ clusters, outsideClusters }: ModelComparison): readonly ClusterEdit[] => [
+  ...clusters,
+  outsideClusters,
+]
+
 /** `findRejection` gives what `check` says about a statement of the new revision. */
 export function compareModels(
   before: ModelRevision,

@@ -1,6 +1,6 @@
 /** A statement of the base has already run. If Cassandra would reject it after an edit, that concerns new clusters. */
 
-import type { ClusterEdit, ModelComparison } from '../changes/comparison.ts'
+import { listEdits, type ModelComparison } from '../changes/comparison.ts'
 import type { ModelRevision } from '../changes/model-revision.ts'
 import { unique } from '../collections/lists.ts'
 import type { Finding, FindingOccurrence } from '../findings/finding.ts'
@@ -41,11 +41,6 @@ export function markOldStatements(added: readonly Finding[], comparison: ModelCo
     )
   }
 }
-
-const listEdits = ({ clusters, outsideClusters }: ModelComparison): readonly ClusterEdit[] => [
-  ...clusters,
-  outsideClusters,
-]
 
 const containsStart = ({ file, start, end }: Span, span: Span): boolean =>
   file === span.file && start <= span.start && span.start < end

@@ -239,7 +239,7 @@ function compareCreate(operation: ScriptedOperation, replay: Replay): readonly S
 }
 
 /** Checks whether the script drops the object or its keyspace first, so that every run creates the object again. */
-function isRecreatedByScript(create: ScriptedOperation): boolean {
+export function isRecreatedByScript(create: ScriptedOperation): boolean {
   const dropsIt = (drop: ScriptedOperation) =>
     isSameObject(drop, create) || (drop.objectKind === 'keyspace' && drop.name.value === create.keyspace)
   return (

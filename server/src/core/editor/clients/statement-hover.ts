@@ -2,6 +2,7 @@
 
 import { parseStatement } from '../../model/client/statement-text.ts'
 import { completeKeyspace } from '../../model/cluster/complete-cluster.ts'
+import { getTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { createTableLookup } from '../../model/keyspace/table-lookup.ts'
 import { listKeyspaceRequests } from '../../simulation/requests/workload-requests.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -10,7 +11,6 @@ import { mayBeSql } from '../../syntax/source-code/query-recipient.ts'
 import { classifyQuery } from '../../validation/cql/query/classify-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { listCheckedStatements } from '../cql/placed-queries.ts'
-import { getTableCatalog } from '../cql/query-context.ts'
 import { type DescribedStatement, describeStatement } from '../cql/statement-hover.ts'
 import type { Hover } from '../editor-types.ts'
 

@@ -1,6 +1,7 @@
 /** Completion where a schema statement names columns that exist: in a key, an index, a view or an ALTER TABLE. */
 
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
+import { getTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { resolveNamedTable } from '../../model/keyspace/table-lookup.ts'
 import { type CqlColumns, parseCqlColumnDefinitions, parseCqlColumns } from '../../syntax/cql/column-parser.ts'
 import { type CqlType, formatCqlType } from '../../syntax/cql/column-type.ts'
@@ -8,7 +9,6 @@ import { isCqlSymbol, isCqlWord } from '../../syntax/cql/cursor.ts'
 import type { ColumnDefinition } from '../../syntax/cql/definitions.ts'
 import { tokenizeCql } from '../../syntax/cql/lexer.ts'
 import { isKeyColumn, type QueryTable } from '../../validation/cql/query/query-table.ts'
-import { getTableCatalog } from './query-context.ts'
 import {
   findNameAt,
   listOpenParentheses,

@@ -5,12 +5,11 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { compareScriptPaths } from '../../model/keyspace/migration-name.ts'
 import { getOperationKeyspace, mayBeIn, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
-import { indexTableCatalog } from '../../model/keyspace/table-catalog.ts'
+import { getTableCatalog, indexTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { resolveNamedTable } from '../../model/keyspace/table-lookup.ts'
 import { getSpanText } from '../../source/span.ts'
 import { isCqlWord } from '../../syntax/cql/cursor.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { getTableCatalog } from './query-context.ts'
 import { findNameAt, findQualifier, type StatementContext, type Suggestion } from './suggestion.ts'
 
 const suggestNames = (labels: readonly string[], detail: string): readonly Suggestion[] =>

@@ -3,6 +3,7 @@
 import { memoizeWithKey } from '../../cache/memoize.ts'
 import { checkStatements, findFileKeyspace } from '../../model/client/checked-statements.ts'
 import { getStatementText } from '../../model/client/statement-text.ts'
+import { getTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import type { QueryPosition } from '../../model/keyspace/table-lookup.ts'
 import type { MappedText } from '../../source/mapped-text.ts'
 import { findMappedSpan, sliceMappedText } from '../../source/mapped-text.ts'
@@ -14,7 +15,7 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import { findQueryRange, getQueryPosition, getTableCatalog, toQuerySpan } from './query-context.ts'
+import { findQueryRange, getQueryPosition, toQuerySpan } from './query-context.ts'
 
 export interface PlacedQuery {
   readonly text: string

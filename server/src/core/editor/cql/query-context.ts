@@ -1,7 +1,6 @@
 /** Finds the query at an offset of a CQL file, and the tables that it can name. */
-import { memoize } from '../../cache/memoize.ts'
 import { latestSeries } from '../../catalog/versions/version-series.ts'
-import { createTableCatalog } from '../../model/keyspace/table-catalog.ts'
+import { getTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { type QueryPosition, resolveTable } from '../../model/keyspace/table-lookup.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { listQueryRanges, type QueryRange } from '../../syntax/cql/query-ranges.ts'
@@ -10,10 +9,6 @@ import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import { type ParsedQuery, parseCqlQuery } from '../../validation/cql/grammar/parse-query.ts'
 import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-
-export const getTableCatalog = memoize(({ parsed, renderedFiles, selectedKeyspaces, getPurpose }: Snapshot) =>
-  createTableCatalog([...parsed.values(), ...renderedFiles], { selectedKeyspaces, getPurpose }),
-)
 
 /** An offset after the `;` is outside the query. */
 export function findQueryRange(script: ParsedCql, offset: number): QueryRange | undefined {

@@ -3,6 +3,7 @@
 import { isConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { completeKeyspace } from '../../model/cluster/complete-cluster.ts'
+import { getTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { createTableLookup, getQueryKeyspace } from '../../model/keyspace/table-lookup.ts'
 import { listSingleQueries } from '../../syntax/cql/query-tree.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
@@ -11,7 +12,7 @@ import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection } from '../../validation/cql/query/validate-query.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { Hover } from '../editor-types.ts'
-import { findQueryRange, getQueryPosition, getTableCatalog, parseQueryRange, toQuerySpan } from './query-context.ts'
+import { findQueryRange, getQueryPosition, parseQueryRange, toQuerySpan } from './query-context.ts'
 import { describeStatement } from './statement-hover.ts'
 
 /** Such as `clustering column 1 of 2, descending`. */

@@ -10,7 +10,7 @@ import { escapeMarkdownText, formatBold, formatCodeSpan } from '../../format/esc
 import { capitalize, pluralize } from '../../format/text-format.ts'
 import { compareScriptPaths, getSequence } from '../../model/keyspace/migration-name.ts'
 import { mayBeIn, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
-import { indexTableCatalog } from '../../model/keyspace/table-catalog.ts'
+import { getTableCatalog, indexTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getSpanText } from '../../source/span.ts'
 import { formatCqlType } from '../../syntax/cql/column-type.ts'
@@ -22,7 +22,6 @@ import type { Hover } from '../editor-types.ts'
 import { resolveVersion } from './cursor-context.ts'
 import { findNameAtOffset, type IndexedName } from './names/name-index.ts'
 import { findDefinedNames, resolveTables } from './names/resolve-names.ts'
-import { getTableCatalog } from './query-context.ts'
 import { describeColumnRole } from './query-hover.ts'
 
 export function getCqlNameHover(snapshot: Snapshot, path: string, offset: number): Hover | undefined {

@@ -49,7 +49,10 @@ export function listEntityTables(
 }
 
 /** Lists the columns that no definition of a fully known table has. */
-export function listMissingColumns({ parsed: { file }, tables }: FileSubject): readonly MissingColumn[] {
+export function listMissingColumns({
+  parsed: { file },
+  tables,
+}: Pick<FileSubject, 'parsed' | 'tables'>): readonly MissingColumn[] {
   if (!tables) return []
   const { hasOwnNaming, createsTables } = tables.mapping
   return findMappedEntities(file).flatMap(entity => {

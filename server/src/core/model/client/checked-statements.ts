@@ -19,6 +19,7 @@ import {
   type ParsedQuery,
   parseCqlQuery,
 } from '../../validation/cql/grammar/parse-query.ts'
+import type { QueryError } from '../../validation/cql/query/query-error.ts'
 import type { TableLookup } from '../../validation/cql/query/query-table.ts'
 import { findQueryRejection, type QueryRejection } from '../../validation/cql/query/validate-query.ts'
 import type { FileSubject } from '../file-subject.ts'
@@ -67,6 +68,9 @@ type Subject = Pick<FileSubject, 'parsed' | 'version' | 'tables'>
 
 export const mayUseTables = (file: SourceFile, getPurpose: PurposeLookup): boolean =>
   detectProgrammingLanguage(file.path) !== undefined && !isOnlyForSql(file) && isApplicationFile(file, getPurpose)
+
+/** A migration that is written in code runs once, and before the later ones. */
+export const mayBeMigration = ({ path }: SourceFile): boolean => /migrat|upgrade/i.test(path)
 
 /** A misspelled FROM or INTO hides the table. */
 function correctKeyword(text: string, { query, error }: ParsedQuery, series: VersionSeries): CqlQuery {
@@ -130,6 +134,16 @@ const isNeverExtended = ({ extension, isWhole, driverCalls = [] }: CodeStatement
   (isWhole && driverCalls.length > 0) ||
   (extension?.isExtended === false && !extension.names.some(name => signs.extendingNames.includes(name)))
 
+/** Lists the errors that a query would have with other definitions of its tables, such as those after a migration. */
+export function recheckStatement(
+  { statement, text }: CheckedStatement,
+  subject: Subject,
+  lookups: readonly TableLookup[],
+): readonly QueryError[] {
+  const isComplete = !statement.string || isNeverExtended(statement, subject.tables!)
+  return findCommonRejection(text, subject, lookups, { isComplete, hasGap: true }).rejection?.errors ?? []
+}
+
 interface JoinedQuery {
   readonly text: string
   readonly result: ParsedQuery
@@ -187,8 +201,7 @@ function checkStatement(statement: CodeStatement, subject: Subject, keyspace?: s
     return undefined
 
   if (recipient === 'undecided') return { statement, text, uncheckedBecause: 'undecided-recipient' }
-  // A migration that is written in code runs before the later ones.
-  if (/migrat|upgrade/i.test(parsed.file.path) && resolved.some(({ variants }) => variants[0]?.droppedAt))
+  if (mayBeMigration(parsed.file) && resolved.some(({ variants }) => variants[0]?.droppedAt))
     return { statement, text, uncheckedBecause: 'old-migration' }
 
   const tableDoubt = findTableDoubt(names, resolved)

@@ -2,7 +2,7 @@
 
 import { formatCqlIdentifier } from '../../catalog/cql-keywords.ts'
 import { getSpanText } from '../../source/span.ts'
-import { findMappedEntities, type MappedEntity } from '../../syntax/source-code/entities.ts'
+import { type EntityField, findMappedEntities, type MappedEntity } from '../../syntax/source-code/entities.ts'
 import type { DerivedMethod } from '../../syntax/source-code/repositories.ts'
 import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import type { TableCatalog } from '../keyspace/table-catalog.ts'
@@ -19,6 +19,14 @@ export function findEntityClass({ mapping }: TableCatalog, name: string, path: s
     )
     .sort((a, b) => b.nearness - a.nearness)
   return first?.nearness === second?.nearness ? undefined : first?.entity
+}
+
+/** Lists the fields of an entity and of its key class. The field `day` of the key in the field `key` is `keyday`. */
+export function listProperties({ fields }: MappedEntity, catalog: TableCatalog, path: string): readonly EntityField[] {
+  return fields.flatMap(field => {
+    const key = field.column ? undefined : findEntityClass(catalog, field.type, path)
+    return key && !key.table ? key.fields.map(inner => ({ ...inner, name: field.name + inner.name })) : field
+  })
 }
 
 /** By the keyword after a property, in lower case. `#` stands for the column. */
@@ -47,11 +55,7 @@ export function translateMethod(
   table: QueryTable,
   catalog: TableCatalog,
 ): string | undefined {
-  // `findByKeyDay` names the field `day` of the key class in the field `key`.
-  const properties = entity.fields.flatMap(field => {
-    const key = field.column ? undefined : findEntityClass(catalog, field.type, span.file.path)
-    return key && !key.table ? key.fields.map(inner => ({ ...inner, name: field.name + inner.name })) : field
-  })
+  const properties = listProperties(entity, catalog, span.file.path)
 
   // One part of the name, such as `AgeGreaterThan`, is the longest property that it starts with, and then a keyword.
   const translate = (part: string, templates: typeof restrictions): string | undefined => {

@@ -7,16 +7,12 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { parseCqlQuery } from '../../validation/cql/grammar/parse-query.ts'
 import { listRestrictions, planRead } from '../../validation/cql/query/read-plan.ts'
 import { findQueryRejection } from '../../validation/cql/query/validate-query.ts'
-import type { Model } from '../build-model.ts'
 import { isNumberedScript } from '../keyspace/schema-scripts.ts'
 import { mayBeIn, type ScriptedOperation } from '../keyspace/scripted-operations.ts'
-import { createTableCatalog, type TableCatalog } from '../keyspace/table-catalog.ts'
+import { getTableCatalog, type TableCatalog } from '../keyspace/table-catalog.ts'
 import { createTableLookup, type QueryPosition } from '../keyspace/table-lookup.ts'
 import { checkStatements, findFileKeyspace, mayUseTables } from './checked-statements.ts'
-
-type Revision = Pick<Model, 'renderedFiles' | 'selectedKeyspaces' | 'getPurpose' | 'getFallbackVersion'> & {
-  readonly parsed: ReadonlyMap<string, ParsedFile>
-}
+import type { CodeRevision } from './table-uses.ts'
 
 interface Read {
   readonly span: Span
@@ -25,10 +21,9 @@ interface Read {
 }
 
 /** Returns a function that lists the places of the queries that work without an index, and would use it. */
-export function createIndexUserSearch(revision: Revision): (creation: ScriptedOperation) => readonly Span[] {
-  const files = [...revision.parsed.values()]
-  const tables = createTableCatalog([...files, ...revision.renderedFiles], revision)
-  const reads = files
+export function createIndexUserSearch(revision: CodeRevision): (creation: ScriptedOperation) => readonly Span[] {
+  const tables = getTableCatalog(revision)
+  const reads = [...revision.parsed.values()]
     .filter(({ file }) => revision.getPurpose(file.path) !== 'fixture')
     .flatMap(parsed => listReads(parsed, revision, tables))
   return creation => {
@@ -49,7 +44,7 @@ export function createIndexUserSearch(revision: Revision): (creation: ScriptedOp
 /** A query in a migration has run already. */
 function listReads(
   parsed: ParsedFile,
-  { getPurpose, getFallbackVersion }: Revision,
+  { getPurpose, getFallbackVersion }: CodeRevision,
   tables: TableCatalog,
 ): readonly Read[] {
   const { file } = parsed

@@ -56,6 +56,19 @@ export function createTableCatalog(
   return { files: members, keyspaces, selected, foreignPrograms, mapping, signs: collectDatabaseSigns(used) }
 }
 
+/** The part of a snapshot that has its tables. */
+export interface TableSources {
+  readonly parsed: ReadonlyMap<string, ParsedFile>
+  readonly renderedFiles: readonly ParsedFile[]
+  readonly selectedKeyspaces: SelectedKeyspaces
+  readonly getPurpose: PurposeLookup
+}
+
+export const getTableCatalog = memoize(
+  (sources: TableSources): TableCatalog =>
+    createTableCatalog([...sources.parsed.values(), ...sources.renderedFiles], sources),
+)
+
 /** Catalogs for which this returns equal lists give the same answers. */
 export const listCatalogInputs = ({
   files,

@@ -37,6 +37,8 @@ export interface ResolvedTable {
   readonly definitions: readonly QueryTable[]
   /** Its different definitions, or none if one of them is not certain. A fully known table has exactly one. */
   readonly variants: readonly QueryTable[]
+  /** The statements that may concern it, even if it is dropped in the end or no script creates it. */
+  readonly operations: readonly ScriptedOperation[]
 }
 
 export function createTableLookup(catalog: TableCatalog, position: QueryPosition = {}): TableLookup {
@@ -78,7 +80,7 @@ export function resolveNamedTable(catalog: TableCatalog, name: string, position:
   return cache.get(key)!
 }
 
-const unknownTable: ResolvedTable = { definitions: [], variants: [] }
+const unknownTable: ResolvedTable = { definitions: [], variants: [], operations: [] }
 
 /** Each position in a migration replays its table, once for each definition, so these keep the time linear. */
 const maxOperations = 500
@@ -116,6 +118,9 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
     ...groupBy(creations, creation => `${getSequence(getPath(creation))}\n${getOperationKeyspace(creation)}`).values(),
   ].map(([first]) => first!)
   if (origins.length > maxDefinitions) return unknownTable
+  if (origins.length === 0)
+    return { ...unknownTable, operations: operations.filter(operation => mayBeIn(operation, position.keyspace)) }
+
   const local = origins.filter(origin => getSequence(getPath(origin)) === getSequence(position.path ?? ''))
   const results = (local.length > 0 ? local : selectOwnService(origins, position)).map(origin => {
     const keyspace = getOperationKeyspace(origin) ?? position.keyspace
@@ -132,6 +137,7 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
       indexTableCatalog(catalog),
     )
     return {
+      history,
       table: built && drop ? { ...built.table, droppedAt: drop.name.span } : built?.table,
       isCertain: built?.isCertain && isOrderKnown && !history.some(({ script }) => hasHiddenChanges(script)),
     }
@@ -143,11 +149,12 @@ function replayTable(catalog: TableCatalog, name: string, position: QueryPositio
   const definitions = tables.filter(({ droppedAt }) => !droppedAt)
   const isPartlyDropped = definitions.length > 0 && definitions.length < tables.length
   const mayBeChanged = looseColumns.has(anyColumn) && (position.codePath !== undefined || origins.some(isInProgram))
+  const found = { definitions, operations: results.flatMap(({ history }) => history) }
   if (hasTemplatedChange || mayBeChanged || isPartlyDropped || !results.every(({ isCertain }) => isCertain))
-    return { definitions, variants: [] }
+    return { ...found, variants: [] }
 
-  if (tables.length === 1) return { definitions, variants: tables }
-  return { definitions, variants: [...groupBy(tables, serializeQueryTable).values()].map(([first]) => first!) }
+  if (tables.length === 1) return { ...found, variants: tables }
+  return { ...found, variants: [...groupBy(tables, serializeQueryTable).values()].map(([first]) => first!) }
 }
 
 /** If the migrations of several services create a table of one name, a program means that of its own service. */

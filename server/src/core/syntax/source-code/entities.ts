@@ -5,7 +5,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import type { SourceFile } from '../../source/source-file.ts'
-import { createSpan, getSpanText, type Located, located } from '../../source/span.ts'
+import { createSpan, getSpanText, type Located, located, type Span } from '../../source/span.ts'
 import { type Code, createCode, findPlainString, getText, listItems } from './call-arguments.ts'
 import { type Annotation, listMembers, type Member, readAnnotation } from './class-members.ts'
 import { resolveValue } from './constants.ts'
@@ -14,6 +14,8 @@ import { tokenizeSourceCode } from './source-lexer.ts'
 
 export interface MappedEntity {
   readonly className: string
+  /** The name of the class. */
+  readonly span: Span
   readonly path: string
   /** Undefined for a key class. Unless an annotation states the name, it is that of the class. */
   readonly table: { readonly name: string; readonly isStated: boolean } | undefined
@@ -110,11 +112,11 @@ function readName(
   return undefined
 }
 
-/** Returns the name of a declared class, and the brackets around its members: its body and its constructor. */
+/** Returns the index of a declared class's name, and the brackets around its members: its body and its constructor. */
 function readClass(
   { next }: Declaration,
   code: Code,
-): { readonly name: string; readonly brackets: readonly number[] } | undefined {
+): { readonly index: number; readonly brackets: readonly number[] } | undefined {
   let keyword = next
   while (/^(?:public|private|internal|static|final|abstract|open|data|case)$/.test(getText(code, keyword))) keyword++
   if (!/^(?:class|record)$/.test(getText(code, keyword))) return undefined
@@ -125,7 +127,7 @@ function readClass(
     // A class of Kotlin or Scala may have no body.
     if (text === '{' || /^(?:class|record|interface|object|\})$/.test(text)) break
   }
-  return { name: getText(code, keyword + 1), brackets }
+  return keyword + 1 < code.tokens.length ? { index: keyword + 1, brackets } : undefined
 }
 
 /** Returns the index of a field's name and the name of its type, or undefined for any other member. */
@@ -216,12 +218,14 @@ export const findMappedEntities = memoize((file: SourceFile): readonly MappedEnt
     )
     const declared = (marker ?? keyMarker) && readClass(declaration, code)
     if (!declared) return []
+    const name = locateWord(code, file, declared.index)
     const isStated = !mapper.usesJavaNames || (naming !== undefined && hasName(code, naming))
-    const table = naming && (isStated ? readName(code, file, naming, ['value', 'name'])?.value : declared.name)
+    const table = naming && (isStated ? readName(code, file, naming, ['value', 'name'])?.value : name.value)
     if (!table && !keyMarker) return []
     return {
       path: file.path,
-      className: declared.name,
+      className: name.value,
+      span: name.span,
       table: table ? { name: table, isStated } : undefined,
       keyspace: marker && readName(code, file, marker, ['keyspace', 'defaultKeyspace'])?.value,
       mayBeType: marker !== naming,

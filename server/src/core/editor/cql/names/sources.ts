@@ -9,6 +9,7 @@ import { findFileKeyspace } from '../../../model/client/checked-statements.ts'
 import { isSentToCassandra } from '../../../model/client/unchecked-recipients.ts'
 import { parseSchemaStatement } from '../../../model/keyspace/program-tables.ts'
 import { findSelectedKeyspace } from '../../../model/keyspace/scripted-operations.ts'
+import { getTableCatalog } from '../../../model/keyspace/table-catalog.ts'
 import type { QueryPosition } from '../../../model/keyspace/table-lookup.ts'
 import { LimitExceededError } from '../../../source/limits.ts'
 import { mapWholeFile } from '../../../source/mapped-text.ts'
@@ -22,7 +23,6 @@ import { type CodeStatement, findCodeStatements } from '../../../syntax/source-c
 import { detectProgrammingLanguage } from '../../../syntax/source-code/languages.ts'
 import type { Snapshot } from '../../../workspace/snapshot.ts'
 import { listCheckedStatements } from '../placed-queries.ts'
-import { getTableCatalog } from '../query-context.ts'
 
 export interface CqlSource {
   readonly script: ParsedCql
