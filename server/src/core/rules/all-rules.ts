@@ -14,6 +14,7 @@ import changeAuthenticationDisabled from './change/authentication-disabled.ts'
 import changeBlockedByDownNode from './change/blocked-by-down-node.ts'
 import changeBootstrapSkipped from './change/bootstrap-skipped.ts'
 import changeBootstrapsInNewDatacenter from './change/bootstraps-in-new-datacenter.ts'
+import changeBreaksRunningRelease from './change/breaks-running-release.ts'
 import changeChecksumChanged from './change/checksum-changed.ts'
 import changeClaimsDeleted from './change/claims-deleted.ts'
 import changeClientBroken from './change/client-broken.ts'
@@ -410,6 +411,7 @@ export const allRules: readonly AnyRule[] = [
   changeBlockedByDownNode,
   changeBootstrapSkipped,
   changeBootstrapsInNewDatacenter,
+  changeBreaksRunningRelease,
   changeChecksumChanged,
   changeClaimsDeleted,
   changeClientBroken,

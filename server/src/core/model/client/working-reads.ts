@@ -1,5 +1,6 @@
 /** Lists the SELECT statements of a revision that Cassandra accepts, to find those that a new index would serve. */
 
+import { keepBest } from '../../collections/lists.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { parseIndexDefinition } from '../../syntax/cql/definitions.ts'
 import { listQueryRanges } from '../../syntax/cql/query-ranges.ts'
@@ -7,10 +8,11 @@ import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { parseCqlQuery } from '../../validation/cql/grammar/parse-query.ts'
 import { listRestrictions, planRead } from '../../validation/cql/query/read-plan.ts'
 import { findQueryRejection } from '../../validation/cql/query/validate-query.ts'
+import { getSequence } from '../keyspace/migration-name.ts'
 import { isNumberedScript } from '../keyspace/schema-scripts.ts'
 import { mayBeIn, type ScriptedOperation } from '../keyspace/scripted-operations.ts'
 import { getTableCatalog, type TableCatalog } from '../keyspace/table-catalog.ts'
-import { createTableLookup, type QueryPosition } from '../keyspace/table-lookup.ts'
+import { type QueryPosition, resolveTable } from '../keyspace/table-lookup.ts'
 import { checkStatements, findFileKeyspace, mayUseTables } from './checked-statements.ts'
 import type { CodeRevision } from './table-uses.ts'
 
@@ -32,11 +34,21 @@ export function createIndexUserSearch(revision: CodeRevision): (creation: Script
       const version = revision.getFallbackVersion(span.file.path)
       const query = parseCqlQuery(text, version.series)?.query
       if (!index || query?.kind !== 'select' || query.table?.name.text !== index.table.text) return []
-      const findTable = createTableLookup(tables, { ...position, keyspace: position.keyspace ?? creation.keyspace })
-      const table = findTable(query.table)
-      if (!table || !mayBeIn(creation, table.keyspace) || findQueryRejection(text, version, findTable)) return []
-      const isRestricted = index.targets.some(({ column }) => listRestrictions(query, column.text).length > 0)
-      return isRestricted && planRead(query, { ...table, indexes: [index] }).usesIndex !== false ? span : []
+      if (!index.targets.some(({ column }) => listRestrictions(query, column.text).length > 0)) return []
+
+      // If several scripts define the table, the one that gets the index counts.
+      const keyspace = position.keyspace ?? creation.keyspace
+      const { definitions, variants } = resolveTable(tables, query.table, { ...position, keyspace })
+      const sequence = getSequence(creation.script.file.path)
+      const usesIndex =
+        variants.some(({ droppedAt }) => !droppedAt) &&
+        keepBest(definitions, ({ span }) => getSequence(span.file.path) === sequence).every(
+          table =>
+            mayBeIn(creation, table.keyspace) &&
+            !findQueryRejection(text, version, () => table) &&
+            planRead(query, { ...table, indexes: [index] }).usesIndex !== false,
+        )
+      return usesIndex ? span : []
     })
   }
 }
@@ -60,7 +72,7 @@ function listReads(
           }))
   if (!mayUseTables(file, getPurpose)) return []
   return checkStatements({ parsed, version: getFallbackVersion(file.path), tables })
-    .filter(({ uncheckedBecause }) => !uncheckedBecause)
+    .filter(({ uncheckedBecause }) => !uncheckedBecause || uncheckedBecause === 'uncertain-table')
     .map(({ statement: { span }, text }) => ({
       span,
       text,

@@ -2,8 +2,11 @@
 import type { ClusterEdit } from '../../changes/comparison.ts'
 import type { AttributeChange } from '../../changes/schema/list-schema-changes.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
+import { unique } from '../../collections/lists.ts'
 import { statementEntity } from '../../model/entity.ts'
+import type { Span } from '../../source/span.ts'
 import type { Violation } from '../rule.ts'
+import { getLineNumber } from '../shared/line-edits.ts'
 
 /** Returns the location and the entities of a finding about a schema change. */
 export function locateSchemaChange(
@@ -24,3 +27,6 @@ export function listOptionChanges({ schemaChanges }: ClusterEdit, option: string
     .filter(change => change.action === 'changed')
     .filter(({ attribute, isNewObject }) => !isNewObject && attribute.kind === 'option' && attribute.name === option)
 }
+
+export const listPlaces = (spans: readonly Span[]): readonly string[] =>
+  unique(spans.map(span => `${span.file.path}:${getLineNumber(span)}`))
