@@ -1,7 +1,7 @@
 /** Finds the snapshot and the file that a request about a document refers to. */
 
 import type { Range } from 'vscode-languageserver'
-import { getProblemKey } from '../core/change-review/fold-changes.ts'
+import { applyAdvice, getProblemKey } from '../core/change-review/fold-changes.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
@@ -81,7 +81,10 @@ function createContext(
   const stale = analysis?.staleFiles.get(path)
   const lineMap = stale && getStaleLineMap(stale)
   const lockedUris = [session.paste?.uri, ...[...(analysis?.staleFiles.keys() ?? [])].map(toUri)]
-  const listFindings = () => (firstPass ? getEarlyFindings(firstPass, file) : snapshot.getFileFindings(path))
+  const listFindings = () =>
+    firstPass
+      ? getEarlyFindings(firstPass, file)
+      : snapshot.getFileFindings(path).map(finding => applyAdvice(finding, session.changes))
   const withChanges = (finding: FindingAtOccurrence) => addChanges(session, finding)
   const isInFile = ({ span }: FindingAtOccurrence) => span.file.path === path && span.file.text === file.text
 

@@ -3,7 +3,14 @@
 import { addToGroup } from '../collections/group-by.ts'
 import { keepBest } from '../collections/lists.ts'
 import { compareSeverity, foldConsequences } from '../findings/consequences.ts'
-import { expandOccurrences, type Finding, type FindingAtOccurrence, isErrorOrWarning } from '../findings/finding.ts'
+import {
+  expandOccurrences,
+  type Finding,
+  type FindingAtOccurrence,
+  type FindingOccurrence,
+  isErrorOrWarning,
+} from '../findings/finding.ts'
+import { withHelp } from '../findings/revise-finding.ts'
 import { shareLine } from '../source/line-index.ts'
 import type { Span } from '../source/span.ts'
 import { hasFileText, type Snapshot } from '../workspace/snapshot.ts'
@@ -15,6 +22,19 @@ export interface FoldedChanges {
   readonly leading: readonly FindingAtOccurrence[]
   /** The others, by the `getProblemKey` of the finding that they are folded under. */
   readonly folded: ReadonlyMap<string, readonly FindingAtOccurrence[]>
+  /** The advice that the comparison gives instead of that of an ordinary finding, by `getAdviceKey`. */
+  readonly advice: ReadonlyMap<string, Advice>
+}
+
+type Advice = Pick<FindingOccurrence, 'helpText' | 'plan' | 'goal' | 'isUndeployed'>
+
+/** It includes the help, so that the advice ends when the user types on, and the finding changes. */
+const getAdviceKey = ({ id, help }: Finding): string => `${id} ${help}`
+
+/** Gives an ordinary finding the help that it has in the comparison, which knows what is deployed. */
+export function applyAdvice(finding: FindingAtOccurrence, changes: FoldedChanges | undefined): FindingAtOccurrence {
+  const advice = changes?.advice.get(getAdviceKey(finding))
+  return advice ? { ...finding, ...withHelp(finding, advice.helpText), ...advice } : finding
 }
 
 /** Identifies a row of the Problems panel across edits. */
@@ -48,5 +68,15 @@ export function foldChanges(added: readonly Finding[], snapshot: Snapshot): Fold
     else if (!folded.get(getProblemKey(lead))?.some(({ id }) => id === change.id))
       addToGroup(folded, getProblemKey(lead), change)
   }
-  return { all: changes, leading: [...leadingByPath.values()].flat(), folded }
+  return { all: changes, leading: [...leadingByPath.values()].flat(), folded, advice: indexAdvice(added, snapshot) }
+}
+
+function indexAdvice(added: readonly Finding[], snapshot: Snapshot): ReadonlyMap<string, Advice> {
+  const entries = added.flatMap(expandOccurrences).flatMap(({ id, span, help, helpText, plan, goal, isUndeployed }) =>
+    snapshot
+      .getFileFindings(span.file.path)
+      .filter(own => own.id === id && own.span.start === span.start && own.help !== help)
+      .map(own => [getAdviceKey(own), { helpText, plan, goal, ...(isUndeployed && { isUndeployed }) }] as const),
+  )
+  return new Map(entries)
 }

@@ -18,6 +18,7 @@ import { compareRevisions, compareSnapshots, type RevisionComparison } from '../
 import { markNewKeyspaces } from '../workspace/new-keyspaces.ts'
 import { markOldStatements } from '../workspace/old-statements.ts'
 import { markPassingFindings } from '../workspace/passing-findings.ts'
+import { markReversedEdits } from '../workspace/reversed-edits.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { addTunnelSteps } from './mesh-review.ts'
 import { describeSeedChange } from './seed-change.ts'
@@ -81,7 +82,8 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
   const changes = addTunnelSteps(listRevisionChanges(comparison)).map(change =>
     describeSeedChange(addUpgradeSteps(change, comparison), comparison),
   )
-  const added = markNewKeyspaces(markOldStatements(compared.added, comparison), comparison)
+  const marked = markNewKeyspaces(markOldStatements(compared.added, comparison), comparison)
+  const added = markReversedEdits(marked, comparison, after)
   return {
     ...compared,
     added: markPassingFindings(added, procedures.flat(), after),

@@ -1,8 +1,11 @@
 /** Compares the replication factors of a keyspace between two revisions, by datacenter. */
 
+import { getReplicationKey } from '../analysis/ring/cluster-topology.ts'
 import { unique } from '../collections/lists.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
+import { type RfByDatacenter, toRingReplication } from '../model/keyspace/plain-factors.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
+import { toAnalysisReplication } from '../simulation/scenario/cluster-projection.ts'
 import { knownValue } from '../source/fact.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
 
@@ -46,6 +49,12 @@ export function listAnyFactorChanges(
   )
   if (before === undefined || after === undefined) return listReplicationFactorChanges(pair) ?? []
   return before === after ? [] : [{ before, after }]
+}
+
+/** A number is the RF of SimpleStrategy. */
+export function hasFactors(keyspace: Keyspace, factors: RfByDatacenter | number): boolean {
+  const own = toAnalysisReplication(keyspace)
+  return own.ok && getReplicationKey(own.value) === getReplicationKey(toRingReplication(factors))
 }
 
 /** Formats the replication as `ams: 3, fra: 3` or `3 (SimpleStrategy)`. Returns undefined if it is unknown. */

@@ -22,6 +22,7 @@ import type { ProjectConfigIndex } from '../project-config/project-config-index.
 import { getEmbedding } from '../source/rendered-file.ts'
 import type { Span } from '../source/span.ts'
 import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
+import { formatKeyspaceReplication } from './changed-factors.ts'
 import { matchClients } from './client-changes.ts'
 import { type ManagedDatacenter, matchOperatorDatacenters } from './deployment/match-operators.ts'
 import { keepFormerGateways } from './former-gateways.ts'
@@ -29,16 +30,21 @@ import { listEditedTaskScripts } from './job-changes.ts'
 import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys.ts'
 import { matchNodesAcrossRevisions } from './match-nodes.ts'
 import type { ModelRevision } from './model-revision.ts'
-import { compareSchemas } from './schema/compare-schemas.ts'
+import { compareSchemas, startsAfresh } from './schema/compare-schemas.ts'
 import type { RejectionLookup } from './schema/find-rejection.ts'
 import { matchStatements } from './schema/match-statements.ts'
 import type { SchemaChange } from './schema/schema-change.ts'
 import { reviewClusterUpgrade, reviewScriptUpgrades, type SchemaUpgrade } from './schema/schema-upgrade.ts'
 
+export interface KeyspaceMatch extends MatchResult<Keyspace> {
+  /** Those that get another replication from a script that drops them first. No data moves, so they are no `pairs`. */
+  readonly recreated?: readonly BeforeAfter<Keyspace>[]
+}
+
 /** The edits of schemas and operator resources. They matter even where no cluster exists in both revisions. */
 export interface ClusterEdit {
   readonly after?: Cluster
-  readonly keyspaces: MatchResult<Keyspace>
+  readonly keyspaces: KeyspaceMatch
   readonly schemaChanges: readonly SchemaChange[]
   readonly upgrades: readonly SchemaUpgrade[]
   readonly operators: MatchResult<ManagedDatacenter>
@@ -133,7 +139,7 @@ export function compareModels(
       added: added.filter(node => newClusterByNode.get(node) === cluster),
       removed: removed.filter(node => oldClusterByNode.get(node) === origin),
       clients: clients.filter(pair => origin.clients.includes(pair.before)),
-      keyspaces: matchKeyspaces(origin, cluster),
+      keyspaces: separateRecreated(matchKeyspaces(origin, cluster), statements.oldPaths),
       schemaChanges,
       upgrades: reviewClusterUpgrade({ before: origin, after: cluster, nodes }, { ...upgradeContext, schemaChanges }),
       operators: filterOperators(
@@ -151,6 +157,7 @@ export function compareModels(
   const clusterScripts = scripts.before.filter(script => !isOutside(script))
   const otherScripts = { before: scripts.before.filter(isOutside), after: scripts.after.filter(isOutside) }
   const otherChanges = compareSchemas(otherScripts, statements, tasks.after.length > 0 ? clusterScripts : [])
+  const otherKeyspaces = ignoreStated(matchStandaloneKeyspaces(before.keyspaces, after.keyspaces))
 
   return {
     before,
@@ -158,7 +165,7 @@ export function compareModels(
     clusters,
     outsideClusters: {
       configs: after.configs,
-      keyspaces: ignoreStated(matchStandaloneKeyspaces(before.keyspaces, after.keyspaces)),
+      keyspaces: separateRecreated(otherKeyspaces, statements.oldPaths),
       schemaChanges: otherChanges,
       upgrades: reviewScriptUpgrades(otherScripts, { ...upgradeContext, schemaChanges: otherChanges }),
       operators: filterOperators(operators, isOutside),
@@ -205,6 +212,14 @@ const matchKeyspaces = (before: Cluster, after: Cluster): MatchResult<Keyspace> 
     ({ isObserved }) => isObserved === true,
     true,
   )
+
+function separateRecreated(match: MatchResult<Keyspace>, oldPaths: ReadonlySet<string>): KeyspaceMatch {
+  const recreated = match.pairs.filter(
+    ({ before, after }) =>
+      formatKeyspaceReplication(before) !== formatKeyspaceReplication(after) && startsAfresh(after, oldPaths),
+  )
+  return { ...match, pairs: match.pairs.filter(pair => !recreated.includes(pair)), recreated }
+}
 
 /** Nothing runs a replication that foretell.yaml states. A new script that changes it is an edit. */
 const ignoreStated = ({ pairs, added, removed }: MatchResult<Keyspace>): MatchResult<Keyspace> => ({

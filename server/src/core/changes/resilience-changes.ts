@@ -48,6 +48,9 @@ export interface ResilienceChange {
   readonly isExpected: boolean
 }
 
+export const isRegression = ({ before, after }: ResilienceChange): boolean =>
+  after !== null && (before === null || after < before)
+
 const maxSearchedSize = 8
 
 export const listResilienceChanges: (change: ChangedCluster) => readonly ResilienceChange[] = memoize(change => {

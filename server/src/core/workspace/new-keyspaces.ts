@@ -1,6 +1,6 @@
-/** A keyspace that an edit creates has no data yet, so its helps give only the edit. */
+/** A keyspace that an edit creates, or that its script drops first, has no data, so its helps give only the edit. */
 
-import type { ModelComparison } from '../changes/comparison.ts'
+import { listEdits, type ModelComparison } from '../changes/comparison.ts'
 import type { Finding, FindingOccurrence } from '../findings/finding.ts'
 import { reviseFinding } from '../findings/revise-finding.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
@@ -10,7 +10,10 @@ import { giveOnlyEdit } from './first-start/undeployed-findings.ts'
 import { stateHarms } from './fix-harms/state-harms.ts'
 
 export function markNewKeyspaces(added: readonly Finding[], comparison: ModelComparison): readonly Finding[] {
-  const statements = listCreatedKeyspaces(comparison)
+  const recreated = listEdits(comparison).flatMap(
+    ({ keyspaces }) => keyspaces.recreated?.map(({ after }) => after) ?? [],
+  )
+  const statements = [...listCreatedKeyspaces(comparison), ...recreated]
     .flatMap(keyspace => keyspace.statements)
     .map(({ statement }) => resolveOrigin(statement.span))
   const isAboutNew = ({ span }: FindingOccurrence): boolean =>

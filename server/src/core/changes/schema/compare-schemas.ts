@@ -6,6 +6,7 @@
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { compareScriptPaths } from '../../model/keyspace/migration-name.ts'
 import { isNumberedScript, isTrackedMigration } from '../../model/keyspace/schema-scripts.ts'
 import { listScriptedOperations, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
@@ -239,13 +240,22 @@ function compareCreate(operation: ScriptedOperation, replay: Replay): readonly S
 }
 
 /** Checks whether the script drops the object or its keyspace first, so that every run creates the object again. */
-export function isRecreatedByScript(create: ScriptedOperation): boolean {
+export const isRecreatedByScript = (create: ScriptedOperation): boolean =>
+  !isTrackedMigration(create.script.file.path) && isDroppedFirst(create)
+
+function isDroppedFirst(operation: ScriptedOperation): boolean {
   const dropsIt = (drop: ScriptedOperation) =>
-    isSameObject(drop, create) || (drop.objectKind === 'keyspace' && drop.name.value === create.keyspace)
-  return (
-    !isTrackedMigration(create.script.file.path) &&
-    listScriptedOperations(create.script).some(
-      other => other.verb === 'drop' && other.span.start < create.span.start && dropsIt(other),
-    )
+    isSameObject(drop, operation) || (drop.objectKind === 'keyspace' && drop.name.value === operation.keyspace)
+  return listScriptedOperations(operation.script).some(
+    other => other.verb === 'drop' && other.span.start < operation.span.start && dropsIt(other),
   )
+}
+
+/** Checks whether a keyspace gets its replication from a script that drops it first, and that will run. */
+export function startsAfresh({ scripts, statement }: Keyspace, oldPaths: ReadonlySet<string>): boolean {
+  const { file, start } = statement
+  const script = scripts.find(other => other.file === file)
+  const operation = script && listScriptedOperations(script).find(({ span }) => span.start === start)
+  if (!operation) return false
+  return oldPaths.has(file.path) ? isRecreatedByScript(operation) : isDroppedFirst(operation)
 }

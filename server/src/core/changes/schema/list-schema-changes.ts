@@ -20,6 +20,7 @@ export function listSchemaChanges(edit: ClusterEdit): readonly RevisionChange[] 
   const keyspaceChanges = [
     ...keyspaces.pairs.flatMap(diffReplication),
     ...keyspaces.added.map(keyspace => createKeyspaceChange('keyspace-added', keyspace)),
+    ...(keyspaces.recreated ?? []).map(createRecreation),
     ...listUndefinedKeyspaces(edit).map(keyspace => createKeyspaceChange('keyspace-removed', keyspace)),
   ].filter(change => !isRejectedKeyspace(change))
   const listed = new Set(keyspaceChanges.map(({ key }) => key))
@@ -58,6 +59,13 @@ function createKeyspaceChange(kind: 'keyspace-added' | 'keyspace-removed', keysp
     span: keyspace.nameSpan,
     side: isAdded ? 'after' : 'before',
   }
+}
+
+function createRecreation({ after }: BeforeAfter<Keyspace>): RevisionChange {
+  const change = createKeyspaceChange('keyspace-added', after)
+  const replication = change.after === undefined ? 'another replication' : `RF ${change.after}`
+  const description = `Keyspace ${code(after.name)} will have ${replication} and no data, because its script drops it first.`
+  return { ...change, description }
 }
 
 function diffReplication({ before, after }: BeforeAfter<Keyspace>): readonly RevisionChange[] {

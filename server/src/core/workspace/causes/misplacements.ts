@@ -30,11 +30,11 @@ import type { Span } from '../../source/span.ts'
 const layoutPlans = ['add-node', 'add-datacenter', 'change-factor', 'change-strategy']
 
 /** Checks whether the help changes replicas, nodes or consistency levels. */
-const advisesOnDesign = ({ goal, plan, delayedPlan }: RawFinding): boolean =>
+export const advisesOnDesign = ({ goal, plan, delayedPlan }: RawFinding): boolean =>
   goal !== undefined || layoutPlans.includes((plan ?? delayedPlan)?.procedure ?? '')
 
 /** Such a help counts the nodes and racks of a datacenter, and has no plan. */
-const advisesOnRacks = ({ entities, fixes }: Finding): boolean =>
+export const advisesOnRacks = ({ entities, fixes }: Finding): boolean =>
   entities.some(({ kind }) => kind === 'datacenter') && fixes().length === 0
 
 /** Marks the findings that misplace something, and withdraws the advice that was computed from that place. */
@@ -66,10 +66,10 @@ export function withholdAdvice(finding: Finding, all: readonly Misplacement[], n
   return mistake ? withdrawAdvice(finding, mistake) : finding
 }
 
-const findCluster = (finding: RawFinding, names: EntityResolver): Cluster | undefined =>
+export const findCluster = (finding: RawFinding, names: EntityResolver): Cluster | undefined =>
   finding.goal?.keyspace.cluster ?? listEntities(finding).map(names.findCluster).find(Boolean)
 
-const findKeyspaceName = (finding: RawFinding): string | undefined =>
+export const findKeyspaceName = (finding: RawFinding): string | undefined =>
   (finding.goal?.keyspace ?? listEntities(finding).find(entity => entity.kind === 'keyspace'))?.name
 
 function withdrawAdvice(finding: Finding, mistake: Misplacement): Finding {

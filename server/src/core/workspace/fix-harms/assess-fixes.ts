@@ -7,11 +7,17 @@
  */
 
 import { lazy, memoize } from '../../cache/memoize.ts'
+import { hasFactors } from '../../changes/changed-factors.ts'
+import type { ReplicationChange } from '../../changes/safe-replication.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import type { RawFinding } from '../../findings/finding.ts'
 import { withHelp } from '../../findings/revise-finding.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { listSeedGroups } from '../../model/cluster/seed-groups.ts'
+import { isOwnSeed } from '../../model/cluster/seed-map.ts'
+import type { Node } from '../../model/node/node.ts'
+import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
 import type { FixHarm } from '../../rules/fix-harm.ts'
 import type { Fix } from '../../rules/rule.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
@@ -121,17 +127,33 @@ function replaceAction(finding: RawFinding, action: string): Partial<RawFinding>
 
 /** Checks whether a harm that one revision leaves undecided is still possible, given the revision that is deployed. */
 export function isPossibleAfter(
-  base: Pick<Snapshot, 'findFile' | 'clusters'>,
+  base: Pick<Snapshot, 'findFile' | 'clusters' | 'keyspaces'>,
   harm: FixHarm,
   context: HarmContext,
 ): boolean {
   if (harm.kind === 'edits-migration') return base.findFile(harm.path) !== undefined
   if (harm.kind === 'changes-stored-value') return assessStoredValue(harm, toNodeContext(context)).length > 0
   if (harm.kind === 'bootstraps-late') return assessLateBootstrap(harm.nodes[0]!, toNodeContext(context)).length > 0
+  if (harm.kind === 'moves-replicas') return !restoresReplication(base.keyspaces, harm.change)
+  if (harm.kind === 'makes-seed') return harm.isCertain || !harm.nodes.every(node => wasSeed(node, base, context))
   if (harm.kind !== 'joins-rings' || harm.isCertain) return true
   const [member, ...nodes] = [harm.member, ...harm.nodes].map(node => context.findDeployed?.(node))
   const ring = base.clusters.flatMap(listSeedGroups).find(group => member && group.includes(member))
   return !nodes.every(node => node && ring?.includes(node))
+}
+
+/** Saved output knows better than the base where the replicas are. */
+function restoresReplication(deployed: readonly Keyspace[], { keyspace, cluster, to }: ReplicationChange): boolean {
+  const observed = cluster ? listObservedKeyspaces(cluster) : []
+  const namesakes = [...observed, ...deployed].filter(
+    other => other.name === keyspace && (!cluster || !other.cluster || other.cluster.name === cluster.name),
+  )
+  return namesakes.length > 0 && namesakes.every(other => hasFactors(other, to))
+}
+
+function wasSeed(node: Node, { clusters }: Pick<Snapshot, 'clusters'>, { findDeployed }: HarmContext): boolean {
+  const deployed = findDeployed?.(node)
+  return clusters.some(cluster => deployed && isOwnSeed(cluster, deployed))
 }
 
 /** Checks for a finding that blames the one right line for differing from lines that have an error. */
