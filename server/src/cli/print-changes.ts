@@ -14,7 +14,11 @@ import { escapeControlCharacters } from '../core/format/escape.ts'
 import { code } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { formatSavedOutputNotes, formatUntouchedNotes, listAllEditsCommand } from '../core/reports/coverage-text.ts'
-import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
+import {
+  describeToleranceByCause,
+  describeToleranceChange,
+  summarizeToleranceChanges,
+} from '../core/reports/tolerance-changes.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import type { Span } from '../core/source/span.ts'
@@ -45,7 +49,7 @@ export function printChanges(
   const lines = [
     paint.bold(replaceControlCharacters(escapeControlCharacters(summarizeChangeReport(report)))),
     ...groupChanges(verbose ? report : { ...report, added: foldConsequences(report.added) }).flatMap(printGroup),
-    ...printFooter(report, layout),
+    ...printFooter(report, layout, verbose),
     ...(hidesDetails ? ['', paint.faint('Add `--verbose` for details and conditions.')] : []),
     ...(verbose ? [] : formatUntouchedNotes(report)).flatMap(note => ['', note]),
     ...[
@@ -82,28 +86,22 @@ function printRow(
 }
 
 function printFooter(
-  { fixed, moved, resilience, procedures }: ChangeReport,
+  { fixed, moved, resilience, procedures, changes }: ChangeReport,
   { paint, width }: TerminalLayout,
+  verbose: boolean,
 ): string[] {
   const column = { width, labelWidth: 11, paint: paint.faint }
-  const toleranceChanges = summarizeToleranceChanges(resilience)
+  const toleranceChanges = verbose
+    ? summarizeToleranceChanges(resilience).map(change => ({ ...change, text: describeToleranceChange(change) }))
+    : describeToleranceByCause(resilience, changes)
 
   const lines = [
     ...procedures.flatMap(({ title, explanation }) =>
       formatLabeledLines('Procedure', replaceControlCharacters(`"${title}": ${explanation}`), column),
     ),
-    ...toleranceChanges
-      .slice(0, maxToleranceLines)
-      .flatMap(line =>
-        formatLabeledLines(
-          line.isRegression ? 'Worse' : 'Better',
-          replaceControlCharacters(describeToleranceChange(line)),
-          column,
-        ),
-      ),
-    ...(toleranceChanges.length > maxToleranceLines
-      ? formatLabeledLines('', `… and ${toleranceChanges.length - maxToleranceLines} more`, column)
-      : []),
+    ...toleranceChanges.flatMap(({ isRegression, text }) =>
+      formatLabeledLines(isRegression ? 'Worse' : 'Better', replaceControlCharacters(text), column),
+    ),
     ...moved.flatMap(movement => {
       const amount = describeStreamedAmount(movement)
       if (amount === undefined) return []
@@ -114,5 +112,3 @@ function printFooter(
   ]
   return lines.length === 0 ? [] : ['', ...lines]
 }
-
-const maxToleranceLines = 12

@@ -56,6 +56,20 @@ async function apply({ changes = {}, documentChanges = [] }: WorkspaceEdit): Pro
 
 const setFactor = (factor: number) => sample['schema.cql']!.replace(/(?<=shop .*'amsterdam': )3/, String(factor))
 
+test('a typed RF that is too low is restored, and no plan raises it again', async () => {
+  await start()
+  await type('schema.cql', setFactor(2))
+  const { uri, range } = (await compare()).lenses[0]!
+
+  const position = { ...range.start, character: setFactor(2).split('\n')[range.start.line]!.indexOf(': 2') + 2 }
+  const hover = await lsp.request('textDocument/hover', { textDocument: { uri }, position })
+  expect(JSON.stringify(hover)).toContain('Restore RF 3 in amsterdam')
+
+  const context = { diagnostics: [] }
+  const actions = await lsp.request<CodeAction[]>('textDocument/codeAction', { textDocument: { uri }, range, context })
+  expect(JSON.stringify([hover, actions])).not.toContain('change-factor')
+})
+
 test('the lens and the first quick fix of a typed RF open its plan, which starts from the base', async () => {
   await start({ ...sample, 'schema.cql': setFactor(2) })
   await type('schema.cql', setFactor(3))

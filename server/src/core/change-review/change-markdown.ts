@@ -7,7 +7,7 @@
 import { nameCommand } from '../format/commands.ts'
 import { escapeMarkdownText, formatCodeSpan, renderMarkdownText } from '../format/escape.ts'
 import { bySurface, renderOn, type Surface, text } from '../format/text.ts'
-import { formatList, pluralize } from '../format/text-format.ts'
+import { pluralize } from '../format/text-format.ts'
 import { formatRuleReference } from '../help/documentation-url.ts'
 import {
   formatSavedOutputNotes,
@@ -15,7 +15,7 @@ import {
   listAllEditsCommand,
   renderCoverageMarkdown,
 } from '../reports/coverage-text.ts'
-import { summarizeToleranceChanges } from '../reports/tolerance-changes.ts'
+import { describeToleranceByCause } from '../reports/tolerance-changes.ts'
 import { mapCoveragePaths } from '../source/not-analyzed.ts'
 import { toOneBasedRange } from '../source/one-based-range.ts'
 import {
@@ -142,21 +142,12 @@ function renderProcedure({ title, explanation, steps }: ChangeReport['procedures
   return renderDetails(summary, `${rows.join('\n')}\n`)
 }
 
-function renderToleranceChanges({ resilience }: ChangeReport): string {
-  const lines = summarizeToleranceChanges(resilience)
+function renderToleranceChanges({ resilience, changes }: ChangeReport): string {
+  const lines = describeToleranceByCause(resilience, changes)
   if (lines.length === 0) return ''
-  const regressionCount = lines.filter(({ isRegression }) => isRegression).length
-  const formatAvailability = (isAvailable: boolean) => (isAvailable ? 'reads succeed' : 'reads fail')
-  const rows = lines.map(({ keyspaces, levels, clients, isRegression, changesAvailability, unit, before, after }) => {
-    const change = changesAvailability
-      ? ['none (all nodes up)', formatAvailability(isRegression), formatAvailability(!isRegression)]
-      : [unit, before, after]
-    const cells = [escapeCell(formatList(keyspaces)), levels.join(', '), escapeCell(formatList(clients)), ...change]
-    return `| ${cells.join(' | ')} |`
-  })
-  const header = '| Keyspace | Consistency level | Clients in | Failures | Before | After |\n|---|---|---|---|---|---|'
-  const summary = `Failures tolerated: ${regressionCount} worse, ${lines.length - regressionCount} better`
-  return renderDetails(summary, `${header}\n${rows.join('\n')}\n`)
+
+  const summary = `The cluster will tolerate ${lines.some(({ isRegression }) => isRegression) ? 'fewer' : 'more'} failures`
+  return renderDetails(summary, lines.map(({ text }) => `- ${escapeCell(text)}\n`).join(''))
 }
 
 function renderMovedData({ moved }: ChangeReport): string {
