@@ -31,7 +31,9 @@ test('the Markdown of a lower RF has the steps of its procedure and the lost tol
   const report = buildChangeReport(snapshot, snapshot.withTexts(new Map([[schema, text]])), undefined)
   const markdown = renderChangeMarkdown(report, path => path)
   expect(markdown.match(/^- \[.\]/gm)).toEqual(['- [x]', '- [x]', '- [ ]'])
-  expect(markdown).toContain('| shop | LOCAL_QUORUM | frankfurt | nodes | 1 | 0 |')
+  expect(markdown).toContain(
+    '- LOCAL_QUORUM on keyspace `shop` will tolerate 0 node, rack or tunnel failures instead of 1, for clients in frankfurt.',
+  )
 })
 
 const createTable = (rest: string) => `CREATE TABLE shop.notes (id int PRIMARY KEY) ${rest};`

@@ -49,6 +49,11 @@ describe('what the running release uses', () => {
       'DROP TABLE fares;\nCREATE TABLE fares (route text, day date, cents int, PRIMARY KEY ((route, day)));',
       'dropped fares',
     ],
+    [
+      'SELECT cents FROM fares WHERE route = ?',
+      'DROP TABLE fares;\nCREATE TABLE fares (route uuid PRIMARY KEY, cents int);',
+      'dropped fares',
+    ],
   ])('%s is broken by %j', (query, statements, change) => {
     expect(migrate(query, statements, byId).breaking).toEqual([`${change}: app/store.py:3`])
   })
@@ -67,7 +72,7 @@ describe('what the running release uses', () => {
     ['SELECT seat, typo FROM trips WHERE id = ?', 'ALTER TABLE trips DROP seat;'],
     [
       'SELECT cents FROM fares WHERE route = ?',
-      'DROP TABLE fares;\nCREATE TABLE fares (route text PRIMARY KEY, cents int, tax int);',
+      'DROP TABLE fares;\nCREATE TABLE fares (route varchar PRIMARY KEY, cents int, tax int);',
     ],
   ])('%s is not broken by %j', (query, statements) => {
     expect(migrate(query, statements, byId).breaking).toEqual([])

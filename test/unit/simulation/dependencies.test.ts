@@ -89,7 +89,9 @@ describe('roles', () => {
   })
 
   test('diff shows what fewer replicas of system_auth do to other keyspaces', async () => {
-    expect(await diff(create(3), create(2))).toMatch(/shop`? at LOCAL_ONE.*node failures 1 \S+ 0/)
+    expect(await diff(create(3), create(2))).toContain(
+      'LOCAL_ONE on keyspace `shop` will tolerate 0 node or rack failures instead of 1',
+    )
   })
 
   test.each([
@@ -165,7 +167,7 @@ WHERE ${key
     expect(await runProse(files, 'plan rolling-restart')).toContain(
       'Some writes that update materialized view view0 can fail',
     )
-    expect(await diff(create('abcabc', []), files)).toMatch(/rack failures 1 \S+ 0/)
+    expect(await diff(create('abcabc', []), files)).toContain('0 rack failures instead of 1')
   })
 })
 
@@ -198,8 +200,8 @@ test('diff covers zones and links', async () => {
       `workloads: [{ keyspace: shop, read: QUORUM, write: LOCAL_QUORUM, clients: [east] }]
 nodes: { east1: { zone: a }, east2: { zone: b }, east3: { zone: ${zone} } }`,
     )
-  expect(await diff(create(2, 'c'), create(3, 'c'))).toMatch(/link failures all \S+ 0/)
-  expect(await diff(create(2, 'c'), create(2, 'b'))).toMatch(/zone failures 1 \S+ 0/)
+  expect(await diff(create(2, 'c'), create(3, 'c'))).toContain('0 remote datacenter or link failures instead of all')
+  expect(await diff(create(2, 'c'), create(2, 'b'))).toContain('0 zone failures instead of 1')
 })
 
 test('a restart says that it does not count on a failover', async () => {

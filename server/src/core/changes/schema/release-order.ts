@@ -13,13 +13,14 @@ import {
   type TableUse,
 } from '../../model/client/table-uses.ts'
 import { isNumberedScript } from '../../model/keyspace/schema-scripts.ts'
-import type { ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
+import { getOperationKeyspace, mayBeIn, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
 import { getTableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { resolveNamedTable } from '../../model/keyspace/table-lookup.ts'
 import type { Span } from '../../source/span.ts'
-import { type IndexDefinition, parseIndexDefinition } from '../../syntax/cql/definitions.ts'
+import { formatCqlType } from '../../syntax/cql/column-type.ts'
+import { getTargetName, type IndexDefinition, parseIndexDefinition } from '../../syntax/cql/definitions.ts'
 import type { QueryTable } from '../../validation/cql/query/query-table.ts'
-import { listEdits, type ModelComparison } from '../comparison.ts'
+import { type ClusterEdit, listEdits, type ModelComparison } from '../comparison.ts'
 import { isRecreatedByScript } from './compare-schemas.ts'
 import type { SchemaChange } from './schema-change.ts'
 
@@ -64,6 +65,16 @@ export const getReleaseOrder = memoize((comparison: ModelComparison): ReleaseOrd
 
 export const isInNewMigration = ({ script: { file } }: ScriptedOperation, { before }: ModelComparison): boolean =>
   isNumberedScript(file.path) && !before.parsed.has(file.path)
+
+/** Checks whether the edit also creates the table of an index, which then has no rows to index. */
+export const isOnNewTable = ({ operation: index }: SchemaChange, { schemaChanges }: ClusterEdit): boolean =>
+  schemaChanges.some(
+    ({ action, operation }) =>
+      action === 'created' &&
+      operation.objectKind === 'table' &&
+      operation.name.value === getTargetName(index).value &&
+      mayBeIn(operation, getOperationKeyspace(index)),
+  )
 
 /** What a statement adds or removes. A `table` is also a view, and a `field` belongs to a type. */
 interface SchemaPart {
@@ -150,7 +161,8 @@ function findFailingPlace(
     case 'keyspace':
       return placeIf((ownTables[0]?.keyspace ?? use.position.keyspace) === name)
     case 'table':
-      return placeIf(use.table === name)
+      if (use.table !== name) return undefined
+      return hasOtherType(use, ownTables, otherTables) ? use.span : placeIf(true)
     case 'column':
       return otherTables.some(({ columns }) => columns.has(name)) ? undefined : use.columns.get(name)
     case 'field':
@@ -160,6 +172,18 @@ function findFailingPlace(
       return placeIf(index !== undefined && failsWith(ownTables.map(table => omitIndexes(table, index))))
     }
   }
+}
+
+/** A table that is created again may accept the text of a query, but not the values that its code binds. */
+function hasOtherType({ columns }: TableUse, own: readonly QueryTable[], other: readonly QueryTable[]): boolean {
+  return [...columns.keys()].some(name => {
+    const listTypes = (tables: readonly QueryTable[]): readonly string[] =>
+      tables
+        .flatMap(table => table.columns.get(name) ?? [])
+        .map(({ type }) => formatCqlType(type).replaceAll('varchar', 'text'))
+    const [ownTypes, otherTypes] = [listTypes(own), listTypes(other)]
+    return ownTypes.length > 0 && otherTypes.length > 0 && !ownTypes.some(type => otherTypes.includes(type))
+  })
 }
 
 function omitField(table: QueryTable, type: string, field: string): QueryTable {

@@ -1,7 +1,7 @@
 import { lazy } from '../../cache/memoize.ts'
 import { type ClusterEdit, listEdits, type ModelComparison } from '../../changes/comparison.ts'
 import type { ModelRevision } from '../../changes/model-revision.ts'
-import { isInNewMigration } from '../../changes/schema/release-order.ts'
+import { isInNewMigration, isOnNewTable } from '../../changes/schema/release-order.ts'
 import { isSameObject } from '../../changes/schema/running-schema.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
 import { groupBy } from '../../collections/group-by.ts'
@@ -9,9 +9,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { listTableUses } from '../../model/client/table-uses.ts'
 import { createIndexUserSearch } from '../../model/client/working-reads.ts'
-import { getOperationKeyspace, mayBeIn } from '../../model/keyspace/scripted-operations.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
-import { getTargetName } from '../../syntax/cql/definitions.ts'
 import { defineRule } from '../rule.ts'
 import { listPlaces, locateSchemaChange } from './schema-change-locations.ts'
 
@@ -105,16 +103,6 @@ function listNewIndexes(comparison: ModelComparison): readonly NewIndex[] {
   })
   return [...groupBy(indexes, ({ change }) => change.operation.span).values()].map(([first]) => first!)
 }
-
-/** Such a table has no rows to index. */
-const isOnNewTable = ({ operation: index }: SchemaChange, { schemaChanges }: ClusterEdit): boolean =>
-  schemaChanges.some(
-    ({ action, operation }) =>
-      action === 'created' &&
-      operation.objectKind === 'table' &&
-      operation.name.value === getTargetName(index).value &&
-      mayBeIn(operation, getOperationKeyspace(index)),
-  )
 
 /** A query of the base that needs the index fails already, so the edit makes it no worse. Only code is released. */
 function isNewQuery(span: Span, { before, after }: ModelComparison): boolean {
