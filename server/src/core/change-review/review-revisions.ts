@@ -17,6 +17,7 @@ import { compareRevisions, compareSnapshots, type RevisionComparison } from '../
 import { markNewKeyspaces } from '../workspace/new-keyspaces.ts'
 import { markOldStatements } from '../workspace/old-statements.ts'
 import { markPassingFindings } from '../workspace/passing-findings.ts'
+import { markReversedEdits } from '../workspace/reversed-edits.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { addActions, type ReviewedChange } from './change-actions.ts'
 import { addTunnelSteps } from './mesh-review.ts'
@@ -85,7 +86,8 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
     )
     return { cluster, changes: markStoppedScripts(described, compared.added) }
   })
-  const added = markNewKeyspaces(markOldStatements(compared.added, comparison), comparison)
+  const marked = markNewKeyspaces(markOldStatements(compared.added, comparison), comparison)
+  const added = markReversedEdits(marked, comparison, after)
   return {
     ...compared,
     added: markPassingFindings(added, procedures.flat(), after),
