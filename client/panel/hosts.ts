@@ -1,5 +1,6 @@
 /** Connects the what-if page to what answers its questions. */
 import { type PackedJson, unpackJson } from '../../server/src/core/collections/pack-json.ts'
+import type { WhatIfAnswer } from '../../server/src/core/reports/what-if/what-if-answer.ts'
 import { listTargetAliases } from './failure-targets.ts'
 import type { MessageFromWhatIfPage, MessageToWhatIfPage, SavedWhatIfPage, WhatIfHost } from './messages.ts'
 
@@ -32,21 +33,22 @@ export function connectToHost(listener: Listener): WhatIfHost {
 
 /** A saved page has answers for single failures only, so a click replaces the previous failure. */
 function createSavedHost({ clusters, now: initial, answers }: SavedWhatIfPage, listener: Listener): WhatIfHost {
+  const answersByFailure = new Map(answers.map(answer => [`${answer.cluster}\n${answer.lose}`, answer]))
+  const findAnswer = (cluster: string, target = ''): WhatIfAnswer | undefined =>
+    listTargetAliases(target)
+      .map(id => answersByFailure.get(`${cluster}\n${id}`))
+      .find(Boolean)
+
   let now = initial
   return {
     kind: 'saved',
+    hasAnswer: (cluster, target) => findAnswer(cluster, target) !== undefined,
     send(message) {
       if (message.kind === 'lose') {
+        // A failure that is carried over from another cluster may have no result in this one.
         const { cluster, lose } = message
-        const clicked = lose.find(id => !now.lose.includes(id)) ?? lose[0]
-        const answer = (clicked === undefined ? [''] : listTargetAliases(clicked))
-          .map(id => answers.find(other => other.cluster === cluster && other.lose.join() === id))
-          .find(Boolean)
-        const command = `foretell simulate${clicked === undefined ? '' : ` --lose ${clicked}`}`
-        const problem = `This page has no result for that.${now.sketch ? '' : ` Run \`${command}\`.`}`
-
-        // The verdict stays with the failure that is shown. A page with one answer could not get back to it.
-        now = answer ? { ...now, cluster, lose: answer.lose, answer, problem: undefined } : { ...now, problem }
+        const answer = findAnswer(cluster, lose.find(id => !now.lose.includes(id)) ?? lose[0]) ?? findAnswer(cluster)
+        if (answer) now = { ...now, cluster, lose: answer.lose, answer }
       }
       listener({ clusters, now })
     },

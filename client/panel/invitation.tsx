@@ -8,15 +8,21 @@ import { Icon } from './parts/icons.tsx'
 import { isTrying } from './session.ts'
 import { useView } from './view.ts'
 
-export function Invitation(): JSX.Element {
+export function Invitation(): JSX.Element | null {
   const { state, answer, map, host, ask, getQuestion, canTry, isEditor } = useView()
   const region = useArrowKeys()
   const saves = isTrying(state) && isEditor ? (answer?.tried?.saves ?? []) : []
 
+  // The editor saves a page with one result only.
+  if (state.savedOn) return null
+
+  const subject = map.isMesh ? 'a host or tunnel' : 'anything'
   return (
     <div class="invitation" role="toolbar" aria-label="Trial and failures" ref={region}>
       <Icon name="pointer" />
-      <span class="words">Click {map.isMesh ? 'a host or tunnel' : 'anything'} to take it down.</span>
+      <span class="words">
+        {canTry ? `Click ${subject} to take it down.` : 'Click to take down one thing at a time.'}
+      </span>
       {saves.length > 0 && (
         <Button
           tip={`Writes the ${saves.join(' and the ')} to foretell.yaml`}

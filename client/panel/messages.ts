@@ -59,6 +59,8 @@ export interface WhatIfHost {
   /** Only the editor has commands, such as saving the page or planning a replacement. */
   readonly kind: 'editor' | 'playground' | 'saved'
   send(message: MessageFromWhatIfPage): void
+  /** Set by a saved page, which has results for some single failures only. Without a target, nothing is down. */
+  hasAnswer?(cluster: string, target?: string): boolean
 }
 
 /** What a part of the page needs to change the question. */

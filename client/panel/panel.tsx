@@ -1,7 +1,7 @@
 /** The regions of the what-if page, from top to bottom. They only draw the answer, and decide nothing. */
 
 import type { JSX } from 'preact'
-import { toggleTargets } from './failure-targets.ts'
+import { isTargetDown, toggleTargets } from './failure-targets.ts'
 import { Invitation } from './invitation.tsx'
 import { ClusterPicture } from './map/cluster-picture.tsx'
 import { MeshPicture } from './map/mesh-picture.tsx'
@@ -22,15 +22,18 @@ interface PanelProps {
   readonly session: Session
   readonly state: WhatIfState
   readonly width: number
+  readonly isPrinted: boolean
 }
 
-export function Panel({ session, state, width }: PanelProps): JSX.Element {
+export function Panel({ session, state, width, isPrinted }: PanelProps): JSX.Element {
   const { host, ask, getQuestion, select } = session
   const { clusters, selection } = session.read()
   const map = clusters.find(({ cluster }) => cluster === state.cluster)
   if (!map) return <EmptyState state={state} host={host} />
 
   const { answer } = state
+  const canShow = (id?: string): boolean => host.hasAnswer?.(map.cluster, id) ?? true
+  const canToggle = (id: string): boolean => canShow(isTargetDown(state.lose, id) ? undefined : id)
   const view: PanelView = {
     ...selection,
     host,
@@ -46,12 +49,16 @@ export function Panel({ session, state, width }: PanelProps): JSX.Element {
     isNarrow: width < minWideWidth,
     canTry: host.kind !== 'saved',
     isEditor: host.kind === 'editor',
-    toggle: (...ids) => ask({ lose: toggleTargets(getQuestion().lose, ids) }),
+    isPrinted,
+    canShow,
+    canToggle,
+    toggle: (...ids) => ids.every(canToggle) && ask({ lose: toggleTargets(getQuestion().lose, ids) }),
   }
 
   return (
     <ViewContext.Provider value={view}>
       <div class={joinClasses('panel', view.isNarrow ? 'narrow' : 'wide', !isSure(state) && 'doubted')}>
+        {state.savedOn && <p class="quiet saved-on">Saved on {state.savedOn}</p>}
         <div class="top">
           <Toolbar />
           <Verdict />

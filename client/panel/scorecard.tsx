@@ -7,6 +7,7 @@ import type { WhatIfScorecard } from '../../server/src/core/reports/what-if/what
 import { useArrowKeys } from './parts/arrow-keys.ts'
 import { joinClasses } from './parts/basics.tsx'
 import { Sign, toneBySign } from './parts/icons.tsx'
+import { estimateTextWidth } from './parts/text-width.ts'
 import { isLeftOver } from './result-selection.ts'
 import { useView } from './view.ts'
 
@@ -18,13 +19,13 @@ const nameAction = (kind: FailureKind): string => `${kind === 'link' || kind ===
 
 /** In pixels, for the wide form. */
 const estimateWidth = ({ kind, status, condition }: Row): number =>
-  66 + 6.3 * `${nameAction(kind)}${status}${condition?.long ?? ''}`.length
+  54 + estimateTextWidth(`${nameAction(kind)}${status}${condition?.long ?? ''}`, 13)
 
 const withdrawTick = (row: Row): Row =>
   row.status === 'OK' ? { ...row, status: 'UNKNOWN', says: `Previous result: ${row.says}` } : row
 
 export function Scorecard(): JSX.Element {
-  const { answer, state, ask, width, isNarrow } = useView()
+  const { answer, state, ask, width, isNarrow, canToggle } = useView()
   const region = useArrowKeys()
   const { rows: all = [], blocked } = answer?.scorecard ?? {}
   const rows = (blocked ? [] : all).map(row => (isLeftOver(state) ? withdrawTick(row) : row))
@@ -34,10 +35,14 @@ export function Scorecard(): JSX.Element {
   const { lose } = state
   const isCombined = lose.length > 1
   const playedKind = lose.length === 1 ? lose[0]!.split(':')[0] : undefined
-  const isPlayed = ({ kind, target }: Row): boolean =>
-    playedKind !== undefined && (playedKind === (kind === 'datacenter' ? 'dc' : kind) || target === lose[0])
-  const play = ({ target }: Row): void => {
-    if (target !== '') ask({ lose: String(lose) === target ? [] : [target] })
+
+  // "Lose a node FAIL" must not light up below an OK for a node that is harmless.
+  const isPlayed = ({ kind, target, status }: Row): boolean =>
+    (lose.length === 1 && target === lose[0]) ||
+    (playedKind === (kind === 'datacenter' ? 'dc' : kind) && (status === 'OK' || answer?.banner.status !== 'OK'))
+  const canPlay = ({ target }: Row): boolean => target !== '' && canToggle(target)
+  const play = (row: Row): void => {
+    if (canPlay(row)) ask({ lose: String(lose) === row.target ? [] : [row.target] })
   }
 
   return (
@@ -55,7 +60,7 @@ export function Scorecard(): JSX.Element {
           type="button"
           class={`kind ${toneBySign[row.status]}`}
           aria-pressed={isPlayed(row)}
-          aria-disabled={row.target === '' || undefined}
+          aria-disabled={!canPlay(row) || undefined}
           data-kind={row.kind}
           data-tip={row.says}
           onClick={() => play(row)}

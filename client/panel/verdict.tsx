@@ -14,7 +14,7 @@ import { useView } from './view.ts'
 const grayAfterMilliseconds = 200
 
 export function Verdict(): JSX.Element {
-  const { state, answer, map, width } = useView()
+  const { state, answer, map, width, isPrinted } = useView()
   const { phase, problem } = state
   const region = useArrowKeys<HTMLElement>()
 
@@ -35,7 +35,8 @@ export function Verdict(): JSX.Element {
     ...(banner?.sentences ?? []),
     ...(brokenCount > 0 ? [[{ text: `Your files break ${pluralize(brokenCount, 'tunnel')}.` }]] : []),
   ]
-  const fit = useFit(region, JSON.stringify([banner?.headline, sentences, width]), banner ? sentences.length : 0)
+  const onScreen = useFit(region, JSON.stringify([banner?.headline, sentences, width]), banner ? sentences.length : 0)
+  const fit: Fit = isPrinted ? { ...onScreen, shown: sentences.length, look: 'open' } : onScreen
 
   return (
     <section
@@ -174,7 +175,7 @@ const pendingBadges = {
 
 /** Shows the previous headline in gray, while there is no result for what is selected. */
 function Pending(): JSX.Element {
-  const { state, answer, host, canTry } = useView()
+  const { state, answer, host, canTry, isEditor } = useView()
   const { phase, problem } = state
   const isRunning = phase === 'asking' || phase === 'loading'
   const text = (phase === 'failed' && problem) || answer?.banner.headline || 'Waiting for the first result'
@@ -183,7 +184,7 @@ function Pending(): JSX.Element {
       <Headline badge={pendingBadges[phase]} text={text} />
       <p class={joinClasses('conditions', phase === 'failed' && 'problem')}>
         {answer && !isRunning && 'These are the previous results. '}
-        {canTry && (
+        {(isRunning ? isEditor : canTry) && (
           <Button look="link" onClick={() => host.send({ kind: isRunning ? 'cancel' : 'ask' })}>
             {isRunning ? 'Cancel' : 'Run again'}
           </Button>

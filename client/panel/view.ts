@@ -20,6 +20,11 @@ export interface PanelView extends QuestionEvents, Selection, Pick<Session, 'sel
   /** A saved page only has answers for single failures. */
   readonly canTry: boolean
   readonly isEditor: boolean
+  /** On paper, nothing can be opened, so nothing is folded. */
+  readonly isPrinted: boolean
+  /** Checks whether there is a result for a failure target alone. Without one, nothing is down. */
+  canShow(id?: string): boolean
+  canToggle(id: string): boolean
   /** Restores the failure targets if all are down, and takes them down otherwise. */
   toggle(...ids: readonly string[]): void
 }

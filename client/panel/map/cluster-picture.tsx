@@ -22,7 +22,7 @@ export function ClusterPicture(): JSX.Element {
   const { map, width, isNarrow, query } = view
   const region = useArrowKeys<HTMLElement>()
   const layout = chooseLayout({ ...map, sites: useDatacenterOrder(map) }, width, isNarrow)
-  const { arrangement, cards, hubs, drawsAllTunnels } = layout
+  const { arrangement, columns, gap, headWidth, cards, hubs, drawsAllTunnels } = layout
   const marks = collectNodeMarks(view)
 
   // In a row of cards, a straight line to a far gateway would cross the one between.
@@ -35,6 +35,7 @@ export function ClusterPicture(): JSX.Element {
   const classes = joinClasses(
     'map',
     arrangement,
+    layout.hasRacksBeside && 'racks-beside',
     hasTunnels && 'meshed',
     drawsAllTunnels && 'wired',
     query && 'searched',
@@ -42,7 +43,7 @@ export function ClusterPicture(): JSX.Element {
 
   return (
     <section class={classes} aria-label={mapInstructions} ref={region}>
-      <div class="cards" style={{ '--cards': cards.length }}>
+      <div class="cards" style={{ '--columns': columns, '--between': `${gap}px`, '--head': `${headWidth}px` }}>
         {cards.map((datacenter, index) => (
           // A datacenter gets its assumed name once its nodes are tried, and must keep its controls.
           <DatacenterCard

@@ -17,8 +17,8 @@ import type { NodeMarks } from './node-marks.ts'
 import { describeClients, Quorum } from './quorum.tsx'
 import { Racks, TargetButton } from './racks.tsx'
 
-/** In pixels. A narrower card has no room for "3 replicas reachable, 2 needed". */
-const minRoomyWidth = 260
+/** In pixels. A narrower card has no room for "3 replicas reachable, 2 needed" and "clients". */
+const minRoomyWidth = 320
 
 interface DatacenterCardProps {
   readonly datacenter: ClusterMapDatacenter
@@ -63,7 +63,7 @@ export function DatacenterCard({ datacenter, index, layout, marks }: DatacenterC
         ) : (
           <TargetButton id={`dc:${name}`} kind="datacenter" label={label}>
             <Icon name="power" />
-            <span class="name">{name}</span>
+            <span>{name}</span>
           </TargetButton>
         )}
         {hasMenu && (
@@ -80,7 +80,7 @@ export function DatacenterCard({ datacenter, index, layout, marks }: DatacenterC
         )}
         {factor !== undefined && !isCompact && <FactorStepper datacenter={factor} label="RF" />}
       </div>
-      <Quorum datacenter={datacenter} clients={clients} isRoomy={layout.rackWidth > minRoomyWidth} />
+      <Quorum datacenter={datacenter} clients={clients} isRoomy={layout.headWidth > minRoomyWidth} />
       <Racks datacenter={datacenter} layout={layout} marks={marks} />
       {datacenter.gateways.length > 0 && (
         <div class="gateways">
@@ -106,6 +106,9 @@ function DatacenterMenu({ datacenter, factor, isBare }: DatacenterMenuProps): JS
   const hasFactor = factor !== undefined
   const rf = view.selected?.keyspace.settings?.factors.find(([name]) => name === factor)?.[1] ?? 0
   const text = `${hasFactor ? `RF ${rf}, ` : ''}${pluralize(datacenter.size!.nodes, 'node')}`
+
+  if (!view.canTry)
+    return <span class={joinClasses('size-text', datacenter.size!.source === 'assumed' && 'assumed')}>{text}</span>
 
   const sizes = ['nodes', 'racks'] as const
   const isTried =

@@ -8,6 +8,7 @@ import { Icon } from '../parts/icons.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { type PanelView, useView } from '../view.ts'
 import type { MapLayout } from './map-layout.ts'
+import { offerFailure } from './offer-failure.ts'
 
 type Pair = readonly [string, string]
 
@@ -45,8 +46,7 @@ export function LinkButton({ between, isIconOnly, style, ...rest }: LinkProps): 
         type="button"
         aria-label={title}
         aria-pressed={state === 'cut'}
-        data-tip={title}
-        onClick={() => view.toggle(`link:${a}/${b}`)}
+        {...offerFailure(view, `link:${a}/${b}`, title)}
       >
         {(isIconOnly || state) && <Icon name={state ? 'close' : 'link'} />}
         {!isIconOnly && <span class="name">{state === 'no route' ? state : 'link'}</span>}

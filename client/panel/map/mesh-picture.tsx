@@ -23,7 +23,7 @@ export function MeshPicture(): JSX.Element {
     const labels = abbreviateNodes(hosts, 9)
     return (
       <section class={joinClasses('map', 'mesh-cells', query && 'searched')} aria-label={mapInstructions} ref={region}>
-        <div class="nodes">
+        <div class="nodes" style={{ '--letters': Math.max(...[...labels.values()].map(({ length }) => length)) }}>
           {hosts.map(host => (
             <NodeButton key={host.name} node={host} style="number" label={labels.get(host.name)} marks={marks} />
           ))}

@@ -80,6 +80,7 @@ interface QuorumProps {
 export function Quorum({ datacenter, clients, isRoomy }: QuorumProps): JSX.Element {
   const view = useView()
   const { selected, answer, isNarrow } = view
+  const isWide = isRoomy && !isNarrow
   const { counts, prefix } = listCounts(view, datacenter.name)
   const deciding = counts.find(({ isMet }) => !isMet) ?? counts[0]
   const isAtRisk = isWeakest(view, datacenter.name) && answer!.scorecard!.weakest!.keyspace === selected?.name
@@ -101,13 +102,15 @@ export function Quorum({ datacenter, clients, isRoomy }: QuorumProps): JSX.Eleme
   return (
     <div class={joinClasses('quorum', deciding && chooseTone(deciding, isAtRisk), exception && 'doubted')}>
       {hasDots && dotted.map(count => <Dots key={count.text} count={count} isAtRisk={isAtRisk} />)}
-      <span class={absent ? 'count name' : 'count'} data-tip={deciding?.longText}>
-        {absent ? `No replicas of ${selected!.name}` : wrapAtCommas(text, isRoomy && !isNarrow)}
+      <span class={absent ? 'count absent' : 'count'} data-tip={deciding?.longText}>
+        {absent ? `No replicas of ${selected!.name}` : wrapAtCommas(text, isWide)}
         {exception && <b class="exception"> {exception}</b>}
       </span>
       {clients.sign && (
         <button type="button" class="clients" aria-label={`clients in ${datacenter.name}: ${tip}`} data-tip={tip}>
-          <span class="quiet">clients</span>
+          <span class="quiet" hidden={!isWide}>
+            clients
+          </span>
           <Sign name={clients.sign} />
         </button>
       )}

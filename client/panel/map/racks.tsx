@@ -15,6 +15,7 @@ import { useView } from '../view.ts'
 import { labelNodes, type MapLayout } from './map-layout.ts'
 import { matchesQuery, NodeButton } from './node.tsx'
 import type { NodeMarks } from './node-marks.ts'
+import { offerFailure } from './offer-failure.ts'
 
 interface TargetProps {
   readonly id: string
@@ -25,16 +26,15 @@ interface TargetProps {
 
 /** A button that takes a rack, zone or datacenter down. */
 export function TargetButton({ id, kind, label, children }: TargetProps): JSX.Element {
-  const { state, toggle } = useView()
-  const isDown = isTargetDown(state.lose, id)
+  const view = useView()
+  const isDown = isTargetDown(view.state.lose, id)
   return (
     <button
       type="button"
       class={joinClasses('target', kind, isDown && 'down')}
       aria-label={label}
       aria-pressed={isDown}
-      data-tip={label}
-      onClick={() => toggle(id)}
+      {...offerFailure(view, id, label)}
     >
       {children}
     </button>
@@ -50,8 +50,9 @@ interface RacksProps {
 export function Racks({ datacenter, layout, marks }: RacksProps): JSX.Element {
   const { style, labels } = labelNodes(datacenter, layout)
   const perRow = Math.max(...datacenter.racks.map(({ nodes }) => nodes.length))
+  const letters = Math.max(0, ...[...labels.values()].map(({ length }) => length))
   return (
-    <div class={`racks as-${style}`} style={{ '--per-row': perRow }}>
+    <div class={`racks as-${style}`} style={{ '--per-row': perRow, '--letters': letters }}>
       {datacenter.racks.map(rack => {
         const isDown = rack.name !== '' && rack.nodes.every(({ name }) => marks.down.has(name))
         return (

@@ -3,6 +3,7 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { listMapDatacenterNodes } from '../../../server/src/core/reports/map-nodes.ts'
+import { joinClasses } from '../parts/basics.tsx'
 import { Icon } from '../parts/icons.tsx'
 import { type PanelView, useView } from '../view.ts'
 import {
@@ -21,7 +22,7 @@ import {
 } from './curves.ts'
 import { followGaps } from './lanes.ts'
 import { maxNamedNodes } from './map-layout.ts'
-import { activateTunnel, describeTunnel, getPairKey, listTunnels, type Tunnel } from './tunnels.ts'
+import { activateTunnel, canActivateTunnel, describeTunnel, getPairKey, listTunnels, type Tunnel } from './tunnels.ts'
 
 /** For a map that has no room for all lines. */
 const maxMarkedTunnels = 12
@@ -80,7 +81,7 @@ export function TunnelLines({ drawsAll, drawsRoutes, shape }: TunnelLinesProps):
           // biome-ignore lint/a11y/noStaticElementInteractions: The tunnel menu serves the keyboard and screen readers.
           <g
             key={getPairKey(line.ends)}
-            class={`tunnel ${line.state}`}
+            class={joinClasses('tunnel', line.state, !canActivateTunnel(view, line) && 'fixed')}
             data-tunnel={line.ends.join('/')}
             data-tip={describeTunnel(view, line)}
             onClick={() => activateTunnel(view, line)}
@@ -160,6 +161,7 @@ function MarkedLine({ line, share }: MarkPlace): JSX.Element {
         class={`tunnel-mark ${line.state}`}
         style={{ left: `${mark.x}px`, top: `${mark.y}px` }}
         aria-label={title}
+        aria-disabled={!canActivateTunnel(view, line) || undefined}
         data-tip={title}
         onClick={() => activateTunnel(view, line)}
       >
@@ -201,4 +203,4 @@ function measureHosts(map: HTMLElement, hosts: ReadonlySet<string>): Places {
 
 /** A plain cell has no label. */
 const labelSelector =
-  '.node:not(.cell), .target, .rack-name, .count, .dots, .clients, .field, :is(.link, .tunnel-menu, .size-menu) > button'
+  '.node:not(.cell), .target, .rack-name, .count, .dots, .clients, .field, .size-text, :is(.link, .tunnel-menu, .size-menu) > button'

@@ -3,12 +3,21 @@
 import type { JSX } from 'preact'
 import { useState } from 'preact/hooks'
 import { pluralize } from '../../../server/src/core/format/text-format.ts'
+import { createHostNamer } from '../../../server/src/core/reports/map-nodes.ts'
 import { Button, joinClasses } from '../parts/basics.tsx'
 import { Icon, Sign } from '../parts/icons.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { useView } from '../view.ts'
 import { countTunnels } from './map-layout.ts'
-import { activateTunnel, compareByUrgency, describeTunnel, getPairKey, listTunnels, type Tunnel } from './tunnels.ts'
+import {
+  activateTunnel,
+  canActivateTunnel,
+  compareByUrgency,
+  describeTunnel,
+  getPairKey,
+  listTunnels,
+  type Tunnel,
+} from './tunnels.ts'
 
 /** More would be unreadable. The user finds the others by a host's name. */
 const maxListedTunnels = 60
@@ -22,10 +31,16 @@ export function TunnelMenu(): JSX.Element {
     brokenCount > 0 && <Sign key="broken" name="WARN" label={`${brokenCount} broken,`} />,
     brokenCount === 0 && cutCount > 0 && <Sign key="cut" name="FAIL" label={`${cutCount} cut,`} />,
     pluralize(countTunnels(map), isNarrow ? 'tunnel' : 'WireGuard tunnel'),
-    <Icon key="icon" name="down" />,
   ]
+  if (!view.canTry && !listTunnels(view).some(tunnel => canActivateTunnel(view, tunnel)))
+    return (
+      <div class="tunnel-menu">
+        <span>{label}</span>
+      </div>
+    )
+
   return (
-    <Menu name="Tunnels" class="tunnel-menu" controls="network" label={label}>
+    <Menu name="Tunnels" class="tunnel-menu" controls="network" label={[label, <Icon key="icon" name="down" />]}>
       {() => <TunnelList />}
     </Menu>
   )
@@ -36,9 +51,10 @@ const words = { broken: 'broken', cut: 'cut', idle: 'no contact', up: '' } as co
 
 export function TunnelList(): JSX.Element {
   const view = useView()
-  const { map, state, toggle } = view
+  const { map, state, toggle, canTry } = view
   const [query, setQuery] = useState('')
   const tunnels = listTunnels(view)
+  const nameHost = createHostNamer(map)
 
   // Those that were broken or cut when the list opened are first. A later click moves no row.
   const [urgent] = useState(() => new Set(tunnels.filter(({ state }) => state === 'cut').map(({ id }) => id)))
@@ -51,7 +67,7 @@ export function TunnelList(): JSX.Element {
 
   const wholeLinks = map.links.filter(
     ({ between: [a, b], count, tunnels: names }) =>
-      !map.isMesh && a !== b && a && b && count > 1 && count === names.length,
+      canTry && !map.isMesh && a !== b && a && b && count > 1 && count === names.length,
   )
 
   return (
@@ -69,10 +85,12 @@ export function TunnelList(): JSX.Element {
           class={joinClasses('button item', tunnel.state)}
           aria-label={describeTunnel(view, tunnel)}
           aria-pressed={tunnel.state === 'broken' ? undefined : tunnel.state === 'cut'}
+          aria-disabled={!canActivateTunnel(view, tunnel) || undefined}
+          data-tip={tunnel.ends.join(' – ')}
           onClick={() => activateTunnel(view, tunnel)}
         >
           <Sign name={signs[tunnel.state]} />
-          {tunnel.ends.join(' – ')} <span class="aside quiet">{words[tunnel.state]}</span>
+          {tunnel.ends.map(nameHost).join(' – ')} <span class="aside quiet">{words[tunnel.state]}</span>
         </button>
       ))}
       {omitted > 0 && <p class="quiet">and {omitted} more. Type a host's name to find them.</p>}

@@ -53,6 +53,10 @@ export const compareByUrgency = (a: Tunnel, b: Tunnel): number =>
 const findCause = ({ answer }: PanelView, { fault, ends }: Tunnel): FaultAnswer | undefined =>
   fault ?? answer?.faults?.find(({ hosts }) => ends.some(end => hosts.includes(end)))
 
+/** A saved page may have no result for a tunnel. */
+export const canActivateTunnel = ({ canToggle }: PanelView, { id }: Tunnel): boolean =>
+  id === undefined || canToggle(id)
+
 /** A click on a broken tunnel opens the file of its cause. Without an editor, it leads to the steps. */
 export function activateTunnel(view: PanelView, tunnel: Tunnel): void {
   const { host, isEditor, toggle } = view

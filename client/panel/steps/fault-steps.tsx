@@ -72,6 +72,7 @@ function Action({ phrases }: { readonly phrases: FaultAdvice['action'] }): JSX.E
 }
 
 function OtherFaults({ faults }: { readonly faults: readonly FaultAnswer[] }): JSX.Element {
+  const { isPrinted } = useView()
   const [isOpen, setOpen] = useState(false)
   const title = `The files have ${pluralize(faults.length, 'more mistake')}`
   const rest = faults.length - maxListedFaults
@@ -83,7 +84,7 @@ function OtherFaults({ faults }: { readonly faults: readonly FaultAnswer[] }): J
         <b>{title}</b>
         <Icon name="down" />
       </button>
-      {isOpen && (
+      {(isOpen || isPrinted) && (
         <ul class="details statements">
           {faults.slice(0, maxListedFaults).map(fault => (
             <FaultLink key={fault.id} fault={fault} />

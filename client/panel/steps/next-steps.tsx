@@ -105,12 +105,12 @@ function listOtherProblems({ map }: PanelView, answer: WhatIfAnswer): readonly J
 const signByKind = { info: 'NOTE', warning: 'WARN', question: 'UNKNOWN' } as const
 
 function RemarkStep({ remark }: { readonly remark: Remark }): JSX.Element {
-  const { ask, select, state, isNarrow } = useView()
+  const { ask, select, state, isNarrow, canShow } = useView()
   const { kind, title, note, target, hasEstimates } = remark
   return (
     <Step sign={signByKind[kind]} title={title} note={hasEstimates && isNarrow ? undefined : note}>
       {kind === 'question' && <WaysToDecide />}
-      {target !== undefined && (
+      {target !== undefined && canShow(target) && (
         <Button isDisabled={String(state.lose) === target} onClick={() => ask({ lose: [target] })}>
           Show
         </Button>

@@ -19,7 +19,7 @@ interface StepProps {
 }
 
 export function Step({ sign, title, text, note, details, children }: StepProps): JSX.Element {
-  const { isNarrow } = useView()
+  const { isNarrow, isPrinted } = useView()
   const [isOpen, setOpen] = useState(false)
   const word = isOpen ? 'Hide' : 'Details'
 
@@ -45,7 +45,7 @@ export function Step({ sign, title, text, note, details, children }: StepProps):
         )}
         {children}
       </div>
-      {isOpen && details && <div class="details">{details}</div>}
+      {(isOpen || isPrinted) && details && <div class="details">{details}</div>}
     </div>
   )
 }

@@ -22,16 +22,20 @@ const contents: { readonly [T in TabName]: () => JSX.Element } = {
   Estimates,
 }
 
-/** Estimates is last, so no other tab moves when an answer has none. */
-function listTabNames({ map, answer, tab }: PanelView): readonly TabName[] {
+/** The tabs that an answer may have nothing for are last, so that no other tab moves. */
+function listTabNames({ map, answer, selected, tab, canTry }: PanelView): readonly TabName[] {
   if (map.isMesh) return ['Tunnels', 'Assumptions']
   const hasEstimates = tab === 'Estimates' || !!answer?.numbers.length || !!answer?.links.length
-  return ['Timeline', 'Levels', 'Ring', 'Assumptions', ...(hasEstimates ? (['Estimates'] as const) : [])]
+  const estimates = hasEstimates ? (['Estimates'] as const) : []
+  if (canTry) return ['Timeline', 'Levels', 'Ring', 'Assumptions', ...estimates]
+
+  const hasRing = !!selected && (answer?.ring?.keyspace === selected.name || !!selected.cell.ring)
+  return ['Timeline', 'Levels', 'Assumptions', ...estimates, ...(hasRing ? (['Ring'] as const) : [])]
 }
 
 export function Tabs(): JSX.Element {
   const view = useView()
-  const { answer, selected, state, select, ask, getQuestion, canTry } = view
+  const { answer, selected, state, select, ask, getQuestion, canTry, isPrinted } = view
   const region = useArrowKeys<HTMLElement>()
   const names = listTabNames(view)
   const tab = names.find(name => name === view.tab) ?? names.find(name => name === 'Timeline')
@@ -49,7 +53,7 @@ export function Tabs(): JSX.Element {
     select({ tab: name })
   }
 
-  const Content = tab && contents[tab]
+  const shown = names.filter(name => name === tab || (isPrinted && name === 'Assumptions'))
   return (
     <section class="tabs" aria-label="Details" ref={region}>
       <div role="tablist">
@@ -59,11 +63,16 @@ export function Tabs(): JSX.Element {
           </button>
         ))}
       </div>
-      {answer && Content && (
-        <div role="tabpanel" aria-label={tab}>
-          <Content />
-        </div>
-      )}
+      {answer &&
+        shown.map(name => {
+          const Content = contents[name]
+          return (
+            <div key={name} role="tabpanel" aria-label={name}>
+              {isPrinted && <h2>{name}</h2>}
+              <Content />
+            </div>
+          )
+        })}
     </section>
   )
 }

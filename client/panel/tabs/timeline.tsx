@@ -7,8 +7,12 @@ import { Button, Prose } from '../parts/basics.tsx'
 import { useReveal } from '../scrolling.ts'
 import { useView } from '../view.ts'
 
+/** In pixels. */
+const minWidthForSettings = 920
+
 export function Timeline(): JSX.Element {
-  const { phases, phasesNote } = useView().answer!
+  const { answer, width } = useView()
+  const { phases, phasesNote } = answer!
   const [chosen, choose] = useState<TimelinePhase['kind']>()
   const selected = phases.find(({ kind }) => kind === chosen)
   const region = useRef<HTMLDivElement>(null)
@@ -30,7 +34,7 @@ export function Timeline(): JSX.Element {
             </button>
             <p class="start" data-tip={phase.start?.setting}>
               {phase.start ? <b>{phase.start.text}</b> : <span class="quiet">If down for</span>}{' '}
-              <span class="setting quiet">{phase.start?.setting}</span>
+              {width > minWidthForSettings && <span class="setting quiet">{phase.start?.setting}</span>}
             </p>
           </div>
         ))}

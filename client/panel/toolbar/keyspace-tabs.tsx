@@ -6,9 +6,10 @@ import { sumBy } from '../../../server/src/core/collections/lists.ts'
 import type { KeyspaceAnswer } from '../../../server/src/core/reports/what-if/keyspace-answers.ts'
 import type { WhatIfAnswer } from '../../../server/src/core/reports/what-if/what-if-answer.ts'
 import { compareNaturally } from '../../../server/src/core/strings/compare-strings.ts'
-import { Button, joinClasses } from '../parts/basics.tsx'
+import { Button } from '../parts/basics.tsx'
 import { FaultMark, findWorstSign, Icon, Sign, type SignName } from '../parts/icons.tsx'
 import { Menu } from '../parts/menu.tsx'
+import { estimateTextWidth } from '../parts/text-width.ts'
 import { followVerdict } from '../result-selection.ts'
 import { type PanelView, useView } from '../view.ts'
 
@@ -21,40 +22,51 @@ interface KeyspaceTab {
   readonly fault: string | undefined
 }
 
-/** In pixels. The style sheet cuts a longer name. */
-const [maxTabWidth, menuWidth] = [190, 110]
-const estimateWidth = ({ label, fault }: KeyspaceTab): number =>
-  Math.min(maxTabWidth, 38 + 6.8 * label.length + (fault ? 20 : 0))
+/** In pixels, beside the name of a keyspace that is selected in it. */
+const menuWidth = 96
+const estimateWidth = ({ label, fault }: KeyspaceTab): number => 36 + estimateTextWidth(label, 13) + (fault ? 20 : 0)
+
+/** Any of the tabs in the menu may be selected, and then needs room for its name. */
+function estimateRow(tabs: readonly KeyspaceTab[], count: number): number {
+  const inMenu = tabs.slice(count).map(estimateWidth)
+  return sumBy(tabs.slice(0, count), estimateWidth) + (inMenu.length > 0 ? menuWidth + Math.max(...inMenu) : 0)
+}
 
 export function KeyspaceTabs(): JSX.Element {
   const view = useView()
-  const { selected, select, width, map } = view
+  const { selected, select, width, map, isPrinted } = view
   const tabs = listTabs(view)
 
   // The room is measured once for each width, so that another level's name does not push a tab into the menu.
   const row = useRef<HTMLDivElement>(null)
   const [room, setRoom] = useState(Number.POSITIVE_INFINITY)
   useLayoutEffect(() => setRoom(row.current!.clientWidth || width), [width, map.cluster, tabs.length])
-  const fits = (count: number): boolean =>
-    sumBy(tabs.slice(0, count), estimateWidth) + (count < tabs.length ? menuWidth : 0) <= room
-  let count = fits(tabs.length) ? tabs.length : 1
+  const minWidth = Math.min(estimateRow(tabs, 0), estimateRow(tabs, tabs.length))
+  const fits = (count: number): boolean => estimateRow(tabs, count) <= Math.max(room, minWidth)
+  let count = isPrinted || fits(tabs.length) ? tabs.length : 0
   while (count < tabs.length && fits(count + 1)) count++
 
   const others = tabs.slice(count)
   const chosen = others.find(({ name }) => name === selected?.name)
-  const worst = findWorstSign(others.map(({ sign }) => sign))
+  const hidden = others.filter(tab => tab !== chosen)
+  const worst = findWorstSign(hidden.map(({ sign }) => sign))
   const choose = ({ name }: KeyspaceTab): void => select({ choice: { keyspace: name } })
   const menuLabel = (
     <>
+      {chosen && (
+        <span class="keyspace chosen">
+          <TabLabel {...chosen} />
+        </span>
+      )}
       {worst && <Sign name={worst} />}
-      <span class="name">{chosen ? `${others.length} more: ${chosen.label}` : `${others.length} more`}</span>
-      {others.some(({ fault }) => fault) && <FaultMark label="with a mistake" />}
+      {hidden.length} more
+      {hidden.some(({ fault }) => fault) && <FaultMark label="with a mistake" />}
       <Icon name="down" />
     </>
   )
 
   return (
-    <div class="keyspaces" ref={row}>
+    <div class="keyspaces" style={{ '--needed': `${minWidth}px` }} ref={row}>
       {tabs.slice(0, count).map(tab => (
         <button
           key={tab.name}
@@ -68,7 +80,7 @@ export function KeyspaceTabs(): JSX.Element {
         </button>
       ))}
       {others.length > 0 && (
-        <Menu name="More keyspaces" class={joinClasses('more-keyspaces', chosen && 'selected')} label={menuLabel}>
+        <Menu name="More keyspaces" class="more-keyspaces" label={menuLabel}>
           {close => others.map(tab => <MenuEntry key={tab.name} tab={tab} choose={choose} close={close} />)}
         </Menu>
       )}

@@ -25,13 +25,22 @@ export function LevelMenu(): JSX.Element | null {
     levels.some(({ kind }) => isTriedValue(view, kind)) ||
     otherFactors.some(([datacenter]) => isTriedValue(view, 'rf', datacenter))
   const canState = isEditor && state.sketch === undefined && levels.length > 0 && (isAssumed || isTried)
+  const nameFactor = (datacenter: string): string => (isPerDatacenter ? `RF in ${datacenter}` : 'RF')
+
+  if (!view.canTry)
+    return (
+      <span class={joinClasses('levels-text name', isAssumed && 'assumed')} data-tip={overlap}>
+        <Summary levels={levels} isNarrow={isNarrow} />
+        {otherFactors.map(([datacenter, rf]) => `, ${nameFactor(datacenter)} ${rf}`)}
+      </span>
+    )
 
   return (
     <Menu
       name="Consistency levels"
       class={joinClasses('levels-menu', isAssumed && 'assumed', isTried && 'tried')}
       controls={otherFactors.length > 0 ? 'level replication' : 'level'}
-      label={<Summary levels={levels} isNarrow={isNarrow} />}
+      label={[<Summary key="levels" levels={levels} isNarrow={isNarrow} />, <Icon key="icon" name="down" />]}
     >
       {() => (
         <div class="form">
@@ -39,11 +48,7 @@ export function LevelMenu(): JSX.Element | null {
             <LevelChoice key={level.kind} {...level} />
           ))}
           {otherFactors.map(([datacenter]) => (
-            <FactorStepper
-              key={datacenter}
-              datacenter={datacenter}
-              label={isPerDatacenter ? `RF in ${datacenter}` : 'RF'}
-            />
+            <FactorStepper key={datacenter} datacenter={datacenter} label={nameFactor(datacenter)} />
           ))}
           {overlap && <p class="overlap">{overlap}</p>}
           {canState && (
@@ -68,12 +73,7 @@ function Summary(props: { readonly levels: readonly LevelSetting[]; readonly isN
       <span class="quiet">{kindLabels[kind]}</span> {used.join(', ')}{' '}
     </span>
   ))
-  return (
-    <>
-      <span class="name">{texts.length > 1 && !isNarrow ? named : texts.join(' / ') || 'No requests'}</span>
-      <Icon name="down" />
-    </>
-  )
+  return <span class="name">{texts.length > 1 && !isNarrow ? named : texts.join(' / ') || 'No requests'}</span>
 }
 
 function LevelChoice({ kind, used, isAssumed, choices }: LevelSetting): JSX.Element {
@@ -95,7 +95,7 @@ function LevelChoice({ kind, used, isAssumed, choices }: LevelSetting): JSX.Elem
         value={current}
         onChange={({ currentTarget }) => choose(currentTarget.value)}
       >
-        {(view.canTry ? values : [current]).map(value => (
+        {values.map(value => (
           <option key={value} value={value}>
             {value}
           </option>

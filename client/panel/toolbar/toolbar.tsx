@@ -16,9 +16,9 @@ import { LevelMenu } from './level-menu.tsx'
 const maxNodesWithoutSearch = 24
 
 export function Toolbar(): JSX.Element {
-  const { map, clusters, isNarrow, state, query } = useView()
+  const { map, clusters, isNarrow, isPrinted, query } = useView()
   const region = useArrowKeys()
-  const showsName = !isNarrow || map.isMesh
+  const showsName = !isNarrow || map.isMesh || isPrinted
   const name = nameCluster(map)
 
   // A search from a larger cluster still dims the map, so its field stays until it is cleared.
@@ -32,7 +32,6 @@ export function Toolbar(): JSX.Element {
         </Menu>
       )}
       <KeyspaceTabs />
-      {state.savedOn && <span class="quiet saved-on">saved on {state.savedOn}</span>}
       {hasSearch && <Search />}
       <LevelMenu />
       <CommandMenu />
@@ -52,9 +51,13 @@ function Search(): JSX.Element {
     setOpen(!isOpen)
     select({ query: '' })
   }
-  const onKeyDown = ({ key }: KeyboardEvent): void => {
-    if (key === 'Enter') document.querySelector<HTMLElement>('.node.found')?.focus()
-    if (key === 'Escape') toggle()
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.key === 'Escape') toggle()
+    if (event.key !== 'Enter') return
+
+    // The same key would go on to press the node.
+    event.preventDefault()
+    document.querySelector<HTMLElement>('.node.found')?.focus()
   }
   const count = listMapNodes(map).filter(node => matchesQuery(node, query)).length
 

@@ -8,9 +8,11 @@ import { escapeHtml, renderHtmlText } from '../core/format/escape.ts'
 import { code, joinSentences } from '../core/format/message-template.ts'
 import { capitalize, formatList, pluralize } from '../core/format/text-format.ts'
 import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
+import type { ClusterMap } from '../core/reports/cluster-map.ts'
 import { listStepParagraphs, type ReportStep } from '../core/reports/document.ts'
 import type { FailureOverview, FailureOverviewLine, FailureOverviewRow } from '../core/reports/failure-overview.ts'
 import type { FailureTarget } from '../core/reports/failure-target-list.ts'
+import { createHostNamer } from '../core/reports/map-nodes.ts'
 import type { ResilienceTextReportData } from '../core/reports/resilience-report.ts'
 import { describeCluster } from '../core/reports/scenario-lines.ts'
 import { describeReportScorecard } from '../core/reports/scorecard-report.ts'
@@ -37,14 +39,28 @@ function printStep(step: ReportStep): string {
   return `<p>${lines.map(renderHtmlText).join('<br>')}</p>`
 }
 
-export function printFailureOverviews(overviews: readonly FailureOverview[]): string {
+export function printFailureOverviews(overviews: readonly FailureOverview[], maps: readonly ClusterMap[]): string {
   if (overviews.length === 0) return ''
-  return `<section class="failures" aria-labelledby="failures"><h1 id="failures">Which failure breaks what</h1><p class="quiet">One failure at a time, worst first. Click a row to see the failure on the map.</p>${overviews.map(printOverview).join('')}</section>`
+  const tables = overviews.map(overview =>
+    printOverview(overview, maps.find(({ cluster }) => cluster === overview.name)!),
+  )
+  return `<section class="failures" aria-labelledby="failures"><h1 id="failures">Which failure breaks what</h1><p class="quiet">One failure at a time, worst first. <span class="on-screen">Click a row to see the failure on the map.</span></p>${tables.join('')}</section>`
 }
 
-function printOverview({ name, isMesh, baseline, rows, notSimulated }: FailureOverview): string {
+/** Returns a function that shortens the names of hosts, also at the ends of a tunnel. */
+function createTargetNamer(map: ClusterMap): (target: FailureTarget) => string {
+  const nameHost = createHostNamer(map)
+  const endsByTunnel = new Map(map.links.flatMap(({ tunnels, ends }) => tunnels.map((name, i) => [name, ends[i]!])))
+  return ({ kind, name }) => {
+    if (kind === 'tunnel') return endsByTunnel.get(name)?.map(nameHost).join('/') ?? name
+    return kind === 'node' || kind === 'gateway' ? nameHost(name) : name
+  }
+}
+
+function printOverview({ name, isMesh, baseline, rows, notSimulated }: FailureOverview, map: ClusterMap): string {
+  const nameTarget = createTargetNamer(map)
   const printTable = (tableRows: readonly FailureOverviewRow[]) =>
-    `<table data-cluster="${escapeHtml(name)}"><thead><tr><th scope="col">If this fails</th><th scope="col">Then</th></tr></thead><tbody>${tableRows.map(row => printRow(row, isMesh)).join('')}</tbody></table>`
+    `<table data-cluster="${escapeHtml(name)}"><thead><tr><th scope="col">If this fails</th><th scope="col">Then</th></tr></thead><tbody>${tableRows.map(row => printRow(row, isMesh, nameTarget)).join('')}</tbody></table>`
   const problems = baseline.filter(({ status }) => status !== 'NOTE')
   const moreRows = rows.slice(maxRows)
   const moreFailures = moreRows.filter(({ status }) => status === 'FAIL').length
@@ -69,11 +85,15 @@ function printOverview({ name, isMesh, baseline, rows, notSimulated }: FailureOv
   ].join('')
 }
 
-function printRow({ targets, status, lines, numbersDiffer }: FailureOverviewRow, isMesh: boolean): string {
+function printRow(
+  { targets, status, lines, numbersDiffer }: FailureOverviewRow,
+  isMesh: boolean,
+  nameTarget: (target: FailureTarget) => string,
+): string {
   const first = targets[0]!
   const noun = getNoun(first, isMesh)
   const printButtons = (listed: readonly FailureTarget[]) =>
-    `<div class="chips">${listed.map(({ id, name }) => `<button type="button" class="chip" data-target="${escapeHtml(id)}" aria-pressed="false">${escapeHtml(name)}</button>`).join('')}</div>`
+    `<div class="chips">${listed.map(target => printButton(target, nameTarget(target))).join('')}</div>`
   const moreTargets = targets.slice(maxTargets)
   const heading = [
     targets.length === 1 ? capitalize(noun) : `Any one of ${pluralize(targets.length, noun)}`,
@@ -90,6 +110,16 @@ function printRow({ targets, status, lines, numbersDiffer }: FailureOverviewRow,
       : '',
   ]
   return `<tr class="${status.toLowerCase()}"><th scope="row">${heading.join('')}</th><td>${effects.join('')}</td></tr>`
+}
+
+/** Paper has no tooltips, so it gets the whole name. */
+function printButton({ id, name }: FailureTarget, shortName: string): string {
+  const [whole, short] = [escapeHtml(name), escapeHtml(shortName)]
+  const label =
+    short === whole
+      ? whole
+      : `<span class="on-screen" title="${whole}">${short}</span><span class="whole-name">${whole}</span>`
+  return `<button type="button" class="chip" data-target="${escapeHtml(id)}" aria-pressed="false">${label}</button>`
 }
 
 function printLine({ status, says }: Pick<FailureOverviewLine, 'status' | 'says'>): string {

@@ -5,12 +5,12 @@
 
 import { Module } from 'node:module'
 import { groupChanges, summarizeChangeReport } from '../core/change-review/change-groups.ts'
+import { unique } from '../core/collections/lists.ts'
 import { packJson } from '../core/collections/pack-json.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { escapeHtml, renderHtmlText } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { formatExplainCommand, getRuleDocsUrl } from '../core/help/documentation-url.ts'
-import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
 import { type AssertionReportEntry, buildAssertionReport } from '../core/reports/assertion-report.ts'
 import { buildClusterMaps } from '../core/reports/cluster-map.ts'
 import { formatAllClear, listNotAnalyzed, notAnalyzedHeading } from '../core/reports/coverage-text.ts'
@@ -25,8 +25,10 @@ import {
 import { sortLargestClusterFirst } from '../core/reports/scenario-lines.ts'
 import { describeToleranceChange, summarizeToleranceChanges } from '../core/reports/tolerance-changes.ts'
 import { buildStanding } from '../core/reports/what-if/scorecard-answer.ts'
+import type { Severity } from '../core/rules/rule.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { toOneBasedRange } from '../core/source/one-based-range.ts'
+import type { Span } from '../core/source/span.ts'
 import { type Snapshot, summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { parseCliArguments } from './arguments.ts'
 import { severityThresholds } from './command-table.ts'
@@ -79,25 +81,27 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
   const simulationTask = precomputeSimulations(snapshot, maxFailureTargets, standings)
   const { answers, overviews } = runWithProgress(simulationTask, 'Simulating failures', host)
   const maps = buildClusterMaps(snapshot)
-  const savedOn = host.today()
   const cluster = pages[0]?.scenario.cluster.name ?? maps[0]?.cluster ?? ''
   const answer = answers.find(candidate => candidate.cluster === cluster)
   const [scorecard = '', ...otherScorecards] = pages.map((page, i) => printScorecard(page, remedies[i]!))
 
   const assets = host.readPageAssets()
+  const names = maps.flatMap(({ title }) => title ?? [])
+  const title = names.length > 0 ? `Foretell: ${names.join(', ')}` : 'Foretell report'
   const page = renderReportPage(assets, {
-    title: `Foretell: ${maps.map(({ cluster }) => formatClusterName(cluster)).join(', ') || 'no cluster'}`,
+    title,
+    header: renderHeader(title, check, comparison, host.today()),
     scorecard,
     body: [
       ...otherScorecards,
-      printFailureOverviews(overviews),
+      printFailureOverviews(overviews, maps),
       comparison ? renderChangesSection(comparison) : '',
       renderAssertionsSection(assertions),
-      renderFindingsSection(check, savedOn),
+      renderFindingsSection(check),
     ].join(''),
     initialState: packJson({
       clusters: maps,
-      now: { cluster, lose: [], phase: 'ready', answer, savedOn, sketch: values.sketch },
+      now: { cluster, lose: [], phase: 'ready', answer, sketch: values.sketch },
       answers,
     }),
     data: {
@@ -120,42 +124,76 @@ export async function runReportCommand(argv: readonly string[], host: CliHost): 
 const buildReportStanding = (snapshot: Snapshot, page: ResilienceTextReportData, steps?: readonly ReportStep[]) =>
   buildStanding(snapshot, page.original, { subject: page, computed: page.scorecard }, steps)
 
-function renderFindingsSection({ summary, findings, coverage }: CheckReport, date: string): string {
+type Comparison = ReturnType<typeof compareDirectoryWithBase>
+
+/** Two zeros must not read as an all-clear, so what was not analyzed and the result of a comparison stand beside them. */
+function renderHeader(
+  title: string,
+  { summary, coverage }: CheckReport,
+  comparison: Comparison | undefined,
+  date: string,
+): string {
+  const link = (id: string, tone: string, text: string) => `<a href="#${id}" class="${tone}">${escapeHtml(text)}</a>`
+  const count = (severity: Severity, tone: string, number: number) =>
+    link(number > 0 ? `first-${severity}` : 'findings', number > 0 ? tone : 'unused', pluralize(number, severity))
+  return [
+    `<header class="summary"><h1>${escapeHtml(title)}</h1>`,
+    count('error', 'fail', summary.errors),
+    count('warning', 'warn', summary.warnings),
+    coverage.complete ? '' : link('not-analyzed', 'unknown', 'The check is incomplete'),
+    comparison ? link('changes', '', describeComparison(comparison)) : '',
+    `<span class="quiet">checked on ${date}</span></header>`,
+  ].join(' ')
+}
+
+function renderFindingsSection({ summary, findings, coverage }: CheckReport): string {
   const counts = [
     pluralize(summary.files, 'file'),
     pluralize(summary.nodes, 'node'),
     pluralize(summary.clusters, 'cluster'),
   ]
-  const bySeverity = [...findings].sort(
-    (a, b) => severityThresholds.indexOf(a.severity) - severityThresholds.indexOf(b.severity),
+  const items = severityThresholds.flatMap(severity =>
+    findings
+      .filter(finding => finding.severity === severity)
+      .map((finding, index) => {
+        const locations = [
+          ...[finding, ...(finding.places ?? [])].map(place => renderLocation(place.file, place.range)),
+          ...finding.related.map(
+            ({ file, range, message }) => `${renderLocation(file, range)} ${renderHtmlText(message)}`,
+          ),
+        ]
+        const moreHtml = `<p>${renderRuleReference(finding.rule)}</p>`
+        return renderFinding(finding, unique(locations), moreHtml, index === 0 ? `first-${severity}` : undefined)
+      }),
   )
-  const items = bySeverity.map(finding => {
-    const { rule, file, range, places = [] } = finding
-    const moreLocations = places.length > 0 ? ` and ${pluralize(places.length, 'more location')}` : ''
-    const location = `${file}:${range.start.line}${moreLocations}`
-    return renderFinding(finding, location, `<p>${renderRuleReference(rule)}</p>`)
-  })
   return [
     '<section aria-labelledby="findings" class="findings">',
     `<h2 id="findings">${items.length === 0 ? 'Findings' : pluralize(items.length, 'finding')}</h2>`,
-    `<p class="quiet">${counts.join(', ')}, checked on ${date}</p>`,
+    `<p class="quiet">${counts.join(', ')}</p>`,
     items.length > 0
       ? `<ol>${items.join('')}</ol>`
       : `<p>${formatAllClear({ kind: 'no-findings', scope: 'these files' }, coverage)}</p>`,
-    renderNotAnalyzed(coverage),
+    `<div id="not-analyzed">${renderNotAnalyzed(coverage)}</div>`,
     '</section>',
   ].join('')
 }
 
-/** Renders the headline, the help and the location. The detail is folded, together with `moreHtml`. */
+const renderLocation = (file: string, { start }: ReturnType<typeof toOneBasedRange>): string =>
+  `<code>${escapeHtml(file)}:${start.line}</code>`
+
+/** Renders the headline, the help and the locations, which are HTML. The detail is folded, together with `moreHtml`. */
 function renderFinding(
   { severity, headline, detail, help }: Pick<Finding, 'severity' | 'headline' | 'detail' | 'help'>,
-  location: string,
+  [first, ...others]: readonly string[],
   moreHtml: string,
+  id?: string,
 ): string {
+  const list = others.map(location => `<li>${location}</li>`).join('')
   return [
-    `<li class="${severity}"><p><strong>${severity}: ${escapeHtml(headline)}</strong></p>`,
-    `<p>${renderHtmlText(help)}</p><p class="quiet"><code>${escapeHtml(location)}</code></p>`,
+    `<li class="${severity}"${id ? ` id="${id}"` : ''}><p><strong>${severity}: ${escapeHtml(headline)}</strong></p>`,
+    `<p>${renderHtmlText(help)}</p><p class="quiet">${first}</p>`,
+    list &&
+      `<details><summary>${pluralize(others.length, 'more location')}</summary><ul class="quiet">${list}</ul></details>`,
     `<details><summary>Details</summary>${detail && `<p>${renderHtmlText(detail)}</p>`}${moreHtml}</details></li>`,
   ].join('')
 }
@@ -172,7 +210,12 @@ function renderRuleReference(ruleId: string): string {
     : `<a href="${escapeHtml(url)}">${ruleId}</a>`
 }
 
-function renderChangesSection({ base, report, formatPath }: ReturnType<typeof compareDirectoryWithBase>): string {
+const describeComparison = ({ base, report }: Comparison): string =>
+  `Changes since ${base}: ${summarizeChangeReport(report)}`
+
+function renderChangesSection(comparison: Comparison): string {
+  const { report, formatPath } = comparison
+  const locate = (span: Span) => renderLocation(formatPath(span.file.path), toOneBasedRange(span))
   const renderSubsection = (title: string, items: readonly string[]) =>
     items.length > 0 ? `<h3>${title}</h3><ol>${items.join('')}</ol>` : ''
   const renderItem = (kind: string, text: string, locationHtml = '') =>
@@ -182,17 +225,17 @@ function renderChangesSection({ base, report, formatPath }: ReturnType<typeof co
     renderSubsection(
       title,
       rows.map(({ finding, text, note, span }) => {
-        const location = `${formatPath(span.file.path)}:${toOneBasedRange(span).start.line}`
-        if (!finding) return renderItem('', text, `<p><code>${escapeHtml(location)}</code></p>`)
+        if (!finding) return renderItem('', text, `<p>${locate(span)}</p>`)
         const noteHtml = note === undefined ? '' : `<p>${renderHtmlText(note)}</p>`
-        return renderFinding(finding, location, `${noteHtml}<p>${renderRuleReference(finding.rule)}</p>`)
+        const locations = unique([span, ...finding.occurrences.map(occurrence => occurrence.span)].map(locate))
+        return renderFinding(finding, locations, `${noteHtml}<p>${renderRuleReference(finding.rule)}</p>`)
       }),
     ),
   )
 
   return [
     '<section aria-labelledby="changes" class="findings">',
-    `<h2 id="changes">Changes since ${escapeHtml(base)}: ${escapeHtml(summarizeChangeReport(report))}</h2>`,
+    `<h2 id="changes">${escapeHtml(describeComparison(comparison))}</h2>`,
     ...groups,
     renderNotAnalyzed(mapCoveragePaths(report.coverage, formatPath)),
     renderSubsection(
@@ -224,6 +267,7 @@ function renderAssertionsSection(assertions: readonly AssertionReportEntry[]): s
 
 interface ReportPage {
   readonly title: string
+  readonly header: string
   /** Stands in for the what-if part of the page until its script runs. */
   readonly scorecard: string
   /** The HTML below that part. */
@@ -240,7 +284,7 @@ interface ReportPage {
  */
 function renderReportPage(
   { style, script }: ReturnType<CliHost['readPageAssets']>,
-  { title, scorecard, body, initialState, data }: ReportPage,
+  { title, header, scorecard, body, initialState, data }: ReportPage,
 ): string {
   const toEscapedJson = (value: unknown) => JSON.stringify(value).replaceAll('<', '\\u003c')
   const code = script.replaceAll('</script', '<\\/script')
@@ -258,7 +302,7 @@ function renderReportPage(
 <title>${escapeHtml(title)}</title>
 <style>${style}</style>
 </head>
-<body class="report"><main aria-label="Failure simulation">${scorecard}</main>${body}
+<body class="report">${header}<main aria-label="Failure simulation">${scorecard}</main>${body}
 <script type="application/json" id="saved">${toEscapedJson(initialState)}</script>
 <script type="application/json" id="data">${toEscapedJson(data)}</script>
 <script>${code}</script>

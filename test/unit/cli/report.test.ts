@@ -6,6 +6,8 @@ import type { SavedWhatIfPage } from '../../../client/panel/messages.ts'
 import { printFailureOverviews } from '../../../server/src/cli/print-failure-overview.ts'
 import { unpackJson } from '../../../server/src/core/collections/pack-json.ts'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
+import { pluralize } from '../../../server/src/core/format/text-format.ts'
+import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
 import { precomputeSimulations } from '../../../server/src/core/reports/precomputed-simulations.ts'
 import { askWhatIf } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
 import { findLeaks, plantSecrets } from '../../scenarios/secrets/planted-secrets.ts'
@@ -78,9 +80,47 @@ test('has a table of failures, worst first, in which equal failures share a row'
   expect(rows[4]!.text).toContain('LOCAL_QUORUM reads and writes succeed')
 })
 
+const readHeader = (page: string) =>
+  [...page.slice(page.indexOf('<body'), page.indexOf('<main')).matchAll(/href="#(.+?)".*?>(.+?)</g)].map(
+    ([, id, text]) => ({ id, text }),
+  )
+
+test('starts with its counts, which link to the first error and the first warning', async () => {
+  const page = await generatePage(new Map(cluster).set('schema.cql', createKeyspace('shop', 2)))
+  const { errors, warnings } = parseEmbeddedJson(page, 'data').check.summary
+  expect(readHeader(page)).toEqual([
+    { id: 'first-error', text: pluralize(errors, 'error') },
+    { id: 'first-warning', text: pluralize(warnings, 'warning') },
+  ])
+  for (const severity of ['error', 'warning'])
+    expect(new RegExp(`<li class="${severity}"[^>]*>`).exec(page)![0]).toContain(`id="first-${severity}"`)
+})
+
+test('says beside its counts that the check is incomplete', async () => {
+  const page = await generatePage([
+    ['cassandra.yaml', 'cluster_name: shop\nnum_tokens: 16\n'],
+    [
+      'compose.yaml',
+      'services:\n  db:\n    image: cassandra:5.0\n    volumes: [./missing.yaml:/etc/cassandra/cassandra.yaml]\n',
+    ],
+  ])
+  expect(readHeader(page)).toContainEqual({ id: 'not-analyzed', text: 'The check is incomplete' })
+  expect(page).toContain('<div id="not-analyzed"><h3>')
+})
+
+test('lists every location of a finding', async () => {
+  const paths = [...cluster.keys()].filter(path => path.endsWith('cassandra.yaml'))
+  const page = await generatePage(
+    [...cluster].map(([path, text]) => [path, paths.includes(path) ? `concurent_reads: 64\n${text}` : text]),
+  )
+  expect(paths).toHaveLength(6)
+  for (const path of paths) expect(page).toContain(`<code>${path}:1</code>`)
+})
+
 test('says which failures the table leaves out', () => {
-  const { overviews } = runToCompletion(precomputeSimulations(buildSnapshot(fixture), 10))
-  expect(printFailureOverviews(overviews)).toContain('Not simulated: 5 nodes.')
+  const snapshot = buildSnapshot(fixture)
+  const { overviews } = runToCompletion(precomputeSimulations(snapshot, 10))
+  expect(printFailureOverviews(overviews, buildClusterMaps(snapshot))).toContain('Not simulated: 5 nodes.')
 })
 
 test('keeps the resilience rows of every keyspace while there are few', async () => {
@@ -158,7 +198,11 @@ test('describes the changes when --base is given', async () => {
   const files = new Map([...copyToFolder('old'), ...copyToFolder('new')])
   files.set('new/dc1/db3/cassandra-rackdc.properties', 'dc=dc1\nrack=<img>\n')
   const page = (await runCommand(['report', '-o', 'page.html', '--base', 'old', 'new'], files)).files.get('page.html')!
-  expect(page).toContain('Changes since old: Node db3 will not start after this edit.')
+  expect(readHeader(page)).toContainEqual({
+    id: 'changes',
+    text: 'Changes since old: Node db3 will not start after this edit.',
+  })
+  expect(page).toContain('id="changes">Changes since old: Node db3 will not start after this edit.')
   expect(page).not.toContain('<img')
   expect(parseEmbeddedJson(page, 'data').diff.changes).toMatchObject([{ key: 'rack', takesEffect: 'refused' }])
 })

@@ -12,7 +12,7 @@ import {
   splitCurve,
 } from '../../../client/panel/map/curves.ts'
 import { followGaps } from '../../../client/panel/map/lanes.ts'
-import { chooseLayout, labelNodes, numberNodes } from '../../../client/panel/map/map-layout.ts'
+import { chooseLayout, labelNodes } from '../../../client/panel/map/map-layout.ts'
 import type { ClusterMap, ClusterMapNode } from '../../../server/src/core/reports/cluster-map.ts'
 
 const box = (x: number, y: number): Box => ({ x, y, width: 100, height: 30 })
@@ -146,7 +146,25 @@ describe('the layout', () => {
     expect(getStyle({ racks }, 1200)).toBe(style)
   })
 
-  test('numbers the nodes where their names do not fit', () => {
+  test.each([
+    [2, 420, 'stack', 1],
+    [4, 810, 'stack', 1],
+    [6, 1400, 'grid', 3],
+    [6, 810, 'grid', 2],
+    [6, 420, 'grid', 1],
+  ])('of %i datacenters with long names at %i px is a %s of %i columns', (sites, width, arrangement, columns) => {
+    const map = createMap({ sites })
+    const named = { ...map, sites: map.sites.map(site => ({ ...site, name: `production-singapore-${site.name}` })) }
+    expect(chooseLayout(named, width, width < 720)).toMatchObject({ arrangement, columns })
+  })
+
+  test('leaves a cell blank if no label fits', () => {
+    const nodes = ['a'.repeat(40), 'db2'].map(createNode)
+    const map = { ...createMap({}), sites: [{ name: 'dc1', gateways: [], racks: [{ name: 'r1', nodes }] }] }
+    expect([...labelNodes(map.sites[0]!, chooseLayout(map, 420, true)).labels]).toEqual([['db2', 'db2']])
+  })
+
+  test('draws cells where boxes do not fit', () => {
     expect(getStyle({ sites: 2, perRack: 6 }, 1800)).toBe('box')
     expect(getStyle({ sites: 2, perRack: 6 }, 546)).toBe('number')
   })
@@ -161,15 +179,5 @@ describe('the layout', () => {
     [{ sites: 2, racks: 3 }, false],
   ])('of %j draws all tunnels: %s', (shape, expected) => {
     expect(chooseLayout(createMap(shape), 1200, false).drawsAllTunnels).toBe(expected)
-  })
-
-  test.each([
-    ['by their own numbers', ['db14', 'db3', '10.0.0.7'], ['14', '3', '7']],
-    ['by name if two have one number', ['r10-n1', 'r2-n1', 'r2-n2'], ['3', '1', '2']],
-    ['by name if one has no number', ['db7', 'backup'], ['2', '1']],
-    ['by name if a number is too long', ['db1000', 'db9'], ['2', '1']],
-  ])('numbers nodes %s', (_, names, expected) => {
-    const numbers = numberNodes(names.map(createNode))
-    expect(names.map(name => numbers.get(name))).toEqual(expected)
   })
 })

@@ -147,3 +147,29 @@ describe('the ring', () => {
     expect(findAll('.key')[0]).toHaveProperty('value', '')
   })
 })
+
+test('the headline names one or two lost nodes by their short names, and the map keeps their labels', async () => {
+  const files = createFiles(14, 2).map(file => ({
+    ...file,
+    path: file.path.replace(/^db(\d+)/, 'cassandra-production-db$1.example.net'),
+  }))
+  const { read, click } = await openPage(files, { lose: ['node:cassandra-production-db5.example.net'] })
+  expect(read('.headline h1')[0]).toMatch(/^With production-db5 down, /)
+
+  await click('7')
+  expect(read('.headline h1')).toEqual(['With production-db5 and production-db7 down, shop fails in dc1'])
+  expect(read('.node.down').sort()).toEqual(['5', '7'])
+})
+
+test('a kind that can fail is not selected while a harmless node is down', async () => {
+  const files = [
+    ...createFiles(6, 2).slice(0, -1),
+    { path: 'schema.cql', text: createKeyspace('shop', { dc1: 3, dc2: 2 }) },
+  ]
+  const { read, click } = await openPage(files, { lose: ['node:db1'] })
+  expect(read('.badge, .kind[aria-pressed="true"]')).toEqual(['OK'])
+
+  await click('Reset')
+  await click('db4')
+  expect(read('.badge, .kind[aria-pressed="true"]')).toEqual(['FAIL', 'Lose a node FAIL'])
+})

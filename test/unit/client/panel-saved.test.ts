@@ -4,7 +4,6 @@ import { runInNewContext } from 'node:vm'
 import { buildSync } from 'esbuild'
 import { expect, test } from 'vitest'
 import type { SavedWhatIfPage } from '../../../client/panel/messages.ts'
-import { packJson } from '../../../server/src/core/collections/pack-json.ts'
 import { exampleMesh } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { runCommand } from '../cli/run-command.ts'
@@ -60,12 +59,14 @@ test('a saved page names the file of a broken tunnel, but no URI of this machine
   expect(read('.step.fault button')).toEqual([])
 })
 
-test('a click for which a saved page has no result names the command, and keeps the verdict', async () => {
+test('a target for which a saved page has no result is disabled, and its tooltip names the command', async () => {
   const live = await openPage(parseFixture(`#- cluster: 1x3\n${schema}`).files, { lose: ['node:db1'] })
-  const { read, click } = await openSavedPage(await save(live.getMessage()))
+  const { read, click, find } = await openSavedPage(await save(live.getMessage()))
+  expect(read('.stage button:not([aria-disabled], .clients), .invitation')).toEqual([])
+  expect(find('db2').dataset.tip).toContain('foretell simulate --lose node:db2')
+
   await click('db2')
   expect(read('.headline')).toEqual(live.read('.headline'))
-  expect(read('.conditions')[0]).toMatch(/^This page has no result for that. Run foretell simulate --lose node:db2/)
   expect(read('.node.down')).toEqual(['db1'])
 })
 
@@ -77,18 +78,4 @@ test('in a report, a click replaces the failure', async () => {
   await click('db2')
   expect(read('.node.down')).toEqual(['db2'])
   expect(read('.headline')[0]).toMatch(/^FAIL With db2 down/)
-})
-
-test('the notice of a missing result goes with the next result', async () => {
-  const live = await openPage(parseFixture(`#- cluster: 1x3\n${schema}`).files)
-  const { clusters, now } = live.getMessage()
-  await live.click('db1')
-  const json = JSON.stringify(packJson({ clusters, now, answers: [live.getMessage().now.answer] }))
-  const html = `<main></main><script type="application/json" id="saved">${json}</script><script></script>`
-
-  const { read, click } = await openSavedPage(html)
-  await click('db2')
-  expect(read('.conditions')[0]).toContain('no result')
-  await click('db1')
-  expect(read('.verdict')).toEqual(live.read('.verdict'))
 })

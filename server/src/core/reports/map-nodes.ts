@@ -1,4 +1,5 @@
-/** Lists the nodes of a map. The panel and its hosts share this file, so it imports only types. */
+/** Lists and names the nodes of a map. The panel and its hosts share this file, so it imports nothing of the model. */
+import { shortenHostNames } from '../format/node-labels.ts'
 import type { ClusterMap, ClusterMapDatacenter, ClusterMapNode } from './cluster-map.ts'
 
 export const listMapDatacenterNodes = ({ racks }: ClusterMapDatacenter): readonly ClusterMapNode[] =>
@@ -6,3 +7,11 @@ export const listMapDatacenterNodes = ({ racks }: ClusterMapDatacenter): readonl
 
 export const listMapNodes = ({ sites: datacenters }: ClusterMap): readonly ClusterMapNode[] =>
   datacenters.flatMap(listMapDatacenterNodes)
+
+/** Returns a function that gives a node or gateway of the map the name that it has in a headline. */
+export function createHostNamer(map: ClusterMap): (host: string) => string {
+  const shown = new Map(listMapNodes(map).map(({ name, shownName = name }) => [name, shownName]))
+  const gateways = map.sites.flatMap(datacenter => datacenter.gateways)
+  const short = new Map([...shortenHostNames(gateways), ...shortenHostNames([...shown.values()])])
+  return host => short.get(shown.get(host) ?? host) ?? host
+}

@@ -1,6 +1,7 @@
 /** The result of `foretell simulate` for a standalone mesh: which hosts have no contact. */
 
 import { msg } from '../../format/message-template.ts'
+import { shortenHostNames } from '../../format/node-labels.ts'
 import { capitalize, formatList, pluralize } from '../../format/text-format.ts'
 import { isPeerOnly, type StandaloneHost, type StandaloneMesh } from '../../model/mesh/standalone-meshes.ts'
 import { type HostPair, listHostPairs } from '../../simulation/mesh/mesh-contacts.ts'
@@ -121,8 +122,15 @@ function describeOutage(mesh: StandaloneMesh, failure: MeshFailure, isolated: re
   if (hosts.length === 0 && isolated.length === 1 && tunnels.every(isOwn))
     return `${formatOutage([], [tunnels.length === 1 ? 'its tunnel' : 'its tunnels'])}, `
 
-  const cut = tunnels.length > 1 ? [`${tunnels.length} tunnels`] : tunnels.map(name => `tunnel ${name}`)
-  return `${formatOutage(hosts.length > 2 ? [`${hosts.length} hosts`] : hosts, cut)}, `
+  const shortNames = shortenHostNames(mesh.hosts.map(({ name }) => name))
+  const shorten = (host: string): string => shortNames.get(host)!
+  const nameTunnel = (tunnel: string): string =>
+    getMeshTunnels(mesh)
+      .get(tunnel)!
+      .map(({ name }) => shorten(name))
+      .join('/')
+  const cut = tunnels.length > 1 ? [`${tunnels.length} tunnels`] : tunnels.map(name => `tunnel ${nameTunnel(name)}`)
+  return `${formatOutage(hosts.length > 2 ? [`${hosts.length} hosts`] : hosts.map(shorten), cut)}, `
 }
 
 function toReportedPair({ a, b, contact }: HostPair, isSeparated: boolean): readonly ReportedHostPair[] {

@@ -8,7 +8,12 @@ import type { AssessedCluster } from '../../simulation/verdict/assess-failure.ts
 import { losesOnlyOwnDatacenter } from '../../simulation/verdict/lost-datacenters.ts'
 import { findWeakestRow, type Scorecard, type ScorecardRow } from '../../simulation/verdict/scorecard.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
-import { chooseHeadline, listKeyspaceForms, listPlaceForms } from '../../simulation/wording/brief-forms.ts'
+import {
+  chooseHeadline,
+  chooseOutageHeadline,
+  listKeyspaceForms,
+  listPlaceForms,
+} from '../../simulation/wording/brief-forms.ts'
 import { describeUnknownRoles } from '../../simulation/wording/dependency-messages.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
 import {
@@ -132,6 +137,5 @@ function buildHeadline({ cluster, savedState }: Scenario, clauses: readonly stri
   const down = (savedState?.down ?? []).map(({ name }) => ({ kind: 'node', name }) as const)
   if (down.length === 0) return chooseHeadline(clauses.map(capitalize))
 
-  const situations = listOutageForms(cluster, down)
-  return chooseHeadline(clauses.flatMap(clause => situations.map(situation => `${situation}, ${clause}`)))
+  return chooseOutageHeadline(listOutageForms(cluster, down), clauses)
 }

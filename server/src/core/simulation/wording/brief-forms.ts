@@ -26,9 +26,19 @@ export type Shorten = (lost?: string) => BriefClause
 const maxHeadlineLength = 65
 
 /** Returns the first headline that fits its line, or else the shortest. */
-export function chooseHeadline(candidates: readonly string[]): string {
-  const fitting = candidates.find(({ length }) => length <= maxHeadlineLength)
+export function chooseHeadline(candidates: readonly string[], maxLength = maxHeadlineLength): string {
+  const fitting = candidates.find(({ length }) => length <= maxLength)
   return fitting ?? candidates.reduce((a, b) => (b.length < a.length ? b : a))
+}
+
+/**
+ * Joins what is down to a clause. The map shows what is down, so those names give way first. Names that have no shorter
+ * form lengthen the line instead, so that they do not push the keyspace out of it.
+ */
+export function chooseOutageHeadline(situations: readonly string[], clauses: readonly string[]): string {
+  const excess = situations.length === 1 ? Math.max(0, situations[0]!.length - 'With 2 nodes down'.length) : 0
+  const candidates = clauses.flatMap(clause => situations.map(situation => `${situation}, ${clause}`))
+  return chooseHeadline(candidates, maxHeadlineLength + excess)
 }
 
 /** Lists forms such as `carts and shop` and `2 keyspaces`. */
