@@ -57,8 +57,11 @@ function rewriteLinks(page) {
 }
 
 function stagePlayground() {
-  const lessonSamples = lessons().map(({ name, files }) => ({ name: `course/${name}`, files }))
-  stage('public/samples.json', JSON.stringify([...samples(), ...lessonSamples]))
+  const rows = read('samples/README.md').matchAll(/^\| \[([\w-]+)\]\(\1\) \| (.+) \|\r?$/gm)
+  const shows = new Map([...rows].map(([, name, text]) => [name, text.replace(/, as used in .*|`/g, '')]))
+  const described = samples().map(sample => ({ ...sample, title: `${sample.name}: ${shows.get(sample.name)}` }))
+  const lessonSamples = lessons().map(({ name, files, title }) => ({ name: `course/${name}`, files, title }))
+  stage('public/samples.json', JSON.stringify([...described, ...lessonSamples]))
   for (const name of ['what-if.js', 'what-if.css']) cpSync(join(root, 'dist/panel', name), join(staged, 'public', name))
   cpSync(join(site, 'playground/what-if.html'), join(staged, 'public/what-if.html'))
   buildSync({

@@ -101,7 +101,7 @@ for (const path of [...otherPages, ...manualPages.map(name => `/docs/${name}`)])
       await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
       await open(path)
       if (path === '/playground') {
-        await panel.locator('.verdict.fail').waitFor()
+        await panel.locator('.tunnel-mark.broken').waitFor()
         await page.locator('.cm-lintRange').first().waitFor()
       }
       await page.screenshot({
@@ -147,12 +147,21 @@ for (const { name } of samples)
   })
 
 await step(
-  'the playground opens on a failure, follows clicks and edits, and links each finding to its rule',
+  'the playground opens on a broken tunnel, follows clicks and edits, and links each finding to its rule',
   async () => {
     await open('/playground')
+    await panel.locator('.tunnel-mark.broken').waitFor()
+    await page.locator('.playground section li.error:first-child').waitFor()
+    await page.locator('.cm-line:has(.cm-lintRange-error)', { hasText: '[Interface]' }).waitFor()
+    if (samples.some(({ title }) => title.endsWith('undefined'))) throw new Error('a sample has no description')
+
+    await page.getByLabel('Sample').selectOption('lost-quorum')
+    await panel.locator('.verdict.warn', { hasText: 'carts' }).waitFor()
+    await panel.getByRole('button', { name: /^node db1/ }).click()
+    await page.getByRole('combobox', { name: /^File/ }).selectOption('schema.cql')
     await panel.locator('.quorum.fail', { hasText: '1 replica up, 2 needed' }).waitFor()
     await page.locator('.cm-line:has(.cm-lintRange-warning)', { hasText: "'east': 2" }).waitFor()
-    await page.locator('.playground section li:first-child', { hasText: 'fails when one node is down' }).waitFor()
+    await page.locator('.playground section li', { hasText: 'fails when one node is down' }).waitFor()
     await page.locator('.cm-content .tok-keyword').first().waitFor()
     await panel.getByRole('button', { name: /^node db1/ }).click()
     await panel.locator('.verdict.warn').waitFor()
@@ -173,9 +182,9 @@ await step('the playground simulates pasted output', async () => {
   await page.locator('.playground section[data-sample]').waitFor()
   await page.getByLabel('Sample').selectOption('paste')
   await page.locator('.playground section[data-sample="paste"]').waitFor()
-  const box = page.getByLabel('Output of nodetool')
+  const box = page.getByLabel('Pasted text')
   await box.fill('a shopping list')
-  await page.locator('.playground section', { hasText: 'lists no Cassandra nodes' }).waitFor()
+  await page.locator('.playground section', { hasText: 'Nothing was checked' }).waitFor()
   await page.screenshot({ path: join(pictures, 'playground-wrong-text.png') })
   await box.fill('Cannot achieve consistency level QUORUM')
   await page.getByRole('heading', { name: 'Likely causes' }).waitFor()
@@ -192,6 +201,54 @@ await step('the playground simulates pasted output', async () => {
   await box.fill(`${readFileSync(join(root, 'samples/running-cluster/cluster.txt'), 'utf8')}\n${error}\n`)
   await page.locator('.playground section', { hasText: 'contradicts the saved output' }).waitFor()
   await panel.locator('.verdict.unknown', { hasText: 'The error in the pasted text' }).waitFor()
+})
+
+const misspelled = 'cluster_name: shop\nnum_tokens: 16\nconcurent_reads: 64\n'
+const misspelling = page.locator('.playground section li.error', { hasText: 'concurent_reads' })
+
+await step('a pasted file is checked, and survives a link and Back without being stored', async () => {
+  await open('/playground')
+  await page.locator('.playground section[data-sample]').waitFor()
+  await page.getByLabel('Sample').selectOption('paste')
+  await page.getByLabel('Pasted text').fill(misspelled)
+  await misspelling.getByRole('link').click()
+  await page.locator('.vp-doc h1').waitFor()
+  await page.goBack()
+  await misspelling.waitFor()
+  await page.locator('.cm-content', { hasText: 'concurent_reads' }).waitFor()
+  await page.screenshot({ path: join(pictures, 'playground-yaml.png') })
+  const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]))
+  if (stored.includes('concurent')) throw new Error('the text is stored')
+})
+
+await step('a file can be chosen, or dropped on the panel, the editor or the menu', async () => {
+  const drop = (element, text) => {
+    const dataTransfer = new DataTransfer()
+    dataTransfer.items.add(new File([text], 'cassandra.yaml'))
+    element.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
+  }
+  const file = { name: 'node.txt', mimeType: 'text/plain', buffer: Buffer.from(misspelled) }
+  const places = [panel.locator('.map'), page.locator('.cm-content'), page.locator('.VPNav')]
+  for (const place of [undefined, ...places]) {
+    await open('/playground')
+    await panel.locator('.map').waitFor()
+    await (place ? place.evaluate(drop, misspelled) : page.getByLabel('choose files').setInputFiles(file))
+    await page.locator('.playground section[data-sample=""]', { hasText: '1 file' }).waitFor()
+    await misspelling.waitFor()
+  }
+})
+
+await step('the verdict is gray until the edit has been checked', async () => {
+  await open('/playground')
+  await page.locator('.playground section[data-sample]').waitFor()
+  await page.getByLabel('Sample').selectOption('two-datacenters')
+  await panel.locator('.verdict.ok').waitFor()
+  await page.evaluate(() => {
+    Worker.prototype.postMessage = () => undefined
+  })
+  await page.locator('.cm-content').press('x')
+  await panel.locator('.verdict.pending').waitFor()
+  await page.locator('.playground section[aria-busy="true"]').waitFor()
 })
 
 await step('the playground simulates a sketch', async () => {

@@ -2,7 +2,7 @@
 
 import { parseLevelName, renderConsistencyLevelHover } from '../core/editor/cql/hover.ts'
 import { createLogReader, type Log, readLog } from '../core/help/errors/log-reader.ts'
-import { readLogError, recognizeError } from '../core/help/errors/recognize-error.ts'
+import { looksLikeError, readLogError } from '../core/help/errors/recognize-error.ts'
 import { buildRulePage, findRuleById, listRuleTitles, renderRulePage } from '../core/help/rule-page.ts'
 import { explainLog } from '../core/reports/diagnosis/diagnosis-document.ts'
 import { buildReportListBlock, type ReportBlock, renderMarkdown } from '../core/reports/document.ts'
@@ -145,7 +145,7 @@ async function readLogInput(query: string, host: CliHost): Promise<LogInput | un
 export function createLogInputError(source: string, text: string, host: CliHost): UsageError | undefined {
   const archiveError = createArchiveError(source, text, source)
   if (archiveError) return archiveError
-  const document = recognizeError(text) && diagnoseInWorkspace(readLog(text), host, { source })
+  const document = looksLikeError(text) && diagnoseInWorkspace(readLog(text), host, { source })
   if (!document) return undefined
   const answer = renderTerminalDocument(document, createTerminalLayout({ ...host.terminal, colors: false }))
   return new UsageError(

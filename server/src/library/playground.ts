@@ -1,10 +1,11 @@
 /** The worker of the site's playground. It checks the files, and answers the questions of the what-if page. */
 
-import { buildCheckReport, type CheckReport } from '../cli/print-json.ts'
+import { buildCheckReport, type CheckReport, describeEmptyCheck } from '../cli/print-json.ts'
 import { toolVersion } from '../cli/tool-version.ts'
 import type { Result } from '../core/control-flow/result.ts'
 import { runToCompletion } from '../core/control-flow/task.ts'
-import { recognizeError } from '../core/help/errors/recognize-error.ts'
+import { compareSeverity } from '../core/findings/consequences.ts'
+import { looksLikeError } from '../core/help/errors/recognize-error.ts'
 import { sketchCluster } from '../core/new-cluster/sketch.ts'
 import type { ClusterMap } from '../core/reports/cluster-map.ts'
 import { explainText } from '../core/reports/diagnosis/diagnosis-document.ts'
@@ -15,27 +16,41 @@ import { askWhatIf, buildWhatIfMaps } from '../core/reports/what-if/ask-what-if.
 import { carryFailure } from '../core/reports/what-if/carry-failure.ts'
 import type { WhatIfQuestion } from '../core/reports/what-if/what-if-question.ts'
 import { removeByteOrderMark } from '../core/source/file-encoding.ts'
+import { pastedFileName } from '../core/source/source-file.ts'
+import { detectableFormats, detectPathByContent, stdinName } from '../core/syntax/content-detection.ts'
 import { type Snapshot, summarizeCheckScope } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
 import { today } from '../entry/today.ts'
 import type { File } from './analyse.ts'
 
 /** `lose` and `break` come from the what-if page. With `files`, `lose` replaces the selected failure. */
-type Request =
+export type PlaygroundRequest =
   | { readonly kind: 'files'; readonly files: readonly File[]; readonly sample: string; readonly lose?: string[] }
   | { readonly kind: 'sketch'; readonly sketch: string }
   | ({ readonly kind: 'lose' } & WhatIfQuestion)
   | { readonly kind: 'break'; readonly request: Parameters<typeof findSmallestFailure>[1] }
 
-/** `page` is a message for the what-if page. */
-type Response =
-  | { readonly sample: string; readonly check: CheckReport; readonly explanation: string | undefined }
+interface CheckedFiles {
+  /** Its findings are sorted by severity. */
+  readonly check: CheckReport
+  /** The meaning and causes of an error message, as Markdown. */
+  readonly explanation: string | undefined
+  /** Says why there is no result, if nothing could be checked. */
+  readonly problem: string | undefined
+}
+
+/** Each request but a sketch ends with one `page`, which is a message for the what-if page. */
+export type PlaygroundResponse =
+  | ({ readonly sample: string } & CheckedFiles)
   | { readonly sketched: Result<readonly File[]> }
   | { readonly page: unknown }
 
-declare const self: { onmessage: (event: { data: Request }) => void; postMessage(response: Response): void }
+declare const self: {
+  onmessage: (event: { data: PlaygroundRequest }) => void
+  postMessage(response: PlaygroundResponse): void
+}
 
-let snapshot: Snapshot | undefined
+let snapshot = analyze([])
 let question: WhatIfQuestion = { cluster: '', lose: [] }
 let maps: readonly ClusterMap[] = []
 let smallest: SmallestFailure | undefined
@@ -43,19 +58,19 @@ let smallest: SmallestFailure | undefined
 self.onmessage = ({ data: request }) => {
   if (request.kind === 'sketch') return self.postMessage({ sketched: sketchCluster(request) })
   if (request.kind === 'files') {
-    const workspace = createWorkspace({ today: today() })
-    workspace.apply({ set: request.files.map(removeByteOrderMark) })
-    snapshot = workspace.snapshot()
-    const scope = { ...summarizeCheckScope(snapshot), coverage: addUnexplainedErrors(snapshot, snapshot.coverage) }
-    const check = buildCheckReport(snapshot.findings, scope, toolVersion, path => path)
-    self.postMessage({ sample: request.sample, check, explanation: explainPaste(request.files, snapshot) })
+    const files = request.files.map(removeByteOrderMark)
+    const named = analyze(files)
+    const unnamed = findUnnamedText(files, named)
+    const detectedPath = unnamed && detectPath(unnamed)
+    snapshot = unnamed && detectedPath ? analyze([{ path: detectedPath, text: unnamed.text }]) : named
+    self.postMessage({ sample: request.sample, ...checkFiles(snapshot, files, detectedPath) })
+
     if (request.lose) question = { cluster: '', lose: request.lose }
     if (request.lose) maps = []
     smallest = undefined
     postAnswer(snapshot)
     return
   }
-  if (!snapshot) return
   if (request.kind === 'lose') question = request
   else {
     smallest = findSmallestFailure(snapshot, request.request)
@@ -64,16 +79,43 @@ self.onmessage = ({ data: request }) => {
   postAnswer(snapshot)
 }
 
-/** Returns the meaning and causes of a pasted error message, as Markdown. */
-function explainPaste(files: readonly File[], current: Snapshot): string | undefined {
-  const text =
-    files.length === 1 && (current.nodes.length === 0 || current.parsed.get(files[0]!.path)?.kind === 'saved-output')
-      ? files[0]!.text
-      : ''
-  const isKnown = current.nodes.length > 0 || recognizeError(text) !== undefined
-  const document = !isKnown
-    ? undefined
-    : explainText(text, createWorkspace({ today: today() }).snapshot(), { errorsOnly: true })
+function analyze(files: readonly File[]): Snapshot {
+  const workspace = createWorkspace({ today: today() })
+  workspace.apply({ set: files })
+  return workspace.snapshot()
+}
+
+/** Returns the only file, if it is pasted or if its name tells nothing. */
+function findUnnamedText([file, other]: readonly File[], named: Snapshot): File | undefined {
+  return file && !other && (file.path === pastedFileName || isEmpty(named)) ? file : undefined
+}
+
+/** The text is recognized as for `foretell check -`. Messages call output "the pasted text" if it has exactly that name. */
+function detectPath({ text }: File): string | undefined {
+  const path = detectPathByContent(text)
+  return path?.endsWith('.txt') ? pastedFileName : path?.replace(stdinName, pastedFileName)
+}
+
+const isEmpty = (current: Snapshot): boolean => summarizeCheckScope(current).files === 0
+
+function checkFiles(current: Snapshot, files: readonly File[], detectedPath: string | undefined): CheckedFiles {
+  const scope = { ...summarizeCheckScope(current), coverage: addUnexplainedErrors(current, current.coverage) }
+  const [only] = files.length === 1 ? files : []
+  const formatPath = (path: string): string => (only && path === detectedPath ? only.path : path)
+  const check = buildCheckReport(current.findings.toSorted(compareSeverity), scope, toolVersion, formatPath)
+
+  const isOutput = !!only && current.parsed.get(detectedPath ?? only.path)?.kind === 'saved-output'
+  const isConfiguration = !isOutput && (detectedPath !== undefined || !isEmpty(current))
+  const explanation = only && !isConfiguration ? explainError(only.text, current) : undefined
+
+  const expected = `Foretell recognizes ${detectableFormats}. Other files need their usual names, such as jvm-server.options.`
+  const problem = isEmpty(current) && !explanation ? `${describeEmptyCheck(scope.coverage)} ${expected}` : undefined
+  return { check, explanation, problem }
+}
+
+function explainError(text: string, current: Snapshot): string | undefined {
+  const isKnown = current.nodes.length > 0 || looksLikeError(text)
+  const document = isKnown ? explainText(text, analyze([]), { errorsOnly: true }) : undefined
   return document && renderMarkdown(document.filter(({ kind }) => kind !== 'footnote'))
 }
 

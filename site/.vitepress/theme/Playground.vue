@@ -1,13 +1,23 @@
-<!-- Runs Foretell in the browser on pasted nodetool output, a sketch, a sample or the user's files. Nothing is uploaded. -->
+<!-- Runs Foretell in the browser on a pasted text, a sketch, a sample or the user's files. Nothing is uploaded. -->
+<script lang="ts">
+import { ref } from 'vue'
+import type { TextFile } from './read-files.ts'
+
+// The user's work outlives this component, so that it is still there after a link and Back. It may hold private keys,
+// so it stays in the memory of the tab: a browser writes even its session storage to disk.
+const sample = ref('one-sided-mesh')
+const sketch = ref('east:3,west:3')
+const files = ref<TextFile[]>([])
+const unread = ref<readonly string[]>([])
+const openPath = ref('')
+</script>
+
 <script setup lang="ts">
 import { useData, withBase } from 'vitepress'
-import { computed, nextTick, onMounted, onUnmounted, ref, shallowRef, watch } from 'vue'
+import { computed, nextTick, onMounted, onUnmounted, shallowRef, watch } from 'vue'
 import type { CodeEditor } from './code-editor.ts'
+import { maxMebibytes, type ReadFiles, readChosenFiles, readDroppedFiles } from './read-files.ts'
 
-interface File {
-  path: string
-  text: string
-}
 interface Place {
   file: string
   range: { start: { line: number; column: number }; end: { line: number; column: number } }
@@ -25,6 +35,7 @@ interface Finding extends Place {
 interface Result {
   sample: string
   explanation?: string
+  problem?: string
   check: {
     findings: Finding[]
     summary: { files: number; nodes: number; clusters: number }
@@ -32,25 +43,19 @@ interface Result {
   }
 }
 
-type Sketched = { ok: true; value: File[] } | { ok: false; error: string }
+type Sketched = { ok: true; value: TextFile[] } | { ok: false; error: string }
 
 const pasteChoice = 'paste'
 const sketchChoice = 'sketch'
 /** Foretell calls the file with this name "the pasted text". */
 const pastedPath = '<pasted>'
 
-/** The playground opens on this sample, with this failure and the file that has the mistake. */
-const opening = { sample: 'lost-quorum', lose: ['node:db1'], path: 'schema.cql' }
-
-const samples = shallowRef<{ name: string; files: File[] }[]>([])
-const sample = ref(opening.sample)
+const samples = shallowRef<{ name: string; title: string; files: TextFile[] }[]>([])
 const isPasting = computed(() => sample.value === pasteChoice)
-const sketch = ref('east:3,west:3')
 const sketchProblem = ref('')
-const files = ref<File[]>([])
-const openPath = ref('')
-const firstPath = ref('')
 const result = shallowRef<Result>()
+/** The requests that the worker has yet to answer. Until it has, what the page shows is out of date. */
+const pendingCount = ref(0)
 const errorMessage = ref('')
 const isDragging = ref(false)
 const editorParent = ref<HTMLElement>()
@@ -60,11 +65,7 @@ const current = computed(() => files.value.find(({ path }) => path === openPath.
 /** An error or warning is also marked where its cause is, such as the RF that a workload fails on. */
 const findPlace = (finding: Finding, path: string): Place | undefined =>
   [finding, ...(/error|warning/.test(finding.severity) ? (finding.related ?? []) : [])].find(({ file }) => file === path)
-/** The findings about the file that opened first come first. */
-const findings = computed(() => {
-  const rank = (finding: Finding) => (findPlace(finding, firstPath.value) ? 0 : 1)
-  return (result.value?.check.findings ?? []).toSorted((a, b) => rank(a) - rank(b))
-})
+const findings = computed(() => result.value?.check.findings ?? [])
 const listMarks = (path: string): Finding[] =>
   findings.value.flatMap(finding => {
     const place = findPlace(finding, path)
@@ -75,7 +76,11 @@ const getRuleLink = ({ docs }: Finding) => withBase(docs.slice(docs.lastIndexOf(
 let worker: Worker | undefined
 let editor: CodeEditor | undefined
 /** The last message for the what-if page, which may load after the worker has answered. */
-let pageMessage = {}
+let pageMessage: { clusters?: unknown; now?: object } = {}
+/** New files open at their first finding, unless the user has chosen or edited one by then. */
+let opensFirstFinding = false
+let pendingChecks = 0
+const listening = new AbortController()
 
 function pasteExample() {
   const example = samples.value.find(({ name }) => name === 'running-cluster')
@@ -83,19 +88,41 @@ function pasteExample() {
   loadFiles([{ path: pastedPath, text: text ?? '' }])
 }
 
-function analyze(lose?: string[]) {
-  const plainFiles = files.value.map(({ path, text }) => ({ path, text }))
-  worker?.postMessage({ kind: 'files', files: plainFiles, sample: sample.value, lose })
+/** The what-if page turns its verdict gray in any phase but `ready`. */
+function changePanel(change: object) {
+  pageMessage = { ...pageMessage, now: { cluster: '', lose: [], ...pageMessage.now, ...change } }
+  updatePanel()
 }
 
-function loadFiles(newFiles: readonly File[]) {
-  const isOpening = sample.value === opening.sample
+function ask(request: { kind: string; [field: string]: unknown }) {
+  pendingCount.value++
+  changePanel({ ...(request.kind === 'lose' && request), phase: 'asking' })
+  worker?.postMessage(request)
+}
+
+function analyze(lose?: string[]) {
+  const plainFiles = files.value.map(({ path, text }) => ({ path, text }))
+  errorMessage.value = ''
+  pendingChecks++
+  ask({ kind: 'files', files: plainFiles, sample: sample.value, lose })
+}
+
+function loadFiles(newFiles: readonly TextFile[], unreadPaths: readonly string[] = []) {
   files.value = newFiles.map(file => ({ ...file })).sort((a, b) => (a.path < b.path ? -1 : 1))
-  const first = files.value.find(({ path }) => path.endsWith(isOpening ? opening.path : 'cassandra.yaml'))
-  openPath.value = (first ?? files.value[0])?.path ?? ''
-  firstPath.value = openPath.value
+  unread.value = unreadPaths
+  openPath.value = (files.value.find(({ path }) => path.endsWith('cassandra.yaml')) ?? files.value[0])?.path ?? ''
+  opensFirstFinding = true
   result.value = undefined
-  analyze(isOpening ? opening.lose : [])
+  analyze([])
+}
+
+async function loadOwnFiles(reading: Promise<ReadFiles>) {
+  pendingCount.value++
+  changePanel({ phase: 'asking' })
+  const read = await reading
+  pendingCount.value--
+  sample.value = ''
+  loadFiles(read.files, read.unread)
 }
 
 function loadSketch(sketched: Sketched) {
@@ -105,7 +132,9 @@ function loadSketch(sketched: Sketched) {
 }
 
 function edit(text: string) {
-  current.value!.text = text
+  if (!current.value) return
+  current.value.text = text
+  opensFirstFinding = false
   analyze()
 }
 
@@ -113,59 +142,80 @@ function markFindings() {
   editor?.mark(listMarks(openPath.value))
 }
 
-async function goTo({ file, range }: Finding) {
+function openFile() {
+  const file = current.value ?? { path: '', text: '' }
+  editor?.open(file, isPasting.value ? 'Pasted text' : file.path)
+  markFindings()
+}
+
+async function goTo({ file, range }: Finding, takesFocus = true) {
+  if (!files.value.some(({ path }) => path === file)) return
   openPath.value = file
   await nextTick()
-  editor?.select(range)
+  editor?.select(range, takesFocus)
 }
 
 /** The what-if page takes its theme from the class that VS Code would give it. */
-function updatePanel(message: object) {
+function updatePanel() {
   const page = panel.value?.contentWindow
   if (page?.document.body) page.document.body.className = isDark.value ? 'vscode-dark' : 'vscode-light'
-  if ('now' in message) page?.postMessage(message, location.origin)
+  if (pageMessage.now) page?.postMessage(pageMessage, location.origin)
 }
 
 function forwardQuestion({ data, source }: MessageEvent) {
   if (source !== panel.value?.contentWindow) return
-  if (data.kind === 'lose' || data.kind === 'break') worker?.postMessage(data)
-  else updatePanel(pageMessage)
+  if (data.kind === 'lose' || data.kind === 'break') ask(data)
+  else if (data.kind === 'ask') analyze()
+  else updatePanel()
 }
 
-async function readEntry(entry: FileSystemEntry): Promise<File[]> {
-  if (entry.isFile) {
-    const file = await new Promise<globalThis.File>((done, failed) => (entry as FileSystemFileEntry).file(done, failed))
-    return file.size > 2 ** 20 ? [] : [{ path: entry.fullPath.replace(/^\//, ''), text: await file.text() }]
+function connectPanel() {
+  acceptDrops(panel.value!.contentWindow!)
+  updatePanel()
+}
+
+/** Takes files before the editor does, which would insert their text into the open file. */
+function acceptDrops(target: Window) {
+  const listen = (event: DragEvent) => {
+    if (!event.dataTransfer?.types.includes('Files')) return
+    event.preventDefault()
+    event.stopPropagation()
+    isDragging.value = event.type === 'dragover'
+    if (event.type === 'drop') void loadOwnFiles(readDroppedFiles(event.dataTransfer))
   }
-  if (/^(?:\.git|node_modules)$/.test(entry.name)) return []
-  const reader = (entry as FileSystemDirectoryEntry).createReader()
-  const found: File[] = []
-  for (;;) {
-    // readEntries returns the entries in batches.
-    const entries = await new Promise<FileSystemEntry[]>((done, failed) => reader.readEntries(done, failed))
-    if (entries.length === 0) return found
-    for (const child of entries) found.push(...(await readEntry(child)))
+  for (const type of ['dragover', 'dragleave', 'drop'] as const)
+    target.addEventListener(type, listen, { capture: true, signal: listening.signal })
+}
+
+function choose(event: Event) {
+  const input = event.target as HTMLInputElement
+  if (input.files?.length) void loadOwnFiles(readChosenFiles([...input.files]))
+
+  // Otherwise the same files could not be chosen again after an edit.
+  input.value = ''
+}
+
+function receive(data: Result | { sketched: Sketched } | { page: typeof pageMessage }) {
+  if ('sketched' in data) return loadSketch(data.sketched)
+  if ('page' in data) {
+    if (--pendingCount.value > 0) return
+    pageMessage = data.page
+    return updatePanel()
   }
+
+  // Later files may be on their way, and findings about earlier ones must not open their places.
+  if (--pendingChecks > 0) return
+  result.value = data
+  markFindings()
+  if (opensFirstFinding && findings.value[0]) void goTo(findings.value[0], false)
+  opensFirstFinding = false
 }
 
-async function drop(event: DragEvent) {
-  isDragging.value = false
-  const entries = [...(event.dataTransfer?.items ?? [])].flatMap(item => item.webkitGetAsEntry() ?? [])
-  const newFiles = (await Promise.all(entries.map(readEntry))).flat()
-  if (newFiles.length === 0) return
-  sample.value = ''
-  loadFiles(newFiles)
-}
-
-async function choose(event: Event) {
-  const chosen = [...((event.target as HTMLInputElement).files ?? [])]
-  if (chosen.length === 0) return
-  sample.value = ''
-  loadFiles(
-    await Promise.all(
-      chosen.map(async file => ({ path: file.webkitRelativePath || file.name, text: await file.text() })),
-    ),
-  )
+function fail() {
+  errorMessage.value = 'The analysis failed, or this browser does not support module workers.'
+  pendingCount.value = pendingChecks = 0
+  result.value = undefined
+  changePanel({ phase: 'failed', problem: errorMessage.value })
 }
 
 watch(sample, name => {
@@ -176,74 +226,73 @@ watch(sample, name => {
 watch([sample, sketch], ([name, text]) => {
   if (name === sketchChoice) worker?.postMessage({ kind: 'sketch', sketch: text })
 })
-watch(current, file => {
-  if (file) editor?.open(file, isPasting.value ? 'Output of nodetool' : file.path)
-  markFindings()
-})
-watch(isDark, () => updatePanel({}))
+watch(current, openFile)
+watch(isDark, updatePanel)
 
 onMounted(async () => {
-  window.addEventListener('message', forwardQuestion)
+  window.addEventListener('message', forwardQuestion, { signal: listening.signal })
+  acceptDrops(window)
+  // The frame may have loaded before this script.
+  connectPanel()
   worker = new Worker(withBase('/worker.js'), { type: 'module' })
-  worker.onmessage = ({ data }: MessageEvent<Result | { sketched: Sketched } | { page: { clusters?: unknown; now: unknown } }>) => {
-    if ('sketched' in data) return loadSketch(data.sketched)
-    if ('page' in data) {
-      const { clusters, now } = data.page
-      pageMessage = { ...pageMessage, ...(clusters ? { clusters } : {}), now }
-      updatePanel(data.page)
-      return
-    }
-    result.value = data
-    markFindings()
-  }
-  worker.onerror = () => {
-    errorMessage.value = 'The analysis failed, or this browser does not support module workers.'
-  }
+  worker.onmessage = ({ data }) => receive(data)
+  worker.onerror = fail
+
   const { createCodeEditor } = await import('./code-editor.ts')
   editor = createCodeEditor(editorParent.value!, edit)
+  openFile()
+  if (files.value.length > 0) analyze([])
+
   samples.value = await (await fetch(withBase('/samples.json'))).json()
-  loadFiles(samples.value.find(({ name }) => name === sample.value)?.files ?? [{ path: pastedPath, text: '' }])
+  if (files.value.length === 0) loadFiles(samples.value.find(({ name }) => name === sample.value)?.files ?? [])
 })
 onUnmounted(() => {
-  window.removeEventListener('message', forwardQuestion)
+  listening.abort()
   worker?.terminate()
   editor?.destroy()
 })
 </script>
 
 <template>
-  <div class="playground" :class="{ over: isDragging }" @dragover.prevent="isDragging = true" @dragleave="isDragging = false" @drop.prevent="drop">
+  <div class="playground" :class="{ over: isDragging }">
     <header>
       <h1>Playground</h1>
       <label>Input or sample
         <select v-model="sample">
-          <option :value="pasteChoice">paste nodetool output or an error</option>
-          <option :value="sketchChoice">sketch a new cluster</option>
+          <option :value="pasteChoice">Paste a file, nodetool output or an error</option>
+          <option :value="sketchChoice">Sketch a new cluster</option>
           <option v-if="sample === ''" value="">Your files</option>
-          <option v-for="{ name } in samples" :key="name" :value="name">{{ name.replaceAll('-', ' ') }}</option>
+          <option v-for="{ name, title } in samples" :key="name" :value="name">{{ title }}</option>
         </select>
       </label>
       <label v-if="sample === sketchChoice">Nodes per datacenter
         <input v-model.lazy="sketch" class="sketch" spellcheck="false" :aria-invalid="sketchProblem !== ''" />
       </label>
-      <label class="own">or drop a folder here, or <span>choose one</span>
-        <input type="file" webkitdirectory multiple @change="choose" />
-      </label>
+      <div>
+        or drop files anywhere, or
+        <label class="own"><span>choose files</span><input type="file" multiple @change="choose" /></label>
+        or
+        <label class="own"><span>a folder</span><input type="file" aria-label="Choose a folder" webkitdirectory @change="choose" /></label>
+      </div>
       <p>Your text and files stay in the browser and are not uploaded.</p>
       <p v-if="sample === sketchChoice && sketchProblem" role="alert">{{ sketchProblem }}</p>
+      <p v-if="unread.length > 0" role="alert">
+        These files were not checked, because they are unreadable or larger than {{ maxMebibytes }} MiB:
+        {{ unread.slice(0, 3).join(', ') }}{{ unread.length > 3 ? ` and ${unread.length - 3} more` : '' }}
+      </p>
       <p v-if="errorMessage" role="alert">{{ errorMessage }}</p>
     </header>
     <label v-if="!isPasting" class="file">File
-      <select v-model="openPath">
+      <select v-model="openPath" @change="opensFirstFinding = false">
         <option v-for="{ path } in files" :key="path" :value="path">
           {{ path }}{{ listMarks(path).length > 0 ? ` (${pluralize(listMarks(path).length, 'finding')})` : '' }}
         </option>
       </select>
     </label>
     <div ref="editorParent" class="editor" />
-    <iframe ref="panel" title="What if" :src="withBase('/what-if.html')" @load="updatePanel(pageMessage)" />
-    <section aria-label="Findings" aria-live="polite" tabindex="0" :data-sample="result?.sample">
-      <template v-if="isPasting && result?.explanation">
+    <iframe ref="panel" title="What if" :src="withBase('/what-if.html')" @load="connectPanel" />
+    <section aria-label="Findings" aria-live="polite" tabindex="0" :aria-busy="pendingCount > 0" :data-sample="result?.sample">
+      <template v-if="result?.explanation">
         <template v-for="line in result.explanation.replaceAll('\\', '').replaceAll('**', '').split('\n')" :key="line">
           <h2 v-if="line.startsWith('### ')">{{ line.slice(4) }}</h2>
           <p v-else class="explanation">
@@ -251,18 +300,21 @@ onUnmounted(() => {
           </p>
         </template>
       </template>
-      <template v-else-if="isPasting && !result?.check.summary.nodes && !result?.check.findings.length">
-        <h2 v-if="current?.text.trim()">This text lists no Cassandra nodes</h2>
-        <h2 v-else>What fails now, and what if one more node goes down?</h2>
-        <p>Run this on any node, and paste the whole output:</p>
+      <template v-else-if="isPasting && !current?.text.trim()">
+        <h2>Paste a cassandra.yaml, a wg0.conf, CQL, a manifest or an error</h2>
+        <p>To see what fails if one more node goes down, run this on any node, and paste the whole output:</p>
         <p><code>nodetool status; nodetool describecluster; nodetool ring; nodetool info</code></p>
         <button type="button" class="example" :disabled="samples.length === 0" @click="pasteExample">
           Try an example
         </button>
       </template>
+      <template v-else-if="result?.problem">
+        <h2>Nothing was checked</h2>
+        <p>{{ result.problem.replaceAll('`', '') }}</p>
+      </template>
       <template v-else-if="result">
-        <h2 v-if="result.check.findings.length === 0 && result.check.coverage.complete">No problems found</h2>
-        <h2 v-else>{{ pluralize(result.check.findings.length, 'finding') }}</h2>
+        <h2 v-if="findings.length > 0">{{ pluralize(findings.length, 'finding') }}</h2>
+        <h2 v-else>{{ result.check.coverage.complete && unread.length === 0 ? 'No problems found' : 'The check is incomplete' }}</h2>
         <p class="quiet">{{ pluralize(result.check.summary.files, 'file') }}, {{ pluralize(result.check.summary.nodes, 'node') }}, {{ pluralize(result.check.summary.clusters, 'cluster') }}</p>
         <ol>
           <li v-for="finding in findings" :key="finding.id" :class="finding.severity">
@@ -279,7 +331,7 @@ onUnmounted(() => {
           </li>
         </ol>
       </template>
-      <p v-else class="quiet">Checking the files…</p>
+      <p v-else-if="!errorMessage" class="quiet">Checking the files…</p>
       <p v-for="({ file, reason }, index) in result?.check.coverage.notAnalyzed" :key="index" class="quiet">
         Not analyzed in {{ file }}: {{ reason }}
       </p>
@@ -307,7 +359,7 @@ h1 { font-size: 1.3rem; font-weight: 600; }
 h2 { font-size: 1rem; font-weight: 600; margin: 0.75rem 0 0.25rem; }
 header p, .quiet { color: var(--vp-c-text-2); font-size: 0.85rem; }
 header [role="alert"] { color: var(--vp-c-danger-1); }
-select, .sketch { max-width: 80%; appearance: auto; border: 1px solid var(--vp-c-border); border-radius: 4px; padding: 0.15rem 0.4rem; margin-left: 0.3rem; background: var(--vp-c-bg); color: var(--vp-c-text-1); }
+select, .sketch { max-width: min(60vw, 26rem); appearance: auto; border: 1px solid var(--vp-c-border); border-radius: 4px; padding: 0.15rem 0.4rem; margin-left: 0.3rem; background: var(--vp-c-bg); color: var(--vp-c-text-1); }
 .own span { text-decoration: underline; cursor: pointer; }
 .own input { position: absolute; width: 1px; height: 1px; opacity: 0; }
 .own:focus-within span { outline: 2px solid var(--vp-c-brand-1); }
@@ -316,6 +368,10 @@ select, .sketch { max-width: 80%; appearance: auto; border: 1px solid var(--vp-c
 .editor { grid-area: editor; }
 iframe { grid-area: panel; }
 section { grid-area: findings; overflow: auto; }
+/* Most answers come sooner, and the list would flicker. */
+section[aria-busy="true"] { filter: grayscale(1); opacity: 0.6; transition: filter 0s 0.2s, opacity 0s 0.2s; }
+header select { width: 26rem; text-overflow: ellipsis; }
+header label { max-width: 100%; white-space: nowrap; }
 li { border-left: 3px solid var(--vp-c-text-3); padding: 0.1rem 0 0.1rem 0.7rem; margin: 0.8rem 0; font-size: 0.9rem; }
 li.error { border-color: var(--vp-c-danger-1); }
 li.warning { border-color: var(--vp-c-warning-1); }

@@ -22,7 +22,7 @@ interface Range {
 export interface CodeEditor {
   open(file: { readonly path: string; readonly text: string }, label: string): void
   mark(findings: readonly { readonly range: Range; readonly severity: string; readonly headline: string }[]): void
-  select(range: Range): void
+  select(range: Range, takesFocus: boolean): void
   destroy(): void
 }
 
@@ -63,9 +63,13 @@ export function createCodeEditor(parent: HTMLElement, onEdit: (text: string) => 
       }))
       view.dispatch(setDiagnostics(view.state, diagnostics))
     },
-    select({ start, end }) {
-      view.dispatch({ selection: { anchor: toOffset(start), head: toOffset(end) }, scrollIntoView: true })
-      view.focus()
+    select({ start, end }, takesFocus) {
+      const [anchor, head] = [toOffset(start), toOffset(end)]
+      view.dispatch({ selection: { anchor, head }, scrollIntoView: takesFocus })
+
+      // On a small screen, scrolling into view would move the whole page.
+      if (takesFocus) view.focus()
+      else view.scrollDOM.scrollTop = view.lineBlockAt(anchor).top - view.scrollDOM.clientHeight / 2
     },
     destroy: () => view.destroy(),
   }

@@ -69,6 +69,19 @@ export function recognizeError(text: string): ErrorReading | undefined {
   return reading.source === 'none' ? undefined : reading
 }
 
+/** A line of JVM options, of cassandra-env.sh or of logback.xml. */
+const settingLinePattern = /^(?:-XX:[^\s,]{1,999}\r?$|[ \t]{0,8}(?:JVM_OPTS=|<configuration\b))/m
+
+/**
+ * Checks whether a text that nobody has called a log is one. A configuration file names errors too, in its comments and
+ * its options. Only the JVM's report of a crash has its error behind `#`.
+ */
+export function looksLikeError(text: string): boolean {
+  if (/^# (?:A fatal error has been detected|There is insufficient memory)/m.test(text))
+    return recognizeError(text) !== undefined
+  return !settingLinePattern.test(text) && recognizeError(text.replace(/^[ \t]{0,99}#.*/gm, '')) !== undefined
+}
+
 /** Explains the last fatal entry of a text by its innermost cause. */
 export const readError = (text: string): ErrorReading => readLogError(readLog(text))
 
