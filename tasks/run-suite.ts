@@ -28,6 +28,7 @@ export const suitesByScript: Readonly<Record<string, Suites>> = {
     installation: [...machineTests, 'installation'],
     neovim: [...machineTests, 'neovim'],
     'ordinary-user': [...machineTests, 'ordinary-user'],
+    pages: [...machineTests, 'pages'],
     site: ['test/e2e/site.mjs'],
     wine: [...machineTests, 'wine'],
   },

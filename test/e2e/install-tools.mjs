@@ -16,8 +16,7 @@ const minutes = 60_000
 export function installTools(cache) {
   const tools = join(cache, 'tools')
   mkdirSync(tools, { recursive: true })
-  const chromium = findChromium() ?? installWithApt(cache, ['chromium'], findChromium)
-  if (!chromium) throw new Error('no Chromium: install one, or name it in FORETELL_CHROMIUM')
+  const chromium = installChromium(cache)
   const modules = join(tools, 'node_modules')
   const vscode = join(modules, 'code-server/lib/vscode')
   const found = {
@@ -47,6 +46,12 @@ export function installTools(cache) {
   step(`of them compiled here: ${compiled.join(', ')}`, vscode, ['rebuild', ...compiled], 5 * minutes)
   writeFileSync(done, wanted)
   return found
+}
+
+export function installChromium(cache) {
+  const chromium = findChromium() ?? installWithApt(cache, ['chromium'], findChromium)
+  if (!chromium) throw new Error('no Chromium: install one, or name it in FORETELL_CHROMIUM')
+  return chromium
 }
 
 function withNode(tools) {
