@@ -7,7 +7,6 @@ import type { WhatIfScorecard } from '../../server/src/core/reports/what-if/what
 import { useArrowKeys } from './parts/arrow-keys.ts'
 import { joinClasses } from './parts/basics.tsx'
 import { Sign, toneBySign } from './parts/icons.tsx'
-import { estimateTextWidth } from './parts/text-width.ts'
 import { isLeftOver } from './result-selection.ts'
 import { useView } from './view.ts'
 
@@ -19,7 +18,7 @@ const nameAction = (kind: FailureKind): string => `${kind === 'link' || kind ===
 
 /** In pixels, for the wide form. */
 const estimateWidth = ({ kind, status, condition }: Row): number =>
-  54 + estimateTextWidth(`${nameAction(kind)}${status}${condition?.long ?? ''}`, 13)
+  66 + 6.3 * `${nameAction(kind)}${status}${condition?.long ?? ''}`.length
 
 const withdrawTick = (row: Row): Row =>
   row.status === 'OK' ? { ...row, status: 'UNKNOWN', says: `Previous result: ${row.says}` } : row

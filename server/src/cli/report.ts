@@ -126,7 +126,7 @@ const buildReportStanding = (snapshot: Snapshot, page: ResilienceTextReportData,
 
 type Comparison = ReturnType<typeof compareDirectoryWithBase>
 
-/** Two zeros must not read as an all-clear, so what was not analyzed and the result of a comparison stand beside them. */
+/** Two zeros must not read as an all-clear, so gaps in the check and the result of a comparison stand beside them. */
 function renderHeader(
   title: string,
   { summary, coverage }: CheckReport,

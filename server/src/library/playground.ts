@@ -90,7 +90,7 @@ function findUnnamedText([file, other]: readonly File[], named: Snapshot): File 
   return file && !other && (file.path === pastedFileName || isEmpty(named)) ? file : undefined
 }
 
-/** The text is recognized as for `foretell check -`. Messages call output "the pasted text" if it has exactly that name. */
+/** Recognizes a text as `foretell check -` does. Messages call output "the pasted text" under exactly that name. */
 function detectPath({ text }: File): string | undefined {
   const path = detectPathByContent(text)
   return path?.endsWith('.txt') ? pastedFileName : path?.replace(stdinName, pastedFileName)

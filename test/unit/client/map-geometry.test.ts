@@ -158,6 +158,16 @@ describe('the layout', () => {
     expect(chooseLayout(named, width, width < 720)).toMatchObject({ arrangement, columns })
   })
 
+  test('stays while a stepper adds nodes', () => {
+    const arrange = (perRack: number) => {
+      const map = createMap({ sites: 3, perRack })
+      const size = { nodes: perRack, racks: 1, minNodes: 1, source: 'counted' } as const
+      const sites = map.sites.map(site => ({ ...site, size, racks: [{ ...site.racks[0]!, name: 'us-east-1a' }] }))
+      return chooseLayout({ ...map, sites }, 800, false).arrangement
+    }
+    expect([1, 3, 19].map(arrange)).toEqual(['row', 'row', 'row'])
+  })
+
   test('leaves a cell blank if no label fits', () => {
     const nodes = ['a'.repeat(40), 'db2'].map(createNode)
     const map = { ...createMap({}), sites: [{ name: 'dc1', gateways: [], racks: [{ name: 'r1', nodes }] }] }

@@ -8,15 +8,15 @@ type Labels = readonly string[]
 /** Longer names make a headline wrap. */
 const maxLengthInSentence = 16
 
-/** Returns the fullest labels of at most `maxLength` characters, by name. If none are that short, it takes the shortest. */
+/** Returns the fullest labels of at most `maxLength` characters, or else the shortest ones, by name. */
 export function abbreviateNodeNames(names: Labels, maxLength: number): ReadonlyMap<string, string> {
   const forms = listForms(names)
   return chooseLabels(names, [...forms.filter(labels => readAsNames(labels, names)), forms.at(-1)!], maxLength)
 }
 
 /**
- * Returns labels that can stand in a sentence or a list. There, "With 12 down" would read as a count, and "With r1 down"
- * as the rack of pod `shop-r1-sts-0`.
+ * Returns labels that can stand in a sentence or a list. There, "With 12 down" would read as a count, and "With r1
+ * down" as the rack of pod `shop-r1-sts-0`.
  */
 export function shortenHostNames(names: Labels): ReadonlyMap<string, string> {
   const keepsSuffix = dropDomains(names).every(host => /\d$/.test(host))
