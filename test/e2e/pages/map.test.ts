@@ -12,6 +12,7 @@ import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.t
 import { listMapNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { askWhatIf } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
 import { analyzeFiles } from '../../support/gateway-networks.ts'
+import { isFullSize } from '../../support/test-size.ts'
 import { assets, openBrowserPage, pictures } from './browser-page.ts'
 import { type DrawnCard, listTextFaults, readCards } from './inspect-page.ts'
 import { type ClusterShape, nameStyles, writeNamedCluster } from './named-clusters.ts'
@@ -19,11 +20,16 @@ import { type ClusterShape, nameStyles, writeNamedCluster } from './named-cluste
 const page = await openBrowserPage()
 const seed = Number(process.env.SEED ?? 1)
 
-const shapes = [3, 8, 40, 200].flatMap(nodes =>
-  [1, 2, 3, 4, 5, 6]
-    .filter(datacenters => datacenters <= nodes)
-    .flatMap(datacenters => Object.keys(nameStyles).map(style => ({ nodes, datacenters, style }) as ClusterShape)),
-)
+/** The kinds of names take turns. With `TEST_SIZE=full`, each cluster is drawn with all of them. */
+const styles = Object.keys(nameStyles) as readonly ClusterShape['style'][]
+const shapes = [3, 8, 40, 200]
+  .flatMap(nodes => [1, 2, 3, 4, 5, 6].flatMap(datacenters => (datacenters > nodes ? [] : { nodes, datacenters })))
+  .flatMap((shape, index) =>
+    (isFullSize ? styles : [styles[(index + seed) % styles.length]!]).map(style => ({
+      ...shape,
+      style,
+    })),
+  )
 
 /** Stands in for VS Code, and shows the answer. */
 async function show(message: MessageToWhatIfPage): Promise<void> {
