@@ -152,7 +152,7 @@ await step(
     await open('/playground')
     await panel.locator('.tunnel-mark.broken').waitFor()
     await page.locator('.playground section li.error:first-child').waitFor()
-    await page.locator('.cm-line:has(.cm-lintRange-error)', { hasText: '[Interface]' }).waitFor()
+    await page.locator('.cm-line:has(.cm-lintRange-error)', { hasText: 'PublicKey' }).waitFor()
     if (samples.some(({ title }) => title.endsWith('undefined'))) throw new Error('a sample has no description')
 
     await page.getByLabel('Sample').selectOption('lost-quorum')
@@ -207,6 +207,9 @@ const misspelled = 'cluster_name: shop\nnum_tokens: 16\nconcurent_reads: 64\n'
 const misspelling = page.locator('.playground section li.error', { hasText: 'concurent_reads' })
 
 await step('a pasted file is checked, and survives a link and Back without being stored', async () => {
+  // In a wider window, VitePress's outline throws if its page is left within 100 ms of a scroll.
+  const viewport = page.viewportSize()
+  await page.setViewportSize({ ...viewport, width: 900 })
   await open('/playground')
   await page.locator('.playground section[data-sample]').waitFor()
   await page.getByLabel('Sample').selectOption('paste')
@@ -217,6 +220,7 @@ await step('a pasted file is checked, and survives a link and Back without being
   await misspelling.waitFor()
   await page.locator('.cm-content', { hasText: 'concurent_reads' }).waitFor()
   await page.screenshot({ path: join(pictures, 'playground-yaml.png') })
+  await page.setViewportSize(viewport)
   const stored = await page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]))
   if (stored.includes('concurent')) throw new Error('the text is stored')
 })

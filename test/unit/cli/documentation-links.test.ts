@@ -43,7 +43,7 @@ test.each([
 test('without a repository, no output has a web address', async () => {
   setRepository('')
   const outputs = await collectOutputs()
-  expect(JSON.stringify(outputs)).not.toMatch(/https?:\/\/|href=|helpUri|informationUri/)
+  expect(JSON.stringify(outputs)).not.toMatch(/https?:\/\/|href=(?!\\"#)|helpUri|informationUri/)
   expect(outputs.json.docs).toBe(pagePath)
   expect(outputs.sarif.rules[0].help.markdown).toContain('## How to fix')
   for (const text of [outputs.sarif.rules[0].help.text, outputs.markdown, outputs.report])
