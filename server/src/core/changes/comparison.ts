@@ -38,7 +38,7 @@ import { reviewClusterUpgrade, reviewScriptUpgrades, type SchemaUpgrade } from '
 
 export interface KeyspaceMatch extends MatchResult<Keyspace> {
   /** Those that get another replication from a script that drops them first. No data moves, so they are no `pairs`. */
-  readonly recreated?: readonly BeforeAfter<Keyspace>[]
+  readonly recreated: readonly BeforeAfter<Keyspace>[]
 }
 
 /** The edits of schemas and operator resources. They matter even where no cluster exists in both revisions. */

@@ -10,9 +10,7 @@ import { giveOnlyEdit } from './first-start/undeployed-findings.ts'
 import { stateHarms } from './fix-harms/state-harms.ts'
 
 export function markNewKeyspaces(added: readonly Finding[], comparison: ModelComparison): readonly Finding[] {
-  const recreated = listEdits(comparison).flatMap(
-    ({ keyspaces }) => keyspaces.recreated?.map(({ after }) => after) ?? [],
-  )
+  const recreated = listEdits(comparison).flatMap(({ keyspaces }) => keyspaces.recreated.map(({ after }) => after))
   const statements = [...listCreatedKeyspaces(comparison), ...recreated]
     .flatMap(keyspace => keyspace.statements)
     .map(({ statement }) => resolveOrigin(statement.span))

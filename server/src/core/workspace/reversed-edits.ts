@@ -6,7 +6,7 @@
 import { lazy } from '../cache/memoize.ts'
 import { formatKeyspaceReplication, listAnyFactorChanges } from '../changes/changed-factors.ts'
 import type { ChangedCluster, ClusterEdit, ModelComparison } from '../changes/comparison.ts'
-import { listClusterChanges, listRevisionChanges } from '../changes/list-changes.ts'
+import { listChangesByCluster, listClusterChanges } from '../changes/list-changes.ts'
 import type { BeforeAfter } from '../changes/match-by-keys.ts'
 import { isRegression, listResilienceChanges } from '../changes/resilience-changes.ts'
 import { groupBy } from '../collections/group-by.ts'
@@ -200,7 +200,7 @@ function restoreSettings(
   const values = valuesByProcedure[procedure]
   if (!values) return []
 
-  const changes = change ? listClusterChanges(change) : listRevisionChanges(comparison)
+  const changes = change ? listClusterChanges(change) : listChangesByCluster(comparison).flatMap(part => part.changes)
   const lines = changes
     .filter(({ kind, key, before }) => kind === 'setting' && before !== undefined && values[key] === before)
     .map(({ key, before }) => {

@@ -93,14 +93,13 @@ export function listDifferences(from: Snapshot, to: Snapshot, { cluster }: Edit)
 export function splitChanges<Change extends RevisionChange>(
   { cluster, changes }: ClusterChanges<Change>,
   getFormerName: (name: string) => string = name => name,
-): readonly Difference<Change>[] {
-  return [...changes, ...(cluster ? (listMarkChanges(cluster) as readonly unknown[] as Change[]) : [])].flatMap(
-    change =>
-      listParts(change, cluster).map(({ unit: { kind, name: own }, ...part }) => {
-        const name = kind === 'node' || kind === 'tunnel' ? getFormerName(own) : own
-        const unitId = `${kind} ${name}`
-        return { ...part, change, unit: { kind, name }, unitId, id: `${unitId} ${part.topic}` }
-      }),
+): readonly Difference<Change | ReviewedChange>[] {
+  return [...changes, ...(cluster ? listMarkChanges(cluster) : [])].flatMap(change =>
+    listParts(change, cluster).map(({ unit: { kind, name: own }, ...part }) => {
+      const name = kind === 'node' || kind === 'tunnel' ? getFormerName(own) : own
+      const unitId = `${kind} ${name}`
+      return { ...part, change, unit: { kind, name }, unitId, id: `${unitId} ${part.topic}` }
+    }),
   )
 }
 

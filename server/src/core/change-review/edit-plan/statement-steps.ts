@@ -3,8 +3,9 @@
  * after what its queries need, and before what the running release still uses.
  */
 
+import { listEdits, type ModelComparison } from '../../changes/comparison.ts'
 import { describeSchemaObject, formatAlterKeyword } from '../../changes/schema/list-schema-changes.ts'
-import { getReleaseOrder, type ReleaseConflict } from '../../changes/schema/release-order.ts'
+import { getReleaseOrder, isOnNewTable, type ReleaseConflict } from '../../changes/schema/release-order.ts'
 import type { SchemaChange } from '../../changes/schema/schema-change.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
@@ -28,10 +29,12 @@ import type { Edit, TypedDifference } from './differences.ts'
 import { formatEdits, getPath } from './edit-names.ts'
 import { createPlainStep, type OrderedStep } from './ordered-step.ts'
 
-/** What is run at once: a new migration, or the edited statements of any other script. */
+/** What is run at once: a new migration, a script that starts afresh, or the edited statements of any other script. */
 interface Script {
   readonly path: string
   readonly isMigration: boolean
+  /** It drops a keyspace, and creates it again with another replication. */
+  readonly startsAfresh: boolean
   readonly differences: readonly TypedDifference[]
 }
 
@@ -58,8 +61,9 @@ export function listStatementSteps(
   const isPossible = first < 0 || needed.slice(first).every(({ length }) => length === 0)
 
   const cut = first >= 0 && isPossible ? first : scripts.length
+  const context = { findings: added, comparison: edit.comparison, surface }
   const toSteps = (some: readonly Script[]) =>
-    some.length > 0 ? [createStatementStep(some, isPossible ? [] : breaking.flat(), added, surface)] : []
+    some.length > 0 ? [createStatementStep(some, isPossible ? [] : breaking.flat(), context)] : []
   const hasRelease = clients.length > 0 || first >= 0 || order.editedPaths.length > 0
   return {
     steps: [
@@ -80,7 +84,7 @@ function describeUse({ change, uses }: ReleaseConflict): string {
 }
 
 /** A new migration between two others runs too, also if it has nothing that Foretell compares. */
-function listScripts({ base, edited }: Edit, differences: readonly TypedDifference[]): readonly Script[] {
+function listScripts({ base, edited, comparison }: Edit, differences: readonly TypedDifference[]): readonly Script[] {
   const isMigration = (path: string) =>
     isNumberedScript(path) && !base.parsed.has(path) && edited.parsed.get(path)?.kind === 'cql'
   const byPath = groupBy(differences, getPath)
@@ -90,11 +94,16 @@ function listScripts({ base, edited }: Edit, differences: readonly TypedDifferen
       sequences.size > 0 && isMigration(path) && sequences.has(getSequence(path)) && countRollbackWords(path) === 0,
   )
 
+  const recreated = listEdits(comparison).flatMap(({ keyspaces }) =>
+    keyspaces.recreated.map(({ after }) => after.nameSpan),
+  )
+
   return unique([...byPath.keys(), ...siblings])
     .toSorted(compareScriptPaths)
     .map(path => ({
       path,
       isMigration: isMigration(path),
+      startsAfresh: recreated.some(span => getOriginPath(span) === path),
       differences: (byPath.get(path) ?? []).toSorted((a, b) => a.change.span.start - b.change.span.start),
     }))
 }
@@ -111,31 +120,42 @@ export const rulesAnsweredByStatements: ReadonlySet<string> = new Set([
   'change/schema-edit-ignored',
 ])
 
+interface StatementContext {
+  /** Those that the edit brings. */
+  readonly findings: readonly Finding[]
+  readonly comparison: ModelComparison
+  readonly surface: Surface
+}
+
 function createStatementStep(
   scripts: readonly Script[],
   conflicts: readonly ReleaseConflict[],
-  findings: readonly Finding[],
-  surface: Surface,
+  { findings, comparison, surface }: StatementContext,
 ): OrderedStep {
   const changes = listChanges(scripts)
-  const destructive = changes.filter(
-    ({ takesEffect, schemaChange }) => takesEffect === 'loses-data' || isRemovedColumn(schemaChange),
-  )
+  const deletesData =
+    scripts.some(({ startsAfresh }) => startsAfresh) ||
+    changes.some(({ takesEffect, schemaChange }) => takesEffect === 'loses-data' || isRemovedColumn(schemaChange))
   const preconditions: readonly PlanPrecondition[] = [
     ...conflicts.slice(0, 1).map(conflict => ({
       description: `No order works for both releases, because ${describeUse(conflict)}. Move that statement to a later release.`,
       isMet: false,
     })),
     ...listPreparations(changes, findings, surface),
-    ...(destructive.length > 0 ? [{ description: 'You have a backup of the data that these statements delete.' }] : []),
+    ...(deletesData ? [{ description: 'You have a backup of the data that these statements delete.' }] : []),
   ]
 
   const runs = scripts.flatMap(buildRunActions)
-  const last = { ...runs.at(-1)!, verify: schemaAgreementCheck, isIrreversible: destructive.length > 0 }
+  const last = { ...runs.at(-1)!, verify: schemaAgreementCheck, isIrreversible: deletesData }
   const noun = scripts.length > 1 ? 'migrations' : 'migration'
   const title = scripts.every(({ isMigration }) => isMigration) ? `Run the ${noun}` : 'Change the schema'
   return createPlainStep(
-    { title, purpose: 'statements', preconditions, actions: [...runs.with(-1, last), ...listWaits(scripts)] },
+    {
+      title,
+      purpose: 'statements',
+      preconditions,
+      actions: [...runs.with(-1, last), ...listWaits(scripts, comparison)],
+    },
     scripts.flatMap(({ differences }) => differences),
   )
 }
@@ -172,7 +192,7 @@ function listPreparations(
 
 const maxDescribed = 4
 
-function buildRunActions({ path, isMigration, differences }: Script): readonly PlanStepAction[] {
+function buildRunActions({ path, isMigration, startsAfresh, differences }: Script): readonly PlanStepAction[] {
   const changes = unique(differences.map(({ change }) => change))
   const describe = (some: readonly ReviewedChange[]) => {
     const omitted = some.length - maxDescribed
@@ -181,7 +201,8 @@ function buildRunActions({ path, isMigration, differences }: Script): readonly P
       omitted > 0 && msg`It has ${omitted} more [change|changes].`,
     )
   }
-  if (isMigration) return [{ kind: 'do', instruction: joinSentences(`Run ${path}.`, describe(changes)) }]
+  if (isMigration || startsAfresh)
+    return [{ kind: 'do', instruction: joinSentences(`Run ${path}.`, describe(changes)) }]
 
   // Statements that follow each other share a line.
   const alters = changes.map(({ schemaChange }) => formatAlter(schemaChange))
@@ -224,8 +245,10 @@ function formatAlter(change: SchemaChange | undefined): string | undefined {
 }
 
 /** A query fails until every node has built its index, and a view lacks rows until then. */
-function listWaits(scripts: readonly Script[]): readonly PlanStepAction[] {
-  const created = listSchemaChanges(scripts).filter(({ action }) => action === 'created')
+function listWaits(scripts: readonly Script[], comparison: ModelComparison): readonly PlanStepAction[] {
+  const hasNoRows = (change: SchemaChange) =>
+    change.operation.objectKind === 'index' && listEdits(comparison).some(edit => isOnNewTable(change, edit))
+  const created = listSchemaChanges(scripts).filter(change => change.action === 'created' && !hasNoRows(change))
   const listNames = (kind: string) =>
     created.flatMap(({ operation, name }) => (operation.objectKind === kind ? code(name) : []))
   const [indexes, views] = [listNames('index'), listNames('view')]

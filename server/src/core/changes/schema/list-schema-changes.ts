@@ -20,7 +20,7 @@ export function listSchemaChanges(edit: ClusterEdit): readonly RevisionChange[] 
   const keyspaceChanges = [
     ...keyspaces.pairs.flatMap(diffReplication),
     ...keyspaces.added.map(keyspace => createKeyspaceChange('keyspace-added', keyspace)),
-    ...(keyspaces.recreated ?? []).map(createRecreation),
+    ...keyspaces.recreated.map(createRecreation),
     ...listUndefinedKeyspaces(edit).map(keyspace => createKeyspaceChange('keyspace-removed', keyspace)),
   ].filter(change => !isRejectedKeyspace(change))
   const listed = new Set(keyspaceChanges.map(({ key }) => key))
