@@ -158,7 +158,7 @@ export const settingNeeds: Readonly<Record<string, SettingNeed>> = {
   hinted_handoff_throttle: since('3.11', { set: 'sethintedhandoffthrottlekb', unit: kibibyte }),
   max_hint_window: since('4.0', command('maxhintwindow')),
   seed_provider: {
-    before: ['any', 'Each new seed has joined and is up (UN).'],
+    before: ['any', 'Each seed has joined and is up (UN).'],
     ...since('4.0', { set: 'reloadseeds', get: 'getseeds' }),
   },
 

@@ -4,10 +4,11 @@ import { memoize } from '../cache/memoize.ts'
 import { getSettingNeed } from '../catalog/setting-needs.ts'
 import type { ChangeEffect, RevisionChange } from '../changes/change.ts'
 import type { ChangeAction } from '../changes/change-action.ts'
-import type { ModelComparison } from '../changes/comparison.ts'
+import { listEdits, type ModelComparison } from '../changes/comparison.ts'
 import { listChangesByCluster } from '../changes/list-changes.ts'
 import { isMeshChange } from '../changes/mesh-changes.ts'
-import { formatAlterKeyword } from '../changes/schema/list-schema-changes.ts'
+import { canAlter, describeSchemaAttribute, formatAlterKeyword } from '../changes/schema/list-schema-changes.ts'
+import type { SchemaChange } from '../changes/schema/schema-change.ts'
 import { getJavaOptionAction, getSettingAction } from '../changes/setting-actions.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { code, joinSentences } from '../format/message-template.ts'
@@ -26,11 +27,12 @@ export const getActionLookup: (comparison: ModelComparison) => ActionLookup = me
   const pairs = new Map(
     [...comparison.clusters.flatMap(({ nodes }) => nodes), ...comparison.templates].map(pair => [pair.after, pair]),
   )
+  const findObstacle = createObstacleLookup(comparison)
   const getOwn: ActionLookup = (change, node) => {
     const pair = node && pairs.get(node)
     return change.kind === 'setting' && pair && getSettingNeed(change.key).kind !== 'saved'
       ? getSettingAction(pair, change.key)
-      : getUsualAction(change)
+      : ((change.schemaChange && findObstacle(change.schemaChange)) ?? getUsualAction(change))
   }
 
   const claims = new Map<RevisionChange, ReturnType<typeof listCandidateProcedures>>()
@@ -61,6 +63,28 @@ export const getActionLookup: (comparison: ModelComparison) => ActionLookup = me
 })
 
 const noProcedure = (why: string): ChangeAction => ({ kind: 'manual', why })
+
+/** If no ALTER makes one edit of a CREATE, those of its other edits would lead to a table that the files do not have. */
+function createObstacleLookup(comparison: ModelComparison): (change: SchemaChange) => ChangeAction | undefined {
+  const edited = listEdits(comparison)
+    .flatMap(({ schemaChanges }) => schemaChanges)
+    .filter(({ skippedBecause, isNewObject }) => skippedBecause === 'create' && !isNewObject)
+  const obstacles = new Map(
+    edited.flatMap(change => {
+      const why = describeObstacle(change)
+      return why === undefined ? [] : [[change.operation, noProcedure(why)]]
+    }),
+  )
+  return ({ operation }) => obstacles.get(operation)
+}
+
+function describeObstacle(change: SchemaChange): string | undefined {
+  if (change.action !== 'changed' || change.operation.objectKind === 'keyspace') return undefined
+  if (!canAlter(change)) return `No ALTER changes ${describeSchemaAttribute(change)}.`
+  return change.obstacle?.kind === 'dependent'
+    ? `An ALTER works only after ${change.obstacle.object} is dropped.`
+    : undefined
+}
 
 /** The action of anything but a setting, unless a procedure claims it. */
 function getUsualAction(change: RevisionChange): ChangeAction {

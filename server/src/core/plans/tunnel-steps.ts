@@ -203,7 +203,7 @@ function createRestartStep(deploy: string, interfaces: readonly MeshInterface[])
     text: `${deploy} A reload is not enough, so run ${commands}${turns}, which interrupts its tunnels.`,
     actions: [...byCommand].map(([command, group]) => ({
       kind: 'run',
-      on: `${formatHosts(group)}${turns && ', one at a time'}`,
+      on: `${formatHosts(group)}${group.length > 1 ? ', one at a time' : ''}`,
       command,
       verify: 'This interrupts the tunnels of the host. Continue only when it reaches each peer again.',
       undo: 'Restore the previous WireGuard files, and restart the interfaces in the same way.',

@@ -86,7 +86,7 @@ function nameNodes({ cluster }: Edit, differences: readonly TypedDifference[], a
   const nodes = unique(differences.flatMap(({ node }) => node ?? []))
   const own = nodes.filter(node => cluster?.after.nodes.includes(node))
   if (own.length === 0) return `${all} that has these files`
-  return own.length < cluster!.nodes.length ? formatNodes(own) : all
+  return own.length === 1 || own.length < cluster!.nodes.length ? formatNodes(own) : all
 }
 
 const listRestartActions = (differences: readonly TypedDifference[]): readonly RestartAction[] =>
