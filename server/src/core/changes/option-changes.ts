@@ -9,6 +9,7 @@ import { formatBytes } from '../format/text-format.ts'
 import { getHeap } from '../model/node/heap.ts'
 import { getJvmFacts, parseJvmSize, redactJvmFlag } from '../model/node/jvm-facts.ts'
 import type { Node } from '../model/node/node.ts'
+import { findYoungGeneration } from '../model/node/young-generation.ts'
 import { containsSecret, redactLine } from '../source/redact-secrets.ts'
 import type { Span } from '../source/span.ts'
 import type { RevisionChange } from './change.ts'
@@ -70,13 +71,19 @@ const collectJvmOptions = memoize((node: Node): ReadonlyMap<string, OptionValue>
     const key = java === undefined ? redactJvmFlag(name) : `${redactJvmFlag(name)} (Java ${java})`
     options.set(key, { normalized, display: redactJvmFlag(text) === text ? value : undefined, span })
   }
-  // MAX_HEAP_SIZE sets the same flag.
+
+  // MAX_HEAP_SIZE and HEAP_NEWSIZE set the same flags.
   if (maxBytes.kind === 'known' && maxBytes.span)
     options.set('-Xmx', {
       normalized: String(maxBytes.value),
       display: formatBytes(maxBytes.value),
       span: maxBytes.span,
     })
+
+  const young = findYoungGeneration(node)
+  const youngBytes = parseJvmSize(young?.value ?? '')
+  if (young && !young.flag && youngBytes)
+    options.set('-Xmn', { normalized: String(youngBytes), display: formatBytes(youngBytes), span: young.span })
   return options
 })
 

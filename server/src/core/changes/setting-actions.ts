@@ -61,8 +61,8 @@ export function getSettingAction(pair: BeforeAfter<Node>, name: string, { restar
   return command ? { kind: 'command', command, before: action.before } : action
 }
 
-/** A container restarts when it is deployed. */
-const isContainer = (node: Node): boolean => node.deployed?.container !== undefined || isOperatorManaged(node)
+/** A container restarts when it is deployed, also by a playbook or a script. */
+const runsInContainer = (node: Node): boolean => node.deployed?.container !== undefined || isOperatorManaged(node)
 
 function findCommand(node: Node, name: string, values: BeforeAfter<Fact<unknown>>): NodeCommand | undefined {
   const format = (fact: Fact<unknown>): string | undefined => {
@@ -73,7 +73,7 @@ function findCommand(node: Node, name: string, values: BeforeAfter<Fact<unknown>
     return others.every(other => other === first) ? first : undefined
   }
 
-  const run = isContainer(node) ? undefined : format(values.after)
+  const run = runsInContainer(node) ? undefined : format(values.after)
   const getter = findLiveCommand(node.version.series, name)?.get
   return run === undefined ? undefined : { run, check: getter && `nodetool ${getter}`, undo: format(values.before) }
 }
@@ -111,7 +111,7 @@ function getDirectoryAction(pair: BeforeAfter<Node>, name: string): ChangeAction
   if (isFirst || leadsToSameFiles(pair, name) || (from && to && left.length === 0)) return { kind: 'restart' }
 
   // A drain empties the commit log.
-  if (isContainer(pair.after))
+  if (runsInContainer(pair.after))
     return name === 'commitlog_directory' && !findStorageChange(pair)
       ? { kind: 'restart' }
       : { kind: 'manual', why: 'The container does not find the files that it leaves in the old directory.' }

@@ -206,7 +206,8 @@ function buildResultLines(plan: PrintablePlan, index: number, isVerbose: boolean
 function buildFindingLines({ steps, surface, progress }: PrintablePlan, index: number): readonly PlanLine[] {
   const findResolvingStep = (id: string) => {
     const laterIndex = steps.findIndex(
-      ({ result }, i) => i > index && !result.findings.some(finding => finding.id === id),
+      ({ result, after }, i) =>
+        i > index && ![...result.findings, ...(after?.snapshot.findings ?? [])].some(finding => finding.id === id),
     )
     return laterIndex < 0 ? undefined : laterIndex + 1
   }

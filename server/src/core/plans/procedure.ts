@@ -62,7 +62,7 @@ export interface PlanPrecondition<W extends Wording = string> {
   readonly query?: string
   /**
    * - `prediction`: clients are served while the step has nodes down.
-   * - `paused-repairs` and `manual-rollout`: a temporary state that the last step must end.
+   * - `paused-repairs` and `manual-rollout`: a temporary state that the plan must end.
    * - `new-host`: about a host or its files, which an operator provides by itself.
    * - `low-disk-space`: a forecast that the summary warns about.
    * - `read-level`: an assumption about the level at which clients read today.

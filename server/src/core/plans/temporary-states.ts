@@ -45,10 +45,12 @@ const restoreRolloutAction: PlanStepAction = {
 
 /** Deleted data comes back if repairs stay paused, and with `OnDelete` no later edit reaches the pods. */
 export function endTemporaryStates(steps: readonly PlannedStep[]): readonly PlannedStep[] {
-  const last = steps.at(-1)
-  const endings = [
-    ...(hasTopic(steps, 'manual-rollout') ? [restoreRolloutAction] : []),
-    ...(hasTopic(steps, 'paused-repairs') ? [resumeRepairsAction] : []),
-  ]
-  return last ? steps.with(-1, { ...last, actions: [...last.actions, ...endings] }) : steps
+  const end = (some: readonly PlannedStep[], index: number, action: PlanStepAction) =>
+    some.with(index, { ...some.at(index)!, actions: [...some.at(index)!.actions, action] })
+
+  // A later restart is a rollout, which `OnDelete` would prevent.
+  const lastManual = steps.findLastIndex(step => hasTopic([step], 'manual-rollout'))
+  const rollsOut = steps.slice(lastManual + 1).some(({ actions }) => listRestartedNodes(actions).length > 0)
+  const restored = lastManual < 0 ? steps : end(steps, rollsOut ? lastManual : -1, restoreRolloutAction)
+  return hasTopic(steps, 'paused-repairs') ? end(restored, -1, resumeRepairsAction) : restored
 }

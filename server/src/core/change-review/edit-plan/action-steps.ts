@@ -10,6 +10,7 @@ import { code, joinSentences } from '../../format/message-template.ts'
 import type { Surface } from '../../format/text.ts'
 import { restartCheck } from '../../plans/action-wording.ts'
 import { schemaAgreementPrecondition, stableRingPrecondition } from '../../plans/cluster-checks.ts'
+import { isPod } from '../../plans/deployed/platform.ts'
 import { generatePlan } from '../../plans/generate-plan.ts'
 import { formatNodes } from '../../plans/name-lists.ts'
 import type { PrintableStep } from '../../plans/plan.ts'
@@ -133,7 +134,12 @@ function planRestart(
   surface: Surface,
 ): OrderedStep | undefined {
   const byNode = groupBy(releases, ({ unit }) => unit.name)
-  const listNodes = ({ cluster }: PlanClusterState) => cluster.nodes.filter(({ name }) => byNode.has(name))
+
+  // A pod that an earlier step has added shares the manifest of the others, and so its old values.
+  const hasPods = releases.some(({ node }) => node && isPod(node))
+  const added = hasPods ? edit.cluster!.added.filter(isPod).map(({ name }) => name) : []
+  const listNodes = ({ cluster }: PlanClusterState) =>
+    cluster.nodes.filter(({ name }) => byNode.has(name) || added.includes(name))
 
   const step: PlanStep = {
     title: formatTitle(edit, releases),
@@ -149,7 +155,7 @@ function planRestart(
       ]
     },
     actions: state =>
-      [...groupBy(listNodes(state), ({ name }) => describeWork(byNode.get(name)!))].flatMap(([work, nodes]) => {
+      [...groupBy(listNodes(state), ({ name }) => describeWork(byNode.get(name) ?? []))].flatMap(([work, nodes]) => {
         const undo = 'Restore the previous files, move the data back, and restart in the same way.'
         const details = work === '' ? {} : { instruction: work, undo }
         const retry = describeFailedStart(state, nodes[0]!.name)

@@ -10,7 +10,7 @@ import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getNodeFilePaths } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
-import { formatSourceLocation, getNodePlatform, isContainer } from '../../plans/deployed/platform.ts'
+import { formatSourceLocation, getNodePlatform, isContainer, isPod } from '../../plans/deployed/platform.ts'
 import type { EditDescription } from '../../plans/edit-description.ts'
 import { formatNames } from '../../plans/name-lists.ts'
 import type { PlannedFileChange, PrintableStep } from '../../plans/plan.ts'
@@ -102,10 +102,16 @@ function describeDeployment(units: readonly Unit[], context: StepContext): reado
       ({ unit, topic, change }) => unit.kind === kind && unit.name === name && topic === wholeUnit && isRemoval(change),
     )
   const targets = units.filter(unit => !isGone(unit))
-  const isShared = edit.cluster?.before.nodes.some(isContainer) === true
-  if (targets.length === 0 && (!isShared || units[0]!.kind === 'tunnel')) return []
 
-  const gapsByUnit = (targets.length > 0 ? targets : units).map(unit => ({ unit, gaps: listGaps(unit, context) }))
+  // Pods share their manifest, and a container is removed from the file of all.
+  const containers = units[0]!.kind === 'node' ? (edit.cluster?.before.nodes.filter(isContainer) ?? []) : []
+  const isWhole = containers.some(node => targets.length === 0 || isPod(node))
+  if (targets.length === 0 && !isWhole) return []
+
+  const gapsByUnit = (targets.length > 0 ? targets : units).map(unit => ({
+    unit,
+    gaps: listGaps(unit, isWhole, context),
+  }))
   const describeGap = createGapWording(
     gapsByUnit.flatMap(({ gaps }) => gaps),
     context,
@@ -115,21 +121,9 @@ function describeDeployment(units: readonly Unit[], context: StepContext): reado
   const noun = units[0]!.kind === 'tunnel' ? 'your WireGuard files' : 'your files'
   return [...groups].map(([exceptions, group]) => {
     const names = group.map(({ unit }) => getPresentName(unit, edit))
-    const place =
-      targets.length === 0 ||
-      (groups.size === 1 &&
-        coversAll(
-          group.map(({ unit }) => unit),
-          edit,
-        ))
-        ? ''
-        : ` to ${formatNames(names)}`
-    const restored = joinValues(
-      listRestored(
-        group.map(({ unit }) => unit),
-        context,
-      ),
-    )
+    const own = group.map(({ unit }) => unit)
+    const place = groups.size === 1 && (isWhole || coversAll(own, edit)) ? '' : ` to ${formatNames(names)}`
+    const restored = joinValues(listRestored(own, context))
     const ending = restored === '' ? '' : ` as they are, ${restored}`
     const state = exceptions === '' ? ending : `, but ${exceptions}`
     return joinSentences(`Deploy ${noun}${place}${state}.`, describeTiming(context))
@@ -155,11 +149,12 @@ function coversAll(units: readonly Unit[], { cluster }: Edit): boolean {
 
 /** A crash would start a node on an empty directory, and a playbook may restart it. */
 function describeTiming({ edit, steps, index }: StepContext): string | undefined {
-  const { origin, releases } = steps[index]!
-  if (releases.map(getOwnAction).some(action => action.kind === 'restart' && action.work !== undefined))
+  const { step, origin, releases } = steps[index]!
+  const usesAnsible = edit.cluster?.before.nodes.some(node => getNodePlatform(node) === 'ansible')
+  const hasWork = releases.map(getOwnAction).some(action => action.kind === 'restart' && action.work !== undefined)
+  if (hasWork || (usesAnsible && listRestartedNodes(step.actions).length > 0))
     return 'Do that for each node only when it has stopped.'
 
-  const usesAnsible = edit.cluster?.before.nodes.some(node => getNodePlatform(node) === 'ansible')
   const isFirst =
     steps.findIndex((_, other) =>
       listTypedUnits(steps, other).some(({ kind }) => kind === 'node' || kind === 'tunnel'),
@@ -169,8 +164,11 @@ function describeTiming({ edit, steps, index }: StepContext): string | undefined
     : undefined
 }
 
-/** Lists where a unit differs from the user's files at a step: its stage, and the edits that must wait. */
-function listGaps(unit: Unit, { edit, steps, index, held }: StepContext): readonly Difference[] {
+/**
+ * Lists where a unit differs from the user's files at a step: its stage, and the edits that must wait. With
+ * `isWhole`, deploying it applies the edits of every other node too.
+ */
+function listGaps(unit: Unit, isWhole: boolean, { steps, index, held }: StepContext): readonly Difference[] {
   const { step, origin } = steps[index]!
   const isHere = (other: Difference) => other.unit.kind === unit.kind && other.unit.name === unit.name
   const adopted = steps
@@ -181,21 +179,20 @@ function listGaps(unit: Unit, { edit, steps, index, held }: StepContext): readon
   )
 
   // A plain setting may be deployed early, unless a restart would then load it.
-  const restarts = listRestartedNodes(step.actions).includes(unit.name)
+  const restarts = isWhole || listRestartedNodes(step.actions).includes(unit.name)
   const mayWait = ({ change: { action, kind } }: TypedDifference) =>
     !restarts &&
     kind !== 'wireguard' &&
     (action.kind === 'command' || (action.kind === 'restart' && action.work === undefined))
   const isPlanned = (other: TypedDifference) => origin?.part.matched.has(other) || origin?.part.unmatched.has(other)
 
-  // Applying a manifest also adds or removes its pods.
-  const hasPods =
-    unit.kind === 'node' &&
-    edit.cluster?.before.nodes.some(node => isContainer(node) && getNodePlatform(node) !== 'compose')
-  const isApplied = (other: TypedDifference) =>
-    other.topic === wholeUnit
-      ? hasPods && other.unit.kind === 'node' && !isHere(other)
-      : isHere(other) && !isPlanned(other)
+  // A restart that goes node by node has begun with the first of them.
+  const begun = new Set(steps.slice(0, index + 1).flatMap(({ releases }) => releases.map(({ topic }) => topic)))
+  const isApplied = (other: TypedDifference) => {
+    const isShared = isWhole && other.unit.kind === 'node' && !isHere(other)
+    if (other.topic === wholeUnit) return isShared
+    return (isHere(other) || (isShared && !begun.has(other.topic))) && !isPlanned(other)
+  }
   return [
     ...staged.filter(({ topic }) => topic !== wholeUnit),
     ...held.filter(other => isApplied(other) && !mayWait(other)),

@@ -40,6 +40,8 @@ export const isManagedByOperator = (cluster: Cluster): boolean => findOperatorNa
 export const isContainer = (node: Node): boolean =>
   ['compose', 'kubernetes', ...Object.keys(operatorNames)].includes(getNodePlatform(node))
 
+export const isPod = (node: Node): boolean => isContainer(node) && getNodePlatform(node) !== 'compose'
+
 /** Returns the name in a node's declaration: its Compose service, its StatefulSet or its datacenter resource. */
 export const getDeclaredName = ({ span, deployed }: Node): string =>
   deployed?.helm?.workload.name.value ?? trimChars(getSpanText(span), `"'`)

@@ -2,8 +2,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import { formatBytes } from '../../format/text-format.ts'
 import { getHeap } from '../../model/node/heap.ts'
 import { parseJvmSize } from '../../model/node/jvm-facts.ts'
-import type { SelectedCollector, SizeSetting } from '../../model/node/jvm-launches.ts'
-import type { Node } from '../../model/node/node.ts'
+import { findYoungGeneration } from '../../model/node/young-generation.ts'
 import { knownValue } from '../../source/fact.ts'
 import { defineRule } from '../rule.ts'
 
@@ -62,22 +61,3 @@ services:
       }
   },
 })
-
-interface YoungGeneration extends SizeSetting {
-  /** Java is known to get the size. */
-  readonly isPassed: boolean
-  /** The shipped collector for which the script passes the variable. */
-  readonly collector: SelectedCollector | undefined
-}
-
-function findYoungGeneration(node: Node): YoungGeneration | undefined {
-  const { launches, collectors } = getHeap(node)
-  const setting = launches.findLast(({ sizes }) => sizes.young?.flag)?.sizes.young ?? launches[0]!.variables.young
-  return (
-    setting && {
-      ...setting,
-      isPassed: setting.flag !== undefined || launches.every(({ sizes }) => sizes.young),
-      collector: setting.flag ? undefined : collectors.find(({ flag }) => !flag),
-    }
-  )
-}
