@@ -67,9 +67,12 @@ const collectJvmOptions = memoize((node: Node): ReadonlyMap<string, OptionValue>
   const options = new Map<string, OptionValue>()
   for (const { text, span, java } of flags) {
     const [name, value] = splitJvmFlag(text)
-    const normalized = String((name.startsWith('-X') && parseJvmSize(value)) || value)
+    const bytes = name.startsWith('-X') && parseJvmSize(value)
+    const normalized = String(bytes || value)
+    // An operator writes a heap in bytes.
+    const display = bytes && normalized === value && name.startsWith('-Xm') ? formatBytes(bytes) : value
     const key = java === undefined ? redactJvmFlag(name) : `${redactJvmFlag(name)} (Java ${java})`
-    options.set(key, { normalized, display: redactJvmFlag(text) === text ? value : undefined, span })
+    options.set(key, { normalized, display: redactJvmFlag(text) === text ? display : undefined, span })
   }
 
   // MAX_HEAP_SIZE and HEAP_NEWSIZE set the same flags.

@@ -9,14 +9,15 @@ import type { Plan } from './plan.ts'
 const maxNextSteps = 2
 
 /** Lists the findings about the availability of the affected keyspaces that the plan leaves, each with its help. */
-export function listNextSteps({ name, steps, surface }: Plan): readonly string[] {
+export function listNextSteps({ name, steps, surface, progress }: Plan): readonly string[] {
   const addsNodes = name === 'add-node' || name === 'add-datacenter'
   if (!addsNodes && name !== 'change-factor' && name !== 'change-strategy') return []
   const altered = steps.flatMap(({ actions }) =>
     actions.flatMap(action => (action.kind === 'cql' && action.alters ? action.alters.keyspace : [])),
   )
   const { snapshot, cluster } = steps.at(-1)!.after
-  const remaining = snapshot.findings.filter(({ severity, goal, plan, entities }) => {
+  const remaining = snapshot.findings.filter(({ id, severity, goal, plan, entities }) => {
+    if (progress?.namedFindings?.has(id)) return false
     const own = [...(goal ? [goal.keyspace] : []), ...entities].find(entity => entity.kind === 'keyspace')
     if (own?.cluster?.name !== cluster.name || (severity !== 'error' && severity !== 'warning')) return false
     const hasAdvice = goal !== undefined || plan !== undefined

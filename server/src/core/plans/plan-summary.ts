@@ -165,12 +165,29 @@ export function summarizePlan(
 
 /** Lists what takes the check mark away, the certain problems first. */
 function summarizeProblems(plan: PrintablePlan): readonly PlanSummaryLine[] {
+  const steps = omitNamedResults(plan)
   const lines = [
-    ...stepProblems.flatMap(problem => summarizeProblem(problem, plan.steps)),
+    ...stepProblems.flatMap(problem => summarizeProblem(problem, steps)),
     ...(isSimulated(plan) ? summarizeFailingRequests(plan) : []),
     ...(plan.progress?.lines.filter(({ kind }) => kind !== 'to do') ?? []),
   ]
   return lines.toSorted((a, b) => Number(b.kind === 'bad') - Number(a.kind === 'bad'))
+}
+
+/** Leaves out the results of the steps that the lines about the user's edit state already. */
+function omitNamedResults(plan: PrintablePlan): readonly PrintableStep[] {
+  const { steps, progress } = plan
+  const losses = progress?.namesLosses && isSimulated(plan) ? listLosses(plan) : []
+
+  return steps.map(step => {
+    const { guarantee, findings } = step.result
+    const result = {
+      ...step.result,
+      guarantee: { ...guarantee, reasons: guarantee.reasons.filter(reason => !losses.includes(reason)) },
+      findings: findings.filter(({ id }) => !progress?.namedFindings?.has(id)),
+    }
+    return { ...step, result }
+  })
 }
 
 const failureChecks = [
@@ -203,12 +220,14 @@ function summarizeFailingRequests({ start, steps }: Plan): readonly PlanSummaryL
 }
 
 /** Names the failures that the cluster tolerates today, and not after the plan. Empty if the steps name them all. */
-function describeLoss({ start, steps }: Plan, subject: string): string {
-  const stated = steps.flatMap(({ result }) => result.guarantee.reasons)
-  const lost = describeLostTolerance(getClientResilienceRows(start.cluster), steps.at(-1)!.result.rows)
-  const others = lost.filter(text => !stated.includes(text))
+function describeLoss(plan: Plan, subject: string): string {
+  const stated = plan.steps.flatMap(({ result }) => result.guarantee.reasons)
+  const others = plan.progress?.namesLosses ? [] : listLosses(plan).filter(text => !stated.includes(text))
   return others.length === 0 ? '' : `${subject} lowers the failure tolerance. ${joinSentences(...others)}`
 }
+
+const listLosses = ({ start, steps }: Plan): readonly string[] =>
+  describeLostTolerance(getClientResilienceRows(start.cluster), steps.at(-1)!.result.rows)
 
 function startWith(time: string, sentences: readonly string[]): string {
   const text = joinSentences(...sentences)

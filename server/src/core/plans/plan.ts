@@ -30,6 +30,8 @@ export interface PrintablePlan {
     readonly lines: readonly PlanSummaryLine[]
     /** The ids of the findings that those lines cover. */
     readonly namedFindings?: ReadonlySet<string>
+    /** Those lines say which failures the end state no longer tolerates. */
+    readonly namesLosses?: boolean
     /** The user has named the procedure, and may make its edits one step at a time. */
     readonly isNamed?: boolean
   }

@@ -56,6 +56,7 @@ function getRank({ isRegression, changesAvailability, units, after }: ToleranceC
 
 export interface ToleranceLine {
   readonly isRegression: boolean
+  readonly keyspaces: readonly string[]
   readonly text: string
 }
 
@@ -73,7 +74,11 @@ export function describeToleranceByCause(
     .map(summarizeToleranceChanges)
     .filter(results => results.length > 0)
     .sort((a, b) => getRank(a[0]!) - getRank(b[0]!))
-    .map(results => ({ isRegression: results[0]!.isRegression, text: describeResults(results) }))
+    .map(results => ({
+      isRegression: results[0]!.isRegression,
+      keyspaces: unique(results.flatMap(({ keyspaces }) => keyspaces)),
+      text: describeResults(results),
+    }))
 }
 
 /** Describes the worst result, and all requests that never work. Of the others, it names only what they add. */

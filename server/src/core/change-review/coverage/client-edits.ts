@@ -37,7 +37,11 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
     const [oldOptions, newOptions] = [pair.before, pair.after].map(client =>
       isCompared ? listUnmodeledOptions(client) : client.options,
     )
+    // Credentials are compared only by whether the client has any.
+    const gainsCredentials =
+      isCompared && pair.before.hasCredentials.kind === 'absent' && pair.after.hasCredentials.kind === 'known'
     const names = unique([...newOptions!.keys(), ...oldOptions!.keys()]).filter(name => {
+      if (gainsCredentials && /(?:auth-provider\.class|username|password)$/.test(name)) return false
       const [oldSpan, newSpan] = [oldOptions!.get(name), newOptions!.get(name)]
       return !oldSpan || !newSpan || getSpanText(oldSpan) !== getSpanText(newSpan)
     })

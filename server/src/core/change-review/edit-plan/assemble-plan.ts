@@ -1,6 +1,5 @@
 /** Makes one plan of the ordered steps of an edit, with the lines that the reader needs before the first. */
 
-import { listResilienceChanges } from '../../changes/resilience-changes.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { quoteShellWord } from '../../format/escape.ts'
@@ -16,12 +15,12 @@ import { describePlanError } from '../../plans/plan-error.ts'
 import { formatPlanRequest } from '../../plans/plan-request.ts'
 import { joinSavedOutputPlans } from '../../plans/saved-output/saved-output-plan.ts'
 import { getClientResilienceRows } from '../../plans/step-tolerance.ts'
-import { describeToleranceChange, summarizeToleranceChanges } from '../../reports/tolerance-changes.ts'
 import type { ChangeReport } from '../change-report.ts'
 import type { Chain } from './chain-procedures.ts'
 import { addDeployments } from './deployments.ts'
 import { type Edit, hasNoEffect, type TypedDifference } from './differences.ts'
 import { describeFindings, type EditFindings } from './edit-findings.ts'
+import { describeLosses, type EditLosses, isFailedAssertion, noLosses } from './edit-losses.ts'
 import { formatEdits } from './edit-names.ts'
 import type { EditPlanOptions } from './edit-plan-options.ts'
 import { orderEdit } from './order-edit.ts'
@@ -56,9 +55,14 @@ export function assemblePlan(
   const steps = joinProcedures(ordered, input)
 
   const errors = [...findings.open, ...(named ? [] : findings.avoided)]
+  const losses = steps.length > 0 ? findLosses(input, steps, surface) : noLosses
   const problems = [
     ...describeUnplaced(unplaced, chain, options),
-    ...describeFindings(errors, surface),
+    ...losses.lines,
+    ...describeFindings(
+      errors.filter(finding => !losses.covered.includes(finding)),
+      surface,
+    ),
     ...describeWholeEdit(input),
   ]
   const hasStepError = steps.some(({ step }) => step.result.findings.some(({ severity }) => severity === 'error'))
@@ -80,10 +84,10 @@ export function assemblePlan(
     states,
     lines: [
       ...problems,
-      ...describeLosses(input),
       ...[...describeHolds(steps), ...(named ? [] : describeEnd(steps, states)), ...notes, ...conditions].map(toDo),
     ],
     namedFindings: new Set(findings.open.map(({ id }) => id)),
+    namesLosses: losses.lines.length > 0,
     isNamed: named !== undefined,
   }
   const printed = addDeployments({ edit, steps, unread: report.touched.notAnalyzed, baseName })
@@ -103,6 +107,13 @@ function addStates(plan: Omit<PrintablePlan, 'steps'>, steps: readonly Printable
   return { ...plan, start, steps: planned }
 }
 
+/** Checks whether a procedure that the user has begun ends in other values than the user's files. */
+const goesBeyond = (steps: readonly OrderedStep[]): boolean =>
+  unique(steps.flatMap(({ origin }) => origin?.part ?? [])).some(({ gaps, matched, changes }) => {
+    const own = new Set(changes.flat().map(({ id }) => id))
+    return matched.size > 0 && gaps.at(-1)!.some(({ id, change }) => own.has(id) && !change.kind.startsWith('node-'))
+  })
+
 /** Repairs stay paused from one procedure to the next, and saved output is renewed once. */
 function joinProcedures(steps: readonly OrderedStep[], { edit, report }: PlanInput): readonly OrderedStep[] {
   const plans = unique(steps.flatMap(({ origin }) => origin?.part.plan ?? []))
@@ -119,17 +130,7 @@ function joinProcedures(steps: readonly OrderedStep[], { edit, report }: PlanInp
   // A warning that only follows from an edit that is not simulated would be a false alarm.
   const standing = new Set(edit.edited.findings.map(({ id }) => id))
   const lastIndex = steps.findLastIndex(({ origin }) => origin)
-  const goesBeyond = steps.some(({ origin }) =>
-    origin?.part.gaps
-      .at(-1)
-      ?.some(
-        gap =>
-          origin.part.matched.size > 0 &&
-          !gap.change.kind.startsWith('node-') &&
-          origin.part.changes.flat().some(({ id }) => id === gap.id),
-      ),
-  )
-  const lasting = new Set(goesBeyond ? [] : steps[lastIndex]?.step.result.findings.map(({ id }) => id))
+  const lasting = new Set(goesBeyond(steps) ? [] : steps[lastIndex]?.step.result.findings.map(({ id }) => id))
   const lastResume = steps.findLastIndex(({ step }) => step.actions.includes(resumeRepairsAction))
 
   // The states do not have the user's edits of the clients either.
@@ -186,15 +187,16 @@ function describeWholeEdit({ report: { touched, review }, isFirst }: PlanInput):
   ].flatMap(text => (text ? { kind: 'unknown', text } : []))
 }
 
-/** The steps are simulated without the release and the statements, so the end state is that of the review. */
-function describeLosses({ edit, findings, chain }: PlanInput): readonly PlanSummaryLine[] {
+/**
+ * The steps are simulated without the release and the statements, so the end state is that of the review. A plan that
+ * keeps its promise names a loss beside its check mark, and one that goes beyond the user's files has another end.
+ */
+function findLosses({ edit, findings, chain }: PlanInput, steps: readonly OrderedStep[], surface: Surface): EditLosses {
   const isSimulated =
     chain.parts.length > 0 &&
     !edit.differences.some(({ change }) => change.kind === 'client' || change.kind === 'stated')
-  const own = edit.cluster && !isSimulated ? listResilienceChanges(edit.cluster) : []
-  const [worst] = summarizeToleranceChanges(own).filter(({ isRegression }) => isRegression)
-  if (!worst || findings.open.some(({ rule }) => rule === 'change/tolerance-lost')) return []
-  return [{ kind: worst.changesAvailability ? 'bad' : 'to do', text: describeToleranceChange(worst) }]
+  const fails = steps.some(({ step }) => step.result.guarantee.isMet === false) || findings.open.some(isFailedAssertion)
+  return !isSimulated || (fails && !goesBeyond(steps)) ? describeLosses(edit, findings.open, surface) : noLosses
 }
 
 function describeIdle({ edit, report }: PlanInput, isIdle: boolean): string {
@@ -221,11 +223,9 @@ function describePlans(
   const warnings = plans.filter(({ isRationaleBackground }) => !isRationaleBackground)
 
   // The steps say when to deploy the user's files.
-  const hasOwnEdits = steps.some(({ shownEdits = [] }) => shownEdits.some(({ isDeployment }) => !isDeployment))
   const usesAnsible = plans.some(({ start }) => getPlatform(start.cluster) === 'ansible')
-  const notes = plans.flatMap(plan =>
-    plan.notes.filter(note => hasOwnEdits || usesAnsible || note !== describeDeployNote(plan)),
-  )
+  const needsNote = steps.some(({ shownEdits = [] }) => shownEdits.some(edit => usesAnsible || !edit.isDeployment))
+  const notes = plans.flatMap(plan => plan.notes.filter(note => needsNote || note !== describeDeployNote(plan)))
   return {
     name: procedures.length === 1 && (isWhole || options.named) ? procedures[0]!.name : 'edit',
     title: procedures.length > 0 ? capitalize(titles.join(', then ')) : 'Apply your edit',
