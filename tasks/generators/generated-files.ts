@@ -8,7 +8,6 @@ import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { readSource } from '../../test/support/source-files.ts'
 import { renderFeatureList } from '../../test/unit/lsp/protocol/feature-list.ts'
 import { fillSection } from './fill-section.ts'
-import { generateChangesPage } from './generated-changes.ts'
 import { generateRulePages } from './generated-rule-pages.ts'
 import { generateVersionFiles } from './generated-versions.ts'
 import { generateSourcesTable } from './sources-table.ts'
@@ -31,7 +30,6 @@ export function generateSingleFiles(): ReadonlyMap<string, string> {
       'docs/verification.md',
       fillSection(readSource('docs/verification.md'), 'sources', `\n\n${generateSourcesTable()}\n\n`),
     ],
-    ['docs/changes.md', generateChangesPage()],
     ['docs/foretell.schema.json', `${JSON.stringify(getForetellSchema(), undefined, 2)}\n`],
     ...generateVersionFiles(),
   ])

@@ -39,7 +39,7 @@ export function selectParagraphs(output: string, ranges: string): string {
   return `${shown.filter((text, index) => text !== '…' || shown[index - 1] !== '…').join('\n\n')}\n`
 }
 
-/** Carries out a part of a page that changes files: a file's code block, a loop that copies a folder, or a table of edits. */
+/** Carries out a part of a page that changes files: a file's code block, a loop over the hosts, or a table of edits. */
 export function editFiles(part: string, files: Map<string, string>): void {
   const block = parseFileBlock(part)
   if (block) files.set(block.path, `${files.get(block.path) ?? ''}${block.text}`)
@@ -48,6 +48,9 @@ export function editFiles(part: string, files: Map<string, string>): void {
   for (const name of names?.split(' ') ?? [])
     for (const [path, text] of [...files])
       if (path.startsWith(`${source}/`)) files.set(path.replace(source!, `${parent}${name}`), text)
+
+  const [, fileName, added] = /^for file in hosts\/\*\/(\S+); do echo '(.*)' >> \$file; done$/m.exec(part) ?? []
+  for (const [path, text] of files) if (path.endsWith(`/${fileName}`)) files.set(path, `${text}${added}\n`)
 
   for (const { host, line, value } of parseEditTable(part))
     for (const [path, text] of files) if (path.includes(`/${host}/`)) files.set(path, text.replace(line, value))

@@ -168,7 +168,7 @@ function planFromFiles(
 }
 
 /** Without a `report`, the plan is for files that do not have its edits. */
-type PlanAnswer = Pick<EditAnswer, 'plans'> & Partial<EditAnswer>
+type PlanAnswer = Pick<EditAnswer, 'plans'> & Partial<EditAnswer> & { readonly warning?: string | undefined }
 
 /** Adds lines to the summary of the first plan. The `warning` comes before all others. */
 function addNotes(answer: PlanAnswer, notes: readonly string[], warning: string | undefined): PlanAnswer {
@@ -179,7 +179,8 @@ function addNotes(answer: PlanAnswer, notes: readonly string[], warning: string 
     ...(plan.progress?.lines ?? []),
     ...notes.map(text => ({ kind: 'to do', text }) as const),
   ]
-  return { ...answer, plans: answer.plans.with(0, { ...plan, progress: { states: [], ...plan.progress, lines } }) }
+  const progress = { states: [], ...plan.progress, lines }
+  return { ...answer, warning, plans: answer.plans.with(0, { ...plan, progress }) }
 }
 
 function printAnswer(answer: PlanAnswer, folder: LoadedWorkspace, values: Options, host: CliHost): number {
@@ -196,7 +197,7 @@ function printAnswer(answer: PlanAnswer, folder: LoadedWorkspace, values: Option
 }
 
 function printText(
-  { plans, report, stopping = [] }: PlanAnswer,
+  { plans, report, stopping = [], warning }: PlanAnswer,
   folder: LoadedWorkspace,
   values: Options,
   host: CliHost,
@@ -214,6 +215,6 @@ function printText(
   )
 
   if (values.format === 'markdown') return pages.map(renderPlanMarkdown).join('\n') + renderCoverageMarkdown(coverage)
-  if (report && stopping.length > 0) return printStop({ report, stopping }, formatPath, layout, isVerbose)
+  if (report && stopping.length > 0) return printStop({ report, stopping, warning }, formatPath, layout, isVerbose)
   return pages.map(page => printPlan(page, layout)).join('\n') + printCoverage(coverage, layout)
 }

@@ -13,7 +13,7 @@ import type { ChangeReport } from '../core/change-review/change-report.ts'
 import type { EditAnswer } from '../core/change-review/edit-plan/plan-edit.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
-import { code } from '../core/format/message-template.ts'
+import { code, joinSentences } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { formatSavedOutputNotes, formatUntouchedNotes, listAllEditsCommand } from '../core/reports/coverage-text.ts'
 import {
@@ -67,7 +67,7 @@ const formatLocation = ({ file, start }: Span, formatPath: (path: string) => str
 
 /** Prints the errors that leave an edit without a plan. */
 export function printStop(
-  { report, stopping: errors }: Pick<EditAnswer, 'report' | 'stopping'>,
+  { report, stopping: errors, warning }: Pick<EditAnswer, 'report' | 'stopping'> & { warning: string | undefined },
   formatPath: (path: string) => string,
   layout: TerminalLayout,
   verbose: boolean,
@@ -82,7 +82,7 @@ export function printStop(
     ),
   )
   const headline = wordWrap(
-    replaceControlCharacters(escapeControlCharacters(describeStop(report, errors))),
+    replaceControlCharacters(escapeControlCharacters(joinSentences(warning, describeStop(report, errors)))),
     layout.width,
   )
   return `${[...headline.map(line => layout.paint.bold(line)), ...rows.map(line => `  ${line}`)].join('\n')}\n`

@@ -166,10 +166,12 @@ export function summarizePlan(
 /** Lists what takes the check mark away, the certain problems first. */
 function summarizeProblems(plan: PrintablePlan): readonly PlanSummaryLine[] {
   const steps = omitNamedResults(plan)
+  const ofEdit = plan.progress?.lines ?? []
   const lines = [
+    ...ofEdit.filter(({ kind }) => kind === 'bad'),
     ...stepProblems.flatMap(problem => summarizeProblem(problem, steps)),
     ...(isSimulated(plan) ? summarizeFailingRequests(plan) : []),
-    ...(plan.progress?.lines.filter(({ kind }) => kind !== 'to do') ?? []),
+    ...ofEdit.filter(({ kind }) => kind !== 'bad' && kind !== 'to do'),
   ]
   return lines.toSorted((a, b) => Number(b.kind === 'bad') - Number(a.kind === 'bad'))
 }
