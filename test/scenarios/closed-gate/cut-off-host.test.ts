@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import { listClusterFaults } from '../../../server/src/core/simulation/verdict/cluster-faults.ts'
 import { buildSnapshot } from '../../support/check.ts'
+import { createKey } from '../../support/file-editor.ts'
 import { parseFixture } from '../../support/fixture.ts'
-import { createKey } from '../../unit/entry/repository.ts'
 
 const status = `#- status.txt
 Datacenter: dc1

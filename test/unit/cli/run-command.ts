@@ -23,6 +23,8 @@ export interface RunOptions {
   readonly readOnlyPath?: string
   readonly failingPath?: string
   readonly showProgress?: (phase: string, step?: string) => void
+  /** Replaces parts of the host of the files. `createHost` gives one for other files. */
+  readonly adapt?: (host: CliHost, createHost: (files: Map<string, string>) => CliHost) => CliHost
 }
 
 export async function runCommand(
@@ -112,7 +114,8 @@ export async function runCommand(
     startLanguageServer: async () => undefined,
     startMcpServer: async () => undefined,
   })
-  const status = await runCommandLine(argv, createHost(workspaceFiles))
+  const host = createHost(workspaceFiles)
+  const status = await runCommandLine(argv, options.adapt?.(host, createHost) ?? host)
   return { status, output, errorOutput, files: workspaceFiles }
 }
 

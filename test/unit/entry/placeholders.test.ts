@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { computeRename } from '../../../server/src/core/editor/rename/rename.ts'
 import { getWireGuardHover } from '../../../server/src/core/editor/wireguard/hover.ts'
-import { createKey, createRepository, type Repository } from './repository.ts'
+import { createKey } from '../../support/file-editor.ts'
+import { createRepository, type Repository } from './repository.ts'
 
 const tunnels = /wg0\.conf$/
 const keyOfDb3 = /(?<=# db3\n\[Peer\]\nPublicKey = ).*/

@@ -147,7 +147,6 @@ export const settingNeeds: Readonly<Record<string, SettingNeed>> = {
   uuid_sstable_identifiers_enabled: {
     unsafe: ['off', 'Once it has written an SSTable with such an identifier, a node needs the setting for good.'],
     stopsNode: true,
-    before: ['on', 'You accept that `uuid_sstable_identifiers_enabled` can never be turned off again.'],
   },
 
   hinted_handoff_disabled_datacenters: { after: ['on', missedWrites] },

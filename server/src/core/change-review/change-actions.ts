@@ -14,6 +14,7 @@ import { groupBy } from '../collections/group-by.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import type { Node } from '../model/node/node.ts'
 import { listCandidateProcedures } from '../plans/candidate-procedures.ts'
+import { ofHosts } from '../plans/claims.ts'
 import { needsTunnelRestart } from '../plans/tunnel-steps.ts'
 
 export interface ReviewedChange extends RevisionChange {
@@ -51,16 +52,27 @@ export const getActionLookup: (comparison: ModelComparison) => ActionLookup = me
       ? { kind: 'procedure', name: owner.name, otherwise: own }
       : own
   }
+  const stranded: Node[] = []
   for (const change of claims.keys())
-    for (const node of change.nodes) if (getClaimed(change, node).kind === 'restart') restarted.add(node)
+    for (const node of change.nodes) {
+      const { kind } = getClaimed(change, node)
+      if (kind === 'restart') restarted.add(node)
+      if (kind === 'manual' && leavesAddress(change)) stranded.push(node)
+    }
 
-  // A node that restarts anyway gets no command.
   return (change, node) => {
     const action = getClaimed(change, node)
+    if (action.kind === 'command' && ofHosts(stranded)(change, node))
+      return noProcedure('It would cut off a node that the ring still knows at its old address.')
+
+    // A node that restarts anyway gets no command.
     const pair = action.kind === 'command' && action.command && restarted.has(node) && pairs.get(node!)
     return pair ? getSettingAction(pair, change.key, { restarts: true }) : action
   }
 })
+
+const leavesAddress = ({ kind, key }: RevisionChange): boolean =>
+  kind === 'node-removed' || key === 'listen_address' || key === 'broadcast_address'
 
 const noProcedure = (why: string): ChangeAction => ({ kind: 'manual', why })
 
@@ -152,6 +164,7 @@ export function describeAction({ action }: ReviewedChange): string | undefined {
         joinSentences(
           action.before && `Before the restart, make sure: ${action.before}`,
           action.work && `Stop one node at a time. ${action.work}`,
+          action.oneWay && `This cannot be undone. ${action.oneWay}`,
           action.after && `After the restart: ${action.after}`,
         ) || undefined
       )

@@ -33,4 +33,6 @@ export interface RestartAction {
   /** What to do between the stop and the start of each node. */
   readonly work?: string
   readonly after?: string | undefined
+  /** Why the node would not start with the old value again. */
+  readonly oneWay?: string | undefined
 }

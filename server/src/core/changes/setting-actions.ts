@@ -38,7 +38,10 @@ function toAction(need: SettingNeed, values: Values): ChangeAction {
   const why = select(need.unsafe, values)
   if (why !== undefined) return { kind: need.stopsNode && values ? 'refused' : 'manual', why }
   if (need.kind === 'first-start') return { kind: 'none' }
-  return { kind: 'restart', before: select(need.before, values), after: select(need.after, values) }
+
+  const oneWay =
+    need.stopsNode && values ? select(need.unsafe, { before: values.after, after: values.before }) : undefined
+  return { kind: 'restart', before: select(need.before, values), after: select(need.after, values), oneWay }
 }
 
 export function getJavaOptionAction({ key, before, after, side }: RevisionChange): ChangeAction {

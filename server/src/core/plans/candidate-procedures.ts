@@ -83,12 +83,15 @@ const createCandidate = (
 
 const listDatacenterNames = ({ datacenters }: Cluster) => datacenters.map(({ name }) => name as string)
 
+const holdsData = (cluster: Cluster, datacenter: string): boolean =>
+  cluster.keyspaces.some(keyspace => getRfIn(keyspace, datacenter) > 0 && !keyspace.isSystem)
+
+const losesAllData = ({ before, after }: ChangedCluster, datacenter: string): boolean =>
+  holdsData(before, datacenter) && !holdsData(after, datacenter)
+
 function listDatacenterCandidates(change: ChangedCluster): readonly CandidateProcedure[] {
   const { before, after, added, removed, keyspaces } = change
   const [oldNames, newNames] = [new Set(listDatacenterNames(before)), new Set(listDatacenterNames(after))]
-  const holdsData = (cluster: Cluster, name: string) =>
-    cluster.keyspaces.some(keyspace => getRfIn(keyspace, name) > 0 && !keyspace.isSystem)
-  const losesAllReplicas = (name: string) => holdsData(before, name) && !holdsData(after, name)
   const inDatacenter = (name: string) =>
     ofKeyspaces(
       keyspaces.pairs.filter(pair => getRfIn(pair.before, name) !== getRfIn(pair.after, name)).map(pair => pair.after),
@@ -97,7 +100,7 @@ function listDatacenterCandidates(change: ChangedCluster): readonly CandidatePro
   // A datacenter that is marked as new has its nodes already, and the edit is a later step.
   const joining = [...newNames].filter(name => !oldNames.has(name) || isNameBeingAdded(before, name))
   const leaving = [...oldNames].filter(name =>
-    newNames.has(name) ? losesAllReplicas(name) : removed.some(node => getNodeDatacenter(node) === name),
+    newNames.has(name) ? losesAllData(change, name) : removed.some(node => getNodeDatacenter(node) === name),
   )
   return [
     ...joining.map(datacenter => {
@@ -204,7 +207,8 @@ function listNodeCandidates(change: ChangedCluster): readonly CandidateProcedure
 }
 
 /** One plan changes the RF of a keyspace in all its datacenters. */
-function listReplicationCandidates({ before, after, keyspaces }: ChangedCluster): readonly CandidateProcedure[] {
+function listReplicationCandidates(change: ChangedCluster): readonly CandidateProcedure[] {
+  const { before, after, keyspaces } = change
   const toStrategyChange = (keyspace: Keyspace) => {
     const factors = [...(findRfByDatacenter(keyspace)?.values() ?? [])].filter(rf => rf > 0)
     const request = { keyspace: keyspace.name, to: String(Math.min(...factors)) }
@@ -217,9 +221,11 @@ function listReplicationCandidates({ before, after, keyspaces }: ChangedCluster)
     if (pair.before.replication.kind === 'simple' && pair.after.replication.kind !== 'simple')
       return toStrategyChange(pair.after)
 
+    // A datacenter that is being removed keeps one replica of the roles for its own nodes.
     const factors = listAnyFactorChanges(pair).filter(
       ({ datacenter, after: rf, before: old }) =>
-        rf > 0 && (datacenter === undefined || old > 0 || isRunning(datacenter)),
+        rf > 0 &&
+        (datacenter === undefined || ((old > 0 || isRunning(datacenter)) && !losesAllData(change, datacenter))),
     )
     if (factors.length === 0) return []
     const datacenter = factors.map(factor => factor.datacenter).join()

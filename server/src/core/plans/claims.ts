@@ -49,7 +49,7 @@ export const ofResource =
     !!node &&
     getNodeDatacenter(node) === datacenter
 
-const ofHosts =
+export const ofHosts =
   (hosts: Named): Claim =>
   change =>
     isMeshChange(change)

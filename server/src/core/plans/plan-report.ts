@@ -43,8 +43,11 @@ export function buildPlanReport(plan: PrintablePlan) {
   }
 }
 
+type SingleReport = ReturnType<typeof buildPlanReport>
+type JoinedReport = Omit<SingleReport, 'steps'> & { steps: (SingleReport['steps'][number] & { cluster?: string })[] }
+
 /** Joins the reports of several clusters. Each step then names its own. */
-export function buildPlansReport(plans: readonly PrintablePlan[]): ReturnType<typeof buildPlanReport> {
+export function buildPlansReport(plans: readonly PrintablePlan[]): JoinedReport {
   const reports = plans.map(buildPlanReport)
   if (reports.length === 1) return reports[0]!
 

@@ -35,12 +35,16 @@ export function listComparedEdits(comparison: ModelComparison): ComparedEdits {
     return compareFiles(before, after).filter(edit => !listTexts(edit).some(isTemplateLogic))
   }
 
+  // Until the snitch changes, a new cassandra-rackdc.properties has no effect.
+  const listLocationEdits = ({ before, after }: BeforeAfter<Node>) =>
+    after.rackdc && !before.rackdc ? compareFiles(undefined, after.rackdc) : listEdits(before.rackdc, after.rackdc)
+
   const nodeEdits = [...clusters.flatMap(({ nodes }) => nodes), ...templates].flatMap(pair => {
     const { before, after } = pair
     const optionFiles = matchByKeys(before.jvmOptions, after.jvmOptions, [({ file }) => baseName(file.path)]).pairs
     return [
       ...(before.yaml?.root && after.yaml?.root ? listEdits(before.yaml, after.yaml) : []),
-      ...listEdits(before.rackdc, after.rackdc).filter(edit => isKnownLocation(edit, pair)),
+      ...listLocationEdits(pair).filter(edit => isKnownLocation(edit, pair)),
       ...optionFiles
         .filter(files => files.after.audience === 'server')
         .flatMap(files => listEdits(files.before, files.after))

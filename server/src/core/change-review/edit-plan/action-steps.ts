@@ -127,6 +127,11 @@ const formatTitle = (edit: Edit, differences: readonly TypedDifference[]): strin
 const describeWork = (differences: readonly TypedDifference[]): string =>
   joinSentences(...unique(listRestartActions(differences).map(({ work }) => work)))
 
+function describeOneWay(differences: readonly TypedDifference[]): { undo: string; isIrreversible: true } | undefined {
+  const undo = joinSentences(...unique(listRestartActions(differences).map(({ oneWay }) => oneWay)))
+  return undo === '' ? undefined : { undo, isIrreversible: true }
+}
+
 function planRestart(
   edit: Edit,
   releases: readonly TypedDifference[],
@@ -157,7 +162,7 @@ function planRestart(
     actions: state =>
       [...groupBy(listNodes(state), ({ name }) => describeWork(byNode.get(name) ?? []))].flatMap(([work, nodes]) => {
         const undo = 'Restore the previous files, move the data back, and restart in the same way.'
-        const details = work === '' ? {} : { instruction: work, undo }
+        const details = { ...(work !== '' && { instruction: work, undo }), ...describeOneWay(releases) }
         const retry = describeFailedStart(state, nodes[0]!.name)
         return buildConfigRestartActions(state, nodes, details).map(action => ({ ...action, retry }))
       }),
@@ -194,7 +199,7 @@ function describeRestart(edit: Edit, releases: readonly TypedDifference[]): Orde
     : joinSentences('On one node at a time, run `nodetool drain` and stop Cassandra.', work, 'Then start it again.')
   const undo = `Restore the previous files, ${work === '' ? '' : 'move the data back, '}and restart in the same way.`
 
-  const actions = [{ kind: 'do', instruction, verify: restartCheck, undo }] as const
+  const actions = [{ kind: 'do', instruction, verify: restartCheck, undo, ...describeOneWay(releases) }] as const
   return createPlainStep(
     { title: formatTitle(edit, releases), preconditions: [stableRingPrecondition], actions },
     releases,

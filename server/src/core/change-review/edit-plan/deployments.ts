@@ -183,7 +183,7 @@ function listGaps(unit: Unit, isWhole: boolean, { steps, index, held }: StepCont
   const mayWait = ({ change: { action, kind } }: TypedDifference) =>
     !restarts &&
     kind !== 'wireguard' &&
-    (action.kind === 'command' || (action.kind === 'restart' && action.work === undefined))
+    (action.kind === 'command' || (action.kind === 'restart' && (action.work ?? action.oneWay) === undefined))
   const isPlanned = (other: TypedDifference) => origin?.part.matched.has(other) || origin?.part.unmatched.has(other)
 
   // A restart that goes node by node has begun with the first of them.

@@ -107,6 +107,6 @@ function findRide(difference: TypedDifference, steps: readonly ProcedureStep[]):
     0,
     steps.findIndex(({ origin }) => origin.part.candidate.name === 'upgrade'),
   )
-  if (action.kind !== 'restart' || action.work !== undefined) return undefined
+  if (action.kind !== 'restart' || (action.work ?? action.oneWay) !== undefined) return undefined
   return steps.slice(first).find(ordered => restarts(ordered) && !hasIrreversibleAction(ordered.step.actions))
 }

@@ -1,12 +1,26 @@
 /** Test helpers that edit the files of `foretell new` as a person would, and read the plan of the edit. */
 import { expect } from 'vitest'
-import type { PlanReport } from '../../../server/src/cli/print-json.ts'
-import { createKey, type Repository } from './repository.ts'
+import type { PlanReport } from '../../../../server/src/cli/print-json.ts'
+import { createKey, type FileEditor } from '../../../support/file-editor.ts'
+import type { MemoryRepository } from '../../cli/memory-repository.ts'
 
 export const yamls = /cassandra\.yaml$/
 
-export const setReplication = ({ replace }: Repository, factors: string): void =>
+export const setReplication = ({ replace }: FileEditor, factors: string): void =>
   replace(/^schema\.cql/, /(?<=Strategy', ).*(?=})/, factors)
+
+export const encryptNodes = ({ replace }: FileEditor): void =>
+  replace(
+    yamls,
+    /$/,
+    `server_encryption_options:
+  internode_encryption: all
+  keystore: /srv/tls/node.p12
+  keystore_password: tangerine
+  truststore: /srv/tls/authority.p12
+  truststore_password: tangerine
+`,
+  )
 
 const findSection = (name: string) => new RegExp(`\\n# ${name}\\n\\[Peer\\]\\n(?:.+\\n)+`)
 
@@ -17,7 +31,7 @@ interface Copy {
   readonly dc?: string
 }
 
-export function copyHost({ list, read, write, replace }: Repository, { from, name, address, dc }: Copy): void {
+export function copyHost({ list, read, write, replace }: FileEditor, { from, name, address, dc }: Copy): void {
   const old = /listen_address: (.*)/.exec(read(`hosts/${from}/cassandra.yaml`))![1]!
   const tunnels = list(/wg0\.conf$/)
   for (const path of list(new RegExp(`^hosts/${from}/.*(?<!\\.key)$`))) {
@@ -33,35 +47,40 @@ export function copyHost({ list, read, write, replace }: Repository, { from, nam
   replace(new RegExp(`${name}/wg0`), /$/, section)
 }
 
-export function dropHost({ remove, replace }: Repository, name: string): void {
+export function dropHost({ remove, replace }: FileEditor, name: string): void {
   remove(`hosts/${name}`)
   replace(/wg0\.conf$/, findSection(name), '')
 }
 
 export interface AskedPlan {
-  readonly report: PlanReport | undefined
-  /** The summary, or the reason why there is no plan. */
+  readonly status: number
+  readonly report: PlanReport
+  /** The summary. */
   readonly text: string
-  /** The titles of the steps, each followed by its commands. */
+  /** The titles of the steps, each followed by what it deploys and by its commands. */
   readonly work: readonly string[]
 }
 
-export async function askForPlan({ foretell }: Pick<Repository, 'foretell'>, ...words: string[]): Promise<AskedPlan> {
+export async function askForPlan(
+  { foretell }: Pick<MemoryRepository, 'foretell'>,
+  ...words: string[]
+): Promise<AskedPlan> {
   const { status, output } = await foretell('plan', ...words, '--format', 'json')
-  if (status !== 0) return { report: undefined, text: output, work: [] }
+  if (status === 2) throw new Error(output)
 
   const report: PlanReport = JSON.parse(output)
   const work = report.steps.flatMap(step => [
     step.do,
+    ...step.edits.map(({ where }) => where),
     ...step.actions.flatMap(action => {
       if ('restart' in action) return `restart ${action.restart!.flat().join()}`
-      return action.run ? `${action.run} on ${action.on}` : (action.cql ?? [])
+      return action.run ? `${action.run} on ${action.on}` : (action.cql ?? action.do ?? [])
     }),
   ])
-  return { report, text: report.summary.map(line => line.text).join('\n'), work }
+  return { status, report, text: report.summary.map(line => line.text).join('\n'), work }
 }
 
-export const hasCheckMark = ({ report }: AskedPlan): boolean => report?.summary[0]?.kind === 'good'
+export const hasCheckMark = ({ report }: AskedPlan): boolean => report.summary[0]?.kind === 'good'
 
 export function expectInOrder({ work, text }: AskedPlan, ...patterns: readonly RegExp[]): void {
   let next = 0

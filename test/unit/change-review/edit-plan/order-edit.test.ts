@@ -1,21 +1,14 @@
 /** Tests that an edit with several changes becomes one plan in a safe order, or gets no check mark. */
 import { expect, test } from 'vitest'
-import { createKey, createRepository, type Repository } from './repository.ts'
+import { createKey } from '../../../support/file-editor.ts'
+import { commitNewCluster } from '../../cli/memory-repository.ts'
 import { askForPlan, copyHost, dropHost, expectInOrder, hasCheckMark, setReplication, yamls } from './typed-edits.ts'
 
-/** Its assertions would take the check mark from every RF that does not fit three racks. */
-async function createCluster(datacenters: string): Promise<Repository> {
-  const repository = await createRepository(datacenters)
-  repository.replace(/foretell\.yaml/, /# `foretell check` fails[\s\S]*/, '')
-  repository.commit()
-  return repository
-}
-
 test('a copied host joins before the RF that needs it, and both come before the restart', async () => {
-  const repository = await createCluster('east:3,west:3')
+  const repository = await commitNewCluster('east:3,west:3')
   copyHost(repository, { from: 'db1', name: 'db7', address: '10.1.0.14' })
   setReplication(repository, "'east': 4, 'west': 3")
-  repository.replace(/db5\/cassandra\.yaml/, /$/, 'concurrent_writes: 64\n')
+  repository.replace(/db5\/cassandra\.yaml/, /$/, 'memtable_flush_writers: 4\n')
 
   const plan = await askForPlan(repository)
   expectInOrder(plan, /wg genkey/, /Bootstrap node db7/, /cleanup/, /'east': 4/, /repair -full/, /restart db5$/)
@@ -24,25 +17,25 @@ test('a copied host joins before the RF that needs it, and both come before the 
 })
 
 test('one RF is raised in steps before another is lowered', async () => {
-  const repository = await createCluster('east:6,west:3')
+  const repository = await commitNewCluster('east:6,west:3')
   setReplication(repository, "'east': 5, 'west': 2")
   const plan = await askForPlan(repository)
   expectInOrder(plan, /'east': 4/, /repair/, /'east': 5, 'west': 3/, /repair/, /'west': 2/, /cleanup/)
 })
 
 test('a new datacenter gets the typed RF and its rebuild, beside a higher RF elsewhere', async () => {
-  const repository = await createCluster('east:4,west:3')
+  const repository = await commitNewCluster('east:4,west:3')
   for (const number of [1, 2, 3])
     copyHost(repository, { from: `db${number}`, name: `db1${number}`, address: `10.3.0.1${number}`, dc: 'north' })
   setReplication(repository, "'east': 4, 'west': 3, 'north': 2")
 
   const plan = await askForPlan(repository)
   expectInOrder(plan, /repair/, /app .*'east': 3.*'north': 2/, /rebuild/, /app .*'east': 4.*'north': 2/, /repair/)
-  expect(plan.text).toMatch(/Do not deploy the Cassandra files of db11, db12 and db13/)
+  expect(plan.text).toMatch(/Do not deploy your files as they are before step 7/)
 })
 
 test('a node joins before another leaves', async () => {
-  const repository = await createCluster('east:3,west:3')
+  const repository = await commitNewCluster('east:3,west:3')
   copyHost(repository, { from: 'db3', name: 'db7', address: '10.1.0.14' })
   dropHost(repository, 'db3')
   const plan = await askForPlan(repository)
@@ -51,7 +44,7 @@ test('a node joins before another leaves', async () => {
 })
 
 test('a new node becomes a seed only after it has joined', async () => {
-  const repository = await createCluster('east:3,west:3')
+  const repository = await commitNewCluster('east:3,west:3')
   copyHost(repository, { from: 'db1', name: 'db7', address: '10.1.0.14' })
   repository.replace(yamls, '10.1.0.12,', '10.1.0.14,')
   const plan = await askForPlan(repository)
@@ -60,7 +53,7 @@ test('a new node becomes a seed only after it has joined', async () => {
 })
 
 test('a datacenter loses its replicas before its nodes, while the other gains one', async () => {
-  const repository = await createCluster('east:4,west:3')
+  const repository = await commitNewCluster('east:4,west:3')
   for (const name of ['db5', 'db6', 'db7']) dropHost(repository, name)
   setReplication(repository, "'east': 4")
   repository.replace(/system-keyspaces/, /, 'west': \d/g, '')
@@ -71,26 +64,25 @@ test('a datacenter loses its replicas before its nodes, while the other gains on
 })
 
 test('a new key and a new MTU each get their steps', async () => {
-  const repository = await createCluster('east:3')
+  const repository = await commitNewCluster('east:3')
   repository.replace(/wg0\.conf/, /(?<=# db3\n\[Peer\]\nPublicKey = ).*/, createKey('new'))
   repository.replace(/wg0\.conf/, 'MTU = 1420', 'MTU = 1380')
   const plan = await askForPlan(repository)
-  expectInOrder(plan, /mtu 1380/, /wg genkey/, /wg set wg0 private-key/)
-  expect(plan.text).toContain('Your files are ahead of step')
+  expectInOrder(plan, /wg genkey/, /but with `wg0 MTU` at 1420/, /wg set wg0 private-key/, /mtu 1380/)
 })
 
 test('a setting that needs more than a restart takes the check mark from a higher RF', async () => {
-  const repository = await createCluster('east:6')
+  const repository = await commitNewCluster('east:6')
   setReplication(repository, "'east': 4")
-  repository.replace(yamls, /$/, 'uuid_sstable_identifiers_enabled: true\n')
+  repository.replace(yamls, /$/, 'storage_port: 7005\n')
   const plan = await askForPlan(repository)
   expectInOrder(plan, /'east': 4/, /repair/)
-  expect(plan.text).toContain('No step covers your edit of `uuid_sstable_identifiers_enabled`')
+  expect(plan.text).toContain('No step deploys your edit of `storage_port`')
   expect(hasCheckMark(plan)).toBe(false)
 })
 
 test('a keyspace that gains a datacenter is rebuilt there, and one that loses it gets no check mark', async () => {
-  const repository = await createCluster('east:3,west:3')
+  const repository = await commitNewCluster('east:3,west:3')
   const create = (name: string, map: string) =>
     `CREATE KEYSPACE ${name} WITH replication = {'class': 'NetworkTopologyStrategy', ${map}};\n`
   repository.write('more.cql', create('logs', "'east': 3") + create('carts', "'east': 3, 'west': 3"))
@@ -104,10 +96,11 @@ test('a keyspace that gains a datacenter is rebuilt there, and one that loses it
 })
 
 test('a new address with a new key is no change of address, even beside a harmless edit', async () => {
-  const repository = await createCluster('east:4')
+  const repository = await commitNewCluster('east:4')
   repository.replace(/hosts\//, /10\.1\.0\.14/g, '10.1.0.44')
   repository.replace(/wg0\.conf/, /(?<=# db4\n\[Peer\]\nPublicKey = ).*/, createKey('new'))
-  repository.replace(yamls, /$/, 'concurrent_writes: 64\n')
+  repository.replace(yamls, /$/, 'memtable_flush_writers: 4\n')
   const plan = await askForPlan(repository)
-  expect([plan.report, plan.text]).toEqual([undefined, expect.stringContaining('no replace option')])
+  expect([plan.status, plan.text]).toEqual([1, expect.stringContaining('no replace option')])
+  expect(plan.work.join()).not.toMatch(/wg syncconf|wg-quick/)
 })
