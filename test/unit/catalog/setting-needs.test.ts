@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import {
   canChangeAtRuntime,
+  findCommandForEdit,
   findLiveCommand,
   formatLiveCommand,
   getJavaOptionNeed,
@@ -17,21 +18,27 @@ test.each([
   ['5.0', 'max_hint_window', 30 * 86_400_000, undefined],
   ['5.0', 'phi_convict_threshold', 12, undefined],
   ['5.0', 'write_request_timeout', 4000, 'nodetool settimeout write 4000'],
+  ['5.0', 'write_request_timeout', 0, undefined],
+  ['5.0', 'default_keyspace_rf', 0, undefined],
+  ['3.11', 'concurrent_compactors', 4, 'nodetool setconcurrentcompactors 4'],
+  ['4.0', 'concurrent_compactors', 4, undefined],
+  ['4.0', 'concurrent_writes', 64, 'nodetool setconcurrency MutationStage 64'],
+  ['4.1', 'concurrent_writes', 64, undefined],
   ['5.0', 'hinted_handoff_enabled', false, 'nodetool disablehandoff'],
   ['5.0', 'compaction_throughput', 128 * 2 ** 20, 'nodetool setcompactionthroughput 128'],
   ['5.0', 'compaction_throughput', 512 * 2 ** 10, undefined],
-  ['5.0', 'concurrent_compactors', undefined, undefined],
+  ['3.11', 'concurrent_compactors', undefined, undefined],
   ['4.0', 'stream_throughput_outbound_megabits_per_sec', 25_000_000, 'nodetool setstreamthroughput 200'],
   ['4.1', 'stream_throughput_outbound', 24 * 2 ** 20, 'nodetool setstreamthroughput -m 24'],
   ['3.11', 'seed_provider', [], undefined],
   ['4.0', 'seed_provider', [], 'nodetool reloadseeds'],
 ] as const)('%s %s at %j: %s', (series, name, value, expected) => {
-  const command = findLiveCommand(series, name)
+  const command = findCommandForEdit(series, name)
   expect(command && formatLiveCommand(command, value)).toBe(expected)
 })
 
 test('JMX can change more settings than nodetool', () => {
-  const names = ['phi_convict_threshold', 'concurrent_reads', 'memtable_allocation_type']
+  const names = ['phi_convict_threshold', 'concurrent_writes', 'memtable_allocation_type']
   expect(names.map(name => canChangeAtRuntime('5.0', name))).toEqual([true, true, false])
 })
 

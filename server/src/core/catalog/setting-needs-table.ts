@@ -1,8 +1,8 @@
 /**
  * What a running cluster needs to take an edit of a setting or a Java option. Without a row, that is a rolling restart.
  *
- * `npm run conformance -- sources` looks up the commands in the source code of each version, and `npm run lab:commands`
- * runs them.
+ * `npm run conformance -- sources` looks up the commands in the source code of each version, and
+ * `npm run lab:changes -- --commands` compares each with a restart of a real node.
  */
 import type { VersionSeries } from './versions/version-series.ts'
 
@@ -16,6 +16,10 @@ export interface LiveCommand {
   readonly unit?: number
   /** Prints the value. */
   readonly get?: string
+  /** The smallest argument that does what a start would do. */
+  readonly min?: number
+  /** A setting whose default a start computes from this one. The command leaves it, so it cannot apply an edit. */
+  readonly misses?: string
 }
 
 /** `off` includes a line that is deleted. */
@@ -47,13 +51,18 @@ const command = (name: string, unit = 1, argument = ''): LiveCommand => ({
   get: `get${name} ${argument}`.trim(),
   unit,
 })
-const timeout = (type: string): LiveCommand => command('timeout', 1, type)
+
+/** A start raises a shorter timeout to 10 ms. */
+const timeout = (type: string): LiveCommand => ({ ...command('timeout', 1, type), min: 10 })
 const since = (series: VersionSeries, live: LiveCommand): SettingNeed => ({ commands: { [series]: live } })
 
 /** Without its option, the command sets another limit, or takes megabits where the file has MiB. */
 const streamLimit = (name: string): SettingNeed => ({
   commands: { '3.11': command(name, megabit), '4.1': command(name, mebibyte, '-m') },
 })
+
+const compactors = command('concurrentcompactors')
+const writers = command('concurrency', 1, 'MutationStage')
 
 const ordered = (why: string): SettingNeed => ({ unsafe: ['any', why] })
 const nodeAddress = ordered('Peers, seed lists and firewalls know the old address.')
@@ -173,12 +182,14 @@ export const settingNeeds: Readonly<Record<string, SettingNeed>> = {
   batchlog_replay_throttle: since('4.0', command('batchlogreplaythrottle', kibibyte)),
   column_index_size: since('4.1', command('columnindexsize', kibibyte)),
   compaction_throughput: since('3.11', command('compactionthroughput', mebibyte)),
-  concurrent_compactors: since('3.11', command('concurrentcompactors')),
+  concurrent_compactors: {
+    commands: { '3.11': compactors, '4.0': { ...compactors, misses: 'concurrent_validations' } },
+  },
   concurrent_counter_writes: since('4.0', command('concurrency', 1, 'CounterMutationStage')),
   concurrent_materialized_view_builders: since('4.0', command('concurrentviewbuilders')),
   concurrent_reads: since('4.0', command('concurrency', 1, 'ReadStage')),
-  concurrent_writes: since('4.0', command('concurrency', 1, 'MutationStage')),
-  default_keyspace_rf: since('4.1', command('defaultrf')),
+  concurrent_writes: { commands: { '4.0': writers, '4.1': { ...writers, misses: 'paxos_repair_parallelism' } } },
+  default_keyspace_rf: since('4.1', { ...command('defaultrf'), min: 1 }),
   incremental_backups: since('3.11', { set: 'enablebackup', off: 'disablebackup', get: 'statusbackup' }),
   snapshot_links_per_second: since('4.0', command('snapshotthrottle')),
 

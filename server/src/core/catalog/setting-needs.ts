@@ -36,16 +36,22 @@ export function getJavaOptionNeed(option: string): SettingNeed {
 export const findLiveCommand = (series: VersionSeries, name: string): LiveCommand | undefined =>
   createSeriesLookup(getSettingNeed(name).commands ?? {})(series)
 
+/** Finds the command only if it leaves the node as a restart with the new value would. */
+export function findCommandForEdit(series: VersionSeries, name: string): LiveCommand | undefined {
+  const command = findLiveCommand(series, name)
+  return command?.misses === undefined ? command : undefined
+}
+
 /** nodetool reads its argument as a Java int. */
 const maxArgument = 2 ** 31 - 1
 
 /** Returns undefined if the command cannot take the value. A number is in the base unit of its setting. */
-export function formatLiveCommand({ set, off, unit }: LiveCommand, value: unknown): string | undefined {
+export function formatLiveCommand({ set, off, unit, min = 0 }: LiveCommand, value: unknown): string | undefined {
   if (off !== undefined) return typeof value === 'boolean' ? `nodetool ${value ? set : off}` : undefined
   if (unit === undefined) return `nodetool ${set}`
 
   const argument = typeof value === 'number' ? value / unit : Number.NaN
-  return Number.isInteger(argument) && argument >= 0 && argument <= maxArgument
+  return Number.isInteger(argument) && argument >= min && argument <= maxArgument
     ? `nodetool ${set} ${argument}`
     : undefined
 }

@@ -1,6 +1,6 @@
 /** Applies the table of what settings and Java options need to the edit of one node. */
 
-import { findLiveCommand, formatLiveCommand, getJavaOptionNeed, getSettingNeed } from '../catalog/setting-needs.ts'
+import { findCommandForEdit, formatLiveCommand, getJavaOptionNeed, getSettingNeed } from '../catalog/setting-needs.ts'
 import type { Direction, SettingNeed } from '../catalog/setting-needs-table.ts'
 import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
@@ -67,14 +67,14 @@ const runsInContainer = (node: Node): boolean => node.deployed?.container !== un
 function findCommand(node: Node, name: string, values: BeforeAfter<Fact<unknown>>): NodeCommand | undefined {
   const format = (fact: Fact<unknown>): string | undefined => {
     const [first, ...others] = listRunningSeries(node.version).map(series => {
-      const command = findLiveCommand(series, name)
+      const command = findCommandForEdit(series, name)
       return command && formatLiveCommand(command, knownValue(fact))
     })
     return others.every(other => other === first) ? first : undefined
   }
 
   const run = runsInContainer(node) ? undefined : format(values.after)
-  const getter = findLiveCommand(node.version.series, name)?.get
+  const getter = findCommandForEdit(node.version.series, name)?.get
   return run === undefined ? undefined : { run, check: getter && `nodetool ${getter}`, undo: format(values.before) }
 }
 
