@@ -4,6 +4,7 @@ import { buildChangeReport } from '../../../server/src/core/change-review/change
 import { joinSentences } from '../../../server/src/core/format/message-template.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import type { Span } from '../../../server/src/core/source/span.ts'
+import { analyse } from '../../../server/src/library/analyse.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
@@ -34,11 +35,22 @@ export function reviewFixture(text: string) {
   }
 }
 
-/** Reviews a file in which each pair of `replacements` replaces all occurrences of a text. */
-export function reviewReplacement(files: string, ...replacements: readonly (readonly [string, string])[]) {
+type Replacements = readonly (readonly [string, string])[]
+
+/** Adds an edit to a fixture, in which each pair of `replacements` replaces all occurrences of a text. */
+function addEdit(files: string, replacements: Replacements): string {
   const edited = replacements.reduce((text, [from, to]) => {
     if (!text.includes(from)) throw new Error(`The fixture has no ${from}`)
     return text.replaceAll(from, to)
   }, files)
-  return reviewFixture(`${files}\n#- edit\n${edited}`)
+  return `${files}\n#- edit\n${edited}`
+}
+
+export const reviewReplacement = (files: string, ...replacements: Replacements) =>
+  reviewFixture(addEdit(files, replacements))
+
+/** Returns the JSON of `foretell plan` for the edit. */
+export function planReplacement(files: string, ...replacements: Replacements) {
+  const fixture = parseFixture(addEdit(files, replacements))
+  return analyse(fixture.files).plan({ base: fixture.before! })
 }

@@ -134,3 +134,20 @@ seed_provider:
 - name: Repair every week
   cron: { name: repair, special_time: weekly, job: nodetool repair -pr }
 `
+
+const host = (number: number) => `#- db${number}/cassandra.yaml
+cluster_name: shop
+partitioner: org.apache.cassandra.dht.Murmur3Partitioner
+commitlog_sync: periodic
+commitlog_sync_period: 10000ms
+endpoint_snitch: SimpleSnitch
+listen_address: 10.0.0.${number}
+rpc_address: 10.0.0.${number}
+data_file_directories: [/srv/data]
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - seeds: "10.0.0.1,10.0.0.2"
+`
+
+export const threeHosts = `${schema('datacenter1')}#- foretell.yaml\ncassandra: "5.0"\n${[1, 2, 3].map(host).join('')}`

@@ -6,8 +6,9 @@ import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { isLoopback } from '../ip/ip-network.ts'
+import { getSeedHost } from '../model/node/loopback-seeds.ts'
 import type { Node } from '../model/node/node.ts'
-import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
+import { getClassSetting, getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { trimEndChars } from '../strings/trim.ts'
 import type { RevisionChange } from './change.ts'
@@ -56,9 +57,18 @@ export function getSettingAction(pair: BeforeAfter<Node>, name: string, { restar
   const isKnown = before.kind !== 'unknown' && after.kind !== 'unknown'
   const action = toAction(need, isKnown ? { before: knownValue(before), after: knownValue(after) } : undefined)
 
-  if (action.kind !== 'restart' || restarts) return action
+  if (action.kind !== 'restart' || restarts || (name === 'seed_provider' && ignoresSeedReload(pair))) return action
   const command = findCommand(pair.after, name, { before, after })
   return command ? { kind: 'command', command, before: action.before } : action
+}
+
+/** A running node keeps its provider with the old parameters, and its old seeds if it is the only new one. */
+function ignoresSeedReload({ before, after }: BeforeAfter<Node>): boolean {
+  const providers = [before, after].flatMap(node => knownValue(getClassSetting(node, 'seed_provider')) ?? [])
+  if (providers.some(provider => provider !== 'SimpleSeedProvider')) return true
+
+  const seeds = knownValue(after.seeds)?.filter(({ value }) => value.text !== '')
+  return seeds?.every(({ value }) => after.knownAddresses.includes(getSeedHost(value))) ?? false
 }
 
 /** A container restarts when it is deployed, also by a playbook or a script. */

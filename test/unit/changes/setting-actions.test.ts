@@ -1,0 +1,17 @@
+/** Tests the steps for edits of seeds and directories. `npm run lab:changes` follows them on real nodes. */
+import { expect, test } from 'vitest'
+import { planReplacement } from './review-fixture.ts'
+import { threeHosts } from './workspaces.ts'
+
+test.each([
+  ['10.0.0.1,10.0.0.2', '10.0.0.1,10.0.0.3', ['nodetool reloadseeds on each node']],
+  ['10.0.0.1,10.0.0.2', '10.0.0.1', ['nodetool reloadseeds on nodes db2 and db3', 'restart db1']],
+  ['org.apache.cassandra.locator.SimpleSeedProvider', 'com.example.CloudSeedProvider', ['restart db1,db2,db3']],
+])('seeds are reloaded only where that loads them: %s to %s', (from, to, expected) => {
+  const work = planReplacement(threeHosts, [from, to])
+    .steps.flatMap(({ actions }) => actions)
+    .flatMap(action =>
+      'restart' in action ? `restart ${action.restart}` : action.run ? `${action.run} on ${action.on}` : [],
+    )
+  expect(work).toEqual(expected)
+})
