@@ -15,3 +15,11 @@ test.each([
     )
   expect(work).toEqual(expected)
 })
+
+const planDirectories = (directories: string) => planReplacement(threeHosts, ['/srv/data', directories]).steps[0]!
+
+test('a move keeps the hard links of snapshots', () => {
+  expect(planDirectories('/mnt/data').actions[0]!.do).toContain(
+    'sudo rsync -aH --no-inc-recursive --remove-source-files /srv/data/ /mnt/data`',
+  )
+})

@@ -136,7 +136,9 @@ function describeMove(name: string, left: readonly string[], target: string | un
 
   const isNested = left.some(path => `${target}/`.startsWith(`${path}/`) || path.startsWith(`${target}/`))
   const [sources, destination] = [left.map(path => quoteShellWord(`${path}/`)), quoteShellWord(target)]
-  const command = `sudo mkdir -p ${destination} && sudo rsync -a --remove-source-files ${sources.join(' ')} ${destination}`
+  // Snapshots are hard links. rsync finds them all only if it lists the files before it removes any.
+  const options = '-aH --no-inc-recursive --remove-source-files'
+  const command = `sudo mkdir -p ${destination} && sudo rsync ${options} ${sources.join(' ')} ${destination}`
   return joinSentences(
     `Move the files from ${formatList(left, left.length)} to ${target}, with their owner${isNested ? '.' : ':'}`,
     !isNested && `${code(command)}.`,
