@@ -23,3 +23,8 @@ test('a move keeps the hard links of snapshots', () => {
     'sudo rsync -aH --no-inc-recursive --remove-source-files /srv/data/ /mnt/data`',
   )
 })
+
+test('a node that fails after a move does not start on the emptied directory', () => {
+  expect(planDirectories('/mnt/data').actions[0]!.retry).toContain('Move its files back before you start it')
+  expect(planDirectories('/srv/data, /mnt/data').actions[0]!.retry).not.toContain('Move its files back')
+})

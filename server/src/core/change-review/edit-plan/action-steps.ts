@@ -158,7 +158,7 @@ function planRestart(
       [...groupBy(listNodes(state), ({ name }) => describeWork(byNode.get(name) ?? []))].flatMap(([work, nodes]) => {
         const undo = 'Restore the previous files, move the data back, and restart in the same way.'
         const details = work === '' ? {} : { instruction: work, undo }
-        const retry = describeFailedStart(state, nodes[0]!.name)
+        const retry = describeFailedStart(state, nodes[0]!.name, { movesFiles: work !== '' })
         return buildConfigRestartActions(state, nodes, details).map(action => ({ ...action, retry }))
       }),
     outOfOrder: 'If you start a batch before the previous one is up, too many replicas of some data may be down.',

@@ -109,9 +109,10 @@ const createRestartStep = ({ label, nodes }: NodeSelection, isFirst: boolean): P
       : 'If you start a batch before the previous one is up, too many replicas of some data may be down.',
 })
 
-export function describeFailedStart(state: PlanClusterState, node: string): string {
+export function describeFailedStart(state: PlanClusterState, node: string, { movesFiles = false } = {}): string {
   return joinSentences(
     'If a node does not start, restart no other node. Read its system.log, and restore its previous configuration.',
+    movesFiles && 'Move its files back before you start it with that configuration.',
     describeRepairAfterDowntime(state, node, 'the node'),
   )
 }
