@@ -28,3 +28,9 @@ test('a node that fails after a move does not start on the emptied directory', (
   expect(planDirectories('/mnt/data').actions[0]!.retry).toContain('Move its files back before you start it')
   expect(planDirectories('/srv/data, /mnt/data').actions[0]!.retry).not.toContain('Move its files back')
 })
+
+test('an added directory must be writable, and nothing moves', () => {
+  const { holds, actions } = planDirectories('/srv/data, /mnt/data')
+  expect(holds.map(({ says }) => says)).toContain('The user that runs Cassandra can write to /mnt/data.')
+  expect(actions[0]!.do).toBeUndefined()
+})

@@ -118,7 +118,8 @@ function getDirectoryAction(pair: BeforeAfter<Node>, name: string): ChangeAction
   const left = listAbandonedDirectories(pair, name)
   // When that directory is first set, the node moves its system tables itself.
   const isFirst = name === 'local_system_data_file_directory' && getSetting(pair.before, name).kind === 'absent'
-  if (isFirst || leadsToSameFiles(pair, name) || (from && to && left.length === 0)) return { kind: 'restart' }
+  if (leadsToSameFiles(pair, name)) return { kind: 'restart' }
+  if (isFirst || (from && to && left.length === 0)) return { kind: 'restart', before: describeAdded(from, to) }
 
   // A drain empties the commit log.
   if (runsInContainer(pair.after))
@@ -128,6 +129,12 @@ function getDirectoryAction(pair: BeforeAfter<Node>, name: string): ChangeAction
 
   const target = to?.find(path => !from?.includes(path)) ?? to?.[0]
   return { kind: 'restart', work: describeMove(name, left, target) }
+}
+
+/** A node does not start if it cannot create a directory, as below a mount point of root. */
+function describeAdded(from: readonly string[] = [], to: readonly string[] = []): string | undefined {
+  const added = to.filter(path => !from.includes(path))
+  return added.length > 0 ? `The user that runs Cassandra can write to ${formatList(added, added.length)}.` : undefined
 }
 
 function describeMove(name: string, left: readonly string[], target: string | undefined): string {
