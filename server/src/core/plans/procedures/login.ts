@@ -5,8 +5,11 @@
 
 import { findReadSafeguard } from '../../changes/read-safeguard.ts'
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
+import { unique } from '../../collections/lists.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
+import { formatList } from '../../format/text-format.ts'
+import { findUser } from '../../model/client/client.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Node } from '../../model/node/node.ts'
@@ -168,7 +171,7 @@ interface FirstNodeChange extends Pick<PlanStep, 'title' | 'outOfOrder'> {
   readonly value: string
   /** What the clients need before the node accepts them. */
   readonly missing: string
-  readonly listSetupActions: (node: Node, cluster: Cluster) => readonly PlanStepAction[]
+  readonly listSetupActions: (node: Node, state: PlanClusterState) => readonly PlanStepAction[]
 }
 
 const findFirstNode = ({ nodes }: Cluster, isEnabled: (node: Node) => boolean): Node =>
@@ -207,9 +210,29 @@ function createFirstNodeStep({ isEnabled, key, value, missing, listSetupActions,
         undo: describeUnblock(getFirstNode(state)),
       },
       ...buildConfigRestartActions(state, [getFirstNode(state)], {}),
-      ...listSetupActions(getFirstNode(state), state.cluster),
+      ...listSetupActions(getFirstNode(state), state),
     ],
   }
+}
+
+const listUsers = ({ cluster, typed }: PlanClusterState): readonly string[] =>
+  unique((typed?.change.after ?? cluster).clients.flatMap(client => findUser(client) ?? []))
+
+/** Lists the roles that the clients log in as, or else an example. */
+function listClientRoles(state: PlanClusterState): readonly string[] {
+  const roles = listUsers(state).filter(user => user !== 'cassandra')
+  return roles.length > 0 ? roles.map(quoteCqlName) : ['app']
+}
+
+function describeClientRoles(state: PlanClusterState): string {
+  const statements = listClientRoles(state).map(role =>
+    code(`CREATE ROLE ${role} WITH LOGIN = true AND PASSWORD = '…'`),
+  )
+  return joinSentences(
+    `and a role for each client with ${formatList(statements, statements.length)}.`,
+    listUsers(state).includes('cassandra') &&
+      'A client that logs in as `cassandra` must use its new role instead, because that login ends here.',
+  )
 }
 
 const createRolesStep = createFirstNodeStep({
@@ -218,13 +241,13 @@ const createRolesStep = createFirstNodeStep({
   key: 'authenticator',
   value: 'PasswordAuthenticator',
   missing: 'roles and credentials',
-  listSetupActions: node => [
+  listSetupActions: (node, state) => [
     {
       kind: 'do',
       instruction: joinSentences(
         `On node ${node.name}, log in with ${code(formatCqlshCommand(node, { user: 'cassandra' }))}. Its default password is the same as its name.`,
         "Create your own superuser with `CREATE ROLE admin WITH SUPERUSER = true AND LOGIN = true AND PASSWORD = '…'`,",
-        "and a role for each client with `CREATE ROLE app WITH LOGIN = true AND PASSWORD = '…'`.",
+        describeClientRoles(state),
         'Then log in as `admin`, and run `ALTER ROLE cassandra WITH LOGIN = false AND SUPERUSER = false`.',
       ),
       verify: `${code('LIST ROLES')} must show the new roles, and each of them must be able to log in on node ${node.name}.`,
@@ -244,9 +267,10 @@ const grantPermissionsStep = createFirstNodeStep({
   key: 'authorizer',
   value: 'CassandraAuthorizer',
   missing: 'permissions',
-  listSetupActions(node, { keyspaces }) {
-    const keyspace = quoteCqlName(keyspaces.find(({ isSystem }) => !isSystem)?.name ?? 'my_keyspace')
-    const [read, write] = ['SELECT', 'MODIFY'].map(right => code(`GRANT ${right} ON KEYSPACE ${keyspace} TO app`))
+  listSetupActions(node, state) {
+    const [role] = listClientRoles(state)
+    const keyspace = quoteCqlName(state.cluster.keyspaces.find(({ isSystem }) => !isSystem)?.name ?? 'my_keyspace')
+    const [read, write] = ['SELECT', 'MODIFY'].map(right => code(`GRANT ${right} ON KEYSPACE ${keyspace} TO ${role}`))
     const grant: PlanStepAction = {
       kind: 'do',
       instruction: joinSentences(
