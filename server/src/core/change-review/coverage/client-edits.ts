@@ -6,12 +6,14 @@
 import { memoize } from '../../cache/memoize.ts'
 import { listDisplayedSettings, matchClients } from '../../changes/client-changes.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { unique } from '../../collections/lists.ts'
 import { code, msg } from '../../format/message-template.ts'
 import { capitalize } from '../../format/text-format.ts'
 import { type Client, describeClient } from '../../model/client/client.ts'
 import { isDevelopmentClient } from '../../model/client/client-gaps.ts'
 import { listClustersWithNodes } from '../../model/cluster/cluster.ts'
+import { knownValue } from '../../source/fact.ts'
 import { type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import { getSpanText, type Span } from '../../source/span.ts'
 
@@ -43,6 +45,7 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
     const names = unique([...newOptions!.keys(), ...oldOptions!.keys()]).filter(name => {
       if (gainsCredentials && /(?:auth-provider\.class|username|password)$/.test(name)) return false
       const [oldSpan, newSpan] = [oldOptions!.get(name), newOptions!.get(name)]
+      if (isCompared && !oldSpan && isTurnedOnWith(pair, name)) return false
       return !oldSpan || !newSpan || getSpanText(oldSpan) !== getSpanText(newSpan)
     })
 
@@ -56,6 +59,18 @@ export function listClientEditGaps({ before, after, clusters }: ModelComparison)
 
   return [...edited, ...added.flatMap(describeUnchecked)]
 }
+
+/** The options of the driver and of Spring that a login and TLS consist of. */
+const partsBySetting = [
+  ['hasCredentials', /(?:^advanced\.auth-provider|^spring\.(?:data\.)?cassandra)\.(?:class|username|password)$/],
+  ['usesTls', /^advanced\.ssl-engine-factory\.(?:key|trust)store-(?:path|password)$/],
+] as const
+
+/** Checks whether an option belongs to a setting that the edit turns on, which is a change with its own step. */
+const isTurnedOnWith = ({ before, after }: BeforeAfter<Client>, name: string): boolean =>
+  partsBySetting.some(
+    ([setting, parts]) => parts.test(name) && before[setting].kind === 'absent' && knownValue(after[setting]) === true,
+  )
 
 const listUnmodeledOptions = memoize((client: Client): ReadonlyMap<string, Span> => {
   const modeled = [...listDisplayedSettings(client).values()].flatMap(({ spans }) => spans)
