@@ -12,6 +12,7 @@ import java.util.*;
 /**
  * Keeps one session of the Java driver for each folder with an application.conf. It sets no driver option in code.
  * Each line of standard input names a folder and statements as JSON, and gets one line of JSON with their results.
+ * Without statements, it closes the session.
  */
 public class DriverClients {
   public static class Request {
@@ -32,7 +33,8 @@ public class DriverClients {
       var session = sessions.get(request.folder);
       var results = new ArrayList<String>();
       var errors = new HashMap<String, String>();
-      for (var statement : request.statements) results.add(execute(session, statement, errors));
+      if (request.statements == null) sessions.remove(request.folder).close();
+      else for (var statement : request.statements) results.add(execute(session, statement, errors));
       var remoteNodes = new ArrayList<String>();
       for (var node : session.getMetadata().getNodes().values())
         if (node.getDistance() == NodeDistance.REMOTE)

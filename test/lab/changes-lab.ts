@@ -7,22 +7,30 @@
  * show that the lab then finds missing rows. `--disk` runs only the last part of `--data`, which predicts a load.
  * `--upgrade` follows the advice for an upgrade from 4.1 to the first version. `--rebuild` runs the rebuilds that
  * `diff` prints. `--old-output` changes a cluster beside its committed output, and is not part of `--small`.
+ *
+ * Neither are the parts that follow the plans of typed edits. `--commands` and `--directories` need 4.1 or later.
+ * `--security` and `--dead-seed` run on the first version.
  */
 import { isSince, parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import { withNodes } from './cassandra-node.ts'
+import { runCommandLab } from './command-lab.ts'
 import { runDataLab } from './data-lab.ts'
+import { runDeadSeedLab } from './dead-seed-lab.ts'
+import { runDirectoryLab } from './directory-lab.ts'
 import { runDiskLab } from './disk-lab.ts'
 import { runOldOutputLab } from './old-output-lab.ts'
 import { runPlanLab } from './plan-lab.ts'
 import { runRebuildLab } from './rebuild-lab.ts'
 import { type ExperimentReporter, runRestartLab } from './restart-lab.ts'
+import { runSecurityLab } from './security-lab.ts'
 import { runUpgradeLab } from './upgrade-lab.ts'
 
 const args = process.argv.slice(2)
 const versions = args.filter(arg => !arg.startsWith('--'))
 const isSmall = args.includes('--small')
 const skippedOperation = args.find(arg => arg.startsWith('--skip='))?.slice('--skip='.length)
-const allParts = ['--restarts', '--plans', '--data', '--disk', '--old-output', '--upgrade', '--rebuild']
+const typedParts = ['--commands', '--directories', '--security', '--dead-seed']
+const allParts = ['--restarts', '--plans', '--data', '--disk', '--old-output', '--upgrade', '--rebuild', ...typedParts]
 const parts = allParts.some(part => args.includes(part)) ? args : allParts
 let [observed, mismatches] = [0, 0]
 
@@ -42,6 +50,13 @@ for (const version of versions) {
   if (parts.includes('--data')) await withNodes(() => runDataLab(version, observe, { isSmall, skippedOperation }))
   if (parts.includes('--data') || parts.includes('--disk')) await withNodes(() => runDiskLab(version, observe))
   if (parts.includes('--old-output') && !isSmall) await withNodes(() => runOldOutputLab(version, observe))
+
+  if (isSmall || !isSince(parseCassandraVersion(version)!.series, '4.1')) continue
+  if (parts.includes('--commands')) await runCommandLab(version, observe)
+  if (parts.includes('--directories')) await withNodes(() => runDirectoryLab(version, observe))
+  if (version !== versions[0]) continue
+  if (parts.includes('--security')) await withNodes(() => runSecurityLab(version, observe))
+  if (parts.includes('--dead-seed')) await withNodes(() => runDeadSeedLab(version, observe))
 }
 console.log(`${observed - mismatches} of ${observed} restarts and steps went as predicted`)
 process.exit(mismatches === 0 && observed > 0 ? 0 : 1)

@@ -2,6 +2,8 @@
 import { connect, createServer, type Server, type Socket } from 'node:net'
 
 export interface DelayedLink {
+  /** Keeps the connections that are open, as a firewall does. */
+  refuseNewConnections(): void
   close(): void
 }
 
@@ -38,6 +40,6 @@ export function startDelayedLink(
   }
   return new Promise((resolve, reject) => {
     server.once('error', reject)
-    server.listen(port, address, () => resolve({ close }))
+    server.listen(port, address, () => resolve({ close, refuseNewConnections: () => server.close() }))
   })
 }

@@ -3,30 +3,15 @@
  * then return all rows at LOCAL_ONE. Nothing is read during the change, because a read at a quorum repairs its row.
  */
 
-import { execFileSync } from 'node:child_process'
-import { rmSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import type { PlanReport } from '../../server/src/cli/print-json.ts'
-import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
-import { createRepository } from '../e2e/repository.ts'
 import { createClusterState } from '../unit/plans/plan-fixtures.ts'
-import { createNodeFiles, withNodes, writeFiles } from './cassandra-node.ts'
-import { executeCql } from './native-protocol.ts'
-import { parseAction } from './plan-actions.ts'
-import {
-  deployFiles,
-  getNode,
-  type PlanCluster,
-  startPlanCluster,
-  waitForRing,
-  withConnection,
-} from './plan-cluster.ts'
+import { createNodeFiles, withNodes } from './cassandra-node.ts'
+import { deployFiles, insertOrders } from './plan-cluster.ts'
 import { clientTable, getWorkspaceAddress, schemaPath } from './plan-workspaces.ts'
 import { countMisses } from './printed-help.ts'
+import { askPlan, saveFiles, startTypedCluster, type TypedCluster } from './typed-repository.ts'
+import { takeActions } from './typed-steps.ts'
 
 const version = process.argv[2] ?? '5.0.9'
-const folder = join(process.cwd(), '.cache/lab/edit')
-const rows = { keyspace: 'shop', ids: [...Array(200).keys()] }
 
 /** Two nodes at RF 1 become three at RF 3, so most replicas are new. */
 function listFiles(nodes: number, rf: number) {
@@ -53,46 +38,26 @@ function listFiles(nodes: number, rf: number) {
   ]
 }
 
-function save(files: ReturnType<typeof listFiles>): void {
-  for (const { path, text } of files) writeFiles(join(folder, dirname(path)), { [path.split('/').at(-1)!]: text })
-}
-
-function toAction(action: PlanReport['steps'][number]['actions'][number]): PlanStepAction {
-  if (action.run) return { kind: 'run', on: action.on!, command: action.run }
-  return action.cql ? { kind: 'cql', statement: action.cql } : { kind: 'do', instruction: action.do! }
-}
-
-async function followPlan(cluster: PlanCluster): Promise<void> {
-  const cli = join(process.cwd(), 'dist/cli.cjs')
-  const output = execFileSync(process.execPath, [cli, 'plan', '--format', 'json'], { cwd: folder, encoding: 'utf8' })
-  const { title, summary, steps }: PlanReport = JSON.parse(output)
+async function followPlan(typed: TypedCluster): Promise<void> {
+  const { title, summary, steps } = await askPlan(typed.folder)
   console.log([title, ...summary.map(({ kind, text }) => `  ${kind}: ${text}`)].join('\n'))
   if (summary[0]!.kind !== 'good') throw new Error('the plan has no check mark')
 
   for (const step of steps) {
     console.log(step.do)
-    if (step.do.startsWith('Bootstrap')) deployFiles(cluster, createClusterState(listFiles(3, 3)))
-    for (const action of step.actions.map(toAction)) {
-      await parseAction(action)(cluster, async () => {})
-      await waitForRing(cluster)
-    }
+    if (step.do.startsWith('Bootstrap')) deployFiles(typed.cluster, createClusterState(listFiles(3, 3)))
+    await takeActions(typed, step.actions)
   }
 }
 
-rmSync(folder, { recursive: true, force: true })
-save(listFiles(2, 1))
-createRepository(folder)
-save(listFiles(3, 3))
-
 await withNodes(async () => {
-  const cluster = await startPlanCluster(version, createClusterState(listFiles(2, 1)))
-  await withConnection(getNode(cluster, 'db1'), undefined, async connection => {
-    for (const id of rows.ids) await executeCql(connection, `INSERT INTO shop.orders (id) VALUES (${id})`, 'ALL')
-  })
-  await followPlan(cluster)
+  const typed = await startTypedCluster(version, listFiles(2, 1))
+  const ids = await insertOrders(typed.cluster, 0, 200, 'ALL')
+  saveFiles(typed.folder, listFiles(3, 3))
+  await followPlan(typed)
 
-  const { reads, misses } = await countMisses(cluster, rows, 'LOCAL_ONE')
+  const { reads, misses } = await countMisses(typed.cluster, { keyspace: 'shop', ids }, 'LOCAL_ONE')
   console.log(`${misses} of ${reads} reads at LOCAL_ONE miss a row`)
-  if (misses > 0 || reads !== 3 * rows.ids.length) throw new Error('the plan of the edit loses rows')
+  if (misses > 0 || reads !== 3 * ids.length) throw new Error('the plan of the edit loses rows')
 })
 console.log(`the plan of an edit on ${version}: passed`)

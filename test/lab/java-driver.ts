@@ -48,7 +48,7 @@ datastax-java-driver {
 }
 `
 
-const resourcesPath = 'app/src/main/resources'
+export const resourcesPath = 'app/src/main/resources'
 
 /** Writes the files of the cluster and one client. `options` are further lines of the driver's configuration. */
 export function writeWorkspace(
@@ -72,11 +72,14 @@ export interface DriverResponse {
   readonly remoteNodes: readonly string[]
 }
 
-/** Starts DriverClients.java, and returns a function that runs statements as the client of a workspace in `home`. */
+/**
+ * Starts DriverClients.java, and returns a function that runs statements as the client of a workspace in `home`. With
+ * null for the statements, it closes that client's session.
+ */
 export function startDriver(
   home: string,
-  nodes: readonly LabNode[],
-): (workspace: string, statements: readonly string[]) => Promise<DriverResponse> {
+  nodes: readonly Pick<LabNode, 'name' | 'address'>[],
+): (workspace: string, statements: readonly string[] | null) => Promise<DriverResponse> {
   const hosts = [`127.0.0.1 localhost ${hostname()}`, ...nodes.map(({ address, name }) => `${address} ${name}`)]
   writeFiles(home, { hosts: `${hosts.join('\n')}\n` })
   const options = ['-Xmx256m', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', skipVerificationOption]

@@ -3,6 +3,7 @@
  * detailed errors.
  */
 import { connect, type Socket } from 'node:net'
+import { connect as connectWithTls } from 'node:tls'
 
 export const levelCodes = {
   ANY: 0,
@@ -43,6 +44,8 @@ const getLevelName = (code: number) =>
 export interface Login {
   readonly name: string
   readonly password: string
+  /** The certificate to trust, in PEM. With one, the connection uses TLS. */
+  readonly certificate?: string
 }
 
 /**
@@ -56,11 +59,14 @@ export async function openConnection(
   login?: Login,
 ): Promise<Connection> {
   const socket = await new Promise<Socket>((resolve, reject) => {
-    const opening = connect({ host, port, timeout: timeoutMillis }, () => {
+    const options = { host, port, timeout: timeoutMillis }
+    const onOpen = () => {
       // The timeout applies only while a reply is pending.
       opening.setTimeout(0)
       resolve(opening)
-    })
+    }
+    const ca = login?.certificate
+    const opening = ca === undefined ? connect(options, onOpen) : connectWithTls({ ...options, ca }, onOpen)
     opening.once('error', reject)
     opening.once('timeout', () => opening.destroy(new Error(`${host} does not answer`)))
   })
@@ -140,6 +146,18 @@ export async function executeCql(connection: Connection, cql: string, level: Wir
 export async function countRows(connection: Connection, from: string, level: WireLevel): Promise<number> {
   const body = await executeCql(connection, `SELECT count(*) FROM ${from}`, level)
   return Number(body.readBigInt64BE(body.length - 8))
+}
+
+/** Returns the rows of `SELECT JSON`, each of which is a string after its length. `query` starts with the columns. */
+export async function selectRows(connection: Connection, query: string): Promise<readonly Record<string, unknown>[]> {
+  const body = await executeCql(connection, `SELECT JSON ${query}`)
+  const rows: Record<string, unknown>[] = []
+  for (let start = body.indexOf('{"', body.indexOf('[json]')); start > 0 && start < body.length; ) {
+    const end = start + body.readInt32BE(start - 4)
+    rows.push(JSON.parse(body.toString('utf8', start, end)))
+    start = end + 4
+  }
+  return rows
 }
 
 function parseReply(opcode: number, body: Buffer): Reply {

@@ -21,9 +21,10 @@ import {
 /** `afterBatch` is called whenever a batch of restarted nodes is back in the ring. */
 export type Operation = (cluster: PlanCluster, afterBatch: () => Promise<void>) => Promise<void>
 
-const notUnderstood = (what: string, text: string) => new Error(`the lab does not understand the ${what} "${text}"`)
+export const notUnderstood = (what: string, text: string) =>
+  new Error(`the lab does not understand the ${what} "${text}"`)
 
-const splitNames = (list: string) => list.split(/, | and /)
+export const splitNames = (list: string) => list.split(/, | and /)
 
 /** Throws if the lab cannot carry out the action. */
 export function parseAction(action: PlanStepAction): Operation {
@@ -73,7 +74,8 @@ function parseTarget(target: string): (cluster: PlanCluster) => readonly string[
 type NodeCommand = (cluster: PlanCluster, node: string) => Promise<void>
 
 function parseCommand(command: string): NodeCommand {
-  if (command === 'sudo systemctl restart cassandra') return startPlanNode
+  if (/^sudo systemctl (?:re)?start cassandra$/.test(command)) return startPlanNode
+  if (command === 'sudo systemctl stop cassandra') return (cluster, node) => stopNode(getNode(cluster, node).process)
   const [program, ...args] = command.split(' ')
   if (program !== 'nodetool' || !args.every(arg => /^[\w.-]+$/.test(arg))) throw notUnderstood('command', command)
   return async (cluster, node) => {

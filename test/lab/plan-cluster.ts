@@ -25,6 +25,7 @@ import {
   executeCql,
   type Login,
   openConnection,
+  type WireLevel,
 } from './native-protocol.ts'
 import { schemaPath } from './plan-workspaces.ts'
 import { ensureKeystore, readNodeOutput, storePassword, waitForStartup } from './restart-lab.ts'
@@ -59,7 +60,7 @@ export interface PlanCluster {
 
 export const clientRows = 'shop.t WHERE bucket = 0'
 
-const mapToLoopback = (text: string) => text.replaceAll('10.20.0.', '127.0.0.')
+export const mapToLoopback = (text: string) => text.replaceAll('10.20.0.', '127.0.0.')
 const getJmxPort = (name: string) => 17310 + Number(name.at(-1))
 
 const speedOptions = [
@@ -98,7 +99,7 @@ export async function startPlanCluster(version: string, files: PlanClusterState)
   return cluster
 }
 
-/** Writes the files of every node into its folder, with the keystores that they name. */
+/** Writes the files of every node into its folder, with the keystores that they name in /etc/cassandra. */
 export function deployFiles(cluster: PlanCluster, files: PlanClusterState): void {
   cluster.files = files
   for (const { name } of files.cluster.nodes)
@@ -109,7 +110,8 @@ export function deployFiles(cluster: PlanCluster, files: PlanClusterState): void
         .replace(/\$\{\w+_PASSWORD\}/g, storePassword)
         .replaceAll(': /etc/cassandra/', `: ${folder}/`)
       writeFiles(folder, { [basename(path)]: text })
-      for (const [, store] of text.matchAll(/store: (.*)/g)) cpSync(ensureKeystore(), store!)
+      for (const [, store] of text.matchAll(/store: (.*)/g))
+        if (store!.startsWith(folder)) cpSync(ensureKeystore(), store!)
     }
 }
 
@@ -181,6 +183,15 @@ export async function executeAsOperator(cluster: PlanCluster, statement: string)
     openConnection(getNode(cluster, 'db1').address, clientPort, 120_000, cluster.operatorLogin),
   )
   await executeCql(connection, statement).finally(() => connection.close())
+}
+
+/** Writes `count` rows to shop.orders through node db1, and returns their ids. */
+export function insertOrders(cluster: PlanCluster, first: number, count: number, level: WireLevel) {
+  const ids: readonly number[] = Array.from({ length: count }, (_, index) => first + index)
+  return withConnection(getNode(cluster, 'db1'), undefined, async connection => {
+    for (const id of ids) await executeCql(connection, `INSERT INTO shop.orders (id) VALUES (${id})`, level)
+    return ids
+  })
 }
 
 /**

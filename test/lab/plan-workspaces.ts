@@ -1,6 +1,7 @@
 /** The workspaces that the plan labs start from, and the plans that they carry out. */
 
 import type { PlanClusterState, PlanRequest } from '../../server/src/core/plans/procedure.ts'
+import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createClusterState } from '../unit/plans/plan-fixtures.ts'
 import { createNodeFiles } from './cassandra-node.ts'
 
@@ -42,6 +43,19 @@ function createWorkspace(
     { path: 'foretell.yaml', text: `cassandra: "${version}"\n${config}` },
   ])
 }
+
+export const listWorkspaceFiles = ({ snapshot }: PlanClusterState): readonly SourceFile[] =>
+  [...snapshot.parsed.values()].map(({ file }) => file)
+
+/** Nodes in dc1, and the table shop.orders. */
+export const createReplicatedFiles = (version: string, { nodes, rf }: { nodes: number; rf: number }) =>
+  listWorkspaceFiles(
+    createWorkspace(version, Array(nodes).fill('dc1'), [
+      formatKeyspace('CREATE', 'shop', `'dc1': ${rf}`),
+      clientTable,
+      'CREATE TABLE shop.orders (id int PRIMARY KEY);',
+    ]),
+  )
 
 /** Two nodes in dc1, each a replica of all data. */
 export const createGrowingWorkspace = (version: string): PlanClusterState =>
