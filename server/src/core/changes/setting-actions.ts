@@ -1,13 +1,14 @@
 /** Applies the table of what settings and Java options need to the edit of one node. */
 
-import { findLiveCommand, formatLiveCommand, getJavaOptionNeed, getSettingNeed } from '../catalog/setting-needs.ts'
+import { findCommandForEdit, formatLiveCommand, getJavaOptionNeed, getSettingNeed } from '../catalog/setting-needs.ts'
 import type { Direction, SettingNeed } from '../catalog/setting-needs-table.ts'
 import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { isLoopback } from '../ip/ip-network.ts'
+import { getSeedHost } from '../model/node/loopback-seeds.ts'
 import type { Node } from '../model/node/node.ts'
-import { getRawNodeSetting, getSetting } from '../model/node/setting.ts'
+import { getClassSetting, getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { trimEndChars } from '../strings/trim.ts'
 import type { RevisionChange } from './change.ts'
@@ -59,9 +60,18 @@ export function getSettingAction(pair: BeforeAfter<Node>, name: string, { restar
   const isKnown = before.kind !== 'unknown' && after.kind !== 'unknown'
   const action = toAction(need, isKnown ? { before: knownValue(before), after: knownValue(after) } : undefined)
 
-  if (action.kind !== 'restart' || restarts) return action
+  if (action.kind !== 'restart' || restarts || (name === 'seed_provider' && ignoresSeedReload(pair))) return action
   const command = findCommand(pair.after, name, { before, after })
   return command ? { kind: 'command', command, before: action.before } : action
+}
+
+/** A running node keeps its provider with the old parameters, and its old seeds if it is the only new one. */
+function ignoresSeedReload({ before, after }: BeforeAfter<Node>): boolean {
+  const providers = [before, after].flatMap(node => knownValue(getClassSetting(node, 'seed_provider')) ?? [])
+  if (providers.some(provider => provider !== 'SimpleSeedProvider')) return true
+
+  const seeds = knownValue(after.seeds)?.filter(({ value }) => value.text !== '')
+  return seeds?.every(({ value }) => after.knownAddresses.includes(getSeedHost(value))) ?? false
 }
 
 /** A container restarts when it is deployed, also by a playbook or a script. */
@@ -70,14 +80,14 @@ const runsInContainer = (node: Node): boolean => node.deployed?.container !== un
 function findCommand(node: Node, name: string, values: BeforeAfter<Fact<unknown>>): NodeCommand | undefined {
   const format = (fact: Fact<unknown>): string | undefined => {
     const [first, ...others] = listRunningSeries(node.version).map(series => {
-      const command = findLiveCommand(series, name)
+      const command = findCommandForEdit(series, name)
       return command && formatLiveCommand(command, knownValue(fact))
     })
     return others.every(other => other === first) ? first : undefined
   }
 
   const run = runsInContainer(node) ? undefined : format(values.after)
-  const getter = findLiveCommand(node.version.series, name)?.get
+  const getter = findCommandForEdit(node.version.series, name)?.get
   return run === undefined ? undefined : { run, check: getter && `nodetool ${getter}`, undo: format(values.before) }
 }
 
@@ -111,7 +121,8 @@ function getDirectoryAction(pair: BeforeAfter<Node>, name: string): ChangeAction
   const left = listAbandonedDirectories(pair, name)
   // When that directory is first set, the node moves its system tables itself.
   const isFirst = name === 'local_system_data_file_directory' && getSetting(pair.before, name).kind === 'absent'
-  if (isFirst || leadsToSameFiles(pair, name) || (from && to && left.length === 0)) return { kind: 'restart' }
+  if (leadsToSameFiles(pair, name)) return { kind: 'restart' }
+  if (isFirst || (from && to && left.length === 0)) return { kind: 'restart', before: describeAdded(from, to) }
 
   // A drain empties the commit log.
   if (runsInContainer(pair.after))
@@ -123,13 +134,21 @@ function getDirectoryAction(pair: BeforeAfter<Node>, name: string): ChangeAction
   return { kind: 'restart', work: describeMove(name, left, target) }
 }
 
+/** A node does not start if it cannot create a directory, as below a mount point of root. */
+function describeAdded(from: readonly string[] = [], to: readonly string[] = []): string | undefined {
+  const added = to.filter(path => !from.includes(path))
+  return added.length > 0 ? `The user that runs Cassandra can write to ${formatList(added, added.length)}.` : undefined
+}
+
 function describeMove(name: string, left: readonly string[], target: string | undefined): string {
   if (left.length === 0 || target === undefined)
     return `If the node has used another directory for ${code(name)} so far, move its files to the new one, with their owner.`
 
   const isNested = left.some(path => `${target}/`.startsWith(`${path}/`) || path.startsWith(`${target}/`))
   const [sources, destination] = [left.map(path => quoteShellWord(`${path}/`)), quoteShellWord(target)]
-  const command = `sudo mkdir -p ${destination} && sudo rsync -a --remove-source-files ${sources.join(' ')} ${destination}`
+  // Snapshots are hard links. rsync finds them all only if it lists the files before it removes any.
+  const options = '-aH --no-inc-recursive --remove-source-files'
+  const command = `sudo mkdir -p ${destination} && sudo rsync ${options} ${sources.join(' ')} ${destination}`
   return joinSentences(
     `Move the files from ${formatList(left, left.length)} to ${target}, with their owner${isNested ? '.' : ':'}`,
     !isNested && `${code(command)}.`,
