@@ -12,6 +12,7 @@ import { formatHostPlaceholder } from '../model/mesh/placeholders.ts'
 import { getNodeDatacenter, type Node } from '../model/node/node.ts'
 import { findPrivateKeyFile, getUsualKeyFile, hasInlineKey } from '../rules/shared/tunnel-reload.ts'
 import { knownValue } from '../source/fact.ts'
+import { applyEdits } from '../source/text-edit.ts'
 import type { PlanFileDrafts } from './file-drafts.ts'
 import { formatNodes } from './name-lists.ts'
 import { getNewNodeFilePath, type NewNode } from './new-node-files.ts'
@@ -79,17 +80,27 @@ export function draftNewNodeTunnels(drafts: PlanFileDrafts, state: PlanClusterSt
   const iface = interfaces.find(({ node }) => node?.name === reference.name)
   if (!iface || hosts.length === 0) return
 
-  const port = knownValue(iface.file.interface.listenPort)
-  const peerSections = new Map(hosts.map(host => [host, buildPeerSection(host, { port })]))
-  for (const host of hosts) {
+  const typed = new Map(hosts.map(host => [host, findTypedInterface(state, host.name)]))
+  const hasOwnKey = ({ publicKey }: MeshInterface) => interfaces.every(other => other.publicKey !== publicKey)
+  const peerSections = new Map(
+    [...typed].map(([host, own]) => {
+      const port = knownValue((own ?? iface).file.interface.listenPort)
+      return [host, buildPeerSection(host, { port, ...(own?.publicKey && hasOwnKey(own) && { key: own.publicKey }) })]
+    }),
+  )
+
+  for (const [host, own] of typed) {
+    const isListed = (address: string) =>
+      own?.peers.some(({ section }) => section.allowedIps.some(prefix => formatIpAddress(prefix) === address))
     const peerLines = [
-      ...interfaces.flatMap(other => suggestPeerSection(mesh, other) ?? []),
-      ...hosts.flatMap(other => (other === host ? [] : peerSections.get(other)!)),
+      ...interfaces
+        .filter(({ addresses }) => !addresses.some(({ address }) => isListed(formatIpAddress(address))))
+        .flatMap(other => suggestPeerSection(mesh, other) ?? []),
+      ...hosts.flatMap(other => (other === host || isListed(other.address) ? [] : peerSections.get(other)!)),
     ]
-    drafts.write(
-      getNewNodeFilePath(iface.file.file.path, reference, host),
-      `${buildInterfaceSection(iface, reference, host)}${peerLines.join('\n')}\n`,
-    )
+    const start = own ? finishCopy(own, host, hasOwnKey(own)) : buildInterfaceSection(iface, reference, host)
+    const path = own?.file.file.path ?? getNewNodeFilePath(iface.file.file.path, reference, host)
+    drafts.write(path, start + peerLines.map(line => `${line}\n`).join(''))
   }
 
   for (const { file } of interfaces) {
@@ -97,6 +108,20 @@ export function draftNewNodeTunnels(drafts: PlanFileDrafts, state: PlanClusterSt
     const added = [...peerSections.values()].flat().join('\n')
     drafts.write(file.file.path, `${text}${text.endsWith('\n') ? '' : '\n'}${added}\n`)
   }
+}
+
+const findTypedInterface = ({ typed }: PlanClusterState, name: string): MeshInterface | undefined =>
+  typed?.snapshot.meshes.flatMap(({ interfaces }) => interfaces).find(({ node, host }) => (node ?? host).name === name)
+
+/** Returns the user's file of a new host. A private key that another host has too gives way to a placeholder. */
+function finishCopy({ file, publicKey }: MeshInterface, host: NewNode, hasOwnKey: boolean): string {
+  const span = file.settings.findLast(({ key }) => key === 'PrivateKey')?.valueSpan
+  const isCopied = span && publicKey !== undefined && !hasOwnKey
+  const text = applyEdits(
+    file.file,
+    isCopied ? [{ span, newText: formatHostPlaceholder(host.name, 'PRIVATE_KEY') }] : [],
+  )
+  return text.endsWith('\n') ? text : `${text}\n`
 }
 
 export const defaultListenPort = 51820
@@ -177,7 +202,6 @@ type Hosts = readonly { readonly name: string }[]
 export function buildKeyAction(iface: MeshInterface, hosts: Hosts, isTyped: boolean): PlanStepAction {
   const on = formatNodes(hosts, 'host')
   const keyFile = quoteShellWord(findPrivateKeyFile(iface) ?? getUsualKeyFile(iface.interfaceName))
-  const placeholder = code(formatHostPlaceholder(hosts[0]?.name ?? 'HOST', 'PUBLIC_KEY'))
   return {
     kind: 'run',
     on,
@@ -186,8 +210,9 @@ export function buildKeyAction(iface: MeshInterface, hosts: Hosts, isTyped: bool
     verify: isTyped
       ? 'It prints the public key that your files have. If not, correct them first.'
       : joinSentences(
-          `It prints the public key. Before you deploy the files, put it in place of ${placeholder}${hosts.length > 1 ? ' and so on' : ''}.`,
-          hasInlineKey(iface) && `The private key is in ${keyFile}. Do not commit it unencrypted.`,
+          "It prints the public key. Before you deploy the files, it must be the host's PublicKey in those of its peers.",
+          hasInlineKey(iface) &&
+            `The private key is in ${keyFile}, and must be the PrivateKey in the host's own file. Do not commit it unencrypted.`,
         ),
     undo: `On ${on}, delete ${keyFile}, unless it existed before this plan.`,
   }

@@ -18,6 +18,7 @@ import { listRestartedNodes } from '../../plans/step-actions.ts'
 import { describeEditsOfStep } from '../../plans/step-edits.ts'
 import { formatNotAnalyzedLocation } from '../../reports/coverage-text.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
+import { listBegunFiles } from './begun-files.ts'
 import { type Difference, type Edit, hasNoEffect, type TypedDifference, type Unit, wholeUnit } from './differences.ts'
 import { formatEdits, getPath } from './edit-names.ts'
 import { getOwnAction, type OrderedStep } from './ordered-step.ts'
@@ -49,7 +50,8 @@ export function addDeployments(context: DeploymentContext): readonly PrintableSt
       )
 
     const lines = [
-      ...describe('tunnel'),
+      // The step's own actions deploy a file that it has yet to finish.
+      ...(listBegunFiles(step, edit.edited).length > 0 ? [] : describe('tunnel')),
       ...describe('node'),
       ...describeStatements(context, index),
       ...describeClients(ordered, held),
@@ -321,7 +323,9 @@ function describeOwnEdits(
       ? !isTyped({ kind: 'node', name: node.name }) && !isCovered('node')
       : !isCovered('keyspace') && !isCovered('tunnel'),
   )
-  const own = { ...step, files: step.files.filter(isNeeded), pendingEdits }
+  const begun = listBegunFiles(step, edited)
+  const files = step.files.flatMap(file => begun.find(({ path }) => path === file.path) ?? (isNeeded(file) ? file : []))
+  const own = { ...step, files, pendingEdits }
   return describeEditsOfStep(own, plan.steps[origin.index - 1]?.after ?? plan.start, new Map())
 }
 

@@ -12,6 +12,7 @@ import type { PlanSummaryLine } from '../../plans/plan.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
 import { compareRevisions } from '../../workspace/compare-revisions.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { listBegunFiles } from './begun-files.ts'
 import type { ComparedPlan } from './compare-steps.ts'
 import type { Edit } from './differences.ts'
 import { rulesAnsweredByStatements } from './statement-steps.ts'
@@ -44,7 +45,7 @@ export function sortFindings(added: readonly Finding[], edit: Edit, parts: reado
 
   const remaining = findings.filter(finding => !answered.includes(finding))
   const stopping = remaining.filter(
-    finding => finding.severity === 'error' && !mayBeMeant(finding) && !isEnded(finding, parts),
+    finding => finding.severity === 'error' && !mayBeMeant(finding) && !isEnded(finding, edit, parts),
   )
   return { stopping, open: remaining, avoided: answered.filter(({ severity }) => severity === 'error') }
 }
@@ -56,11 +57,16 @@ function isAnsweredByAction({ rule, span, severity }: Finding): boolean {
   return rulesAnsweredByStatements.has(rule) || rule === 'change/directory-moved'
 }
 
-/** Checks whether a step of a procedure has the same error, and the last one ends it or has the user end it. */
-function isEnded({ rule }: Finding, parts: readonly ComparedPlan[]): boolean {
+/**
+ * Checks whether a step of a procedure has the same error or finishes its file, and the last one ends it or has the
+ * user end it.
+ */
+function isEnded({ rule, span }: Finding, { edited }: Edit, parts: readonly ComparedPlan[]): boolean {
   const has = ({ findings }: Snapshot) => findings.some(other => other.rule === rule && other.severity === 'error')
   const states = parts.flatMap(({ plan }) => plan.steps.map(({ after }) => after.snapshot))
-  return states.some(has) && (manualRules.has(rule) || !has(states.at(-1)!))
+  const begun = parts.flatMap(({ plan }) => plan.steps.flatMap(step => listBegunFiles(step, edited)))
+  const isBegun = begun.some(({ path }) => path === span.file.path)
+  return (isBegun || states.some(has)) && (manualRules.has(rule) || !has(states.at(-1)!))
 }
 
 function listInherentRules({ base }: Edit, parts: readonly ComparedPlan[]): ReadonlySet<string> {

@@ -66,8 +66,12 @@ export function createTunnelStep(start: PlanClusterState, subject: string, tunne
 
   // The user may have typed the tunnels of only some hosts, which a full mesh completes.
   const typed = listTypedMeshChanges(start).filter(change => ofJoining(tunnels.hosts)(change, undefined))
+  // The file of a host that no other one lists, such as a copy, is only a beginning.
   const isTyped = ({ name }: NewHost) =>
-    typed.some(({ hostChanges }) => hostChanges.some(({ after }) => (after?.node ?? after?.host)?.name === name))
+    typed.some(
+      ({ hostChanges, edits }) =>
+        edits.length > 0 && hostChanges.some(({ after }) => (after?.node ?? after?.host)?.name === name),
+    )
   if (typed.length > 0 && (!findFullMeshInterfaces(cluster.mesh) || tunnels.hosts.every(isTyped)))
     return {
       ...step,
