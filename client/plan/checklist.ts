@@ -1,33 +1,56 @@
 /** Groups the lines of a plan's step into checklist items. This file does not use the DOM. */
-import type { PlanPage } from '../../server/src/lsp/plan-requests.ts'
 
-type PlanLine = PlanPage['steps'][number]['lines'][number]
+import { computeChecksum } from '../../server/src/core/strings/checksum.ts'
+import type { PlanView, StepView } from '../../server/src/lsp/plan-requests.ts'
+
+type PlanLine = StepView['lines'][number]
 
 export interface ChecklistItem {
+  /** Stays the same as long as the step asks for the same thing, so a tick never moves to another item. */
+  readonly id: string
   readonly label: PlanLine['label']
   /** Only a `task` has a checkbox. */
   readonly status: 'task' | 'fails' | 'holds' | 'uncertain' | 'note'
-  readonly text: string
+  /** The checks before a step are one item, with a text for each. */
+  readonly texts: string[]
   readonly commands: string[]
   readonly diff: NonNullable<PlanLine['diff']>[number][]
 }
 
-/** Lists the items of a step, in the order in which to carry them out. */
-export function buildChecklist(lines: readonly PlanLine[]): readonly ChecklistItem[] {
-  const items: ChecklistItem[] = []
+/** Lists the items of a step, in the order in which to carry them out. Its undo comes last. */
+export function buildChecklist({ key, lines }: Pick<StepView, 'key' | 'lines'>): readonly ChecklistItem[] {
+  const items: Omit<ChecklistItem, 'id'>[] = []
   for (const [index, line] of lines.entries()) {
     const { label, kind, text, diff = [{ kind: 'context', text }] } = line
     if (label === 'CQL' && lines[index - 1]?.label !== 'CQL')
-      items.push({ label: 'Run', status: 'task', text: 'In cqlsh:', commands: [], diff: [] })
-    if (kind === 'command') items.at(-1)!.commands.push(text)
-    else if (kind === 'change') items.at(-1)!.diff.push(...diff)
-    else items.push({ label, status: getStatus(line), text, commands: [], diff: [] })
+      items.push({ label: 'Run', status: 'task', texts: ['In cqlsh:'], commands: [], diff: [] })
+
+    const [last, status] = [items.at(-1), getStatus(line)]
+    if (kind === 'command') last!.commands.push(text)
+    else if (kind === 'change') last!.diff.push(...diff)
+    else if (isListed(label) && last?.label === label && last.status === status) last.texts.push(text)
+    else items.push({ label, status, texts: [text], commands: [], diff: [] })
   }
-  return items
+
+  const counts = new Map<number, number>()
+  return items.map(item => {
+    const sum = computeChecksum([key, item.label, ...item.texts, ...item.commands].join('\n'))
+    counts.set(sum, (counts.get(sum) ?? 0) + 1)
+    return { ...item, id: `item-${sum}-${counts.get(sum)}` }
+  })
 }
+
+const isListed = (label: PlanLine['label']): boolean => label === 'Before' || label === 'After'
 
 function getStatus({ label, kind }: PlanLine): ChecklistItem['status'] {
   if (kind === 'fails' || kind === 'holds') return kind
   if (label === 'After') return kind === 'to check' ? 'uncertain' : 'note'
   return label === 'Undo' || label === 'Retry' || label === 'Risk' ? 'note' : 'task'
 }
+
+export const listTasks = (step: StepView): readonly ChecklistItem[] =>
+  buildChecklist(step).filter(({ status }) => status === 'task')
+
+/** Returns the index of the first step that has an item without a tick, or -1. */
+export const findOpenStep = ({ steps }: PlanView, ticked: readonly string[]): number =>
+  steps.findIndex(step => listTasks(step).some(({ id }) => !ticked.includes(id)))

@@ -1,60 +1,100 @@
-/** The fields of a plan's page: one for each key or endpoint that only the user knows. */
+/** The fields of a plan's page: one for each public key or endpoint that only the user knows. */
 
 import type { JSX } from 'preact'
+import { useLayoutEffect, useRef } from 'preact/hooks'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
-import type { MissingValue } from '../../server/src/lsp/plan-requests.ts'
+import type { PlanField, PlanView } from '../../server/src/lsp/plan-requests.ts'
 import { Prose } from '../panel/parts/basics.tsx'
-import type { FillResult } from './messages.ts'
+import type { FieldRefusal, ShownPlan } from './messages.ts'
 
-const labels = { PrivateKey: 'Private key', PublicKey: 'Public key', Endpoint: 'Endpoint' } as const
+const labels = { PublicKey: 'Public key', Endpoint: 'Endpoint' } as const
 
 const hints = {
-  PrivateKey: 'It goes only into the file of its host. Do not commit it unencrypted.',
   PublicKey: 'Paste the key that `wg pubkey` prints on the host.',
   Endpoint: 'Enter the address that its peers connect to, without a port.',
 } as const
 
-interface FieldsProps {
-  readonly fields: readonly MissingValue[]
-  /** By placeholder. */
-  readonly results: Readonly<Record<string, FillResult>>
-  onEnter(field: MissingValue, value: string): void
+interface FieldsProps extends Pick<PlanView, 'fields' | 'privateKeys'>, Pick<ShownPlan, 'refusals'> {
+  onEnter(field: PlanField, value: string): void
 }
 
-export const Fields = ({ fields, results, onEnter }: FieldsProps): JSX.Element => (
+export const Fields = ({ fields, privateKeys, refusals, onEnter }: FieldsProps): JSX.Element => (
   <div class="fields">
-    <p>Enter each missing value here as soon as you know it. Foretell writes it in place of all its placeholders.</p>
-    {fields.map((field, index) => {
-      const result = results[field.placeholder] ?? {}
-      const status = result.problem ? 'fails' : result.value && 'holds'
-      return (
-        <div key={field.placeholder} class={status}>
-          <label for={`field-${index}`}>
-            {labels[field.key]} of {field.host}
-          </label>
-          <input
-            id={`field-${index}`}
-            type={field.key === 'PrivateKey' ? ('password' as 'text') : 'text'}
-            defaultValue={field.key === 'PrivateKey' ? '' : result.value}
-            spellcheck={false}
-            autocomplete="off"
-            aria-invalid={status === 'fails'}
-            aria-describedby={`field-${index}-status`}
-            onChange={({ currentTarget: { value } }) => value.trim() !== '' && onEnter(field, value)}
-          />
-          <span id={`field-${index}-status`} role="status">
-            {status && <span class="symbol">{status === 'fails' ? '✗ ' : '✓ '}</span>}
-            <Prose text={describeResult(field, result)} />
-          </span>
-        </div>
-      )
-    })}
+    {fields.map((field, index) => (
+      <Field
+        key={`${field.host} ${field.key}`}
+        id={`field-${index}`}
+        field={field}
+        refusal={refusals[field.placeholder]}
+        onEnter={value => onEnter(field, value)}
+      />
+    ))}
+    {privateKeys.map(({ host, path }) => (
+      <p key={host}>
+        The private key of {host} belongs on the <code>PrivateKey</code> line of {path}. Type it there, and never on
+        this page.
+      </p>
+    ))}
   </div>
 )
 
-function describeResult({ key }: MissingValue, { problem, value, files = 0 }: FillResult): string {
-  if (problem !== undefined || value === undefined) return problem ?? hints[key]
-  return files > 0
-    ? `Foretell wrote it to ${pluralize(files, 'file')}, which you still have to save.`
-    : 'The edits of this plan have it.'
+interface FieldProps {
+  readonly id: string
+  readonly field: PlanField
+  readonly refusal: FieldRefusal | undefined
+  onEnter(value: string): void
+}
+
+function Field({ id, field, refusal, onEnter }: FieldProps): JSX.Element {
+  const { key, host, value, derived, isExample } = field
+  const shown = derived?.key ?? (isExample ? '' : (value ?? ''))
+  const isMissing = derived !== undefined && derived.key !== value
+  const status = refusal ? 'fails' : shown !== '' && !isMissing && 'holds'
+
+  // What the user is typing stays until the files have another value. A refused value stays to be corrected.
+  const input = useRef<HTMLInputElement>(null)
+  useLayoutEffect(() => {
+    input.current!.value = shown
+  }, [shown])
+  useLayoutEffect(() => {
+    if (refusal?.mayBeSecret) input.current!.value = ''
+  }, [refusal?.number])
+
+  return (
+    <div class={status || undefined}>
+      <label for={id}>
+        {labels[key]} of {host}
+      </label>
+      <input
+        id={id}
+        ref={input}
+        type="text"
+        readOnly={derived !== undefined}
+        spellcheck={false}
+        autocomplete="off"
+        aria-invalid={status === 'fails'}
+        aria-describedby={`${id}-status`}
+        onChange={({ currentTarget }) => onEnter(currentTarget.value.trim())}
+      />
+      <span id={`${id}-status`} role="status">
+        {status && <span class="symbol">{status === 'fails' ? '✗ ' : '✓ '}</span>}
+        <Prose text={refusal ? describeRefusal(field, refusal) : describeValue(field)} />{' '}
+        {isMissing && (
+          <button type="button" class="primary" onClick={() => onEnter(derived.key)}>
+            Write It to the Peers
+          </button>
+        )}
+      </span>
+    </div>
+  )
+}
+
+const describeRefusal = ({ value, isExample }: PlanField, { problem }: FieldRefusal): string =>
+  value === undefined || isExample ? problem : `${problem} The earlier value stays.`
+
+function describeValue({ key, value, files = 0, derived, isExample }: PlanField): string {
+  if (derived) return `It follows from the private key in ${derived.path}.`
+  if (isExample) return `${value} is an example. ${hints[key]}`
+  if (value === undefined) return hints[key]
+  return files > 0 ? `It is in ${pluralize(files, 'file')}.` : 'The edits of this plan have it.'
 }

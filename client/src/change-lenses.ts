@@ -2,7 +2,6 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { toVsCodeRange } from './cluster-tree.ts'
 import type { ChangeLensItem } from './server-requests.ts'
 
@@ -11,7 +10,7 @@ type LineFix = ChangeLensItem['fixes'][number]
 
 const toMainCommand = ({ title, rule, plan }: ChangeLensItem): vscode.Command =>
   plan
-    ? { title: `${title}: show the steps…`, command: 'foretell.openPlan', arguments: [plan] }
+    ? { title, command: 'foretell.openPlan', arguments: [plan] }
     : { title, command: 'foretell.explainRule', arguments: [rule] }
 
 export function createChangeLensProvider(client: BaseLanguageClient) {
@@ -42,11 +41,11 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
     vscode.languages.registerCodeLensProvider('*', {
       onDidChangeCodeLenses: changed.event,
       provideCodeLenses: document =>
-        // A line shows its first effect, and a fix if there is room. They stay until the next result.
-        [...groupBy(getLines(document), ({ range }) => range.start.line).values()].flatMap(([line]) =>
-          [toMainCommand(line!), ...line!.fixes.map(toCommand)]
-            .slice(0, line!.room)
-            .map(command => new vscode.CodeLens(toVsCodeRange(line!), command)),
+        // A line shows its effect, and a fix if there is room. They stay until the next result.
+        getLines(document).flatMap(line =>
+          [toMainCommand(line), ...line.fixes.map(toCommand)]
+            .slice(0, line.room)
+            .map(command => new vscode.CodeLens(toVsCodeRange(line), command)),
         ),
     }),
   )

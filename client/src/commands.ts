@@ -5,6 +5,7 @@ import type { BaseLanguageClient, Location, Position } from 'vscode-languageclie
 import { editPlanName, firstStartPlanName } from '../../server/src/core/format/plan-link.ts'
 import type { StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
 import type { WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
+import type { Readiness } from '../../server/src/lsp/mend-requests.ts'
 import type { PlanToOpen } from '../../server/src/lsp/plan-requests.ts'
 import { openTreeItemFiles } from './cluster-tree.ts'
 import type { ComparisonController } from './comparison.ts'
@@ -70,7 +71,7 @@ export function registerCommands(
     command('foretell.fixUndeployed', async () => fixUndeployedCluster(client, undeployed)),
     command('foretell.markUndeployed', async (cluster?: string) => {
       // A fix or the map names its cluster, and only wants the answer.
-      const isMarked = (cluster === undefined && undeployed.isReady()) || (await undeployed.ask(cluster))
+      const isMarked = (cluster === undefined && undeployed.getReadiness()) || (await undeployed.ask(cluster))
       if (isMarked && cluster === undefined) await showFirstStart(client, plans)
     }),
     command('foretell.withdrawUndeployed', undeployed.withdraw),
@@ -100,7 +101,7 @@ export function registerCommands(
     command('foretell.openLesson', async () => openExample(extensionUri, ['lessons'])),
     command('foretell.restartServer', async () => server.restart()),
     command('foretell.showLog', async () => client.outputChannel.show()),
-    command('foretell.menu', async () => showMenu(client.isRunning(), undeployed.isReady())),
+    command('foretell.menu', async () => showMenu(client.isRunning(), undeployed.getReadiness())),
   ]
 }
 
@@ -147,9 +148,8 @@ function toSimulateParams(argument: Partial<SimulateParams> | ClusterTreeNode | 
 }
 
 async function showFirstStart(client: BaseLanguageClient, plans: PlanPanels): Promise<void> {
-  const params = { name: firstStartPlanName }
-  const response = await requestPlan(client, params)
-  if (response.page) plans.show({ params, response })
+  const response = await requestPlan(client, { name: firstStartPlanName })
+  if (response.page) plans.show(response)
   else void vscode.window.showInformationMessage(response.problem!.replaceAll('`', ''))
 }
 
@@ -207,11 +207,15 @@ const stoppedMenu: typeof menu = [
   { label: '$(output) Show log', command: 'foretell.showLog' },
 ]
 
-const firstStartItem = { label: '$(rocket) Show the steps of the first start', command: 'foretell.markUndeployed' }
+const firstStartLabels = {
+  ready: '$(rocket) Show the steps of the first start',
+  'needs-endpoints': '$(rocket) Enter the endpoints, and see the steps of the first start',
+} as const
 
-async function showMenu(isRunning: boolean, isReadyToStart: boolean): Promise<void> {
-  const items: typeof menu = isReadyToStart
-    ? [firstStartItem, ...menu.filter(({ command }) => command !== firstStartItem.command)]
+async function showMenu(isRunning: boolean, readiness: Readiness | undefined): Promise<void> {
+  const command = 'foretell.markUndeployed'
+  const items: typeof menu = readiness
+    ? [{ label: firstStartLabels[readiness], command }, ...menu.filter(item => item.command !== command)]
     : menu
   const picked = await vscode.window.showQuickPick(isRunning ? items : stoppedMenu, { title: 'Foretell' })
   if (picked) await vscode.commands.executeCommand(picked.command, picked.text)

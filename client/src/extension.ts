@@ -94,7 +94,7 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
 
   const server = createLanguageServerController(client, statusEmitter.event)
   const comparison = createBranchComparison(server, reports)
-  const plans = createPlanPanels(server, context.extensionUri)
+  const plans = createPlanPanels(server, context, [statusEmitter.event, comparison.onDidChange])
   const whatIf = createWhatIfPanel(server, context.extensionUri, reports, [statusEmitter.event, comparison.onDidChange])
   const undeployed = createUndeployedAnswer(server, context.workspaceState)
   const paste = createPastedOutput(server, whatIf, reports)

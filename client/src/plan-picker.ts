@@ -1,6 +1,7 @@
 /** The *Plan a Change…* command, which asks the wizard's questions in quick picks and input boxes. */
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
+import { findOpenStep } from '../plan/checklist.ts'
 import type { PlanPanels } from './plan-panel.ts'
 import { back, runPlanWizard, type WizardAnswers, type WizardHost, type WizardPrompt } from './plan-wizard.ts'
 import { type ClusterTreeNode, requestPlan } from './server-requests.ts'
@@ -48,6 +49,15 @@ export async function runPlanChangeCommand(
       setInput(undefined)
       const detail = problem.replaceAll('`', '')
       return vscode.window.showWarningMessage('Cannot plan this change', { modal: true, detail }, ...buttons)
+    },
+    unfinished: plans.listUnfinished().map(({ id, page, ticked }) => ({
+      id,
+      title: page.name.replaceAll('`', ''),
+      progress: `Step ${findOpenStep(page, ticked) + 1} of ${page.steps.length}`,
+    })),
+    continuePlan(id) {
+      setInput(undefined)
+      plans.reopen(id)
     },
     async migrateFiles() {
       setInput(undefined)

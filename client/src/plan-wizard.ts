@@ -2,6 +2,7 @@
  * The steps of the *Plan a Change…* wizard: the cluster, the procedure, and then the questions that the server derives
  * from that procedure. This file does not use the editor's API.
  */
+import { editPlanName } from '../../server/src/core/format/plan-link.ts'
 import { formatClusterName } from '../../server/src/core/model/cluster/cluster-name.ts'
 import type { PlanParams, PlanQuestion, PlanResponse } from './server-requests.ts'
 
@@ -18,6 +19,13 @@ export interface WizardPrompt {
   readonly canGoBack: boolean
 }
 
+interface UnfinishedPlan {
+  readonly id: string
+  readonly title: string
+  /** Such as `Step 2 of 3`. */
+  readonly progress: string
+}
+
 export interface WizardHost {
   request(params: PlanParams): Promise<PlanResponse>
   /** Resolves to undefined if the user cancels. */
@@ -25,15 +33,13 @@ export interface WizardHost {
   /** Explains why there is no plan, and resolves to the button that the user selects. */
   showProblem(problem: string, buttons: readonly string[]): Promise<string | undefined>
   migrateFiles(): Promise<void>
+  /** The plans that have steps left. They are listed before the procedures. */
+  readonly unfinished: readonly UnfinishedPlan[]
+  continuePlan(id: string): void
 }
 
 /** Answers by question id. The ids `cluster`, `document` and `procedure` are the wizard's own. */
 export type WizardAnswers = Readonly<Record<string, string>>
-
-export interface WizardResult {
-  readonly params: PlanParams
-  readonly response: PlanResponse
-}
 
 interface Answer {
   readonly question: PlanQuestion
@@ -58,21 +64,25 @@ const migration = {
 }
 
 /** Runs the wizard, and skips the questions that `preset` answers. Resolves to undefined if the user cancels. */
-export async function runPlanWizard(host: WizardHost, preset: WizardAnswers): Promise<WizardResult | undefined> {
+export async function runPlanWizard(host: WizardHost, preset: WizardAnswers): Promise<PlanResponse | undefined> {
   const { clusters } = await host.request(preset.document ? { document: preset.document } : {})
-  if (clusters.length === 0)
+  // An edit may be about a mesh, or about a cluster that is gone.
+  const isEdit = preset.procedure === editPlanName
+  if (clusters.length === 0 && !isEdit)
     return void (await host.showProblem('No Cassandra cluster was found. Open the folder with its configuration.', []))
   for (let state: WizardState | undefined = { history: [], undone: [] }; state; ) {
     const params = toPlanParams(preset, state)
-    if (params.cluster === undefined && clusters.length > 1) {
+    if (params.cluster === undefined && clusters.length > 1 && !isEdit) {
       state = await ask(host, state, buildClusterPrompt(clusters))
       continue
     }
     if (params.name === migration.name) return void (await host.migrateFiles())
+    if (host.unfinished.some(({ id }) => id === params.name)) return void host.continuePlan(params.name!)
+
     const response = await host.request(params)
-    if (response.page) return { params, response }
+    if (response.page) return response
     state = await (response.problem === undefined
-      ? ask(host, state, buildPrompt(response, params))
+      ? ask(host, state, buildPrompt(response, params, host.unfinished))
       : resolveProblem(host, state, response.problem, response.question))
   }
   return undefined
@@ -136,10 +146,15 @@ const buildClusterPrompt = (clusters: readonly string[]): Prompt => ({
   },
 })
 
-function buildPrompt({ procedures, question }: PlanResponse, { name, answers = {} }: PlanParams): Prompt {
+function buildPrompt(
+  { procedures, question }: PlanResponse,
+  { name, answers = {} }: PlanParams,
+  unfinished: readonly UnfinishedPlan[],
+): Prompt {
   const subjects = [answers.keyspace, answers.dc, answers.node].filter(Boolean).join(', ')
   const addSubjects = (title: string) => (subjects === '' ? title : `${title}: ${subjects}`)
-  if (question) return { title: addSubjects(procedures.find(item => item.name === name)!.title), question }
+  if (question)
+    return { title: addSubjects(procedures.find(item => item.name === name)?.title ?? wizardTitle), question }
   const offered = [
     ...procedures.filter(
       ({ isApplicable, selects }) => isApplicable && Object.keys(answers).every(id => selects.includes(id)),
@@ -151,7 +166,14 @@ function buildPrompt({ procedures, question }: PlanResponse, { name, answers = {
     question: {
       id: 'procedure',
       prompt: 'Select a change, or search for a term such as replication, bootstrap or failover',
-      choices: offered.map(({ name, title }) => ({ value: name, label: title, description: name })),
+      choices: [
+        ...(subjects === '' ? unfinished : []).map(({ id, title, progress }) => ({
+          value: id,
+          label: `Continue: ${title}`,
+          description: progress,
+        })),
+        ...offered.map(({ name, title }) => ({ value: name, label: title, description: name })),
+      ],
     },
     details: new Map(offered.map(({ name, keywords }) => [name, keywords])),
   }

@@ -141,7 +141,7 @@ export function requestPlan(client: BaseLanguageClient, params: plans.PlanParams
 
 export function requestFillValue(
   client: BaseLanguageClient,
-  params: plans.EnteredValue,
+  params: plans.FillValueParams,
 ): Promise<plans.FillValueResponse> {
   return client.sendRequest(fillValueMethod, params)
 }

@@ -35,11 +35,10 @@ interface StatusItemContent {
   readonly label: string
 }
 
-const isReadyToStart = (state: LanguageServerState): boolean =>
-  state.kind === 'ready' &&
-  !state.status.staleFiles &&
-  state.status.undeployed?.state === 'holds' &&
-  state.status.undeployed.isReady === true
+const readinessPrefixes = { ready: 'Ready to start: ', 'needs-endpoints': 'Enter the real endpoints: ' } as const
+
+const describeReadiness = ({ staleFiles, undeployed }: WorkspaceStatus): string =>
+  !staleFiles && undeployed?.state === 'holds' && undeployed.readiness ? readinessPrefixes[undeployed.readiness] : ''
 
 function describeServerState(state: LanguageServerState): StatusItemContent {
   if (state.kind === 'ready') {
@@ -51,7 +50,7 @@ function describeServerState(state: LanguageServerState): StatusItemContent {
     const notes = `${staleFiles ? ', from before the edit' : ''}${gaps}`
     const location = datacenters > 0 ? ` in ${pluralize(datacenters, 'datacenter')}` : ''
     const text = nodes > 0 ? size + location : 'Foretell'
-    const ready = isReadyToStart(state) ? 'Ready to start: ' : ''
+    const ready = describeReadiness(state.status)
     const label = `Foretell: ${ready}${size}, ${pluralize(errors, 'error')}, ${pluralize(warnings, 'warning')}${notes}`
     return {
       text: `$(${staleFiles ? 'history' : 'telescope'}) ${ready}${text}${notes}`,

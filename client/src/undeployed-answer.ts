@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode'
-import type { StatementResponse, UndeployedStatus } from '../../server/src/lsp/mend-requests.ts'
+import type { Readiness, StatementResponse, UndeployedStatus } from '../../server/src/lsp/mend-requests.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
 import { requestStatement, sendStatement } from './server-requests.ts'
 
@@ -14,8 +14,8 @@ export interface UndeployedAnswer extends vscode.Disposable {
   /** Gives the answer without asking, for the cluster that was just written into the empty workspace. */
   markNewCluster(): void
   withdraw(): Promise<void>
-  /** The answer holds, and the cluster has no error. */
-  isReady(): boolean
+  /** Undefined unless the answer holds, and the cluster has no error. */
+  getReadiness(): Readiness | undefined
 }
 
 interface StoredAnswer {
@@ -96,7 +96,7 @@ export function createUndeployedAnswer(server: LanguageServerController, storage
       updateInBackground()
     },
     withdraw,
-    isReady: () => status?.state === 'holds' && status.isReady === true,
+    getReadiness: () => (status?.state === 'holds' ? status.readiness : undefined),
     dispose() {
       clearInterval(timer)
       vscode.Disposable.from(subscription, item).dispose()

@@ -3,7 +3,7 @@
 import type { ChildProcess } from 'node:child_process'
 import { readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { FirstStart } from '../../server/src/core/reports/first-start.ts'
+import type { FirstStart } from '../../server/src/core/new-cluster/first-start.ts'
 import {
   hasExited,
   killNode,

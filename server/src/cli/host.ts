@@ -4,6 +4,7 @@
  */
 
 import type { HiddenEdit } from '../core/change-review/coverage/unreadable-bases.ts'
+import type { CommitHistory } from '../core/change-review/edit-plan/revision-history.ts'
 import type { Result } from '../core/control-flow/result.ts'
 import type { ClusterWriter } from '../core/new-cluster/create-cluster.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
@@ -140,13 +141,6 @@ export interface CliHost {
   readPageAssets(): { readonly style: string; readonly script: string }
   /** Runs the MCP server for one directory on standard input and output. Resolves when the client disconnects. */
   startMcpServer(directory: string): Promise<void>
-}
-
-export interface CommitHistory {
-  /** The newest comes first. Its changed paths are relative to the working directory. */
-  readonly commits: readonly { readonly parent: string; readonly paths: readonly string[] }[]
-  /** The list ends because the clone lacks the earlier commits. */
-  readonly isShallow: boolean
 }
 
 export interface ComparisonCliHosts {

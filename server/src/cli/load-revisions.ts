@@ -2,6 +2,7 @@
 
 import type { ComparisonFacts } from '../core/change-review/coverage/unreadable-bases.ts'
 import type { Revision } from '../core/change-review/edit-plan/resume-plan.ts'
+import { createHistory, type RevisionHistory } from '../core/change-review/edit-plan/revision-history.ts'
 import { ok, type Result } from '../core/control-flow/result.ts'
 import { isAbsolutePath, joinPath } from '../core/source/source-file.ts'
 import { shouldReadFile } from '../core/syntax/file-kind.ts'
@@ -11,7 +12,7 @@ import { createNarrowing, finishLoading, type LoadedWorkspace, reportWorkspace }
 import { type ReadRequest, readWorkspace } from './read-workspace.ts'
 import { listInputFileIds } from './write-report.ts'
 
-export interface Revisions {
+export interface Revisions extends RevisionHistory {
   readonly current: LoadedWorkspace
   /** The host whose working directory is the workspace. */
   readonly host: CliHost
@@ -23,10 +24,6 @@ export interface Revisions {
   readonly lastingName: string
   /** Checks whether the base is a commit that HEAD does not have. */
   isBaseBesideHead(): boolean
-  /** Yields the base, and then the revision before each commit that changed a file that Foretell reads. */
-  walkBack(): Iterable<Revision>
-  /** Says why `walkBack` has ended, if that may hide steps. `hasBegun` is set if it has passed one. */
-  describeLimit(hasBegun: boolean): string | undefined
   loadHead(): Revision | undefined
   listInputIds(): readonly string[]
 }
@@ -39,9 +36,6 @@ interface RevisionsRequest {
   /** What is wrong with the files of HEAD is no longer the user's problem, because the answer is about later ones. */
   readonly forgivesHead?: boolean
 }
-
-/** Each revision is read and compared, so a long run of harmless commits must not make every plan slow. */
-const maxEarlierRevisions = 20
 
 export function loadRevisions(
   directory: string | undefined,
@@ -94,7 +88,7 @@ export function loadRevisions(
     missing: hosts.missing.map(({ path, reason }) => ({ path: host.formatPath(folder, path), reason })),
     isBaseBesideHead: () => given.base !== undefined && hosts.isBesideHead?.() === true,
     lastingName: hosts.commit?.slice(0, 12) ?? baseName,
-    ...createHistory(base, { open, isRead }, hosts.after),
+    ...createHistory(base, { open, isRead, listCommits: () => hosts.after.listCommits?.() }),
     loadHead: () => (baseName === 'HEAD' ? base : open('HEAD')),
     listInputIds: () => [...listInputFileIds(before, hosts.before), ...listInputFileIds(after, hosts.after)],
   })
@@ -119,40 +113,3 @@ function locateComparison(
   const ownConfig = configPath && host.toRootRelativePath(folder, configPath)
   return { folder, request: { paths: [configBase], cassandra, config: ownConfig, configBase } }
 }
-
-function createHistory(
-  base: Revision,
-  { open, isRead }: { open(name: string): Revision | undefined; isRead(file: string): boolean },
-  host: CliHost,
-): Pick<Revisions, 'walkBack' | 'describeLimit'> {
-  let [unread, isShallow]: [string | undefined, boolean] = [undefined, false]
-
-  function* walkBack(): Generator<Revision> {
-    yield base
-    const history = host.listCommits?.()
-
-    let count = 0
-    for (const { parent, paths } of history?.commits ?? []) {
-      if (!paths.some(isRead)) continue
-      const revision = count++ < maxEarlierRevisions ? open(parent) : undefined
-      if (!revision) {
-        unread = parent
-        return
-      }
-      yield revision
-    }
-    isShallow = history?.isShallow === true
-  }
-
-  return {
-    walkBack,
-    describeLimit: hasBegun => (isShallow ? shallowNote : describeUnread(hasBegun ? unread : undefined)),
-  }
-}
-
-const shallowNote =
-  'This clone is shallow, so Foretell cannot see whether an earlier commit began this plan. To let it look back, run `git fetch --unshallow`.'
-
-const describeUnread = (commit: string | undefined): string | undefined =>
-  commit &&
-  `Foretell did not look back as far as commit ${commit}. If this plan began earlier, name its start with \`--base\`.`

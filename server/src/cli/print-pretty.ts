@@ -15,9 +15,9 @@ import { renderText } from '../core/format/text.ts'
 import { formatList, pluralize } from '../core/format/text-format.ts'
 import { parseProse } from '../core/help/page-blocks.ts'
 import { findRuleById } from '../core/help/rule-page.ts'
+import { checklistHeading, stepsHeading } from '../core/new-cluster/first-start.ts'
 import { addRemedies, type FindingRemedy } from '../core/remedies/finding-remedies.ts'
 import { formatAllClear, formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
-import { checklistHeading } from '../core/reports/first-start.ts'
 import { describeQueryCount, groupUncheckedQueries } from '../core/reports/query-count.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
@@ -82,12 +82,15 @@ export function printPrettyReport(complete: PrettyReport): string {
 function printFirstStart({ firstStart }: PrettyReport, { width }: TerminalLayout): string {
   if (!firstStart) return ''
   const wrap = (text: string, columns: number) => wrapText(replaceControlCharacters(text), columns, columns)
+  const toItem = (mark: string, text: string) =>
+    wrap(text, width - mark.length).map((line, index) => (index ? ' '.repeat(mark.length) : mark) + line)
+
+  const { checklist, steps, isBlocked } = firstStart
+  const numbered = steps.flatMap((step, index) => toItem(`${index + 1}. `.padStart(5), step))
   const lines = [
     ...wrap(checklistHeading, width),
-    ...firstStart.checklist.flatMap(item =>
-      wrap(item, width - 4).map((line, index) => `${index ? '    ' : '  - '}${line}`),
-    ),
-    ...firstStart.steps.flatMap(step => wrap(step, width)),
+    ...checklist.flatMap(item => toItem('  - ', item)),
+    ...(isBlocked || steps.length === 0 ? steps.flatMap(step => wrap(step, width)) : [stepsHeading, ...numbered]),
   ]
   return `\n${lines.join('\n')}\n`
 }

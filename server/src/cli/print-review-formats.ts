@@ -8,15 +8,16 @@ import {
   formatCodeSpan,
   renderMarkdownText,
 } from '../core/format/escape.ts'
+import { numberedList } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { formatRuleReference } from '../core/help/documentation-url.ts'
+import { checklistHeading, stepsHeading } from '../core/new-cluster/first-start.ts'
 import {
   formatAllClear,
   formatSavedOutputNotes,
   notAnalyzedHeading,
   renderCoverageMarkdown,
 } from '../core/reports/coverage-text.ts'
-import { checklistHeading } from '../core/reports/first-start.ts'
 import { describeQueryCount } from '../core/reports/query-count.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -102,5 +103,7 @@ export function printMarkdownFindings(
 function renderFirstStart({ firstStart }: CheckSummary): string {
   if (!firstStart) return ''
   const list = firstStart.checklist.map(item => `- ${renderMarkdownText(item)}`).join('\n')
-  return `\n${[checklistHeading, list, ...firstStart.steps.map(step => renderMarkdownText(step))].join('\n\n')}\n`
+  const steps = firstStart.steps.map(step => renderMarkdownText(step))
+  const work = firstStart.isBlocked || steps.length === 0 ? steps : [stepsHeading, numberedList(...steps)]
+  return `\n${[checklistHeading, list, ...work].join('\n\n')}\n`
 }

@@ -1,6 +1,6 @@
 /** Questions about a repository and its earlier commits. */
 import { dirname, relative } from 'node:path'
-import type { CommitHistory } from '../cli/host.ts'
+import type { CommitHistory } from '../core/change-review/edit-plan/revision-history.ts'
 import { createIgnoreMatcher, relativePath } from './disk-files.ts'
 import { resolveRealPath } from './real-paths.ts'
 import { queryGit } from './run-git.ts'
@@ -23,10 +23,11 @@ export function wasInFiles(paths: readonly string[], text: string): boolean {
 /** A plan is followed within days, so older commits are not searched for its steps. */
 const maxCommits = 300
 
-/** Lists the last commits that changed a folder, without those that have no parent. */
-export function listCommits(folder: string): CommitHistory {
+/** Lists the last commits that changed a folder, without those that have no parent. `since` is a commit's hash. */
+export function listCommits(folder: string, since?: string): CommitHistory {
   const options = ['--first-parent', '-m', '--relative', '--name-only', '--no-renames', '-z', '--format=%x01%p']
-  const output = queryGit(folder, [...log, ...options, `-${maxCommits}`, '--', '.']) ?? ''
+  const range = since === undefined ? [] : [`${since}..HEAD`]
+  const output = queryGit(folder, [...log, ...options, `-${maxCommits}`, ...range, '--', '.']) ?? ''
 
   const commits = output
     .split('\x01')

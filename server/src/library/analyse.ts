@@ -12,6 +12,7 @@ import { parseCassandraVersion } from '../core/catalog/cassandra-version.ts'
 import { allVersionSeries } from '../core/catalog/versions/version-series.ts'
 import { planEdit } from '../core/change-review/edit-plan/plan-edit.ts'
 import type { Result } from '../core/control-flow/result.ts'
+import { describeFirstStart } from '../core/new-cluster/first-start.ts'
 import { sketchCluster, sketchScenario } from '../core/new-cluster/sketch.ts'
 import { findNamedRequest, generateNamedPlan } from '../core/plans/named-plan.ts'
 import { describePlanError } from '../core/plans/plan-error.ts'
@@ -23,7 +24,6 @@ import {
   type FailureRequest as CoreFailureRequest,
   type FailureReport,
 } from '../core/reports/failure-report.ts'
-import { describeFirstStart } from '../core/reports/first-start.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
 import { buildNodesReport, type NodesReport, prepareNodesReportForOutput } from '../core/reports/nodes-report.ts'
 import {

@@ -14,7 +14,7 @@ import { unique } from '../core/collections/lists.ts'
 import type { QuickFix } from '../core/editor/editor-types.ts'
 import { getSuppressionActions } from '../core/editor/hide-findings.ts'
 import { getQuickFixes, nameFindings } from '../core/editor/quick-fix.ts'
-import { findEditPlan, getRemedyActions } from '../core/editor/remedy-actions.ts'
+import { getRemedyActions } from '../core/editor/remedy-actions.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
@@ -71,9 +71,13 @@ export function getCodeActions(
       return diagnostic ? [diagnostic] : []
     }
 
-    if (canExplain) actions.push(...offerEditPlan(request, range, context))
+    const editPlans = canExplain ? offerEditPlan(request, range, context) : []
+    actions.push(...editPlans)
     if (canRenameFiles) actions.push(...findingsInRange.flatMap(finding => toRename(finding, request)))
-    const remedies = getRemedyActions(snapshot, findingsInRange)
+    // Any other plan would take the edited line for deployed.
+    const remedies = getRemedyActions(snapshot, findingsInRange).filter(
+      remedy => editPlans.length === 0 || 'edits' in remedy,
+    )
     // A remedy says what it gives up, so it replaces a fix that makes the same edits.
     const isRemedy = (fix: QuickFix) => remedies.some(remedy => 'edits' in remedy && haveSameResult(remedy, fix))
     const first = remedies.filter(remedy => 'plan' in remedy && remedy.isDeployed)
@@ -134,11 +138,11 @@ function listMendActions(
 
 /** The steps come before any fix that takes the edit back. */
 function offerEditPlan(
-  { listChanges, snapshot, bindCommand }: LspRequestContext,
+  { findEditPlan, bindCommand }: LspRequestContext,
   range: Span,
   { diagnostics }: CodeActionContext,
 ): readonly CodeAction[] {
-  const [plan] = listFindingsInRange(listChanges(), range).flatMap(finding => findEditPlan(snapshot, finding) ?? [])
+  const plan = findEditPlan(range)
   if (!plan) return []
 
   const title = 'Plan: Show the steps for this edit…'

@@ -14,24 +14,21 @@ import { type FoldedChanges, foldChanges } from '../core/change-review/fold-chan
 import { err, ok, type Result } from '../core/control-flow/result.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { listCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
-import { findEditPlan } from '../core/editor/remedy-actions.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { renderMessage } from '../core/format/compose-message.ts'
 import { joinSentences } from '../core/format/message-template.ts'
-import { withLineEndsOf } from '../core/source/line-ends.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
-import { hasSameContents, type SourceFile } from '../core/source/source-file.ts'
+import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
 import { placePastedOutput } from '../core/workspace/pasted-output.ts'
 import { hasFileText, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
 import { getFilesSnapshot } from './analysis.ts'
-import { toWorkspaceVersionOptions } from './client-settings.ts'
 import { findAlarm } from './comparison-alarm.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
 import { addChanges, groupDiagnosticsByUri } from './diagnostics.ts'
-import { getFileState } from './file-state.ts'
+import { getRevisionOptions, reuseFile, toSourceFiles } from './revision-workspace.ts'
 import { setChanges, setComparisonBase } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { inTimeSlices } from './time-slices.ts'
@@ -71,28 +68,17 @@ const filesPerStep = 32
 /** Parses and checks the base in short steps, so that edits and hovers do not have to wait for it. */
 async function analyzeInBackground(session: LanguageServerSession, files: readonly SourceFile[]): Promise<Workspace> {
   const pause = () => new Promise<void>(resolve => void session.host.schedule(0, resolve))
-  const getOptions = () => ({
-    today: session.host.today(),
-    undeployed: session.undeployed,
-    getFileState: (file: SourceFile) => getFileState(session, file),
-    ...toWorkspaceVersionOptions(session),
-  })
-  const workspace = session.main.workspace.createRevision(getOptions())
-  const { parsed } = getFilesSnapshot(session)
-  // What is known about an unchanged file then serves both revisions, and comparing it takes no time.
-  const reuse = (file: SourceFile) => {
-    const current = parsed.get(file.path)?.file
-    const aligned = withLineEndsOf(file, current)
-    return current && hasSameContents(current, aligned) ? current : aligned
-  }
+  const workspace = session.main.workspace.createRevision(getRevisionOptions(session))
+  const current = getFilesSnapshot(session)
   for (let start = 0; start < files.length; start += filesPerStep) {
     await pause()
-    workspace.apply({ set: files.slice(start, start + filesPerStep).map(reuse) })
+    workspace.apply({ set: files.slice(start, start + filesPerStep).map(file => reuseFile(current, file)) })
   }
   const [task, { settings, undeployed }] = [inTimeSlices(workspace.check(), session.host), session]
   do await pause()
   while (!session.stopped && !task.next().done)
-  if (settings !== session.settings || undeployed !== session.undeployed) workspace.apply({ options: getOptions() })
+  if (settings !== session.settings || undeployed !== session.undeployed)
+    workspace.apply({ options: getRevisionOptions(session) })
   return workspace
 }
 
@@ -104,7 +90,7 @@ async function readRevisionFiles(
   if (!host.readRevision) return err('Git revisions cannot be read in the browser. Compare with a folder instead.')
   const paths = [...getFilesSnapshot(session).parsed.keys()]
   const usedRoots = new Set(paths.map(path => findRootUri(roots, main.toUri(path) ?? '')))
-  const files: SourceFile[] = []
+  let files: readonly SourceFile[] = []
   let isInRepository = false
   for (const root of roots) {
     const result = await host.readRevision(root.uri, revision)
@@ -112,10 +98,7 @@ async function readRevisionFiles(
     if (!result.ok && paths.length > 0 && !usedRoots.has(root.uri)) continue
     if (!result.ok) return err(`Cannot compare with ${revision}: ${result.error}.`)
     isInRepository = true
-    for (const { uri, ...text } of result.value) {
-      const path = uriToPath(roots, uri)
-      if (path !== undefined) files.push({ path, ...text })
-    }
+    files = files.concat(toSourceFiles(session, result.value))
   }
   return isInRepository ? ok(files) : err(`Cannot compare with ${revision}: no Git repository is open.`)
 }
@@ -182,7 +165,8 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
   // A span in the base's text of a file does not match the current lines.
   const findLocation = (span: Span) => (hasFileText(snapshot, span.file) ? toLspLocation(span, main.toUri) : undefined)
   const changes = foldChanges(report.added, snapshot)
-  if (session.base === base) setChanges(session, changes)
+  const lenses = buildChangeLenses(report, groups, snapshot)
+  if (session.base === base) setChanges(session, { ...changes, lenses, parsed: snapshot.parsed })
   const countLenses = ({ file, start }: Span) =>
     listLensLines(snapshot, file.path).filter(line => line === offsetToPosition(file, start).line).length
   const alarm = findAlarm(session, snapshot, groups)
@@ -204,15 +188,14 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
         }
       }),
     })),
-    lenses: buildChangeLenses(groups).flatMap(({ span, fixes, finding, ...lens }) => {
+    lenses: lenses.flatMap(({ span, fixes, ...lens }) => {
       const location = findLocation(span)
-      const plan = findEditPlan(snapshot, finding)
       const edits = fixes.flatMap(({ title, edits }) => {
         const edit = toWorkspaceEdit(edits, main.toUri)
         return edit ? [{ title, edit }] : []
       })
-      const room = Math.max(plan ? 1 : 0, maxLensesPerLine - countLenses(span))
-      return location ? [{ ...lens, ...location, ...(plan && { plan }), fixes: edits, room }] : []
+      const room = Math.max(lens.plan ? 1 : 0, maxLensesPerLine - countLenses(span))
+      return location ? [{ ...lens, ...location, fixes: edits, room }] : []
     }),
   }
 }

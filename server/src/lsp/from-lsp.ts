@@ -13,7 +13,7 @@ import type {
   SmallestFailureParams,
   WhatIfParams,
 } from './custom-requests.ts'
-import type { PlanParams, PlanToOpen } from './plan-requests.ts'
+import type { PlanToOpen } from './plan-requests.ts'
 
 /** Converts a position to an offset, clamped to the text. */
 export function fromLspPosition(file: SourceFile, { line, character }: Position): number {
@@ -130,25 +130,6 @@ export function parseCompareParams(value: unknown): CompareParams {
     ...(folder === undefined ? {} : { folder }),
     again: isRecord(value) && value.again === true,
     ifMoved: isRecord(value) && value.ifMoved === true,
-  }
-}
-
-export function parsePlanParams(value: unknown): PlanParams {
-  const [name, options, cluster, step] = ['name', 'options', 'cluster', 'step'].map(key =>
-    findJsonStringProperty(value, key),
-  )
-  const [answers, values] = ['answers', 'values'].map(key => {
-    const record = isRecord(value) ? value[key] : undefined
-    const isText = (entry: [string, unknown]): entry is [string, string] => typeof entry[1] === 'string'
-    return isRecord(record) ? Object.fromEntries(Object.entries(record).filter(isText)) : undefined
-  })
-  return {
-    ...(answers && { answers }),
-    ...(values && { values }),
-    ...(name === undefined ? {} : { name }),
-    ...(options === undefined ? {} : { options }),
-    ...(step === undefined ? {} : { step }),
-    ...(cluster === undefined ? {} : { cluster }),
   }
 }
 

@@ -3,6 +3,7 @@
  * tests each provide an implementation.
  */
 
+import type { CommitHistory } from '../core/change-review/edit-plan/revision-history.ts'
 import type { Result } from '../core/control-flow/result.ts'
 import type { ClusterWriter } from '../core/new-cluster/create-cluster.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
@@ -42,6 +43,10 @@ export interface LanguageServerHost {
    * system. Never rejects.
    */
   readRevision?(folder: string, revision: string): Promise<Result<RevisionFiles>>
+  /** Like `readRevision`, for the search of the commit at which a plan began, which cannot pause. */
+  readRevisionNow?(folder: string, revision: string): Result<RevisionFiles>
+  /** Lists the last commits that changed a folder, after the one with the hash `since`. */
+  listCommits?(folder: string, since: string | undefined): CommitHistory
   /**
    * Finds the URI of a folder's `.git` folder, and the commit that a revision names, if there is one. Returns undefined
    * outside a repository. Not available without a file system.

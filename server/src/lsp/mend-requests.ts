@@ -29,7 +29,10 @@ export interface StatementResponse extends Pick<MendResponse, 'problem' | 'clust
   readonly statement?: UndeployedStatement
 }
 
+/** Of a cluster without errors. */
+export type Readiness = 'ready' | 'needs-endpoints'
+
 /** `has-run` means that the files or the pasted output now disprove the statement, so the client must forget it. */
 export type UndeployedStatus =
-  | { readonly state: 'holds'; readonly cluster?: string; readonly title?: string; readonly isReady?: true }
+  | { readonly state: 'holds'; readonly cluster?: string; readonly title?: string; readonly readiness?: Readiness }
   | { readonly state: 'has-run' }

@@ -1,26 +1,22 @@
 /** The file edits of a plan's steps, as workspace edits for the files as they are now. */
 
 import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
-import type { LruCache } from '../core/cache/lru-cache.ts'
+import { listBegunFiles } from '../core/change-review/edit-plan/begun-files.ts'
+import { draftNextStep } from '../core/change-review/edit-plan/next-step.ts'
 import { type FilledValues, fillValues } from '../core/format/fill-values.ts'
 import type { PlannedFileChange, PlannedStep, PrintablePlan } from '../core/plans/plan.ts'
 import { replaceChangedLines } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
+import type { FoundPlan } from './find-plan.ts'
 import type { PlanResponse } from './plan-requests.ts'
 import { toLspRange, type UriResolver } from './to-lsp.ts'
 
-export interface StepEdits extends Pick<PlannedStep, 'title' | 'files'> {
+interface StepEdits extends Pick<PlannedStep, 'title' | 'files'> {
   /** Applying only a part of a step's edits would leave the files in a state that was not simulated. */
   readonly isManual: boolean
 }
 
-/**
- * The edits of the plans that the user may be working through, by request. A plan that is generated halfway can lack
- * later steps: once a dead seed is out of the seed lists, nothing shows that its replacement should be a seed again.
- */
-export type RecentPlans = LruCache<string, readonly StepEdits[]>
-
-export interface EditTarget {
+interface EditTarget {
   readonly snapshot: Snapshot
   readonly toUri: UriResolver
   readonly values: FilledValues
@@ -28,28 +24,49 @@ export interface EditTarget {
 
 /** Lists the edits that are left to make, for each step. */
 export function listStepEdits({ steps, progress }: PrintablePlan): readonly StepEdits[] {
-  const { states = [], lines = [] } = progress ?? {}
+  const { states = [] } = progress ?? {}
   const isDone = (index: number) => states[index] === 'made' || states[index] === 'overtaken'
-  const hasWrongEdit = lines.some(({ kind }) => kind === 'bad')
 
-  return steps.map(({ title, files, pendingEdits }, index) => {
-    if (isDone(index)) return { title, files: [], isManual: false }
-    return { title, files, isManual: pendingEdits.length > 0 || (files.length > 0 && hasWrongEdit) }
+  return steps.map(({ title, files, pendingEdits, shownEdits }, index) => {
+    // A step may only deploy what the user has typed.
+    if (isDone(index) || shownEdits?.every(({ isDeployment }) => isDeployment))
+      return { title, files: [], isManual: false }
+    return { title, files, isManual: pendingEdits.length > 0 }
   })
 }
 
-/** Returns the edit of a step if its files are as the plan expects, and the edits of all earlier steps are made. */
-export function findStepEdit(steps: readonly StepEdits[], index: number, target: EditTarget): PlanResponse['next'] {
-  const { snapshot, values } = target
-  const fill = (text: string | undefined) => text && fillValues(text, values)
-  const isPending = ({ path, before }: PlannedFileChange) =>
-    fill(snapshot.parsed.get(path)?.file.text) === fill(before?.text)
+const changedFilesProblem =
+  'The files have changed since this plan was made. If they do not have these edits yet, make them by hand.'
 
+/** Returns the edit of the first open step. If the user has changed its files, it is drafted again on those. */
+export function findNextEdit({ plan, named }: FoundPlan, target: EditTarget): Pick<PlanResponse, 'next' | 'noEdit'> {
+  const steps = listStepEdits(plan)
+  const index = steps.findIndex(({ files, isManual }) => isManual || files.length > 0)
   const step = steps[index]
-  if (!step || step.isManual || step.files.length === 0 || !step.files.every(isPending)) return undefined
-  if (steps.slice(0, index).some(({ files, isManual }) => isManual || files.some(isPending))) return undefined
-  const edit = toPlanEdit(step.files, target)
-  return edit && { number: index + 1, title: step.title, files: step.files.length, edit }
+  if (!step) return { noEdit: 'The files have these edits already.' }
+  if (step.isManual) return { noEdit: `Finish step ${index + 1} first. The files do not have its edits yet.` }
+
+  // A step that finishes the file of a copied host ends its errors.
+  const { snapshot, values } = target
+  const begun = listBegunFiles(plan.steps[index]!, snapshot).map(({ path }) => path)
+  if (plan.progress?.lines.some(({ kind }) => kind === 'bad') && begun.length === 0)
+    return { noEdit: 'First fix what the top of this page marks with ✗.' }
+
+  const fill = (text: string | undefined) => text && fillValues(text, values)
+  const isPending = ({ path, before, text }: PlannedFileChange) => {
+    const current = snapshot.parsed.get(path)?.file.text
+    return (plan.start?.typed && begun.includes(path)) || [before?.text, text].some(own => fill(own) === fill(current))
+  }
+  const draftAgain = () => {
+    const drafted = named && plan.progress && draftNextStep(plan, named, snapshot, plan.cluster)
+    return drafted?.ok && drafted.value.index === index ? drafted.value.files : undefined
+  }
+
+  const files = step.files.every(isPending) ? step.files : draftAgain()
+  const edit = files && toPlanEdit(files, target)
+  return edit
+    ? { next: { number: index + 1, title: step.title, files: files.length, edit } }
+    : { noEdit: changedFilesProblem }
 }
 
 /** Returns undefined if a file has no URI. */
@@ -67,6 +84,8 @@ function toPlanEdit(files: readonly PlannedFileChange[], target: EditTarget): Wo
 
     if (text === undefined) documentChanges.push({ kind: 'delete', uri })
     else if (current) {
+      if (current.text === filled) continue
+
       // A value moves the text after it, so the planned ranges no longer fit.
       const edits = current.text === before?.text && filled === text ? planned : [replaceChangedLines(current, filled)]
       const lspEdits = edits.map(({ span, newText }) => ({ range: toLspRange(span), newText }))

@@ -1,39 +1,45 @@
 /** The requests for plans, and for the values that a plan's page asks for. */
 
 import type { WorkspaceEdit } from 'vscode-languageserver'
-import type { EnteredValue, MissingValue } from '../core/editor/missing-values.ts'
+import type { EnteredValue, Refusal } from '../core/editor/fill-field.ts'
+import type { PlanField, PlanFields } from '../core/editor/plan-fields.ts'
 import type { PlanToOpen } from '../core/editor/remedy-actions.ts'
 import type { FilledValues } from '../core/format/fill-values.ts'
-import type { PlanPage } from '../core/plans/plan-page.ts'
+import type { PlanPage, PlanStepPage } from '../core/plans/plan-page.ts'
 import type { PlanQuestion } from '../core/plans/plan-questions.ts'
+import type { PlanRequest } from '../core/plans/procedure.ts'
 import type { Coverage } from '../core/source/not-analyzed.ts'
 import type { WorkspaceParams } from './custom-requests.ts'
 
 export const planRequest = 'foretell/plan'
-/** Takes an `EnteredValue`. */
 export const fillValueRequest = 'foretell/fillValue'
 
-export type { EnteredValue, MissingValue, PlanPage, PlanQuestion, PlanToOpen }
+export type { PlanField, PlanQuestion, PlanToOpen }
 
 export interface PlanParams extends WorkspaceParams {
   /**
    * The procedure's name, `edit` for the edits since the base of the comparison, or `first-start` for a cluster that
    * has never run. Without it, the response only lists the procedures.
    */
-  readonly name?: string
+  readonly name?: string | undefined
   /** The options in command line syntax: `--dc madrid --new db7=10.20.3.11,r1`. */
-  readonly options?: string
+  readonly options?: string | undefined
   /** Replaces `options`: the answers so far, by question id. The response has a `question` until all are given. */
-  readonly answers?: Readonly<Record<string, string>>
-  /**
-   * The title of a step in the plan that an earlier request with these answers returned. If the files are ready for
-   * that step, the response has only its edit, in `next`. Otherwise the plan is generated again from the current files.
-   */
-  readonly step?: string
-  /** The values that `foretell/fillValue` has accepted. The edit in `next` has them in place of their placeholders. */
-  readonly values?: FilledValues
-  readonly cluster?: string
+  readonly answers?: Readonly<Record<string, string>> | undefined
+  /** The values that `foretell/fillValue` has accepted. They take the place of their placeholders. */
+  readonly values?: FilledValues | undefined
+  readonly cluster?: string | undefined
+
+  // A client takes the others from the `params` of a response.
+  readonly request?: PlanRequest | undefined
+  /** The procedure that an edit consists of. */
+  readonly procedure?: string | undefined
+  /** The hash of the commit at which the plan starts. */
+  readonly since?: string | undefined
+  /** A checksum of the files on which the plan was opened. */
+  readonly files?: string | undefined
 }
+
 export interface ProcedureItem {
   readonly name: string
   readonly summary: string
@@ -46,6 +52,7 @@ export interface ProcedureItem {
   /** False for a WireGuard procedure if the cluster has no mesh. */
   readonly isApplicable: boolean
 }
+
 /** The plan of a procedure for the workspace. The request changes no files. */
 export interface PlanResponse {
   /** Tells the user why there is no plan, or what is missing. */
@@ -56,15 +63,9 @@ export interface PlanResponse {
   readonly markdown: string
   /** The next question. If `problem` is set too, the question confirms that the user wants the plan anyway. */
   readonly question?: PlanQuestion
-  /** The checklist as data. */
-  readonly page?: PlanPage & {
-    /** The numbers of the steps whose edits Foretell can apply. */
-    readonly editableSteps: readonly number[]
-    /** The numbers of the steps whose edits the files have. */
-    readonly madeSteps?: readonly number[]
-    readonly fields?: readonly MissingValue[]
-    readonly coverage: Coverage
-  }
+  readonly page?: PlanView
+  /** Gives the same plan for later files, also after its steps were committed. It comes with `page`. */
+  readonly params?: PlanParams
   /** The first step whose file changes have not been applied yet. */
   readonly next?: {
     readonly number: number
@@ -72,11 +73,38 @@ export interface PlanResponse {
     readonly files: number
     readonly edit: WorkspaceEdit
   }
+  /** Says why there is no `next`. */
+  readonly noEdit?: string
 }
 
-/** The request does not apply the edit, which is missing if no file has the placeholder yet. */
-export interface FillValueResponse {
-  readonly problem?: string
+/** The checklist as data. It has no secret. */
+export interface PlanView extends PlanPage, PlanFields {
+  /** The title of its tab. */
+  readonly name: string
+  /** Its title then tells it from every other plan, which "Apply your edit" does not. */
+  readonly isProcedure: boolean
+  readonly steps: readonly StepView[]
+  readonly coverage: Coverage
+  /** Set if it starts at an earlier commit: the `since` of a new plan that starts now. */
+  readonly newStart?: string
+}
+
+export interface StepView extends PlanStepPage {
+  /** Stays the same as long as the ticks of the step hold. */
+  readonly key: string
+  /** Foretell can apply its edits, and the files do not have them yet. */
+  readonly isEditable: boolean
+  /** What goes wrong if it is done out of order, unless its lines say so. */
+  readonly reason: string
+}
+
+export interface FillValueParams extends EnteredValue, WorkspaceParams {
+  /** The plan that has the field, with the values of its other fields. */
+  readonly plan: PlanParams
+}
+
+/** The request does not apply the edit, which is missing if no file has a place for the value yet. */
+export interface FillValueResponse extends Partial<Refusal> {
   readonly value?: string
   readonly edit?: WorkspaceEdit
 }

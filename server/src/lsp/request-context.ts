@@ -2,8 +2,10 @@
 
 import type { Range } from 'vscode-languageserver'
 import { applyAdvice, getProblemKey } from '../core/change-review/fold-changes.ts'
+import { type PlanToOpen, toEditPlan } from '../core/editor/remedy-actions.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
-import { offsetToPosition } from '../core/source/line-index.ts'
+import { getLineText, offsetToPosition, shareLine } from '../core/source/line-index.ts'
+import type { Span } from '../core/source/span.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { applyChanges, getAnalysis } from './analysis.ts'
 import { addChanges, listFindingsInRange, toDiagnostics } from './diagnostics.ts'
@@ -15,6 +17,7 @@ import { getStaleLineMap, hasErrorOnLine, shiftLspPositions, toShownDiagnostics 
 import type { Analysis } from './synced-workspace.ts'
 import { getUnderlinedSpan, toDiagnostic } from './to-lsp.ts'
 import { holdBack, keepLenses } from './typing.ts'
+import { getBaseSnapshot } from './undeployed-handler.ts'
 import { canonicalizeUri, uriToPath } from './uri-paths.ts'
 
 const isPaste = ({ paste }: LanguageServerSession, uri: string): boolean =>
@@ -57,6 +60,18 @@ export function findAnalyzedContext(
     !stale || (getStaleLineMap(stale).findOldLine(line) !== undefined && !hasErrorOnLine(stale, line))
   if (range && !(isKnown(range.start.line) && isKnown(range.end.line))) return findLspRequestContext(session, uri)
   return createContext(session, path, analysis.snapshot, analysis)
+}
+
+function findEditPlan(session: LanguageServerSession, range: Span): PlanToOpen | undefined {
+  const { changes } = session
+  const { path, text } = range.file
+  if (changes?.parsed.get(path)?.file.text === text)
+    return changes.lenses.find(({ plan, span }) => plan && span.file.path === path && shareLine(span, range))?.plan
+
+  // The comparison waits for a pause in typing. Until then, a line counts as edited if the base does not have it.
+  const old = getBaseSnapshot(session)?.parsed.get(path)?.file
+  const line = getLineText(range.file, offsetToPosition(range.file, range.start).line)
+  return old && !old.text.includes(line) ? toEditPlan(undefined) : undefined
 }
 
 /** `analysis` is set if `snapshot` is its own. */
@@ -106,6 +121,7 @@ function createContext(
     lineMap,
     listFindings,
     listChanges: () => session.changes?.all.filter(isInFile) ?? [],
+    findEditPlan: range => findEditPlan(session, range),
     toDiagnostic: finding => toDiagnostic(withChanges(finding), toUri, getDocsUrl),
     listShownFindings: offset => {
       const position = offsetToPosition(file, offset)

@@ -1,13 +1,16 @@
 /** The state that a language server session keeps between messages, and the context that a request gets from it. */
 
 import type { Diagnostic, Range } from 'vscode-languageserver'
+import type { ChangeLens } from '../core/change-review/change-lenses.ts'
 import type { FoldedChanges } from '../core/change-review/fold-changes.ts'
 import type { RuleUrlResolver } from '../core/editor/document-links.ts'
 import type { CodeLens, EditorCommand } from '../core/editor/editor-types.ts'
 import type { KnownPart } from '../core/editor/hover.ts'
 import type { LineMap } from '../core/editor/line-map.ts'
+import type { PlanToOpen } from '../core/editor/remedy-actions.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
+import type { Span } from '../core/source/span.ts'
 import type { ParsedFile } from '../core/syntax/parsed-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
@@ -41,6 +44,8 @@ export interface LspRequestContext {
   readonly listFindings: () => readonly FindingAtOccurrence[]
   /** Lists the findings of the last comparison, unless the file has changed since. */
   readonly listChanges: () => readonly FindingAtOccurrence[]
+  /** Returns the plan of the edit, if a line in the range is a part of one that needs steps. */
+  readonly findEditPlan: (range: Span) => PlanToOpen | undefined
   /** Converts a finding to the diagnostic that was published for it. */
   readonly toDiagnostic: (finding: FindingAtOccurrence) => Diagnostic
   /** Lists the findings that the editor marks at an offset, including those of the comparison. */
@@ -66,6 +71,12 @@ export interface OpenDocument {
   readonly uri: string
   readonly text: string
   readonly languageId: string
+}
+
+interface ComparedChanges extends FoldedChanges {
+  readonly lenses: readonly ChangeLens[]
+  /** The files as they were compared. */
+  readonly parsed: Snapshot['parsed']
 }
 
 /** See first-pass.ts. */
@@ -139,7 +150,7 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   /** The last full pass had no paste and no stale file, so an incremental check can revise its diagnostics. */
   showsOnlyFiles: boolean
   /** The findings about the edits themselves, from the last comparison with `base`. */
-  changes: FoldedChanges | undefined
+  changes: ComparedChanges | undefined
   /** The diagnostics that the last comparison returned, by URI. */
   readonly changeDiagnostics: Map<string, readonly Diagnostic[]>
   /** Set from a keystroke until the next pause or save (see typing.ts). */

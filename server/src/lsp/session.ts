@@ -7,7 +7,6 @@
  */
 
 import type { Diagnostic } from 'vscode-languageserver'
-import type { FoldedChanges } from '../core/change-review/fold-changes.ts'
 import { unique } from '../core/collections/lists.ts'
 import type { Task } from '../core/control-flow/task.ts'
 import { pluralize } from '../core/format/text-format.ts'
@@ -215,7 +214,7 @@ export function setComparisonBase(session: LanguageServerSession, base: Language
   session.output.onBaseChanged()
 }
 
-export function setChanges(session: LanguageServerSession, changes: FoldedChanges | undefined): void {
+export function setChanges(session: LanguageServerSession, changes: LanguageServerSession['changes']): void {
   const affectsDiagnostics = [session.changes, changes].some(other => other?.folded.size)
   session.changes = changes
   if (!affectsDiagnostics || !session.published) return

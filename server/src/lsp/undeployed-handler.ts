@@ -17,7 +17,7 @@ import { describeRefusal } from '../core/workspace/mending/describe-mending.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
 import { getAnalysis } from './analysis.ts'
-import { isReadyToStart } from './first-start-page.ts'
+import { findReadiness } from './first-start-page.ts'
 import { findJsonStringProperty } from './from-lsp.ts'
 import type { StatementResponse, UndeployedStatus } from './mend-requests.ts'
 import type { LanguageServerSession } from './session-state.ts'
@@ -56,11 +56,12 @@ export function describeStatement(
 
   const scope = findUndeployedScope(snapshot, undeployed)
   const name = scope?.cluster?.name
+  const readiness = findReadiness(snapshot, undeployed, scope?.cluster)
   return (
     scope && {
       state: 'holds',
       ...(name !== undefined && { cluster: name, title: formatClusterName(name) }),
-      ...(isReadyToStart(snapshot, undeployed) && { isReady: true }),
+      ...(readiness && { readiness }),
     }
   )
 }

@@ -27,29 +27,36 @@ datastax-java-driver {
 const python = (name: string) =>
   `#- app/${name}.py\nfrom cassandra.cluster import Cluster\nsession = Cluster(["10.20.1.11", "10.20.1.12"]).connect("shop")\n`
 
-const internode = 'The nodes can reach each other on TCP port 7000.'
+const internode = 'The nodes can reach each other on TCP port 7000, and no other host can.'
 const native = 'Clients can reach the nodes on TCP port 9042.'
 const emptyData = 'The data directories are empty. Some packages start Cassandra when they are installed.'
 const contactPoints = 'Every client has addresses of these nodes as its contact points.'
 const clocks =
   'Synchronize the clocks of all nodes and clients, for example with chrony. The write with the latest timestamp wins.'
-const usual = [internode, native, clocks, emptyData, contactPoints]
+const swap =
+  'Swap is off on every node: run `swapoff -a`, and remove it from `/etc/fstab`. A node that swaps seems to be up, but answers slowly.'
+const nativeWithLogins = `${native} Until the passwords are set, let only yourself in.`
+const usual = [internode, native, clocks, swap, emptyData, contactPoints]
 const listUnusual = (...input: Parameters<typeof describeStart>) =>
-  describeStart(...input).checklist.filter(line => !usual.includes(line))
+  describeStart(...input).checklist.filter(line => ![...usual, nativeWithLogins].includes(line))
 
 test('a plain cluster needs ports, empty directories and an order', () => {
   expect(describeStart(three)).toEqual({
     checklist: usual,
     steps: [
-      'After you start a node, wait until `nodetool status` shows it as `UN`.',
-      'Start the nodes one at a time, in this order: db1, db2, db3.',
+      expect.stringMatching(/^On each node, copy its `cassandra.yaml` and `cassandra-rackdc.properties`/),
+      expect.stringMatching(/^Start the nodes one at a time, in this order: db1, db2, db3\. .* shows it as `UN`/),
     ],
     order: ['db1', 'db2', 'db3'],
   })
 })
 
 test('a single node needs no port for other nodes, and no order', () => {
-  expect(describeStart(one)).toEqual({ checklist: [native, emptyData, contactPoints], steps: [], order: ['db1'] })
+  expect(describeStart(one)).toEqual({
+    checklist: [native, swap, emptyData, contactPoints],
+    steps: [expect.any(String), expect.stringMatching(/^Start the node\./)],
+    order: ['db1'],
+  })
 })
 
 test('a schema without nodes has no first start', () => {
@@ -58,7 +65,7 @@ test('a schema without nodes has no first start', () => {
 
 test('a port that a template fills in gets no line', () => {
   const ports = onAll('storage_port: {{ gossip }}\nnative_transport_port: {{ cql }}')
-  expect(describeStart(three + ports).checklist).toEqual([clocks, emptyData, contactPoints])
+  expect(describeStart(three + ports).checklist).toEqual([clocks, swap, emptyData, contactPoints])
 })
 
 test('a seed without files starts first', () => {
@@ -193,8 +200,9 @@ describe('clients', () => {
   test('one whose files show everything gets no line', () => {
     expect(describeStart(shop + passwords + driver('app', credentials)).checklist).toEqual([
       internode,
-      native,
+      nativeWithLogins,
       clocks,
+      swap,
       emptyData,
     ])
   })
@@ -227,8 +235,10 @@ describe('clients', () => {
 
 describe('steps', () => {
   const listSteps = (fixture: string) =>
-    describeStart(fixture).steps.filter(step => !/^Start the|^After you|default superuser/.test(step))
-  const lacks = (what: string) => `Your scripts lack what the clients need, so also run ${what}.`
+    describeStart(fixture).steps.filter(
+      step => !/^Start the|^On each node|^Create the schema|default superuser/.test(step),
+    )
+  const lacks = (what: string) => expect.stringMatching(new RegExp(`^Your scripts .*${what}`))
   const logins = onAll('authenticator: PasswordAuthenticator')
   const grants = onAll('authenticator: PasswordAuthenticator\nauthorizer: CassandraAuthorizer')
   const role = "CREATE ROLE app WITH LOGIN = true AND PASSWORD = 'a-Secret';"
@@ -236,9 +246,9 @@ describe('steps', () => {
   test.each([
     ['the keyspace of a client', python('web') + script(keyspace('other')), [lacks('CREATE KEYSPACE for shop')]],
     ['nothing', python('web') + script(keyspace('other'), keyspace('shop')), []],
-    ['a role', logins + script(keyspace('shop')), [lacks('CREATE ROLE (with LOGIN and a password)')]],
+    ['a role', logins + script(keyspace('shop')), [lacks('CREATE ROLE app WITH LOGIN')]],
     ['nothing for logins', logins + script(keyspace('shop'), role), []],
-    ['a grant', grants + script(keyspace('shop'), role), [lacks('GRANT (for the permissions of each role)')]],
+    ['a grant', grants + script(keyspace('shop'), role), [lacks('GRANT for the permissions of each role')]],
     ['nothing for permissions', grants + script(keyspace('shop'), role, 'Grant SELECT ON KEYSPACE shop TO app;'), []],
   ])('the scripts lack %s', (_, files, steps) => {
     expect(listSteps(three + files)).toEqual(steps)
@@ -265,8 +275,16 @@ describe('steps', () => {
 
   test('a keyspace must exist before the node that allocates its tokens for it', () => {
     const allocates = '#- dc1/db3/cassandra.yaml (patch)\nallocate_tokens_for_keyspace: shop\n'
-    expect(listSteps(three + allocates + script(keyspace('shop')))).toEqual([
+    expect(describeStart(three + allocates + script(keyspace('shop'))).steps[1]).toContain(
       'Create keyspace `shop` before you start db3, which allocates its tokens for it.',
+    )
+  })
+
+  test('one script gets its command, and migrations are left to their tool', () => {
+    const migrations = `#- db/V1__shop.cql\n${keyspace('shop')}\n#- db/V2__logs.cql\n${keyspace('logs')}\n`
+    expect([script(keyspace('shop')), migrations].map(files => describeStart(three + files).steps.at(-1))).toEqual([
+      'Create the schema with `cqlsh 10.20.1.11 -f schema.cql`.',
+      'Create the schema from db/V1__shop.cql and db/V2__logs.cql, unless your deployment or migration tool does that.',
     ])
   })
 })

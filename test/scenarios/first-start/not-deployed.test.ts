@@ -71,9 +71,9 @@ describe('the order of the first start', () => {
     },
   )
 
-  test('has the seeds of all datacenters first, and ends the output', async () => {
+  test('has the seeds of all datacenters first, and comes before the schema', async () => {
     const { output, status } = await run(healthy)
-    expect(output).toMatch(/in this order: graz1, graz2, porto1, porto2, graz3, porto3\.\n$/)
+    expect(output).toMatch(/in this order: graz1, graz2, porto1, porto2, graz3, porto3\..*-f schema\.cql`\.\n$/s)
     expect(status).toBe(0)
   })
 })
@@ -126,7 +126,7 @@ describe('what stops a first start', () => {
 
     const { files, status } = await mend(spoil([passwords]))
     expect(status).toBe(0)
-    expect((await report(files)).firstStart!.steps[0]).toMatch(repair)
+    expect((await report(files)).firstStart!.steps).toContainEqual(expect.stringMatching(repair))
   })
 
   test('a preview of the fixes names the errors that would remain', async () => {
@@ -169,7 +169,7 @@ describe('the list of what the files cannot show', () => {
 
   test('names the statements and the settings of clients that no file has', async () => {
     const { steps, checklist } = (await report(spoil([passwords, roles]))).firstStart!
-    expect(steps[1]).toMatch(/CREATE ROLE.*GRANT/)
+    expect(steps.at(-1)).toMatch(/CREATE ROLE.*GRANT/)
     expect(checklist).toContain('Every client sets its local datacenter to graz or porto.')
     expect(await list(spoil([['wg0.conf', /Address.*\n/, '']]))).toContain('has no Address')
   })

@@ -3,7 +3,13 @@ import { afterEach, expect, test, vi } from 'vitest'
 import type { TextDocumentEdit, TextEdit } from 'vscode-languageserver'
 import { TextDocument } from 'vscode-languageserver-textdocument'
 import { buildChecklist } from '../../../client/plan/checklist.ts'
-import { back, runPlanWizard, type WizardAnswers, type WizardPrompt } from '../../../client/src/plan-wizard.ts'
+import {
+  back,
+  runPlanWizard,
+  type WizardAnswers,
+  type WizardHost,
+  type WizardPrompt,
+} from '../../../client/src/plan-wizard.ts'
 import { allProcedures } from '../../../server/src/core/plans/all-procedures.ts'
 import { type PlanParams, type PlanResponse, planRequest } from '../../../server/src/lsp/plan-requests.ts'
 import { type LspSession, startLspSession } from '../lsp/lsp-session.ts'
@@ -19,7 +25,11 @@ const request = (params: PlanParams) => lsp.request<PlanResponse>(planRequest, p
 const listValues = (prompt: WizardPrompt | undefined) => prompt?.question.choices?.map(({ value }) => value)
 
 /** Gives the inputs to the prompts and dialogs in order, and then cancels. */
-async function run(inputs: (string | typeof back)[], preset: WizardAnswers = {}) {
+async function run(
+  inputs: (string | typeof back)[],
+  preset: WizardAnswers = {},
+  unfinished: WizardHost['unfinished'] = [],
+) {
   const prompts: WizardPrompt[] = []
   const dialogs: { problem: string; buttons: readonly string[] }[] = []
   const ask = async (prompt: WizardPrompt) => {
@@ -31,9 +41,10 @@ async function run(inputs: (string | typeof back)[], preset: WizardAnswers = {})
     return inputs.shift() as string | undefined
   }
   const migrateFiles = vi.fn(async () => undefined)
-  const result = await runPlanWizard({ request, ask, showProblem, migrateFiles }, preset)
+  const continuePlan = vi.fn()
+  const result = await runPlanWizard({ request, ask, showProblem, migrateFiles, unfinished, continuePlan }, preset)
   expect(JSON.stringify([prompts, dialogs])).not.toMatch(/--[a-z]/)
-  return { prompts, dialogs, migrateFiles, result, title: result?.response.page?.title }
+  return { prompts, dialogs, migrateFiles, continuePlan, result, title: result?.page?.title }
 }
 
 test('offers the keyspaces and datacenters of the cluster, and gives the same plan as the flags', async () => {
@@ -41,7 +52,7 @@ test('offers the keyspaces and datacenters of the cluster, and gives the same pl
   const { prompts, result } = await run(['change-factor', 'shop', 'dc2', '2'])
   expect(prompts.slice(1).map(listValues)).toEqual([['shop'], ['dc1', 'dc2', 'dc1,dc2'], undefined])
   const withFlags = await request({ name: 'change-factor', options: '--keyspace shop --dc dc2 --to 2' })
-  expect(result?.response.markdown).toBe(withFlags.markdown)
+  expect(result?.markdown).toBe(withFlags.markdown)
 })
 
 test.each([
@@ -125,7 +136,7 @@ test('a plan that loses data needs a confirmation, which is not the default butt
     { problem: expect.stringContaining('would lose data'), buttons: ['Back', 'Accept Data Loss'] },
   ])
   expect(declined.result).toBeUndefined()
-  expect((await run(['', 'Accept Data Loss'], preset)).result?.response.page?.summary[0]?.kind).toBe('bad')
+  expect((await run(['', 'Accept Data Loss'], preset)).result?.page?.summary[0]?.kind).toBe('bad')
 })
 
 test('asks for the cluster first if there are several, and says so if there is none', async () => {
@@ -175,11 +186,12 @@ test.each([
   ],
 ])('the edits of %s can be applied one step after another', async (name, answers) => {
   lsp = await startLspSession(createTwoDcFiles())
-  const { steps, editableSteps } = (await request({ name, answers })).page!
-  expect(editableSteps).not.toEqual([])
-  for (const number of editableSteps) {
-    const { next, problem } = await request({ name, answers, step: steps[number - 1]!.title })
-    expect(next?.title ?? problem).toBe(steps[number - 1]!.title)
+  const { page, params } = await request({ name, answers })
+  const editable = page!.steps.filter(({ isEditable }) => isEditable)
+  expect(editable).not.toEqual([])
+  for (const { title } of editable) {
+    const { next, noEdit, problem } = await request(params!)
+    expect(next?.title ?? noEdit ?? problem).toBe(title)
     const changes = next!.edit.documentChanges!.filter((change): change is TextDocumentEdit => 'edits' in change)
     for (const { textDocument, edits } of changes) {
       const path = textDocument.uri.slice(lsp.uri('').length)
@@ -201,26 +213,45 @@ test.each([
 test('offers the edits of a step only after those of the earlier steps', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const params = { name: 'remove-datacenter', answers: { dc: 'dc2', dead: 'no', to: 'dc1' } }
-  const { steps, editableSteps } = (await request(params)).page!
-  expect(editableSteps.length).toBeGreaterThan(1)
-  const { next } = await request({ ...params, step: steps[editableSteps.at(-1)! - 1]!.title })
-  expect(next?.number).toBe(editableSteps[0])
+  const { page, next } = await request(params)
+  const editable = page!.steps.filter(({ isEditable }) => isEditable)
+  expect(editable.length).toBeGreaterThan(1)
+  expect(next?.title).toBe(editable[0]!.title)
+})
+
+test('lists an unfinished plan first, and opens it without a question', async () => {
+  lsp = await startLspSession(createTwoDcFiles())
+  const unfinished = [{ id: '17', title: 'Enable logins', progress: 'Step 2 of 5' }]
+  const { prompts, continuePlan } = await run(['17'], {}, unfinished)
+  expect(prompts.map(({ question }) => question.choices![0]!.label)).toEqual(['Continue: Enable logins'])
+  expect(continuePlan).toHaveBeenCalledWith('17')
 })
 
 test('the checklist shows settings as a diff, attaches commands to tasks, and keeps their order', async () => {
   lsp = await startLspSession(createTwoDcFiles())
   const listItems = async (name: string, answers: WizardAnswers) =>
-    (await request({ name, answers })).page!.steps.map(({ lines }) => buildChecklist(lines))
+    (await request({ name, answers })).page!.steps.map(buildChecklist)
   const [port] = await listItems('change-client-port', { to: '9142' })
   expect(port!.flatMap(({ diff }) => diff).at(-1)).toEqual({ kind: 'added', text: '+ native_transport_port: 9142' })
   const lowering = (await listItems('change-factor', { keyspace: 'shop', dc: 'dc1', to: '1' })).flat()
-  expect(lowering.find(({ text }) => text === 'In cqlsh:')).toMatchObject({
+  expect(lowering.find(({ texts }) => texts[0] === 'In cqlsh:')).toMatchObject({
     status: 'task',
     commands: [expect.stringContaining('ALTER KEYSPACE shop')],
   })
-  const items = buildChecklist([
-    { label: 'Do', kind: 'text', text: 'Stop the node.' },
-    { label: 'After', kind: 'fails', text: 'Reads fail.' },
+  const items = buildChecklist({
+    key: 'Stop',
+    lines: [
+      { label: 'Before', kind: 'fails', text: 'No node is down.' },
+      { label: 'Before', kind: 'to check', text: 'Repairs are paused.' },
+      { label: 'Before', kind: 'to check', text: 'The disks have room.' },
+      { label: 'Do', kind: 'text', text: 'Stop the node.' },
+      { label: 'After', kind: 'fails', text: 'Reads fail.' },
+    ],
+  })
+  expect(items.map(({ status, texts }) => `${status} ${texts.length}`)).toEqual([
+    'fails 1',
+    'task 2',
+    'task 1',
+    'fails 1',
   ])
-  expect(items.map(({ status }) => status)).toEqual(['task', 'fails'])
 })

@@ -3,12 +3,13 @@ import { describe, expect, test } from 'vitest'
 import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { computeRename } from '../../../server/src/core/editor/rename/rename.ts'
 import { getWireGuardHover } from '../../../server/src/core/editor/wireguard/hover.ts'
+import { createPublicKey } from '../../support/orders-cluster.ts'
 import { createKey, createRepository, type Repository } from './repository.ts'
 
 const tunnels = /wg0\.conf$/
 const keyOfDb3 = /(?<=# db3\n\[Peer\]\nPublicKey = ).*/
 const variable = '${DB3_PUBLIC_KEY}'
-const newKey = createKey('new')
+const newKey = createPublicKey('new')
 
 async function createMesh(placeholder = variable, paths = tunnels): Promise<Repository> {
   const repository = await createRepository('east:4')

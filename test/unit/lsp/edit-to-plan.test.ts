@@ -1,109 +1,118 @@
-/** From a typed edit to its plan, and from the fields of a plan to the files. */
+/** From a typed edit to its plan, which follows the files and outlasts their commit. */
 
-import { afterEach, expect, test } from 'vitest'
-import type { CodeAction, TextEdit, WorkspaceEdit } from 'vscode-languageserver'
-import { TextDocument } from 'vscode-languageserver-textdocument'
-import { ok } from '../../../server/src/core/control-flow/result.ts'
-import { derivePublicKey } from '../../../server/src/core/syntax/wireguard/keys.ts'
-import { type CompareResponse, compareRequest, pasteRequest } from '../../../server/src/lsp/custom-requests.ts'
-import {
-  type FillValueResponse,
-  fillValueRequest,
-  type MissingValue,
-  type PlanParams,
-  type PlanResponse,
-  planRequest,
-} from '../../../server/src/lsp/plan-requests.ts'
-import { readSampleFiles } from '../plans/plan-fixtures.ts'
-import { type LspSession, startLspSession } from './lsp-session.ts'
+import { afterEach, describe, expect, test } from 'vitest'
+import { compareRequest, pasteRequest } from '../../../server/src/lsp/custom-requests.ts'
+import type { PlanResponse } from '../../../server/src/lsp/plan-requests.ts'
+import { listOrdersFiles } from '../../support/orders-cluster.ts'
+import { type PlanSession, startPlanSession } from './plan-session.ts'
 
-let lsp: LspSession
-afterEach(async () => {
-  expect(lsp.errors).toEqual([])
-  await lsp.end()
-})
+let editor: PlanSession
+afterEach(() => editor.end())
 
-const sample = Object.fromEntries(readSampleFiles('two-datacenters').map(({ path, text }) => [path, text]))
-const privateKey = `${'a'.repeat(42)}E=`
-const publicKey = derivePublicKey(privateKey)!
+const files = listOrdersFiles('hook')
+const yaml = 'hosts/fra-db1/cassandra.yaml'
+const edit = { name: 'edit', answers: {} }
+const raise = { name: 'change-factor', answers: { keyspace: 'sessions', dc: 'frankfurt', to: '3' } }
 
-const compare = () => lsp.request<CompareResponse>(compareRequest, { base: 'HEAD' })
-const plan = (params: PlanParams) => lsp.request<PlanResponse>(planRequest, params)
-const fill = (field: MissingValue, value: string, more = {}) =>
-  lsp.request<FillValueResponse>(fillValueRequest, { field, value, ...more })
+const typeRaise = () => editor.replace('schema.cql', "'frankfurt': 2", "'frankfurt':  3")
+const typeFive = () => editor.replace('schema.cql', "'frankfurt': 3", "'frankfurt': 5")
+const listTitles = ({ page }: PlanResponse) => page!.steps.map(({ title }) => title)
+const listPlanFixes = async (path: string, text: string) =>
+  (await editor.listQuickFixes(path, text)).filter(({ command }) => command?.command === 'foretell.openPlan')
 
-async function start(files = sample): Promise<void> {
-  const readRevision = async (folder: string) =>
-    ok(Object.entries(files).map(([path, text]) => ({ uri: `${folder}/${path}`, text })))
-  lsp = await startLspSession(files, { host: { readRevision } })
-  await compare()
-}
+describe('an edited line', () => {
+  test.each([
+    ['schema.cql', "'frankfurt': 2", "'frankfurt':  3", 'Moves data', 'nodetool repair'],
+    ['schema.cql', 'customer uuid', 'customer uuid, age int', '(ALTER TABLE)', 'ALTER TABLE sessions.tokens ADD age'],
+    [yaml, '64MiB', '128MiB', '(nodetool setcompactionthroughput 128)', 'setcompactionthroughput 128'],
+    [yaml, 'period: 4h', 'period: 2h', 'at the next restart', 'nodetool drain'],
+    ['hosts/fra-db1/wg0.conf', 'Keepalive = 25', 'Keepalive = 20', 'without a restart', 'wg syncconf'],
+  ])('of %s, from %s to %s, has one lens and one quick fix for its plan', async (path, from, to, action, command) => {
+    editor = await startPlanSession(files)
+    await editor.replace(path, from, to)
 
-async function type(path: string, text: string): Promise<void> {
-  lsp.disk.set(path, text)
-  await lsp.open(path)
-}
-
-async function apply({ changes = {}, documentChanges = [] }: WorkspaceEdit): Promise<void> {
-  const edited = documentChanges.flatMap(change =>
-    'edits' in change ? [[change.textDocument.uri, change.edits as TextEdit[]] as const] : [],
-  )
-  for (const [uri, edits] of [...Object.entries(changes), ...edited]) {
-    const path = uri.slice(lsp.uri('').length)
-    await type(path, TextDocument.applyEdits(TextDocument.create(uri, '', 1, lsp.disk.get(path) ?? ''), edits))
-  }
-}
-
-const setFactor = (factor: number) => sample['schema.cql']!.replace(/(?<=shop .*'amsterdam': )3/, String(factor))
-
-test('a typed RF that is too low is restored, and no plan raises it again', async () => {
-  await start()
-  await type('schema.cql', setFactor(2))
-  const { uri, range } = (await compare()).lenses[0]!
-
-  const position = { ...range.start, character: setFactor(2).split('\n')[range.start.line]!.indexOf(': 2') + 2 }
-  const hover = await lsp.request('textDocument/hover', { textDocument: { uri }, position })
-  expect(JSON.stringify(hover)).toContain('Restore RF 3 in amsterdam')
-
-  const context = { diagnostics: [] }
-  const actions = await lsp.request<CodeAction[]>('textDocument/codeAction', { textDocument: { uri }, range, context })
-  expect(JSON.stringify([hover, actions])).not.toContain('change-factor')
-})
-
-test('the lens and the first quick fix of a typed RF open its plan, which starts from the base', async () => {
-  await start({ ...sample, 'schema.cql': setFactor(2) })
-  await type('schema.cql', setFactor(3))
-
-  const [lens] = (await compare()).lenses
-  expect(lens).toMatchObject({ title: 'Moves data', plan: { link: { isTyped: true } } })
-  const [action] = await lsp.request<CodeAction[]>('textDocument/codeAction', {
-    textDocument: { uri: lens!.uri },
-    range: lens!.range,
-    context: { diagnostics: [] },
+    const { lenses } = await editor.compare()
+    expect(lenses.map(({ title }) => title)).toEqual([expect.stringContaining(`${action}: show the steps…`)])
+    const fixes = await listPlanFixes(path, to)
+    expect(fixes.map(({ command }) => command!.arguments)).toEqual([[lenses[0]!.plan]])
+    expect((await editor.plan({ ...edit, cluster: lenses[0]!.plan!.cluster })).markdown).toContain(command)
   })
-  expect(action!.command).toMatchObject({ command: 'foretell.openPlan', arguments: [lens!.plan] })
 
-  const own = await plan({ name: 'edit', answers: {} })
-  expect(own.markdown).toContain('nodetool repair')
-  expect(own.page!.madeSteps).toHaveLength(1)
-  expect(own.page!.editableSteps).not.toContain(own.page!.madeSteps![0])
+  test('that stops its node, or that the cluster ignores, offers no steps', async () => {
+    editor = await startPlanSession(files)
+    await editor.replace(yaml, 'num_tokens: 16', '# Sixteen, as on the others.\nnum_tokens: 16')
+    expect((await editor.compare()).lenses).toEqual([])
+    expect((await editor.plan(edit)).page!.summary[0]!.text).toContain('There is nothing to do')
 
-  const named = await plan({ name: 'change-factor', answers: { keyspace: 'shop', dc: 'amsterdam', to: '3' } })
-  expect(named.page!.steps).toEqual(own.page!.steps)
+    await editor.replace('hosts/fra-db1/cassandra-rackdc.properties', 'r1', 'r9')
+    expect((await editor.compare()).lenses).toEqual([expect.not.objectContaining({ plan: expect.anything() })])
+    const { page } = await editor.plan(edit)
+    expect([page!.steps, page!.summary[0]!.text]).toEqual([[], expect.stringContaining('fra-db1 will not start')])
+  })
+
+  test('leads to the plan of its own cluster, and the list of plans asks which one', async () => {
+    const inFolder = (name: string, subnet: string) =>
+      Object.entries(files).flatMap(([path, text]) =>
+        path.endsWith('wg0.conf')
+          ? []
+          : [[`${name}/${path}`, text.replace('Orders', name).replaceAll('10.8.', subnet)]],
+      )
+    editor = await startPlanSession(Object.fromEntries([...inFolder('blue', '10.8.'), ...inFolder('green', '10.9.')]))
+    for (const name of ['blue', 'green']) await editor.replace(`${name}/${yaml}`, '64MiB', '128MiB')
+
+    const { lenses } = await editor.compare()
+    expect(lenses.map(({ plan }) => plan!.cluster)).toEqual(['blue', 'green'])
+    expect((await editor.plan(edit)).question!.choices!.map(({ value }) => value)).toEqual(['blue', 'green'])
+    expect((await editor.plan({ ...edit, cluster: 'green' })).page!.name).toBe('Apply your edit (green)')
+  })
+})
+
+describe('an edit that was never deployed', () => {
+  test('has no quick fix that reverses it, even before the comparison has seen it', async () => {
+    editor = await startPlanSession(files)
+    await typeFive()
+    const listFixes = async () => (await listPlanFixes('schema.cql', "'frankfurt': 5")).map(({ title }) => title)
+    expect(await listFixes()).toEqual(['Plan: Show the steps for this edit…'])
+    await editor.compare()
+    expect(await listFixes()).toEqual(['Plan: Show the steps for this edit…'])
+    expect((await editor.plan(edit)).markdown).toMatch(/from 3 to 5.*at least 5 nodes/s)
+  })
+
+  test.each(['3', '2'])('is not the start of a plan to RF %s, until it is committed', async to => {
+    editor = await startPlanSession(files)
+    await typeFive()
+    const lower = { name: 'change-factor', answers: { keyspace: 'orders', dc: 'frankfurt', to } }
+    expect((await editor.plan(lower)).problem).toContain('which HEAD does not have')
+    expect((await editor.plan(raise)).problem).toBeUndefined()
+
+    await editor.commit()
+    expect((await editor.plan(lower)).page!.title).toContain(`from 5 to ${to}`)
+  })
+
+  test('is restored by its help', async () => {
+    editor = await startPlanSession(files)
+    await typeFive()
+    await editor.compare()
+    const position = { line: 1, character: files['schema.cql']!.split('\n')[1]!.indexOf(': 3') + 2 }
+    const lsp = editor.getLsp()
+    const hover = await lsp.request('textDocument/hover', { textDocument: { uri: lsp.uri('schema.cql') }, position })
+    expect(JSON.stringify(hover)).toContain('Restore RF 3 in frankfurt')
+    expect(JSON.stringify(hover)).not.toContain('change-factor')
+  })
 })
 
 test('the plan of an edit is listed only beside a base that differs', async () => {
-  await start()
-  expect((await plan({})).procedures[0]!.name).not.toBe('edit')
-  await type('schema.cql', setFactor(2))
-  expect((await plan({})).procedures[0]!.name).toBe('edit')
+  editor = await startPlanSession(files)
+  expect((await editor.plan({})).procedures[0]!.name).not.toBe('edit')
+  await typeRaise()
+  expect((await editor.plan({})).procedures[0]!.name).toBe('edit')
 
-  await lsp.request(compareRequest, {})
-  expect((await plan({ name: 'edit', answers: {} })).problem).toContain('Compare with Branch…')
+  await editor.getLsp().request(compareRequest, {})
+  expect((await editor.plan(edit)).problem).toContain('Compare with Branch…')
 })
 
 test('a node that pasted output shows as down reaches the plan of an edit, and the paste is no edit', async () => {
-  await start({ ...sample, 'schema.cql': setFactor(2) })
+  editor = await startPlanSession(files)
   const listNodes = (name: string, subnet: number) => [
     `Datacenter: ${name}`,
     '===================',
@@ -112,143 +121,90 @@ test('a node that pasted output shows as down reaches the plan of an edit, and t
     '--  Address     Load   Tokens  Owns  Host ID                               Rack',
     ...[1, 2, 3].map(
       n =>
-        `${subnet === 1 && n === 2 ? 'DN' : 'UN'}  10.20.${subnet}.1${n}  1 GiB  16      ?     00000000-0000-4000-8000-0000000000${subnet}${n}  r${n}`,
+        `${subnet === 1 && n === 2 ? 'DN' : 'UN'}  10.8.${subnet}.${n}  1 GiB  16      ?     00000000-0000-4000-8000-0000000000${subnet}${n}  r${n}`,
     ),
   ]
-  const output = [...listNodes('amsterdam', 1), '', ...listNodes('frankfurt', 2), ''].join('\n')
-  await lsp.request(pasteRequest, { output, uri: 'foretell-paste:/status.txt' })
-  expect((await compare()).groups).toEqual([])
+  const output = [...listNodes('frankfurt', 1), '', ...listNodes('amsterdam', 2), ''].join('\n')
+  await editor.getLsp().request(pasteRequest, { output, uri: 'foretell-paste:/status.txt' })
+  expect((await editor.compare()).groups).toEqual([])
 
-  await type('schema.cql', setFactor(3))
-  const { markdown, problem = markdown } = await plan({ name: 'edit', answers: {} })
-  expect(problem).toMatch(/db2[^.]* down/)
+  await typeRaise()
+  expect((await editor.plan(edit)).markdown).toMatch(/fra-db2[^.]* down/)
 })
 
-const addNode = {
-  name: 'add-node',
-  answers: {
-    dc: 'amsterdam',
-    count: '1',
-    'name 1': 'db7',
-    'address 1': '10.20.1.14',
-    'rack 1': 'r1',
-    'endpoint 1': '',
-  },
-}
+describe('after a commit', () => {
+  test('the tab of an edit and the wizard have the same steps, also on a new server', async () => {
+    editor = await startPlanSession(files)
+    await typeRaise()
+    const tab = await editor.openTab(edit)
+    await editor.commit()
+    await editor.replace(yaml, '64MiB', '128MiB')
+    await editor.commit()
+    await editor.reload()
 
-test('a value reaches every file, whether it is entered before or after the edits', async () => {
-  await start()
-  const { page } = await plan(addNode)
-  const [key, endpoint] = page!.fields!
-  expect(page!.fields!.map(({ key, host }) => `${key} ${host}`)).toEqual(['PublicKey db7', 'Endpoint db7'])
+    const [again, named] = [await tab.refresh(), await editor.plan(raise)]
+    for (const { page, params } of [again, named]) {
+      expect(page!.steps).toEqual(tab.first.page!.steps)
+      expect(page!.summary.at(-1)!.text).toBe('This plan starts at commit 1111111.')
+      expect(params!.since).toBe(tab.first.params!.since)
+    }
+    expect((await editor.plan({ ...again.params, since: again.page!.newStart })).problem).toContain('already has RF 3')
+  })
 
-  expect(await fill(key!, ` ${publicKey} `)).toEqual({ value: publicKey })
-  const values: Record<string, string> = { [key!.placeholder]: publicKey }
-  for (const number of page!.editableSteps) {
-    const { next } = await plan({ ...addNode, values, step: page!.steps[number - 1]!.title })
-    expect(next?.number).toBe(number)
-    await apply(next!.edit)
-    if (number > page!.editableSteps[0]!) continue
+  test('an edit without a procedure keeps its base, and another value takes the ticks of its step', async () => {
+    editor = await startPlanSession(files)
+    await editor.replace(yaml, 'period: 4h', 'period: 2h')
+    const tab = await editor.openTab(edit)
+    await editor.commit()
+    await editor.reload()
+    expect((await tab.refresh()).page!.steps).toEqual(tab.first.page!.steps)
 
-    await apply((await fill(endpoint!, '198.51.100.14')).edit!)
-    values[endpoint!.placeholder] = '198.51.100.14'
+    await editor.replace(yaml, 'period: 2h', 'period: 1h')
+    const changed = await tab.refresh()
+    expect(listTitles(changed)).toEqual(listTitles(tab.first))
+    expect(changed.page!.steps[0]!.key).not.toBe(tab.first.page!.steps[0]!.key)
+  })
+
+  test('a tab keeps its steps if the commit has another procedure too', async () => {
+    editor = await startPlanSession(files)
+    const tab = await editor.openTab(raise)
+    await tab.applyStep(1)
+    await editor.replace('schema.cql', "'amsterdam': 3", "'amsterdam': 2")
+    await editor.commit()
+    await editor.reload()
+
+    expect(listTitles(await tab.refresh())).toEqual(listTitles(tab.first))
+    expect((await editor.plan(raise)).problem).toMatch(/already has RF 3.*Compare with Branch…", and enter 1111111/)
+  })
+})
+
+test('a tab whose edit is reverted has nothing to do', async () => {
+  editor = await startPlanSession(files)
+  await typeRaise()
+  const tab = await editor.openTab(edit)
+  await editor.type('schema.cql', files['schema.cql']!)
+  expect((await tab.refresh()).page).toMatchObject({ name: 'No steps', steps: [] })
+})
+
+test.each([true, false])('each step offers its edit after that of the step before it (Git: %s)', async hasGit => {
+  editor = await startPlanSession({ ...files, 'hosts/fra-db2/jvm-server.options': '-Xms8G\n-Xmx8G\n' }, { hasGit })
+  const tab = await editor.openTab({ name: 'replace-node', options: '--node fra-db2' })
+  const numbers = tab.first.page!.steps.flatMap(({ isEditable }, index) => (isEditable ? index + 1 : []))
+  expect(numbers.length).toBeGreaterThan(2)
+
+  for (const number of numbers.slice(0, -1)) {
+    await tab.applyStep(number)
+    if (hasGit) await editor.commit()
+    expect(listTitles(await tab.refresh())).toEqual(listTitles(tab.first))
   }
-
-  const texts = [...lsp.disk.values()]
-  expect(texts.filter(text => text.includes(publicKey) && text.includes('= 198.51.100.14:51820'))).toHaveLength(6)
-  expect(texts.filter(text => text.includes('${DB7'))).toEqual([])
-  expect((await fill(endpoint!, '198.51.100.15', { previous: '198.51.100.14' })).problem).toContain('earlier value')
+  await tab.applyStep(numbers.at(-1)!)
+  expect(editor.countFilesWith('10.8.1.1,10.8.1.2,')).toBe(6)
 })
 
-test('a wrong key or address is refused, and is not repeated', async () => {
-  await start()
-  const [key] = (await plan({ name: 'rotate-key', answers: { node: 'db2' } })).page!.fields!
-  const [ofDb2, ofDb3] = [...sample['amsterdam/db1/wg0.conf']!.matchAll(/PublicKey = (.*)/g)].map(([, text]) => text!)
-  const endpoint = { ...key!, key: 'Endpoint' } as const
-
-  const refusals = [
-    await fill(key!, publicKey.slice(1)),
-    await fill(key!, ofDb2!),
-    await fill(key!, ofDb3!),
-    await fill({ ...key!, key: 'PrivateKey' }, `${'b'.repeat(42)}E=`, { partner: publicKey }),
-    await fill(endpoint, '198.51.100.14:51820'),
-    await fill(endpoint, '198.51.100.256'),
-    await fill(endpoint, '10.20.1.11'),
-  ]
-  expect(refusals).toEqual(
-    [
-      'Enter a public key in the format that `wg pubkey` prints.',
-      'This is the old key of db2. Enter the new one.',
-      'This key belongs to db3.',
-      'This key does not match the public key that you entered.',
-      'Enter an IP address or a host name, without a port.',
-      'Enter an IP address or a host name, without a port.',
-      'This is the tunnel address of db1. Enter an address outside the tunnel.',
-    ].map(problem => ({ problem })),
-  )
-  expect(await fill({ ...key!, key: 'PrivateKey' }, privateKey, { partner: publicKey })).toEqual({ value: privateKey })
-})
-
-test('a copied host has a lens, and its plan says which files must wait', async () => {
-  await start()
-  for (const name of ['cassandra.yaml', 'cassandra-rackdc.properties']) {
-    const text = sample[`amsterdam/db3/${name}`]!.replace(/(?<=_address: )10\.20\.1\.13/g, '10.20.1.14')
-    await type(`amsterdam/db7/${name}`, text)
-  }
-  expect((await compare()).lenses.filter(({ plan }) => plan)).not.toEqual([])
-
-  const { page, problem } = await plan({ name: 'edit', answers: {} })
-  expect(problem).toBeUndefined()
-  expect(page!.summary.map(({ text }) => text)).toContain('Do not deploy the Cassandra files of db7 before step 2.')
-  expect(page!.fields!.map(({ key }) => key)).toEqual(['PublicKey', 'Endpoint'])
-  const { next } = await plan({ name: 'edit', answers: {}, step: page!.steps[0]!.title })
-  expect(next).toMatchObject({ number: 1, files: 7 })
-})
-
-test('a private key goes into the file of its host, and into no page', async () => {
-  const oldKey = `${'c'.repeat(42)}E=`
-  const publicKeys = [...sample['amsterdam/db1/wg0.conf']!.matchAll(/PublicKey = (.*)/g)].map(([, text]) => text!)
-  const inline = { ...sample }
-  for (const [index, key] of [oldKey, `${'d'.repeat(42)}E=`].entries())
-    for (const [path, text] of Object.entries(inline))
-      inline[path] = path.endsWith(`db${index + 2}/wg0.conf`)
-        ? text.replace(/PostUp = .*/, `PrivateKey = ${key}`)
-        : text.replace(publicKeys[index]!, derivePublicKey(key)!)
-  await start(inline)
-  const rotation = { name: 'rotate-key', answers: { node: 'db2' } }
-  const { page, next } = await plan(rotation)
-  const [secret, shared] = page!.fields!
-  expect([secret!.key, shared!.key]).toEqual(['PrivateKey', 'PublicKey'])
-
-  await apply(next!.edit)
-  expect((await fill(secret!, oldKey)).problem).toContain('old key')
-  const { edit } = await fill(secret!, privateKey)
-  expect(Object.keys(edit!.changes!)).toEqual([lsp.uri('amsterdam/db2/wg0.conf')])
-  await apply(edit!)
-  expect((await fill(shared!, privateKey)).problem).toContain('This is a private key')
-  await apply((await fill(shared!, publicKey)).edit!)
-
-  const again = await plan(rotation)
-  expect(again.page).toMatchObject({ fields: [], madeSteps: [2] })
-  expect(JSON.stringify([page, again.page, again.markdown])).not.toMatch(new RegExp(`${oldKey}|${privateKey}`))
-})
-
-test('each step offers its edit once the edit of the step before it is made', async () => {
-  await start({ ...sample, 'schema.cql': setFactor(1) })
-  const raise = { name: 'change-factor', answers: { keyspace: 'shop', dc: 'amsterdam', to: '3' } }
-  const { page } = await plan(raise)
-  const ask = (number: number) => plan({ ...raise, step: page!.steps[number - 1]!.title })
-  const [first, second] = page!.editableSteps
-  expect((await ask(second!)).next?.number).toBe(first)
-
-  await apply((await ask(first!)).next!.edit)
-  expect((await ask(second!)).next?.number).toBe(second)
-})
-
-test('the edit of a step keeps what the user has typed in its files', async () => {
-  await start()
-  const [path, remark] = ['amsterdam/db1/wg0.conf', '# Ask the network team first.\n']
-  await type(path, sample[path] + remark)
-  await apply((await plan(addNode)).next!.edit)
-  for (const text of [remark, '# db7\n']) expect(lsp.disk.get(path)).toContain(text)
+test('without Git, a new server gives no plan in place of one that is under way', async () => {
+  editor = await startPlanSession(files, { hasGit: false })
+  const tab = await editor.openTab({ name: 'replace-node', options: '--node fra-db2' })
+  await tab.applyStep(1)
+  await editor.reload()
+  expect(await tab.refresh()).toMatchObject({ markdown: '', problem: expect.stringContaining('without Git') })
 })

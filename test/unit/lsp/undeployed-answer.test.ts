@@ -3,7 +3,7 @@
 import { afterEach, expect, test } from 'vitest'
 import type { CodeAction } from 'vscode-languageserver'
 import { ok } from '../../../server/src/core/control-flow/result.ts'
-import { describeFirstStart } from '../../../server/src/core/reports/first-start.ts'
+import { describeFirstStart } from '../../../server/src/core/new-cluster/first-start.ts'
 import { type CompareResponse, compareRequest, whatIfRequest } from '../../../server/src/lsp/custom-requests.ts'
 import { type StatementResponse, setStatementRequest, statementRequest } from '../../../server/src/lsp/mend-requests.ts'
 import { type PlanResponse, planRequest } from '../../../server/src/lsp/plan-requests.ts'
@@ -115,20 +115,20 @@ test('a remedy of the panel is only its edit while the answer holds', async () =
   expect([remedy.title, remedy.condition, remedy.plan]).toEqual([expect.stringContaining('RF 3'), undefined, undefined])
 })
 
-test('without an error, it is ready to start, and the page has the lines of the command line', async () => {
+test('without an error, the page has the lines of the command line, in their order', async () => {
   await start(healthy, healthy)
   const requestPage = () => lsp.request<PlanResponse>(planRequest, { name: 'first-start' })
   expect((await requestPage()).page).toBeUndefined()
 
-  expect((await answer()).undeployed).toMatchObject({ isReady: true })
+  expect((await answer()).undeployed).toMatchObject({ readiness: 'needs-endpoints' })
   const { statement } = await lsp.request<StatementResponse>(statementRequest, {})
   const snapshot = load(Object.entries(healthy).map(([path, text]) => ({ path, text })))
   const { checklist, steps } = describeFirstStart(snapshot, statement, String)!
   const shown = (await requestPage()).page!.steps.flatMap(({ lines }) => lines.map(({ text }) => text))
-  expect(shown.toSorted()).toEqual([...checklist, ...steps].sort())
+  expect(shown).toEqual([...checklist, ...steps])
 
   const path = 'graz3/cassandra.yaml'
-  expect((await lsp.open(path, `${healthy[path]}num_tokenz: 4\n`)).undeployed).not.toHaveProperty('isReady')
+  expect((await lsp.open(path, `${healthy[path]}num_tokenz: 4\n`)).undeployed).not.toHaveProperty('readiness')
   expect((await requestPage()).problem).toContain('not ready to start')
 })
 

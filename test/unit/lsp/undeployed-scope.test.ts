@@ -43,7 +43,7 @@ test.each<[string, Flaw, readonly string[]]>([
     state: 'holds',
     cluster: 'prod',
     title: 'prod',
-    isReady: true,
+    readiness: 'ready',
   })
   expect(await lsp.compare()).toEqual(faulty)
 })

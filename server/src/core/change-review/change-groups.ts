@@ -46,7 +46,7 @@ export interface ChangeGroup {
   readonly rows: readonly ChangeReportRow[]
 }
 
-const groupTitles: { readonly [T in ChangeEffect]: string } = {
+export const groupTitles: { readonly [T in ChangeEffect]: string } = {
   refused: 'Rejected at the next start',
   'loses-data': 'May lose data',
   ordered: 'Needs a specific rollout order',
@@ -232,7 +232,7 @@ function chooseGroup({ rule, effect, severity }: Finding, change: ReviewedChange
   return isRoutine && severity === 'warning' ? 'ordered' : changeEffect
 }
 
-function getLineKey(span: Span): string {
+export function getLineKey(span: Span): string {
   const { file, start } = resolveOrigin(span)
   return `${offsetToPosition(file, start).line} ${file.path}`
 }

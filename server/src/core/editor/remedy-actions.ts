@@ -58,15 +58,12 @@ export const toPlanToOpen = (link: PlanLink, cluster: Cluster | undefined): Plan
   ...(cluster && { cluster: cluster.name }),
 })
 
-/** Returns the plan for a finding of the comparison that asks for steps. It needs no answers. */
-export function findEditPlan(snapshot: Snapshot, finding: Finding): PlanToOpen | undefined {
-  // These have so few steps that their help lists them, and names no plan.
-  const { rule, entities, plan } = finding
-  const isNewReplication = rule === 'change/replicas-moved' && entities.some(({ kind }) => kind === 'keyspace')
-  if (!plan?.isTyped && !isNewReplication && rule !== 'change/node-joining') return undefined
-
-  return toPlanToOpen({ procedure: editPlanName, options: {}, isTyped: true }, findFindingCluster(snapshot, finding))
-}
+/** Returns the plan of the edits since the base. It needs no answers. */
+export const toEditPlan = (cluster: string | undefined): PlanToOpen => ({
+  link: { procedure: editPlanName, options: {}, isTyped: true },
+  answers: {},
+  ...(cluster !== undefined && { cluster }),
+})
 
 export function findFindingCluster(
   { clusters }: Snapshot,

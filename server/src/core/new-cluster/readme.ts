@@ -1,39 +1,27 @@
 /** The README of a new cluster: what to replace, how to start it for the first time, and what to do next. */
 
 import { isSince } from '../catalog/cassandra-version.ts'
-import { formatCqlIdentifier } from '../catalog/cql-keywords.ts'
 import { code, joinSentences, numberedList } from '../format/message-template.ts'
 import { formatRepair } from '../format/nodetool-phrases.ts'
-import { formatList } from '../format/text-format.ts'
-import { formatIpPrefix } from '../ip/ip-network.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { listStartOrder } from '../model/cluster/start-order.ts'
-import { authKeyspaceName } from '../model/keyspace/logins.ts'
-import { defaultListenPort } from '../plans/new-tunnels.ts'
 import type { Procedure } from '../plans/procedure.ts'
 import { addNodeProcedure } from '../plans/procedures/add-node.ts'
 import { addSiteProcedure } from '../plans/procedures/add-site.ts'
 import { clientEncryptionProcedure } from '../plans/procedures/client-encryption.ts'
 import { internodeEncryptionProcedure } from '../plans/procedures/internode-encryption.ts'
-import { formatEnableCommand } from '../plans/sync-tunnels.ts'
 import { renderMarkdownTable } from '../reports/document.ts'
-import {
-  describeExampleEndpoints,
-  describeStartOrder,
-  replaceSuperuser,
-  synchronizeClocks,
-  waitForEachNode,
-} from '../reports/first-start-phrases.ts'
-import { listCmsReplicationFactors } from '../rules/shared/upgrade-requirements.ts'
-import { knownValue } from '../source/fact.ts'
-import { dataFolder, systemSchemaPath } from './cassandra-files.ts'
+import { dataFolder } from './cassandra-files.ts'
 import { type ClusterDesign, getGatewayName } from './design.ts'
-import { reloadCommand } from './systemd-files.ts'
+import { checklistHeading, listFirstStart, stepsHeading } from './first-start.ts'
+import { listDropIns, reloadCommand } from './systemd-files.ts'
 
 /** `weaknesses` are the failures that the cluster does not survive. */
 export function formatReadme(design: ClusterDesign, cluster: Cluster, weaknesses: readonly string[]): string {
   const formatBullets = (items: readonly (string | false)[]) =>
     items.flatMap(item => (item ? `* ${item}` : [])).join('\n')
+  const dropIns = listDropIns(design).map(({ path }) => path)
+  const { checklist, steps } = listFirstStart(cluster, dropIns, String)
+
   return `${[
     `# Cluster ${design.cluster}`,
     `These files configure Apache Cassandra ${design.version}. Each folder in \`hosts\` belongs to one host.`,
@@ -46,7 +34,10 @@ export function formatReadme(design: ClusterDesign, cluster: Cluster, weaknesses
     '## What to replace',
     formatBullets(listReplacements(design)),
     '## First start',
-    numberedList(...listFirstSteps(design, cluster).filter(step => step !== false)),
+    checklistHeading,
+    formatBullets(checklist),
+    stepsHeading,
+    numberedList(...steps),
     ...(design.network === 'none' ? [] : reloadSection),
     '## Next steps',
     formatBullets(listNextSteps(design)),
@@ -65,7 +56,9 @@ const reloadSection: readonly string[] = [
 
 function formatHostTable({ datacenters, tunnelHosts }: ClusterDesign): string {
   const findTunnel = (host: string) => tunnelHosts.find(({ name }) => name === host)
-  const columns = ['Host', 'Datacenter', 'Rack', 'Address', ...(tunnelHosts.length > 0 ? ['Endpoint'] : [])]
+  // An example would stay in the table when the files get the real endpoint.
+  const hasEndpoints = tunnelHosts.length > 0 && !tunnelHosts.some(host => host.isEndpointExample)
+  const columns = ['Host', 'Datacenter', 'Rack', 'Address', ...(hasEndpoints ? ['Endpoint'] : [])]
   const rows = datacenters.flatMap(({ name: datacenter, nodes }) => {
     const gateway = findTunnel(getGatewayName(datacenter))
     return [...nodes, ...(gateway ? [{ ...gateway, rack: '' }] : [])].map(({ name, rack, address }) =>
@@ -75,10 +68,8 @@ function formatHostTable({ datacenters, tunnelHosts }: ClusterDesign): string {
   return renderMarkdownTable(columns, rows)
 }
 
-function listReplacements({ network, tunnelHosts, series }: ClusterDesign): readonly (string | false)[] {
-  const examples = tunnelHosts.filter(host => host.isEndpointExample).map(({ name }) => name)
+function listReplacements({ network, series }: ClusterDesign): readonly (string | false)[] {
   return [
-    examples.length > 0 && describeExampleEndpoints(examples),
     joinSentences(
       network === 'mesh'
         ? 'The addresses of the nodes exist only inside the tunnels. None of your networks may use them.'
@@ -107,64 +98,6 @@ function listReplacements({ network, tunnelHosts, series }: ClusterDesign): read
         'For new clusters, Apache also ships `cassandra_latest.yaml`, which enables newer features, such as trie memtables.',
         'To use them, copy their settings into every `cassandra.yaml`. Do not replace the whole file, because that would drop your addresses and seeds.',
       ),
-  ]
-}
-
-function listFirstSteps(design: ClusterDesign, cluster: Cluster): readonly (string | false)[] {
-  const { network, datacenters, series } = design
-  const order = listStartOrder(cluster)
-  const keyspace = formatCqlIdentifier(design.keyspace)
-  const cmsFactors = listCmsReplicationFactors(cluster)
-  const formatCqlsh = (user: string, path: string) =>
-    code(`cqlsh ${knownValue(order[0]!.addresses.listen)} -u ${user} -f ${path}`)
-  const describeRoutes = ({ name }: (typeof datacenters)[number]) => {
-    const others = datacenters
-      .filter(datacenter => datacenter.name !== name)
-      .map(({ subnet }) => formatIpPrefix(subnet))
-    return `In ${name}, route ${formatList(others, others.length)} through ${getGatewayName(name)}.`
-  }
-
-  return [
-    synchronizeClocks,
-    'Turn off swap on every node: run `swapoff -a`, and remove the swap entries from `/etc/fstab`. A node that swaps seems to be up, but answers slowly.',
-    network !== 'none' &&
-      joinSentences(
-        `On each ${network === 'mesh' ? 'node' : 'gateway'}, copy its \`wg0.conf\` and \`wg0.key\` to \`/etc/wireguard\`, with mode 0600.`,
-        'Copy the contents of the folder `systemd` to `/etc/systemd/system`, and run `systemctl daemon-reload`.',
-        `Open UDP port ${defaultListenPort}, and run ${code(formatEnableCommand('wg0'))}.`,
-        'Git ignores the keys, so back them up separately.',
-      ),
-    network === 'gateways' &&
-      joinSentences(
-        "Give each gateway an address in its datacenter's subnet, and let its firewall forward packets to and from `wg0`.",
-        'Then add permanent routes on the nodes or their router.',
-        ...datacenters.map(describeRoutes),
-      ),
-    'Make sure that every node can reach TCP port 7000 of every other, and that no other host can. Until the passwords are set, open port 9042 only to yourself.',
-    joinSentences(
-      'On each node, copy its `cassandra.yaml` and `cassandra-rackdc.properties` to the configuration folder of Cassandra.',
-      'Delete `cassandra-topology.properties` there, if it exists.',
-      'The node must have no data yet. Some packages start Cassandra when they are installed, which creates data under another cluster name.',
-      network === 'mesh' &&
-        'A drop-in starts Cassandra after its tunnel. If your service is not named `cassandra`, rename the folder `cassandra.service.d` to match.',
-    ),
-    joinSentences(
-      describeStartOrder(order.map(({ name }) => name)),
-      waitForEachNode,
-      'Enable the service, so that it also starts after a reboot.',
-    ),
-    isSince(series, '6.0') &&
-      `Run ${code(`nodetool cms reconfigure ${cmsFactors.join(' ')}`)}. Until then, one node holds the cluster metadata.`,
-    joinSentences(
-      `Copy both \`.cql\` files to ${order[0]!.name}, and run ${formatCqlsh('cassandra', systemSchemaPath)} there. The default password is \`cassandra\`.`,
-      `Then run ${formatRepair({ keyspace: authKeyspaceName })}. Logins can fail until you do.`,
-    ),
-    replaceSuperuser,
-    `Create the keyspace with ${formatCqlsh('admin', 'schema.cql')}.`,
-    joinSentences(
-      "Create a role for the application with `CREATE ROLE app WITH LOGIN = true AND PASSWORD = '…'`,",
-      `${code(`GRANT SELECT ON KEYSPACE ${keyspace} TO app`)} and ${code(`GRANT MODIFY ON KEYSPACE ${keyspace} TO app`)}.`,
-    ),
   ]
 }
 

@@ -1,3 +1,5 @@
+import { type FilledValues, fillValues } from '../format/fill-values.ts'
+
 /** An edit of a step as the operator reads it. Files or nodes with the same edit share one description. */
 export interface EditDescription {
   /** A sentence that says where to edit. It ends with a colon if `changes` follow. */
@@ -29,4 +31,12 @@ export const toLines = (texts: readonly string[]): readonly EditChange[] => text
 export function formatEditChange(change: EditChange): string {
   if (change.kind === 'value') return `${change.key}: ${change.from ?? '(not set)'} → ${change.to ?? '(remove)'}`
   return { added: '+ ', removed: '- ', line: '' }[change.kind] + change.text
+}
+
+export function fillEdit(edit: EditDescription, values: FilledValues): EditDescription {
+  const fill = (change: EditChange): EditChange =>
+    change.kind === 'value'
+      ? { ...change, to: change.to && fillValues(change.to, values) }
+      : { ...change, text: fillValues(change.text, values) }
+  return { ...edit, changes: edit.changes.map(fill) }
 }

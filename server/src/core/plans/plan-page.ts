@@ -5,10 +5,12 @@
  */
 
 import { unique } from '../collections/lists.ts'
+import type { FilledValues } from '../format/fill-values.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { renderOn } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatClusterName } from '../model/cluster/cluster-name.ts'
+import { fillEdit } from './edit-description.ts'
 import {
   findRecoveryStep,
   type PlanSummaryLine,
@@ -46,8 +48,14 @@ export interface PlanPage {
   readonly isVerbose: boolean
 }
 
-export function buildPlanPage(plan: PrintablePlan, { isVerbose = false } = {}): PlanPage {
-  const edits = describeStepEdits(plan)
+interface PageOptions {
+  readonly isVerbose?: boolean
+  /** They take the place of their placeholders in the edits. */
+  readonly values?: FilledValues
+}
+
+export function buildPlanPage(plan: PrintablePlan, { isVerbose = false, values = {} }: PageOptions = {}): PlanPage {
+  const edits = describeStepEdits(plan).map(ofStep => ofStep.map(edit => fillEdit(edit, values)))
   const firstRestart = plan.steps.findIndex(({ actions }) => actions.some(({ kind }) => kind === 'restart'))
   const steps = plan.steps.map((step, index): PlanStepPage => {
     const problem = findStepProblem(step)

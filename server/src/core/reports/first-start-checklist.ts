@@ -23,14 +23,20 @@ import { knownValue } from '../source/fact.ts'
 import { getSpanText } from '../source/span.ts'
 import { listTlsStores } from '../validation/cassandra-yaml/startup/encryption.ts'
 import { formatClientName } from './cluster-map.ts'
-import { describeExampleEndpoints, synchronizeClocks } from './first-start-phrases.ts'
 
 export type Line = string | false | undefined
+
+const synchronizeClocks =
+  'Synchronize the clocks of all nodes and clients, for example with chrony. The write with the latest timestamp wins.'
+
+const turnOffSwap =
+  'Swap is off on every node: run `swapoff -a`, and remove it from `/etc/fstab`. A node that swaps seems to be up, but answers slowly.'
 
 export const listChecks = (cluster: Cluster): readonly Line[] => [
   ...describeTunnels(cluster),
   ...describePorts(cluster),
   cluster.nodes.length > 1 && !isLabCluster(cluster) && synchronizeClocks,
+  !isLabCluster(cluster) && !cluster.nodes.every(isContainerNode) && turnOffSwap,
   ...describeStores(cluster),
   ...describeDirectories(cluster),
   describeEmptyData(cluster),
@@ -52,6 +58,12 @@ function enablesForwarding({ file, addresses }: MeshInterface): boolean {
     : /ipv4\.(?:ip_forward|conf\.all\.forwarding) ?= ?1|echo 1 ?> ?\/proc\/sys\/net\/ipv4\/ip_forward/
   return commands.some(command => pattern.test(command))
 }
+
+const describeExampleEndpoints = (hosts: readonly string[]): string =>
+  joinSentences(
+    msg`The [endpoint|endpoints] of ${hosts} [is an example|are examples].`,
+    'In each `Endpoint` line, put the address at which the other hosts reach that host.',
+  )
 
 function describeTunnels(cluster: Cluster): readonly Line[] {
   const { mesh, nodes } = cluster
@@ -106,8 +118,12 @@ function describePorts(cluster: Cluster): readonly Line[] {
     ? [
         cluster.nodes.length > 1 &&
           storage.length > 0 &&
-          msg`The nodes can reach each other on TCP [port|ports] ${storage}.`,
-        native.length > 0 && msg`Clients can reach the nodes on TCP [port|ports] ${native}.`,
+          msg`The nodes can reach each other on TCP [port|ports] ${storage}, and no other host can.`,
+        native.length > 0 &&
+          joinSentences(
+            msg`Clients can reach the nodes on TCP [port|ports] ${native}.`,
+            findLoginWorkload(cluster) && 'Until the passwords are set, let only yourself in.',
+          ),
         seeds.length > 0 &&
           msg`[Seed|Seeds] ${seeds}, which no file here configures, [starts|start] before these nodes.`,
       ]

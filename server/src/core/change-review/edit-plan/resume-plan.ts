@@ -3,7 +3,7 @@
  * command, because no commit proves that a repair or a rebuild has run.
  */
 
-import { code } from '../../format/message-template.ts'
+import { code, joinSentences } from '../../format/message-template.ts'
 import { type NamedPlanRequest, selectPlanCluster } from '../../plans/named-plan.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { alignBase, withAlignedOutput } from './align-edit.ts'
@@ -20,6 +20,8 @@ export interface Revision {
 export interface ResumedPlan {
   /** Undefined if the files have none of its edits. */
   readonly answer: EditAnswer | undefined
+  /** The name of the revision at which `answer` starts. */
+  readonly start?: string
   /** Which base was used, and why no earlier one. */
   readonly notes: readonly string[]
 }
@@ -58,8 +60,15 @@ export function resumePlan(
     const result =
       start && planEdit(start.snapshot, edited, { ...options, named, baseName: start.name, settled: start.settled })
     if (!start || !result?.ok) return { answer: undefined, notes }
-    const origin = `This plan starts at commit ${start.name}. For a new one that starts now, add ${code(`--base ${head!.name}`)}.`
-    return { answer: result.value, notes: [...(start.name === head!.name ? [] : [origin]), ...notes] }
+    const origin = joinSentences(
+      `This plan starts at commit ${start.name}.`,
+      options.surface !== 'editor' && `For a new one that starts now, ${describeNaming(head!.name, options)}.`,
+    )
+    return {
+      answer: result.value,
+      start: start.name,
+      notes: [...(start.name === head!.name ? [] : [origin]), ...notes],
+    }
   }
 
   for (const { name, snapshot } of revisions) {
@@ -88,7 +97,7 @@ export function resumePlan(
     // An older base would undo what another change has done since.
     const isClaimed = ({ change, node }: TypedDifference) => part?.ok && part.value.candidate.claims(change, node)
     const others = name === head.name ? [] : added.filter(other => !isMatched(other) && !isClaimed(other))
-    if (others.some(endsSearch)) return hasStep ? finish(describeMixedCommit(name)) : finish()
+    if (others.some(endsSearch)) return hasStep ? finish(describeMixedCommit(name, options)) : finish()
 
     const deployed = differences.filter(
       other => !head!.uncommitted.has(other.id) && !isMatched(other) && !endsSearch(other),
@@ -98,5 +107,8 @@ export function resumePlan(
   return finish()
 }
 
-const describeMixedCommit = (name: string): string =>
-  `The commit after ${name} has a step of this plan, and other edits too. If the commands of that step have not run, add ${code(`--base ${name}`)}.`
+const describeNaming = (name: string, { surface }: EditPlanOptions): string =>
+  surface === 'editor' ? `run "Compare with Branch…", and enter ${name}` : `add ${code(`--base ${name}`)}`
+
+const describeMixedCommit = (name: string, options: EditPlanOptions): string =>
+  `The commit after ${name} has a step of this plan, and other edits too. If the commands of that step have not run, ${describeNaming(name, options)}.`

@@ -6,6 +6,7 @@ import { canHaveTwins } from '../../model/mesh/placeholders.ts'
 import type { RenameTarget } from '../../refactorings/rename-target.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey, getSpanText } from '../../source/span.ts'
+import { canBePublicKey } from '../../syntax/wireguard/keys.ts'
 import { isWireGuardKey } from '../../syntax/wireguard/value-parsers.ts'
 import { listPlaceholders } from '../../workspace/placeholders.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -36,8 +37,12 @@ export function preparePlaceholderRename(
   return ok({ span: resolveOrigin(placeholder.span), name, kind: 'placeholder', scope: undefined, rename })
 }
 
-export const parsePublicKey = (text: string): Result<string> =>
-  isWireGuardKey(text) ? ok(text) : err('Enter a public key in the format that `wg pubkey` prints.')
+export function parsePublicKey(text: string): Result<string> {
+  if (!isWireGuardKey(text)) return err('Enter a public key in the format that `wg pubkey` prints.')
+  return canBePublicKey(text)
+    ? ok(text)
+    : err('This is a private key, or it has a typo. Enter the key that `wg pubkey` prints.')
+}
 
 export function parseHost(text: string): Result<string> {
   const bare = text.replace(/^\[|\]$/g, '')

@@ -11,6 +11,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../source/span.ts'
 import { isWireGuardKey } from '../../syntax/wireguard/value-parsers.ts'
 import { getInterfacesByPath, type Snapshot } from '../../workspace/snapshot.ts'
+import { parsePublicKey } from './placeholder.ts'
 
 /** Prepares the rename of the key at an offset. Returns undefined if there is no public key of a peer. */
 export function preparePublicKeyRename(
@@ -38,8 +39,9 @@ export function preparePublicKeyRename(
 
   const rename = (newName: string) => {
     const key = newName.trim()
-    if (!isWireGuardKey(key)) return err('Enter a public key in the format that `wg pubkey` prints.')
     if (key !== name && keys.has(key)) return err('Another peer already has this public key.')
+    const parsed = parsePublicKey(key)
+    if (!parsed.ok) return parsed
     return ok(
       listFilesInSameClusters(snapshot, path).flatMap(({ file }) =>
         findOffsets(file.text, name).map(start => ({ span: createSpan(file, start, start + 44), newText: key })),

@@ -109,12 +109,9 @@ function createRolloutStep(iface: MeshInterface, mesh: Mesh, isTyped: boolean): 
   const copy = joinSentences(
     isTyped
       ? 'If the public key that was just generated is not the one in your files, put it there.'
-      : `Replace ${code(formatHostPlaceholder(name, 'PUBLIC_KEY'))} with the public key from step 1.`,
+      : `In the files of its peers, the PublicKey of host ${name} must be the one from step 1.`,
     hasInlineKey(iface) &&
-      joinSentences(
-        `Replace ${code(formatHostPlaceholder(name, 'PRIVATE_KEY'))} with`,
-        `the content of ${newKey}, but do not commit it unencrypted.`,
-      ),
+      `In its own file, the PrivateKey must be the content of ${newKey}, but do not commit it unencrypted.`,
     joinSentences(
       `Copy the files to ${formatHosts(hasInlineKey(iface) ? [iface, ...peers] : peers)},`,
       'and do not reload WireGuard yet.',

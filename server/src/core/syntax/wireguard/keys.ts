@@ -63,6 +63,29 @@ export function derivePublicKey(privateKey: string): string | undefined {
   return encodeKey(key)
 }
 
+/** Checks the five bits that `wg genkey` fixes in every private key. One in 16 public keys has them too. */
+export function hasPrivateKeyForm(key: string): boolean {
+  const bytes = decodeKey(key)
+  return bytes !== undefined && (bytes[0]! & 7) === 0 && (bytes[31]! & 192) === 64
+}
+
+/** Checks whether some private key has this public key. That is true of one in 16 other values of 255 bits. */
+export function canBePublicKey(key: string): boolean {
+  const u = decodeKey(key)?.reduceRight((sum, byte) => (sum << 8n) | BigInt(byte), 0n)
+  if (u === undefined || u === 0n || u >= fieldPrime - 1n) return false
+
+  // A public key is a multiple of the base point, so it lies on the curve, and in the subgroup of prime order.
+  const Point = getPointClass()
+  const y = Point.Fp.div(u - 1n, u + 1n)
+  try {
+    return Point.fromBytes(
+      Uint8Array.from({ length: 32 }, (_, i) => Number((y >> BigInt(8 * i)) & 255n)),
+    ).isTorsionFree()
+  } catch {
+    return false
+  }
+}
+
 /**
  * Returns whether two peers have the same PresharedKey, or undefined if that is unknown. An all-zero key counts as no
  * key.

@@ -1,0 +1,242 @@
+/** One tab of a plan. It follows the files, writes the values of its fields, and previews the edits of its steps. */
+
+import * as vscode from 'vscode'
+import type { WorkspaceEdit as LspWorkspaceEdit } from 'vscode-languageclient'
+import type { PlanField, PlanParams } from '../../server/src/lsp/plan-requests.ts'
+import { listTasks } from '../plan/checklist.ts'
+import type { FieldRefusal, MessageFromPlanPage, MessageToPlanPage, ShownPlan } from '../plan/messages.ts'
+import type { PlanStore, StoredPlan } from './plan-store.ts'
+import type { LanguageServerController } from './server-lifecycle.ts'
+import { requestFillValue, requestPlan } from './server-requests.ts'
+
+export interface PlanTab {
+  reveal(): void
+  /** Plans again from the present files. A hidden tab does so when it is shown. */
+  refresh(): void
+}
+
+interface TabContext {
+  readonly id: string
+  readonly store: PlanStore
+  readonly server: LanguageServerController
+}
+
+interface Tab extends TabContext {
+  readonly panel: vscode.WebviewPanel
+  /** The files that its previews have edited. */
+  readonly edited: Set<string>
+  notes: Pick<ShownPlan, 'problem' | 'refusals' | 'outcome'>
+  /** One request waits for the other, so that the page never goes back to an earlier answer. */
+  queue: Promise<unknown>
+  isRefreshQueued: boolean
+  refusalCount: number
+}
+
+export function attachPlanTab(panel: vscode.WebviewPanel, context: TabContext): PlanTab {
+  const tab: Tab = {
+    ...context,
+    panel,
+    edited: new Set(),
+    notes: { refusals: {} },
+    queue: Promise.resolve(),
+    isRefreshQueued: false,
+    refusalCount: 0,
+  }
+  panel.title = formatTabTitle(getPlan(tab))
+  panel.webview.onDidReceiveMessage((message: MessageFromPlanPage) => handleMessage(tab, message))
+  panel.onDidChangeViewState(() => queueRefresh(tab))
+
+  return {
+    reveal() {
+      panel.reveal()
+      queueRefresh(tab)
+    },
+    refresh: () => queueRefresh(tab),
+  }
+}
+
+const getPlan = ({ store, id }: Tab): StoredPlan => store.get(id)!
+
+const getParams = ({ params, values }: StoredPlan): PlanParams => ({ ...params, values })
+
+const maxTitleLength = 60
+
+function formatTabTitle({ page }: StoredPlan): string {
+  const name = page.name.replaceAll('`', '')
+  return `Plan: ${name.length > maxTitleLength ? `${name.slice(0, maxTitleLength - 1).trimEnd()}…` : name}`
+}
+
+function show(tab: Tab, notes: Partial<Tab['notes']> = {}): void {
+  const plan = tab.store.get(tab.id)
+  if (!plan?.isOpen) return
+  tab.notes = { ...tab.notes, ...notes }
+  tab.panel.title = formatTabTitle(plan)
+
+  const { id, page, ticked } = plan
+  void tab.panel.webview.postMessage({
+    kind: 'plan',
+    plan: { id, page, ticked, ...tab.notes },
+  } satisfies MessageToPlanPage)
+}
+
+function enqueue<A>(tab: Tab, run: () => Promise<A>): Promise<A | undefined> {
+  const result = tab.queue
+    .then(async () => {
+      await tab.server.whenAnalyzed()
+      // The preview saves and closes its files, and the server may hear of their new texts only a moment later.
+      await Promise.allSettled([...tab.edited].map(uri => vscode.workspace.openTextDocument(vscode.Uri.parse(uri))))
+      tab.edited.clear()
+      return tab.store.get(tab.id)?.isOpen ? run() : undefined
+    })
+    .catch(error => {
+      tab.server.client.error('A request of a plan failed', error, false)
+      return void show(tab, { problem: 'A request failed. See the Foretell log for details.' })
+    })
+  tab.queue = result
+  return result
+}
+
+function handleMessage(tab: Tab, message: MessageFromPlanPage): unknown {
+  switch (message.kind) {
+    case 'ready':
+      show(tab)
+      return queueRefresh(tab)
+    case 'copy':
+      return vscode.env.clipboard.writeText(message.text)
+    case 'copy-plan':
+      return vscode.env.clipboard.writeText(getPlan(tab).markdown)
+    case 'tick':
+      setTicks(tab, [message.id], message.isTicked)
+      return show(tab)
+    case 'fill':
+      return fill(tab, message.field, message.value)
+    case 'preview':
+      return preview(tab, message.step)
+    case 'start-anew':
+      return enqueue(tab, () => startAnew(tab))
+  }
+}
+
+function setTicks(tab: Tab, ids: readonly string[], isTicked: boolean): void {
+  const others = getPlan(tab).ticked.filter(id => !ids.includes(id))
+  tab.store.update(tab.id, { ticked: isTicked ? [...others, ...ids] : others })
+}
+
+function queueRefresh(tab: Tab): void {
+  if (!tab.panel.visible || tab.isRefreshQueued) return
+  tab.isRefreshQueued = true
+  void enqueue(tab, () => {
+    tab.isRefreshQueued = false
+    return refresh(tab)
+  })
+}
+
+/** If the files give no plan, the steps stay, because the operator may be halfway through them. */
+async function refresh(tab: Tab): Promise<void> {
+  const { params, page, markdown, problem, question } = await requestPlan(tab.server.client, getParams(getPlan(tab)))
+  if (params && page) tab.store.update(tab.id, { params, page, markdown })
+  show(tab, { problem: page ? undefined : (problem ?? question?.prompt) })
+}
+
+async function startAnew(tab: Tab): Promise<void> {
+  const plan = getPlan(tab)
+  const request = { ...plan.params, since: plan.page.newStart, files: undefined }
+  const { params, page, markdown, problem = '' } = await requestPlan(tab.server.client, request)
+  if (!params || !page) return void vscode.window.showWarningMessage(problem.replaceAll('`', ''))
+
+  tab.store.update(tab.id, { params, page, markdown, ticked: [], values: {} })
+  show(tab, { problem: undefined, refusals: {}, outcome: undefined })
+}
+
+async function fill(tab: Tab, field: PlanField, value: string): Promise<void> {
+  let refusal = value === '' ? undefined : await enqueue(tab, () => writeValue(tab, field, value, false))
+  if (refusal?.isQuestion && (await askIfPublic(field)))
+    refusal = await enqueue(tab, () => writeValue(tab, field, value, true))
+
+  const { problem, mayBeSecret } = refusal ?? {}
+  const shown: FieldRefusal | undefined =
+    problem === undefined ? undefined : { problem, mayBeSecret, number: tab.refusalCount++ }
+  show(tab, { refusals: { ...tab.notes.refusals, [field.placeholder]: shown } })
+}
+
+async function askIfPublic({ host }: PlanField): Promise<boolean> {
+  const confirmation = 'It Is the Public Key'
+  const detail = `Every private key has this form, and only a few public keys do. It would go into the file of each peer. Answer only if "wg pubkey" printed it on ${host}.`
+  const answer = await vscode.window.showWarningMessage('Is this a private key?', { modal: true, detail }, confirmation)
+  return answer === confirmation
+}
+
+/** Returns the refusal, if there is one. A value is stored only once it is accepted. */
+async function writeValue(tab: Tab, { placeholder, host, key }: PlanField, input: string, isPublic: boolean) {
+  const { client } = tab.server
+  const plan = getPlan(tab)
+  // The field may have got a value while this request waited.
+  const field = plan.page.fields.find(other => other.host === host && other.key === key)
+  if (!field) return undefined
+
+  const { document } = plan.params
+  const params = { field, value: input, isPublic, plan: getParams(plan), ...(document && { document }) }
+  const { value, edit, ...refusal } = await requestFillValue(client, params)
+  if (value === undefined) return refusal
+  if (edit && !(await vscode.workspace.applyEdit(await client.protocol2CodeConverter.asWorkspaceEdit(edit))))
+    return { ...refusal, problem: 'The files could not be edited.' }
+
+  // The page must know the value even if it cannot be planned again.
+  const files = edit ? Object.keys(edit.changes ?? {}).length : (field.files ?? 0)
+  const fields = plan.page.fields.map(other => (other === field ? { ...field, value, files, isExample: false } : other))
+  tab.store.update(tab.id, { values: { ...plan.values, [placeholder]: value }, page: { ...plan.page, fields } })
+  await refresh(tab)
+  return undefined
+}
+
+/** Shows the edits of a step in the refactor preview, and says what happened. */
+async function preview(tab: Tab, step: number): Promise<void> {
+  const { client } = tab.server
+  const report = (text: string) => show(tab, { outcome: { step, text } })
+  const shown = getPlan(tab).page.steps[step - 1]!
+
+  const { next, noEdit, problem } = (await enqueue(tab, () => requestPlan(client, getParams(getPlan(tab))))) ?? {}
+  if (!next) return report(noEdit ?? problem ?? '')
+  if (next.title !== shown.title)
+    return report(
+      next.number < step
+        ? `Finish step ${next.number} first. The files do not have its edits yet.`
+        : 'The files have these edits already.',
+    )
+
+  report('Review the edits in the Refactor Preview panel, and select Apply.')
+  const before = getPlan(tab).values
+  const edit = await client.protocol2CodeConverter.asWorkspaceEdit(next.edit)
+  requirePreview(edit, `Step ${step}: ${next.title}`, next.edit)
+  if (!(await vscode.workspace.applyEdit(edit, { isRefactoring: true }))) return report('The edits were not applied.')
+  if (!tab.store.get(tab.id)) return
+
+  for (const [uri] of edit.entries()) tab.edited.add(uri.toString())
+  const edits = listTasks(shown).flatMap(({ id, label }) => (label === 'Edit' ? id : []))
+  setTicks(tab, edits, true)
+  await enqueue(tab, () => refresh(tab))
+
+  // A value that was entered while the preview was open is not in those edits.
+  const { page, values } = getPlan(tab)
+  for (const field of page.fields) {
+    const value = values[field.placeholder]
+    if (value !== undefined && value !== before[field.placeholder])
+      await enqueue(tab, () => writeValue(tab, field, value, true))
+  }
+  report('The edits were applied to the workspace. Deploy them as this step describes.')
+}
+
+/**
+ * Makes the editor preview an edit. It does so if any part needs confirmation, and leaves those parts unselected. The
+ * deletion of a file that does not exist takes that role, because the preview has no row for it. The real edits stay
+ * selected, so that the user does not have to select the same edit for every node.
+ */
+function requirePreview(edit: vscode.WorkspaceEdit, label: string, { documentChanges = [] }: LspWorkspaceEdit): void {
+  const [uri] = documentChanges.flatMap(change => {
+    if ('textDocument' in change) return change.textDocument.uri
+    return 'uri' in change ? change.uri : []
+  })
+  if (uri === undefined) return
+  const missingFile = vscode.Uri.parse(`${uri}.foretell-preview`)
+  edit.deleteFile(missingFile, { ignoreIfNotExists: true }, { label, needsConfirmation: true })
+}

@@ -1,0 +1,84 @@
+/** Turns a plan into what its tab shows, with the values that are known in place of their placeholders. */
+
+import { getKnownValues, listPlanFields } from '../core/editor/plan-fields.ts'
+import { escapeControlCharacters } from '../core/format/escape.ts'
+import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
+import { isSimulated } from '../core/plans/plan.ts'
+import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
+import { buildPlanPage, type PlanStepPage } from '../core/plans/plan-page.ts'
+import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
+import { computeChecksum } from '../core/strings/checksum.ts'
+import type { FoundPlan, PlanInput } from './find-plan.ts'
+import { findNextEdit, listStepEdits } from './plan-edits.ts'
+import type { PlanParams, PlanResponse, StepView } from './plan-requests.ts'
+import type { UriResolver } from './to-lsp.ts'
+
+const halfwayProblem = 'The files have changed, and without Git, nothing shows which of its edits they have.'
+
+export function describePlan(
+  found: FoundPlan,
+  { snapshot, starts }: PlanInput,
+  { values: entered = {}, document }: PlanParams,
+  toUri: UriResolver,
+): Partial<PlanResponse> {
+  const { plan, answer, params, notes } = found
+  const { fields, privateKeys } = listPlanFields(plan, found.start, snapshot, entered)
+  const values = getKnownValues(fields)
+  const next = findNextEdit(found, { snapshot, toUri, values })
+  if (found.isHalfway) return { problem: halfwayProblem, ...next }
+
+  const built = buildPlanPage(plan, { values })
+  const page = { ...built, summary: [...built.summary, ...notes.map(text => ({ kind: 'to do', text }) as const)] }
+  const edits = listStepEdits(plan)
+  const steps = page.steps.map((step, index): StepView => {
+    const { title, hasCaution, outOfOrder } = plan.steps[index]!
+    return {
+      ...escapeLines(step),
+      title,
+      key: identifyStep(found, index),
+      isEditable: edits[index]!.files.length > 0 && !edits[index]!.isManual,
+      reason: hasCaution ? '' : outOfOrder,
+    }
+  })
+
+  // A simulation also rests on the files that the edit leaves alone.
+  const coverage = answer && !isSimulated(plan) ? answer.report.touched : (answer?.report ?? snapshot).coverage
+  const place = snapshot.clusters.length > 1 && plan.cluster !== '' ? ` (${formatClusterName(plan.cluster)})` : ''
+  const isEarlier = found.named && params.since !== undefined && params.since !== starts?.head
+  return {
+    markdown: renderPlanMarkdown(page) + renderCoverageMarkdown(coverage, plan.surface),
+    params: { ...params, ...(document !== undefined && { document }) },
+    page: {
+      ...page,
+      name: plan.title + place,
+      isProcedure: isSimulated(plan),
+      steps,
+      fields,
+      privateKeys,
+      coverage,
+      ...(isEarlier && starts?.head !== undefined && { newStart: starts.head }),
+    },
+    ...next,
+  }
+}
+
+/** Commands are copied to a terminal, so they must not hide anything. */
+const escapeLines = (step: PlanStepPage): PlanStepPage => ({
+  ...step,
+  lines: step.lines.map(line => ({
+    ...line,
+    text: escapeControlCharacters(line.text),
+    ...(line.diff && { diff: line.diff.map(({ kind, text }) => ({ kind, text: escapeControlCharacters(text) })) }),
+  })),
+})
+
+/** A step says "Deploy your files" whatever values they have. With other values, it has to be done again. */
+function identifyStep({ plan, answer }: FoundPlan, index: number): string {
+  const { title, shownEdits = [] } = plan.steps[index]!
+  if (!answer || plan.progress?.isNamed || !shownEdits.some(({ isDeployment }) => isDeployment)) return title
+
+  const values = answer.report.changes.flatMap(({ action, kind, key, after }) =>
+    action.kind === 'procedure' || action.kind === 'none' || kind === 'wireguard' ? [] : `${key} ${after}`,
+  )
+  return values.length > 0 ? `${title} ${computeChecksum(values.join('\n'))}` : title
+}

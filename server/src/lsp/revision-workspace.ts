@@ -1,0 +1,31 @@
+/** Workspaces for earlier revisions of the folders, which share their unchanged files with the current one. */
+
+import { withLineEndsOf } from '../core/source/line-ends.ts'
+import { hasSameContents, type SourceFile } from '../core/source/source-file.ts'
+import type { Snapshot } from '../core/workspace/snapshot.ts'
+import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
+import { toWorkspaceVersionOptions } from './client-settings.ts'
+import { getFileState } from './file-state.ts'
+import type { RevisionFiles } from './host.ts'
+import type { LanguageServerSession } from './session-state.ts'
+import { uriToPath } from './uri-paths.ts'
+
+export const getRevisionOptions = (session: LanguageServerSession): WorkspaceOptions => ({
+  today: session.host.today(),
+  undeployed: session.undeployed,
+  getFileState: (file: SourceFile) => getFileState(session, file),
+  ...toWorkspaceVersionOptions(session),
+})
+
+export const toSourceFiles = ({ roots }: LanguageServerSession, files: RevisionFiles): readonly SourceFile[] =>
+  files.flatMap(({ uri, ...text }) => {
+    const path = uriToPath(roots, uri)
+    return path === undefined ? [] : { path, ...text }
+  })
+
+/** What is known about an unchanged file then serves both revisions, and comparing it takes no time. */
+export function reuseFile({ parsed }: Snapshot, file: SourceFile): SourceFile {
+  const current = parsed.get(file.path)?.file
+  const aligned = withLineEndsOf(file, current)
+  return current && hasSameContents(current, aligned) ? current : aligned
+}

@@ -1,0 +1,48 @@
+/** The first start of a new cluster: one list for its README and the editor, and a field for each example endpoint. */
+
+import { afterEach, expect, test } from 'vitest'
+import { type StatementResponse, setStatementRequest, statementRequest } from '../../../server/src/lsp/mend-requests.ts'
+import { generateFiles } from '../new-cluster/generate.ts'
+import { type PlanSession, startPlanSession } from './plan-session.ts'
+
+let editor: PlanSession
+afterEach(() => editor.end())
+
+/** Returns the status after the answer that the cluster has never run. */
+async function answer() {
+  const lsp = editor.getLsp()
+  const { statement } = await lsp.request<StatementResponse>(statementRequest, {})
+  return (await lsp.runAndWait(() => lsp.request(setStatementRequest, { statement }))).undeployed
+}
+
+test.each(['mesh', 'gateways', 'none'] as const)('the README of a design with %s has the same list', async network => {
+  editor = await startPlanSession(Object.fromEntries(generateFiles({ network })), { hasGit: false })
+  await answer()
+
+  const { page } = await editor.plan({ name: 'first-start' })
+  const shown = page!.steps.flatMap(({ lines }) => lines.map(({ text }) => text))
+  const section = editor.read()['README.md']!.split('## First start')[1]!.split('##')[0]!
+  expect(section.match(/(?<=^(?:\*|\d+\.) ).*/gm)).toEqual(shown)
+
+  const tunnels = network === 'none' ? '' : 'wg-quick@wg0.service.d.*daemon-reload.*'
+  const routes = network === 'gateways' ? 'Behind gw-east, route 10.2.0.0/24 .*' : ''
+  const order = `${tunnels}${routes}cassandra.yaml.*Start the nodes.*UN.*-f system-keyspaces.cql.*-f schema.cql.*GRANT`
+  expect(shown.join(' ')).toMatch(new RegExp(order))
+})
+
+test('it is ready to start only once each example endpoint is replaced', async () => {
+  editor = await startPlanSession(Object.fromEntries(generateFiles({ network: 'mesh' })), { hasGit: false })
+  expect(await answer()).toMatchObject({ readiness: 'needs-endpoints' })
+  const tab = await editor.openTab({ name: 'first-start' })
+  expect(tab.first.page!.summary.map(({ kind }) => kind)).toEqual(['to do'])
+
+  const hosts = tab.first.page!.fields.map(({ host }) => host)
+  expect(hosts).toEqual(['db1', 'db2', 'db3', 'db4', 'db5', 'db6'])
+  await tab.fill('Endpoint db1', '172.20.1.99')
+  expect((await tab.fill('Endpoint db2', '172.20.1.99')).problem).toBe('This is the endpoint of db1.')
+  for (const [index, host] of hosts.entries()) await tab.fill(`Endpoint ${host}`, `172.20.1.1${index}`)
+
+  expect(['198.51.100.', '172.20.1.99', '= 172.20.1.10:51820'].map(editor.countFilesWith)).toEqual([0, 0, 5])
+  expect((await tab.refresh()).page!.summary.map(({ kind }) => kind)).toEqual(['good'])
+  expect(await answer()).toMatchObject({ readiness: 'ready' })
+})

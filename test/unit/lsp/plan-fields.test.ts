@@ -1,0 +1,173 @@
+/** From the fields of a plan to the files. */
+
+import { afterEach, describe, expect, test } from 'vitest'
+import { canBePublicKey, hasPrivateKeyForm } from '../../../server/src/core/syntax/wireguard/keys.ts'
+import { copyHost, createPrivateKey, createPublicKey, listOrdersFiles } from '../../support/orders-cluster.ts'
+import { type PlanSession, startPlanSession } from './plan-session.ts'
+
+let editor: PlanSession
+afterEach(() => editor.end())
+
+const addNode = { name: 'add-node', options: '--dc frankfurt --new fra-db4=10.8.1.4,r1' }
+const [keyField, endpointField] = ['PublicKey fra-db4', 'Endpoint fra-db4']
+const ownFile = 'hosts/fra-db4/wg0.conf'
+
+const names = Array.from({ length: 200 }, (_, index) => `host ${index}`)
+const [name, otherName] = names.filter(
+  name => !canBePublicKey(createPrivateKey(name)) && !hasPrivateKeyForm(createPublicKey(name)),
+) as [string, string]
+const [privateKey, publicKey, otherKey] = [createPrivateKey(name), createPublicKey(name), createPublicKey(otherName)]
+
+describe.each([true, false])('with Git: %s', hasGit => {
+  test.each(['before', 'after'])('a value that is entered %s the edits can be corrected', async time => {
+    editor = await startPlanSession(listOrdersFiles('hook'), { hasGit })
+    const tab = await editor.openTab(addNode)
+    expect(tab.first.markdown).toContain('Fill in')
+
+    if (time === 'after') await tab.applyStep(1)
+    await tab.fill(keyField, ` ${otherKey} `)
+    await tab.fill(endpointField, '172.20.1.41')
+    expect(
+      JSON.stringify(await tab.refresh().then(({ markdown, page }) => [markdown, page!.summary, page!.steps])),
+    ).not.toContain('${')
+    if (time === 'before') await tab.applyStep(1)
+    expect([otherKey, '= 172.20.1.41:51820'].map(editor.countFilesWith)).toEqual([6, 6])
+
+    await tab.applyStep(2)
+    if (hasGit) await editor.commit().then(editor.reload)
+    await tab.fill(keyField, publicKey)
+    await tab.fill(endpointField, '172.20.1.14')
+    const texts = [publicKey, '= 172.20.1.14:51820', otherKey, '172.20.1.41', '${']
+    expect(texts.map(editor.countFilesWith)).toEqual([6, 6, 0, 0, 0])
+    expect((await tab.refresh()).page!.fields).toMatchObject([
+      { value: publicKey, files: 6 },
+      { value: '172.20.1.14', files: 6 },
+    ])
+  })
+})
+
+test.each(['before', 'after'])('a wrong value is refused %s the edits, and is not repeated', async time => {
+  editor = await startPlanSession(listOrdersFiles())
+  const tab = await editor.openTab(addNode)
+  if (time === 'after') await tab.applyStep(1)
+  const before = editor.read()
+
+  const cases = [
+    [keyField, publicKey.slice(1), 'in the format that'],
+    [keyField, createPublicKey('fra-db2'), 'This key belongs to fra-db2.'],
+    [keyField, createPrivateKey('fra-db2'), 'This is a private key.'],
+    [keyField, privateKey, 'This is a private key, or it has a typo.'],
+    [endpointField, privateKey, 'This is a key.'],
+    [endpointField, '172.20.1.14:51820', 'without a port'],
+    [endpointField, '172.20.1.256', 'Enter an IP address'],
+    [endpointField, '10.8.1.1', 'This is the tunnel address of fra-db1.'],
+    [endpointField, '10.8.1.4', 'This is the tunnel address of fra-db4.'],
+    [endpointField, '172.20.1.11', 'This is the endpoint of fra-db1.'],
+  ] as const
+  for (const [field, value, problem] of cases) {
+    const answer = await tab.fill(field, value, true)
+    expect(answer.problem).toContain(problem)
+    expect(JSON.stringify(answer)).not.toContain(value)
+    expect(answer.mayBeSecret ?? false).toBe([privateKey, createPrivateKey('fra-db2')].includes(value))
+  }
+  expect(editor.read()).toEqual(before)
+})
+
+test.each(['127.0.0.1', '0.0.0.0', '10.8.7.7'])('endpoint %s, which `check` would report, is refused', async value => {
+  editor = await startPlanSession(listOrdersFiles('hook'))
+  const tab = await editor.openTab(addNode)
+  const before = await tab.fill(endpointField, value)
+  await tab.applyStep(1)
+  const after = await tab.fill(endpointField, value)
+  await tab.fill(keyField, publicKey)
+  const last = await tab.fill(endpointField, value)
+  expect([before, after, last]).toEqual(Array(3).fill({ problem: expect.any(String) }))
+  expect(await tab.fill(endpointField, 'fra-db4.corp.internal')).toEqual({ value: 'fra-db4.corp.internal' })
+})
+
+test('a key that may be private or public is written only after a question', async () => {
+  editor = await startPlanSession(listOrdersFiles('hook'))
+  const tab = await editor.openTab(addNode)
+  await tab.applyStep(1)
+
+  const doubtful = [
+    names.map(createPrivateKey).find(canBePublicKey)!,
+    names.map(createPublicKey).find(hasPrivateKeyForm)!,
+  ]
+  for (const key of doubtful)
+    expect(await tab.fill(keyField, key)).toMatchObject({ isQuestion: true, mayBeSecret: true })
+  expect(doubtful.map(editor.countFilesWith)).toEqual([0, 0])
+
+  await tab.fill(keyField, doubtful[1]!, true)
+  expect(editor.countFilesWith(doubtful[1]!)).toBe(6)
+})
+
+test('a private key has no field, and the key in its file decides the public one', async () => {
+  editor = await startPlanSession(listOrdersFiles())
+  const tab = await editor.openTab(addNode)
+  expect(tab.first.page!.fields.map(({ key }) => key)).toEqual(['PublicKey', 'Endpoint'])
+  expect(tab.first.page!.privateKeys).toEqual([{ host: 'fra-db4', path: ownFile }])
+
+  await tab.applyStep(1)
+  await editor.replace(ownFile, '${FRA_DB4_PRIVATE_KEY}', privateKey)
+  await editor.reload()
+  const { page, markdown } = await tab.refresh()
+  expect(page).toMatchObject({ privateKeys: [], fields: [{ derived: { key: publicKey, path: ownFile } }, {}] })
+  expect(JSON.stringify([page, markdown])).not.toContain(privateKey)
+
+  expect((await tab.fill(keyField, otherKey)).problem).toBe(`This key does not match the private key in ${ownFile}.`)
+  await tab.fill(keyField, publicKey)
+  expect(editor.countFilesWith(publicKey)).toBe(6)
+})
+
+test('a new key replaces only the old one of its host, which is refused', async () => {
+  editor = await startPlanSession(listOrdersFiles('hook'))
+  const tab = await editor.openTab({ name: 'rotate-key', options: '--node fra-db2' })
+  const [field, oldKey] = ['PublicKey fra-db2', createPublicKey('fra-db2')]
+  expect((await tab.fill(field, oldKey)).problem).toContain('the old key of fra-db2')
+  await tab.fill(field, otherKey)
+  expect(editor.countFilesWith(oldKey)).toBe(5)
+
+  await tab.applyStep(2)
+  expect((await tab.fill(field, oldKey)).problem).toContain('the old key of fra-db2')
+  await tab.fill(field, publicKey)
+  expect([oldKey, otherKey, publicKey].map(editor.countFilesWith)).toEqual([0, 0, 5])
+})
+
+test.each(['inline', 'hook'] as const)('a copied host with its key %s gets the same fields', async keys => {
+  editor = await startPlanSession(listOrdersFiles(keys))
+  for (const [path, text] of Object.entries(copyHost(editor.read()))) await editor.type(path, text)
+  await editor.replace(ownFile, 'MTU', '# Ask the network team first.\nMTU')
+  expect((await editor.compare()).lenses.filter(({ plan }) => plan)).not.toEqual([])
+
+  const tab = await editor.openTab({ name: 'edit', answers: {} })
+  expect(tab.first.page!.fields.map(({ key, host }) => `${key} ${host}`)).toEqual([keyField, endpointField])
+  expect(JSON.stringify([tab.first.page, tab.first.markdown])).not.toContain(createPrivateKey('fra-db3'))
+  await tab.fill(endpointField, '172.20.1.14')
+  await tab.applyStep(1)
+  if (keys === 'inline') await editor.replace(ownFile, '${FRA_DB4_PRIVATE_KEY}', privateKey)
+  await tab.fill(keyField, publicKey)
+
+  expect([publicKey, '= 172.20.1.14:51820', 'network team', '${'].map(editor.countFilesWith)).toEqual([6, 6, 1, 0])
+  expect(editor.read()[ownFile]).toContain(createPublicKey('fra-db3'))
+  const { page } = await tab.refresh()
+  expect(page!.summary[0]!.kind).toBe('good')
+  expect(page!.steps.filter(({ isEditable }) => isEditable)).toEqual([])
+})
+
+test('a copied host keeps a private key of its own, and its peers get the public one', async () => {
+  editor = await startPlanSession(listOrdersFiles())
+  for (const [path, text] of Object.entries(copyHost(editor.read())))
+    await editor.type(path, text.replace(createPrivateKey('fra-db3'), privateKey))
+
+  await (await editor.openTab({ name: 'edit', answers: {} })).applyStep(1)
+  expect([privateKey, publicKey].map(editor.countFilesWith)).toEqual([1, 6])
+})
+
+test('the edit of a step keeps what the user has typed in its files', async () => {
+  editor = await startPlanSession(listOrdersFiles('hook'))
+  const [path, remark] = ['hosts/fra-db1/wg0.conf', '# Ask the network team first.\n']
+  await editor.replace(path, /$/, remark)
+  await (await editor.openTab(addNode)).applyStep(1)
+  for (const text of [remark, '# fra-db4\n']) expect(editor.read()[path]).toContain(text)
+})

@@ -1,0 +1,140 @@
+/** A language server on a repository in memory, with what a plan's tab asks of it. */
+
+import { expect } from 'vitest'
+import type { CodeAction, TextEdit, WorkspaceEdit } from 'vscode-languageserver'
+import { TextDocument } from 'vscode-languageserver-textdocument'
+import { err, ok } from '../../../server/src/core/control-flow/result.ts'
+import { type CompareResponse, compareRequest } from '../../../server/src/lsp/custom-requests.ts'
+import type { LanguageServerHost } from '../../../server/src/lsp/host.ts'
+import {
+  type FillValueResponse,
+  fillValueRequest,
+  type PlanParams,
+  type PlanResponse,
+  planRequest,
+} from '../../../server/src/lsp/plan-requests.ts'
+import type { Files } from '../../support/orders-cluster.ts'
+import { startLspSession } from './lsp-session.ts'
+
+const toHash = (index: number): string => String(index + 1).repeat(40)
+
+function createGitHost(commits: readonly Files[]): Partial<LanguageServerHost> {
+  const find = (name: string) =>
+    name === 'HEAD' ? commits.length - 1 : commits.findIndex((_, index) => toHash(index).startsWith(name))
+  const read = (folder: string, name: string) => {
+    const files = commits[find(name)]
+    return files
+      ? ok(Object.entries(files).map(([path, text]) => ({ uri: `${folder}/${path}`, text })))
+      : err('unknown')
+  }
+
+  return {
+    readRevision: async (folder, name) => read(folder, name),
+    readRevisionNow: read,
+    resolveRevision: (folder, name) => ({ gitFolder: `${folder}/.git`, commit: toHash(find(name)) }),
+    listCommits: (_, since) => ({
+      isShallow: false,
+      commits: commits
+        .slice(1)
+        .map((files, index) => ({
+          parent: toHash(index).slice(0, 7),
+          paths: Object.keys(files).filter(path => files[path] !== commits[index]![path]),
+        }))
+        .slice(since === undefined ? 0 : find(since))
+        .toReversed(),
+    }),
+  }
+}
+
+export type PlanSession = Awaited<ReturnType<typeof startPlanSession>>
+
+/** The `files` are the first commit, unless the folder has no Git. */
+export async function startPlanSession(files: Files, { hasGit = true } = {}) {
+  const commits = [files]
+  const host = hasGit ? createGitHost(commits) : {}
+  let lsp = await startLspSession(files, { host, initializationOptions: { clientCommands: true } })
+
+  const compare = () => lsp.request<CompareResponse>(compareRequest, hasGit ? { base: 'HEAD' } : {})
+  const plan = (params: PlanParams) => lsp.request<PlanResponse>(planRequest, params)
+  const read = (): Files => Object.fromEntries(lsp.disk)
+
+  async function type(path: string, text: string): Promise<void> {
+    lsp.disk.set(path, text)
+    await lsp.open(path)
+  }
+
+  async function apply({ changes = {}, documentChanges = [] }: WorkspaceEdit): Promise<void> {
+    const edited = documentChanges.flatMap(change =>
+      'edits' in change ? [[change.textDocument.uri, change.edits as TextEdit[]] as const] : [],
+    )
+    for (const [uri, edits] of [...Object.entries(changes), ...edited]) {
+      const path = uri.slice(lsp.uri('').length)
+      await type(path, TextDocument.applyEdits(TextDocument.create(uri, '', 1, lsp.disk.get(path) ?? ''), edits))
+    }
+  }
+
+  /** Opens a tab, which asks again with the parameters of its last answer, and with its values. */
+  async function openTab(first: PlanParams) {
+    let response = await plan(first)
+    expect(response.problem).toBeUndefined()
+    let { params } = response
+    const values: Record<string, string> = {}
+
+    const refresh = async () => {
+      response = await plan({ ...params, values })
+      params = response.params ?? params
+      return response
+    }
+    const fill = async (label: string, value: string, isPublic = false) => {
+      const field = (await refresh()).page!.fields.find(({ host, key }) => `${key} ${host}` === label)!
+      const request = { field, value, isPublic, plan: { ...params, values } }
+      const { edit, ...answer } = await lsp.request<FillValueResponse>(fillValueRequest, request)
+      if (edit) await apply(edit)
+      if (answer.value !== undefined) values[field.placeholder] = answer.value
+      return answer
+    }
+    const applyStep = async (number: number) => {
+      const { next, noEdit } = await refresh()
+      expect(next?.number ?? noEdit).toBe(number)
+      await apply(next!.edit)
+    }
+    return { first: response, refresh, fill, applyStep }
+  }
+
+  async function end(): Promise<void> {
+    expect(lsp.errors).toEqual([])
+    await lsp.end()
+  }
+
+  await compare()
+  return {
+    getLsp: () => lsp,
+    read,
+    compare,
+    plan,
+    type,
+    apply,
+    openTab,
+    end,
+    countFilesWith: (text: string) => Object.values(read()).filter(own => own.includes(text)).length,
+    replace: (path: string, from: string | RegExp, to: string) => type(path, read()[path]!.replace(from, to)),
+    async commit() {
+      commits.push(read())
+      await compare()
+    },
+    /** Starts a new server, as a reload of the window does. */
+    async reload() {
+      await end()
+      lsp = await startLspSession(read(), { host, initializationOptions: { clientCommands: true } })
+      await compare()
+    },
+    /** Lists the quick fixes at the end of the first occurrence of a text. */
+    async listQuickFixes(path: string, text: string) {
+      const position = TextDocument.create('', '', 1, read()[path]!).positionAt(
+        read()[path]!.indexOf(text) + text.length,
+      )
+      const params = { textDocument: { uri: lsp.uri(path) }, range: { start: position, end: position } }
+      return lsp.request<CodeAction[]>('textDocument/codeAction', { ...params, context: { diagnostics: [] } })
+    },
+  }
+}
