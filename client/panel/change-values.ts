@@ -132,6 +132,24 @@ const parseFactors = (replication = ''): readonly Factor[] =>
 
 const formatFactors = (factors: readonly Factor[]): string => factors.map(factor => factor.join(':')).join()
 
+/** `names` maps the names that Foretell has made up to the real ones. */
+export function renameDatacenters(
+  { replication, values = noValues }: Pick<WhatIfQuestion, 'replication' | 'values'>,
+  names: ReadonlyMap<string, string>,
+): Pick<WhatIfQuestion, 'replication' | 'values'> {
+  const rename = (name: string): string => names.get(name) ?? name
+  const renameIn = (text: string | undefined): string | undefined =>
+    parseFactors(text).length > 0 ? formatFactors(parseFactors(text).map(([name, rf]) => [rename(name), rf])) : text
+
+  return {
+    replication: renameIn(replication),
+    values: {
+      sites: values.sites.map(site => ({ ...site, name: rename(site.name) })),
+      keyspaces: values.keyspaces.map(tried => ({ ...tried, replication: renameIn(tried.replication) })),
+    },
+  }
+}
+
 function setKeyspaces(
   question: WhatIfQuestion,
   names: readonly string[],

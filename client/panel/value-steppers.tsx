@@ -68,7 +68,7 @@ export function findCardFactor({ selected, map }: PanelView, { name, size }: Clu
 
 export function toTriedDatacenter({ name, size }: ClusterMapDatacenter): TriedDatacenter {
   const { nodes, racks, assumedName } = size!
-  return { name: assumedName ?? name, nodes, racks, ...(assumedName && { isNameAssumed: true }) }
+  return { name: assumedName ?? name, nodes, racks }
 }
 
 export function SizeSteppers({ datacenter }: { readonly datacenter: ClusterMapDatacenter }): JSX.Element {

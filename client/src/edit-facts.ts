@@ -3,7 +3,8 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import type { StatedText, StateRequest } from '../../server/src/core/reports/what-if/state-facts.ts'
-import type { TriedDatacenter } from '../../server/src/core/reports/what-if/tried-values.ts'
+import type { TrialAnswer } from '../../server/src/core/reports/what-if/trial-answer.ts'
+import { renameDatacenters } from '../panel/change-values.ts'
 import { requestStatedFacts } from './server-requests.ts'
 
 /** Values are saved, unless the file has other unsaved edits. Lines with placeholders never are. */
@@ -30,7 +31,7 @@ export async function editFacts(
     )
 
   const document = await vscode.workspace.openTextDocument(uri)
-  if (rest && !wasDirty) await document.save()
+  if (request.subject === 'values' && rest && !wasDirty) await document.save()
   const range = selection && new vscode.Range(document.positionAt(selection.start), document.positionAt(selection.end))
   await vscode.window.showTextDocument(document, {
     preview: false,
@@ -56,29 +57,34 @@ export async function openFactLines(client: BaseLanguageClient, request: StateRe
 }
 
 /** Asks for the names that the trial has only assumed. Returns undefined if the user cancels. */
-export async function askForNames(request: StateRequest, needsKeyspace: boolean): Promise<StateRequest | undefined> {
-  const ask = (prompt: string, pattern: RegExp, rule: string): Thenable<string | undefined> =>
+export async function askForNames(
+  request: StateRequest,
+  { unnamedDatacenters, needsKeyspaceName }: TrialAnswer,
+): Promise<StateRequest | undefined> {
+  const ask = (prompt: string, findProblem: (text: string) => string | undefined): Thenable<string | undefined> =>
     vscode.window.showInputBox({
       title: 'This Is My Cluster',
       prompt,
       ignoreFocusOut: true,
-      validateInput: text => (pattern.test(text) ? undefined : rule),
+      validateInput: findProblem,
     })
-  const datacenters: TriedDatacenter[] = []
-  for (const datacenter of request.values?.sites ?? []) {
-    const name = datacenter.isNameAssumed
-      ? await ask(
-          'Enter the name of the datacenter, as nodetool status shows it.',
-          /^\S+$/,
-          'Enter a name without spaces.',
-        )
-      : datacenter.name
+
+  const names = new Map<string, string>()
+  for (const assumed of unnamedDatacenters) {
+    const subject = unnamedDatacenters.length > 1 ? `datacenter ${assumed}` : 'the datacenter'
+    const name = await ask(`Enter the real name of ${subject}, as nodetool status shows it.`, text => {
+      if ([...names.values()].includes(text)) return 'Another datacenter has this name.'
+      return /^[^\s,:]+$/.test(text) ? undefined : 'Enter a name without spaces, commas and colons.'
+    })
     if (name === undefined) return undefined
-    datacenters.push({ ...datacenter, name })
+    names.set(assumed, name)
   }
-  const keyspace = needsKeyspace
-    ? await ask('Enter the name of the keyspace.', /^\w+$/, 'Use letters, digits and underscores.')
+
+  const keyspace = needsKeyspaceName
+    ? await ask('Enter the name of the keyspace.', text =>
+        /^\w+$/.test(text) ? undefined : 'Use letters, digits and underscores.',
+      )
     : undefined
-  if (needsKeyspace && keyspace === undefined) return undefined
-  return { ...request, keyspace, values: { sites: datacenters, keyspaces: request.values?.keyspaces ?? [] } }
+  if (needsKeyspaceName && keyspace === undefined) return undefined
+  return { ...request, ...renameDatacenters(request, names), keyspace }
 }

@@ -59,7 +59,7 @@ const getPlan = ({ store, id }: Tab): StoredPlan => store.get(id)!
 
 const getParams = ({ params, values }: StoredPlan): PlanParams => ({ ...params, values })
 
-const maxTitleLength = 60
+const maxTitleLength = 44
 
 function formatTabTitle({ page }: StoredPlan): string {
   const name = page.name.replaceAll('`', '')

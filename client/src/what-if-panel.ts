@@ -256,7 +256,9 @@ async function stateFromPanel(
 ): Promise<void> {
   const { selection, answer } = state
   const asked = { ...selection, cluster: selection.cluster!, subject, keyspace }
-  const request = subject === 'values' ? await askForNames(asked, answer?.tried?.needsKeyspaceName === true) : asked
+  const keepsTrial = subject === 'missing' && !!answer?.tried?.saves.length
+  const tried = subject === 'values' || keepsTrial ? answer?.tried : undefined
+  const request = tried ? await askForNames({ ...asked, keepsTrial }, tried) : asked
   const rest = request && (await editFacts(server.client, request, chooseFileColumn(state)))
   if (!rest) return
   state.selection = { ...state.selection, cluster: rest.cluster, values: rest.values, replication: rest.replication }

@@ -24,7 +24,6 @@ import { listMapDatacenterNodes } from '../core/reports/map-nodes.ts'
 import { listHostFiles } from '../core/reports/mesh/mesh-hosts-report.ts'
 import { describeMeshHost } from '../core/reports/mesh/mesh-map.ts'
 import { selectMeshes } from '../core/reports/mesh/select-meshes.ts'
-import { lacksLayout } from '../core/reports/production-layouts.ts'
 import { buildClusterScorecard, type ClusterScorecard } from '../core/reports/scorecard-report.ts'
 import { getSavedState } from '../core/simulation/scenario/saved-state.ts'
 import { knownValue } from '../core/source/fact.ts'
@@ -47,9 +46,7 @@ export function buildClusterTree(
     ...changeFindings,
   ])
   const clusters = listSimulatedClusters(snapshot).map((cluster): ClusterTreeNode => {
-    const scorecard = lacksLayout(cluster)
-      ? buildUnknownLayoutItem(cluster.name)
-      : buildScorecardItem(buildClusterScorecard(cluster, snapshot, 'editor'), cluster.name)
+    const scorecard = buildScorecardItem(buildClusterScorecard(cluster, snapshot, 'editor'), cluster.name)
     const item = buildClusterItem(cluster, snapshot, { toUri, listErrors })
     return { ...item, children: [scorecard, ...item.children] }
   })
@@ -59,16 +56,6 @@ export function buildClusterTree(
     notAnalyzed: snapshot.coverage.notAnalyzed.map(entry => buildGapItem(entry, toUri)),
   }
 }
-
-/** The few nodes in the files would fail every row, which says nothing about the real cluster. */
-const buildUnknownLayoutItem = (cluster: string): ClusterTreeNode => ({
-  kind: 'scorecard',
-  name: 'Failure tolerance unknown',
-  detail: 'The files show only a part of the nodes, and no keyspace. Add the schema, or the output of nodetool status.',
-  result: 'unknown',
-  cluster,
-  children: [],
-})
 
 function buildScorecardItem(
   {

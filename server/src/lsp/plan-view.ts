@@ -72,10 +72,11 @@ const escapeLines = (step: PlanStepPage): PlanStepPage => ({
   })),
 })
 
-/** A step says "Deploy your files" whatever values they have. With other values, it has to be done again. */
+/** A restart or a release has the same words whatever values it deploys. With other values, it has to be done again. */
 function identifyStep({ plan, answer }: FoundPlan, index: number): string {
-  const { title, shownEdits = [] } = plan.steps[index]!
-  if (!answer || plan.progress?.isNamed || !shownEdits.some(({ isDeployment }) => isDeployment)) return title
+  const { title, actions, purpose } = plan.steps[index]!
+  const deploysAll = purpose === 'clients' || actions.some(({ kind }) => kind === 'restart')
+  if (!answer || plan.progress?.isNamed || !deploysAll) return title
 
   const values = answer.report.changes.flatMap(({ action, kind, key, after }) =>
     action.kind === 'procedure' || action.kind === 'none' || kind === 'wireguard' ? [] : `${key} ${after}`,

@@ -3,7 +3,7 @@ import { stateFacts } from '../core/reports/what-if/state-facts.ts'
 import { getOriginPath } from '../core/source/rendered-file.ts'
 import { getAnalysis } from './analysis.ts'
 import type { StateFactsResponse } from './custom-requests.ts'
-import { findJsonStringProperty, parseWhatIfParams } from './from-lsp.ts'
+import { findJsonStringProperty, isRecord, parseWhatIfParams } from './from-lsp.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { pathToUri } from './uri-paths.ts'
 
@@ -27,6 +27,7 @@ export function handleStateFacts(session: LanguageServerSession, params: unknown
     ...question,
     subject,
     keyspace: findJsonStringProperty(params, 'keyspace'),
+    keepsTrial: isRecord(params) && params.keepsTrial === true,
   })
   return result.ok
     ? { edit: { ...result.value, uri: pathToUri(session.roots, path)!, before: file?.text ?? null } }

@@ -173,7 +173,7 @@ export async function planWizard({ editor, folder, step, picture, status, whatIf
     assert.equal(await page.locator('.bulk-edit-panel .edit-checkbox').count(), 2)
     assert.equal(existsSync(join(folder, migration)), false)
     await page.locator('.bulk-edit-panel .monaco-button', { hasText: 'Apply' }).click()
-    await page.locator('.tab', { hasText: 'Plan: change-factor' }).click()
+    await page.locator('.tab', { hasText: 'Plan: Change the RF' }).click()
     await plan.getByText('The edits were applied').waitFor()
     await editor.saveAll()
     assert.match(readFileSync(join(folder, migration), 'utf8'), /'frankfurt': 2/)
@@ -181,8 +181,7 @@ export async function planWizard({ editor, folder, step, picture, status, whatIf
   await step('the checklist keeps its ticks after a reload', async () => {
     // Unlike the browser's reload, the command first saves the list of open editors.
     await Promise.all([page.waitForEvent('load'), runCommand('Developer: Reload Window')])
-    // The user has ticked one, and the applied edit the other.
-    await plan.getByRole('checkbox', { checked: true }).nth(1).waitFor()
-    assert.equal(await plan.getByRole('checkbox', { checked: true }).count(), 2)
+    await plan.getByText('Step 2 of 3').waitFor()
+    await plan.getByRole('checkbox', { checked: true }).waitFor()
   })
 }

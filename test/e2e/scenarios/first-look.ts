@@ -78,7 +78,7 @@ export async function run(stage: Stage, checkAccessibility: () => Promise<void>)
     await expectInView(whatIf.getByRole('button', { name: 'Open the plan' }))
     await picture('trying')
     await whatIf.getByRole('button', { name: 'Open the plan' }).click()
-    await page.locator('.tab.active', { hasText: 'Plan: change-factor' }).waitFor()
+    await page.locator('.tab.active', { hasText: 'Plan: Change the RF' }).waitFor()
     await runCommand('View: Close All Editors')
   })
   await step('a rack file has two lenses', async () => {

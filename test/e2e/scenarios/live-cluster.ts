@@ -97,7 +97,7 @@ export async function pastedOutput({ editor, folder, step, picture, whatIf, verd
     await editor.showMap()
     await whatIf.getByRole('button', { name: 'Plan replacement of 10.1.0.2' }).click()
     await quickInput.locator('.monaco-list-row', { hasText: 'Keep the address' }).click()
-    await page.locator('.tab.active', { hasText: 'Plan: replace-node' }).waitFor()
+    await page.locator('.tab.active', { hasText: 'Plan: Replace' }).waitFor()
     await runCommand('View: Close All Editors')
     await editor.planChange('rolling-restart')
     await quickInput.locator('.monaco-list-row', { hasText: 'All nodes' }).click()

@@ -78,7 +78,7 @@ export async function run({
     await waitForReadmeAndMap(/^gateway gw-west/)
     await status('6 nodes in 2 datacenters')
     expectInFile('hosts/gw-west/wg0.conf', '10.7.1.0/24\nEndpoint = 203.0.113.5:51820')
-    expectInFile('README.md', 'The endpoint of gw-west is an example')
+    expectInFile('README.md', 'The endpoints of gw-east and gw-west are examples')
     const { mode } = statSync(join(folder, 'hosts/gw-east/wg0.key'))
     if ((mode & 0o777) !== 0o600) throw new Error(`the key has the mode ${mode.toString(8)}`)
     await picture('written')
@@ -92,7 +92,7 @@ export async function run({
   await step('it is marked as never run, and the status bar leads to its first start', async () => {
     await status('has never run')
     await runCommand('View: Close All Editors')
-    await page.locator('.statusbar-item', { hasText: 'Ready to start' }).click()
+    await page.locator('.statusbar-item', { hasText: 'Enter the real endpoints' }).click()
     await pick('steps of the first start')
     await whatIf.getByText(/gw-west (is an example|are examples)/).waitFor()
     await whatIf.getByText('one at a time, in this order').waitFor({ state: 'attached' })

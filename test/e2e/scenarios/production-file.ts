@@ -1,37 +1,65 @@
-/** One cassandra.yaml of a larger cluster leads to a simulated failure in three clicks. */
+/** One long cassandra.yaml of a larger cluster, with passwords, gets a plain first answer. */
 
+import assert from 'node:assert/strict'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { usePlans } from './plan-tab.ts'
 import type { Stage } from './stage-types.ts'
 
-export const write = (folder: string): void =>
-  writeFileSync(join(folder, 'cassandra.yaml'), readFileSync('samples/two-datacenters/amsterdam/db1/cassandra.yaml'))
+export function write(folder: string): void {
+  const comments = '# A comment, as in the file that Cassandra ships.\n'.repeat(190)
+  const settings = readFileSync('samples/two-datacenters/amsterdam/db1/cassandra.yaml', 'utf8')
+  writeFileSync(join(folder, 'cassandra.yaml'), settings.replace('listen_address', `${comments}$&`))
+}
 
-export async function run({ editor, step, picture, status, whatIf, resizePanel }: Stage): Promise<void> {
+export async function run(stage: Stage): Promise<void> {
+  const { editor, step, picture, status, whatIf } = stage
   const { page, quickInput } = editor
-  const verdict = whatIf.locator('main[aria-busy="false"] .verdict:not(.fail)')
+  const { answer, read, pictureAtBothWidths } = usePlans(stage)
+  const verdict = whatIf.locator('main[aria-busy="false"] .verdict')
 
-  await step('the lens, a layout and a datacenter are all that is clicked', async () => {
-    await status('at least 1 node')
+  const chooseLayout = async (title: string): Promise<void> => {
     await editor.openFile('cassandra.yaml')
     await page.locator('.codelens-decoration a', { hasText: 'Simulate failure…' }).click()
-    await quickInput.getByText('What does production look like?').waitFor()
-    await picture('question')
-    await quickInput.locator('.monaco-list-row', { hasText: 'Two datacenters' }).click()
+    await quickInput.locator('.monaco-list-row', { hasText: title }).click()
+  }
+
+  await step('the lens is on the first screen, and the verdict starts with the replicas', async () => {
+    await status('at least 1 node')
+    await chooseLayout('Two datacenters')
     await whatIf.getByRole('button', { name: /^datacenter west/ }).click()
-    await verdict.filter({ hasText: 'With west down' }).waitFor()
-    await picture('map')
+    await verdict.filter({ hasText: /With west down, .*replicas.*, but logins may fail/ }).waitFor()
+    await pictureAtBothWidths('two-datacenters')
   })
 
-  await step('without a layout, the map still has three nodes', async () => {
+  await step('the lines for foretell.yaml keep that layout, under its real names', async () => {
+    await whatIf.getByRole('button', { name: 'Complete foretell.yaml…' }).click()
+    await answer('name of datacenter east', 'amsterdam')
+    await answer('name of datacenter west', 'frankfurt')
+    await answer('name of the keyspace', 'orders')
+    await page.locator('.view-line', { hasText: /amsterdam:\s3,\sfrankfurt:\s3/ }).waitFor()
+    assert.equal(await page.locator('.view-line', { hasText: /<DATACENTER>|<KEYSPACE>/ }).count(), 0)
+    await picture('completed')
+    await editor.runCommand('View: Revert and Close Editor')
+  })
+
+  await step('without a layout, the map has the seeds and RF 3', async () => {
     await whatIf.getByRole('button', { name: 'End trial' }).click()
-    await whatIf.getByRole('button', { name: /^datacenter west/ }).waitFor({ state: 'detached' })
-    await whatIf
-      .getByRole('button', { name: /^node / })
-      .nth(2)
-      .waitFor()
-    await verdict.waitFor()
-    await resizePanel(546, 760)
-    await picture('narrow')
+    await whatIf.getByRole('button', { name: /^datacenter frankfurt/ }).waitFor({ state: 'detached' })
+    await whatIf.getByRole('button', { name: /^node 10\.20\.2\.12/ }).click()
+    await verdict.filter({ hasText: /With 10\.20\.2\.12 down, .*replicas/ }).waitFor()
+    assert.equal(await whatIf.getByRole('button', { name: /^node 10\./ }).count(), 4)
+    await pictureAtBothWidths('seeds')
+  })
+
+  await step('a layout is saved under the name that the user gives its datacenter', async () => {
+    await chooseLayout('One datacenter')
+    await whatIf.getByRole('button', { name: 'This is my cluster' }).click()
+    await answer('name of the datacenter', 'amsterdam')
+    await answer('name of the keyspace', 'orders')
+    await whatIf.getByRole('button', { name: /^datacenter amsterdam/ }).waitFor()
+    await whatIf.getByRole('button', { name: 'End trial' }).waitFor({ state: 'detached' })
+    assert.match(read('foretell.yaml'), /orders:\s+replication: \{ amsterdam: 3 \}/)
+    await picture('saved')
   })
 }

@@ -5,15 +5,15 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { pluralize } from '../format/text-format.ts'
+import { lacksLayout } from '../model/cluster/assumed-layout.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
 import { getResolvedSeedMap } from '../model/cluster/seed-map.ts'
 import type { Node } from '../model/node/node.ts'
-import { assumeLayout, lacksLayout } from '../reports/production-layouts.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
 import { resolveOrigin } from '../source/rendered-file.ts'
-import { getSpanText, type Span } from '../source/span.ts'
+import { createSpan, getSpanText, type Span } from '../source/span.ts'
 import { findDriverUse } from '../syntax/source-code/driver-use.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { getClientCodeLenses } from './clients/code-lens.ts'
@@ -114,16 +114,15 @@ function createDeclarationLens(
 
 /** The only file of a larger cluster. VS Code first asks what production looks like. */
 function createLayoutLens(cluster: Cluster, node: Node, path: string): readonly CodeLens[] {
-  const span = findNodeSpan(node, path)
+  const span = findLensSpan(cluster, node, path)
   if (!span || cluster.nodes.length > 1 || !lacksLayout(cluster)) return []
 
-  const question = { lose: [`node:${node.name}`], cluster: cluster.name, asksLayout: true }
-  const argument = assumeLayout({ clusters: [cluster] }, question)
+  const argument = { lose: [`node:${node.name}`], cluster: cluster.name, asksLayout: true }
   return [{ span, title: 'Simulate failure…', command: { name: 'foretell.simulate', arguments: [argument] } }]
 }
 
 function createNodeLenses(cluster: Cluster, node: Node, path: string): readonly CodeLens[] {
-  const span = findNodeSpan(node, path)
+  const span = findLensSpan(cluster, node, path)
   if (!span) return []
   const command = createSimulateCommand(cluster, `node:${node.name}`)
   return [{ span, title: `Simulate outage of node ${node.name}…`, command }, ...createSeedLenses(cluster, node, span)]
@@ -161,6 +160,16 @@ function createRackDcLenses(cluster: Cluster, node: Node, path: string): readonl
       command: createSimulateCommand(cluster, `rack:${datacenterName}/${rackName}`),
     })
   return lenses
+}
+
+const firstScreenLines = 20
+
+/** In the only file of a cluster, nothing else leads to the map, so its lens must be seen without scrolling. */
+function findLensSpan({ nodes }: Cluster, node: Node, path: string): Span | undefined {
+  const span = findNodeSpan(node, path)
+  const isAlone = nodes.every(other => other === node || other.isAssumed)
+  const isFar = span && isAlone && offsetToPosition(span.file, span.start).line >= firstScreenLines
+  return isFar ? createSpan(span.file, 0, 0) : span
 }
 
 /**

@@ -25,7 +25,7 @@ import { getCassandraYamlHover, getSettingDescriptionHover } from './cassandra-y
 import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
 import { getClientLevelHover } from './clients/hover.ts'
 import { getCodeStatementHover } from './clients/statement-hover.ts'
-import { getCqlHover } from './cql/hover.ts'
+import { addReplicationMath, getCqlHover } from './cql/hover.ts'
 import { getCqlNameHover } from './cql/schema-hover.ts'
 import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
 import { getDeploymentVariableHover, getImageVariableHover } from './deployments/variable-hover.ts'
@@ -204,8 +204,9 @@ function findHoverInFile(snapshot: Snapshot, parsed: ParsedFile, offset: number)
   const occurrence = findOccurrenceAtOffset(snapshot, path, offset)
   const entityHover = occurrence && getOccurrenceHover(snapshot, occurrence)
   if (parsed.kind === 'foretell-yaml') return getProjectConfigHover(snapshot, parsed, offset, entityHover)
-  const nameHover = entityHover ?? getCqlNameHover(snapshot, path, offset)
-  if (nameHover) return nameHover
+  if (entityHover) return entityHover
+  const nameHover = getCqlNameHover(snapshot, path, offset)
+  if (nameHover) return parsed.kind === 'cql' ? addReplicationMath(snapshot, parsed, nameHover) : nameHover
 
   switch (parsed.kind) {
     case 'cassandra-yaml':

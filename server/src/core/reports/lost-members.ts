@@ -2,10 +2,12 @@
 
 import { unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
-import { completeCluster, nameAssumedNodes } from '../model/cluster/complete-cluster.ts'
+import { nameAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { listPossibleMembers } from '../model/cluster/possible-members.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
+import { parseReplicationOption } from '../project-config/replication-text.ts'
 import { findMeshTarget } from '../simulation/mesh/mesh-failure.ts'
+import { completeForRequest } from '../simulation/scenario/prepare-cluster.ts'
 import { buildScenario } from '../simulation/scenario/scenario.ts'
 import { prepareAssessment } from '../simulation/verdict/assess-failure.ts'
 import type { Doubt } from '../simulation/verdict/doubts.ts'
@@ -33,6 +35,9 @@ export function addLostMembers(
       [...original.nodes, ...scenario.cluster.datacenters].some(other => other.name === name),
     )
 
+  const parsed = request.replication === undefined ? undefined : parseReplicationOption(request.replication)
+  const requested = parsed?.ok ? parsed.value : undefined
+
   const targets = new Map<string, string>()
   const named = selected.map(subject => {
     const possible = listPossibleMembers(subject.original, meshes)
@@ -45,7 +50,7 @@ export function addLostMembers(
     if (members.length === 0) return subject
 
     const cluster = nameAssumedNodes(
-      completeCluster(subject.original),
+      completeForRequest(subject.original, requested),
       unique(members.map(({ name }) => name)),
       lose.map(toName),
     )

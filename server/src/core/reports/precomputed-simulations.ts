@@ -4,7 +4,7 @@
  */
 
 import type { Task } from '../control-flow/task.ts'
-import { listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
+import { listAnsweredClusters } from '../model/cluster/assumed-layout.ts'
 import { listStandaloneMeshes } from '../model/mesh/standalone-meshes.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
 import { resolveMeshFailure } from '../simulation/mesh/mesh-failure.ts'
@@ -42,7 +42,7 @@ export function* precomputeSimulations(
   const answers: WhatIfAnswer[] = []
   const overviews: FailureOverview[] = []
 
-  for (const cluster of listSimulatedClusters(snapshot)) {
+  for (const cluster of listAnsweredClusters(snapshot)) {
     const alreadyDown = getSavedState(getRunningCluster(cluster), false)?.down.map(({ name }) => `node:${name}`)
     const targets = listClusterFailureTargets(cluster).filter(({ id }) => !alreadyDown?.includes(id))
     const { scorecard, faults } = standings.get(cluster.name) ?? {}

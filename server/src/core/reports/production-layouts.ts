@@ -2,9 +2,8 @@
 
 import { unique } from '../collections/lists.ts'
 import { isForDevelopment } from '../model/assembly/assumed-production.ts'
-import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
-import { needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
-import { assumedFactor } from '../simulation/scenario/scenario.ts'
+import { assumedFactor, lacksLayout } from '../model/cluster/assumed-layout.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
 export interface ProductionLayout {
@@ -15,27 +14,6 @@ export interface ProductionLayout {
 
 const layoutTitles = ['One datacenter', 'Two datacenters', 'Three datacenters']
 const exampleNames = ['east', 'west', 'north']
-
-/**
- * Checks whether nodes are missing, and no keyspace says how many. The replication would then be assumed from the few
- * nodes in the files, such as RF 1 for one cassandra.yaml.
- */
-export const lacksLayout = (cluster: Cluster): boolean =>
-  hasKnownNodes(cluster) &&
-  cluster.keyspaces.every(({ isSystem }) => isSystem) &&
-  (cluster.nodes.length < assumedFactor || cluster.datacenters.some(({ nodes }) => nodes.length < assumedFactor)) &&
-  needsAssumedNodes(cluster)
-
-/** Gives a question about a cluster that lacks its layout the smallest one, until the user enters another. */
-export function assumeLayout<Question extends { readonly cluster: string; readonly replication?: string | undefined }>(
-  { clusters }: Pick<Snapshot, 'clusters'>,
-  question: Question,
-): Question {
-  const cluster = clusters.find(other => (question.cluster || other.name) === other.name && lacksLayout(other))
-  return cluster && question.replication === undefined
-    ? { ...question, cluster: cluster.name, replication: listLayouts([cluster])[0]?.replication }
-    : question
-}
 
 /** Empty if the files describe a real cluster well enough, or none at all. */
 export function listProductionLayouts({ clusters }: Pick<Snapshot, 'clusters'>): readonly ProductionLayout[] {

@@ -70,6 +70,24 @@ export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: numbe
   return markdown === undefined ? undefined : { span: entry!.value!.span, markdown, explainsQuorum: true }
 }
 
+const maxListedFactors = 6
+
+/** The option and its strategy get the math of all their factors. `definition` is what they mean. */
+export function addReplicationMath(snapshot: Snapshot, parsed: ParsedCql, definition: LayeredHover): LayeredHover {
+  const statement = findCqlStatementAtOffset(parsed, definition.span.start)
+  if (statement?.kind !== 'create-keyspace' && statement?.kind !== 'alter-keyspace') return definition
+  const option = statement.properties.find(({ name }) => name.value === 'replication')
+  const { start } = definition.span
+  if (option?.value?.kind !== 'map' || start < option.name.span.start || start > option.value.span.end)
+    return definition
+
+  const factors = option.value.entries.flatMap(entry => renderReplicationFactorHover(snapshot, parsed, entry) ?? [])
+  if (factors.length === 0) return definition
+  const omitted = factors.length - maxListedFactors
+  const math = [...factors.slice(0, maxListedFactors), ...(omitted > 0 ? [`And ${omitted} more datacenters.`] : [])]
+  return { span: definition.span, markdown: math.join('\n\n'), background: definition.markdown, explainsQuorum: true }
+}
+
 function renderReplicationFactorHover(
   snapshot: Snapshot,
   { file }: ParsedCql,

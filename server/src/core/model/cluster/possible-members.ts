@@ -6,8 +6,8 @@
 import { unique } from '../../collections/lists.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
 import { buildStandaloneMesh, isPeerOnly, type StandaloneHost, type StandaloneMesh } from '../mesh/standalone-meshes.ts'
+import { completeLayout } from './assumed-layout.ts'
 import type { Cluster } from './cluster.ts'
-import { completeCluster } from './complete-cluster.ts'
 import { getPreparation } from './prepared-cluster.ts'
 import { listMistakenSeeds, listSeedsWithoutFiles } from './unknown-seeds.ts'
 
@@ -23,7 +23,7 @@ export function listPossibleMembers(
   cluster: Cluster,
   standalone: readonly StandaloneMesh[],
 ): readonly PossibleMember[] {
-  const completed = completeCluster(cluster)
+  const completed = completeLayout(cluster)
   if (!getPreparation(completed).hasAssumedNodes) return []
 
   const seeds = listSeedsWithoutFiles(cluster).filter(seed => !listMistakenSeeds(cluster).has(seed))

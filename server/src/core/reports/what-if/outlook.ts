@@ -88,8 +88,10 @@ function describeUnknownRows(scenario: Scenario, scorecard: Scorecard, { lines }
   const rows = scorecard.rows.filter(({ result }) => result === 'unknown')
   const { kind, assessment } = rows[0]!
   const isAboutLogins = rows.every(row => lacksOnlyLogins(row.assessment))
-  const clauses = [nameKinds(rows), kind].map(
-    kinds => `losing a ${kinds} may break ${isAboutLogins ? 'logins' : 'requests'}`,
+  const clauses = [nameKinds(rows), kind].map(kinds =>
+    isAboutLogins
+      ? `replicas suffice if a ${kinds} is lost, but logins may fail`
+      : `losing a ${kinds} may break requests`,
   )
 
   const [doubt] = describeDoubts(listScorecardDoubts(scorecard))

@@ -22,6 +22,8 @@ export interface StateRequest extends Pick<WhatIfQuestion, 'cluster' | 'replicat
   readonly subject: 'values' | 'missing' | 'levels' | 'memory'
   /** The keyspace of the workload, or the real name of the assumed keyspace. */
   readonly keyspace?: string | undefined
+  /** The lines come after the values of the trial, which then need no placeholders. */
+  readonly keepsTrial?: boolean | undefined
 }
 
 export interface StatedText {
@@ -40,6 +42,21 @@ export function stateFacts(
   request: StateRequest,
 ): Result<StatedText> {
   if (request.subject === 'values') return saveValues(snapshot, cluster, path, request)
+  if (!request.keepsTrial) return addLines(snapshot, cluster, path, request)
+
+  // While the new lines have placeholders, the map goes on with the trial.
+  const saved = saveValues(snapshot, cluster, path, request)
+  if (!saved.ok) return saved
+  const stated = {
+    snapshot: snapshot.withTexts(new Map([[path, saved.value.text]])),
+    cluster: saved.value.rest!.cluster,
+  }
+  const added = addLines(stated.snapshot, getTriedCluster(stated), path, request)
+  const { replication, values } = request
+  return added.ok ? ok({ ...added.value, rest: { cluster: cluster.name, replication, values } }) : added
+}
+
+function addLines(snapshot: Snapshot, cluster: Cluster, path: string, request: StateRequest): Result<StatedText> {
   const before = cluster.config.file?.text ?? ''
   const [workload] = request.subject === 'levels' ? listLevelWorkloads(cluster, request.keyspace ?? '') : []
   if (workload) return ok({ text: before, selection: { start: workload.span.start, end: workload.span.end } })

@@ -1,21 +1,24 @@
 /** What the panel says about tried values: what differs from the files, what can be saved, and the plan for an RF. */
 
 import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import type { PlanLink } from '../../format/plan-link.ts'
 import { pluralize } from '../../format/text-format.ts'
 import { isForDevelopment } from '../../model/assembly/assumed-production.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { isSketch, listUserKeyspaceNames } from '../../model/cluster/cluster.ts'
+import { isSketch, listUserKeyspaceNames, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { completeCluster } from '../../model/cluster/complete-cluster.ts'
-import { countMapReplicas } from '../../model/keyspace/map-replicas.ts'
+import { listPossibleKeyspaces } from '../../model/keyspace/competing-definitions.ts'
+import { countMapReplicas, listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'
+import { parseReplicationOption } from '../../project-config/replication-text.ts'
 import { linkReplicationPlan } from '../../remedies/replication-plan.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
 import { assumedKeyspaceName, type Scenario } from '../../simulation/scenario/scenario.ts'
 import { listTrialMarks } from './trial-marks.ts'
-import type { TriedKeyspace } from './tried-values.ts'
+import type { TriedKeyspace, TriedValues } from './tried-values.ts'
 import type { TrialControl, TriedRemedy, WhatIfQuestion } from './what-if-question.ts'
 
 export interface TrialAnswer {
@@ -26,6 +29,8 @@ export interface TrialAnswer {
   readonly saves: readonly ('nodes' | 'replication')[]
   /** No file names the keyspace whose replication would be saved. */
   readonly needsKeyspaceName: boolean
+  /** The datacenters that would be saved, and that no file names. The user must do that first. */
+  readonly unnamedDatacenters: readonly string[]
   /** The keyspace whose level was tried last. */
   readonly workload?: string | undefined
 }
@@ -90,7 +95,7 @@ export function describeTrial(
   if (changes.length === 0) return undefined
 
   const marks = listTrialMarks(original, scenario)
-  if (isSketch(original)) return { changes, marks, saves: [], needsKeyspaceName: false }
+  if (isSketch(original)) return { changes, marks, saves: [], needsKeyspaceName: false, unnamedDatacenters: [] }
 
   const statable = listStatableKeyspaces(original, simulated, question)
   return {
@@ -101,8 +106,23 @@ export function describeTrial(
       ...(statable.length > 0 ? (['replication'] as const) : []),
     ],
     needsKeyspaceName: statable.some(({ name }) => name === assumedKeyspaceName),
+    unnamedDatacenters: listUnnamedDatacenters(original, { sites: datacenters, keyspaces: statable }),
     workload: keyspaces.findLast(({ read, write }) => read ?? write)?.name,
   }
+}
+
+function listUnnamedDatacenters(original: Cluster, { sites, keyspaces }: TriedValues): readonly string[] {
+  const cluster = getRunningCluster(original)
+  const named = [
+    ...cluster.datacenters.map(({ name }): string => name),
+    ...cluster.keyspaces.flatMap(listPossibleKeyspaces).flatMap(listMapDatacenters),
+  ].filter(name => name !== unnamedDatacenter)
+
+  const replicated = keyspaces.flatMap(({ replication = '' }) => {
+    const parsed = parseReplicationOption(replication)
+    return parsed.ok && parsed.value.kind === 'networkTopology' ? [...parsed.value.rfByDatacenter.keys()] : []
+  })
+  return unique([...replicated, ...sites.map(({ name }) => name)]).filter(name => !named.includes(name))
 }
 
 /** Finds the plan for the replication that was tried last. The plan checks its own conditions. */

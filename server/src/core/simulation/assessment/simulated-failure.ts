@@ -32,8 +32,7 @@ export interface ScenarioSimulation extends Simulation {
 }
 
 /** What an outcome depends on. Rules and assertions pass only the cluster, so no assumption affects them. */
-export interface OutcomeBasis
-  extends Partial<Pick<Scenario, 'hasUnplacedNodes' | 'savedState' | 'logins' | 'cappedReplication'>> {
+export interface OutcomeBasis extends Partial<Pick<Scenario, 'hasUnplacedNodes' | 'savedState' | 'logins'>> {
   readonly cluster: PreparedCluster
   /** Replaces the cluster's own ring or network. It must have the same nodes. */
   readonly simulated?: SimulatedCluster

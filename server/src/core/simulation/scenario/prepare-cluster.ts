@@ -1,8 +1,9 @@
 /** Makes the cluster that a simulation runs on, with the nodes and clients that its purpose may assume. */
 
 import { prepareClients } from '../../model/client/prepare-clients.ts'
+import { completeLayout, growLayout } from '../../model/cluster/assumed-layout.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { completeCluster, growCluster } from '../../model/cluster/complete-cluster.ts'
+import { completeCluster } from '../../model/cluster/complete-cluster.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
 import type { RequestedReplication } from '../../project-config/replication-text.ts'
 import { countRequestedNodes } from './replication-option.ts'
@@ -23,14 +24,12 @@ export function prepareCluster(
   requested?: RequestedReplication,
 ): PreparedCluster {
   if (purpose === 'as-given') return given as PreparedCluster
-  const completed = purpose === 'strict' && given.nodes.length > 0 ? undefined : completeCluster(given)
-  const grown = completed && requested && growCluster(completed, countRequestedNodes(completed, requested))
-  return prepareClients(
-    grown ?? completed ?? given,
-    purpose === 'answer' ? purpose : 'strict',
-    keyspaces,
-  ) as PreparedCluster
+  const completed = purpose === 'strict' && given.nodes.length > 0 ? given : completeForRequest(given, requested)
+  return prepareClients(completed, purpose === 'answer' ? purpose : 'strict', keyspaces) as PreparedCluster
 }
+
+export const completeForRequest = (given: Cluster, requested: RequestedReplication | undefined): Cluster =>
+  requested ? growLayout(given, countRequestedNodes(completeCluster(given), requested)) : completeLayout(given)
 
 /** Returns the basis for simulating a cluster as it is. */
 export const asGiven = (cluster: Cluster): { readonly cluster: PreparedCluster } => ({

@@ -14,7 +14,7 @@ export function formatReplication(replication: RingReplication): string {
     transient > 0 ? `${total}/${transient}` : String(total)
   if (replication.kind === 'simple') return `SimpleStrategy, RF ${format(replication.rf)}`
   const factors = [...replication.rfByDatacenter].map(([name, factor]) =>
-    name === unknownDatacenter ? format(factor) : `${name}: ${format(factor)}`,
+    name === unknownDatacenter || name === unnamedDatacenter ? format(factor) : `${name}: ${format(factor)}`,
   )
   return `RF ${factors.join(', ') || 0}`
 }

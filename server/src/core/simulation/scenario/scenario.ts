@@ -12,9 +12,12 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { describeAssumedPlaces, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import { findUnnamedKeyspace } from '../../model/client/name-keyspace.ts'
+import { assumedFactor } from '../../model/cluster/assumed-layout.ts'
 import { type Cluster, type Datacenter, hasKnownNodes, type Keyspace } from '../../model/cluster/cluster.ts'
 import { copyCluster } from '../../model/cluster/copy-cluster.ts'
+import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import type { PreparedCluster } from '../../model/cluster/prepared-cluster.ts'
+import { isSingleNodeCluster } from '../../model/cluster/single-node.ts'
 import { suggestsLogins } from '../../model/keyspace/login-signs.ts'
 import {
   authKeyspaceName,
@@ -49,8 +52,6 @@ import {
 /** Not a valid CQL name, so it cannot collide with a real keyspace. */
 export const assumedKeyspaceName = '(assumed)'
 
-export const assumedFactor = 3
-
 export interface ScenarioOptions {
   /**
    * In the syntax of `parseReplicationOption`. It replaces the replication of `keyspaces`, or else of every user
@@ -83,8 +84,6 @@ export interface Scenario {
   readonly assumedKeyspaces: ReadonlySet<string>
   /** The replication that is assumed or requested instead of one from the files. */
   readonly substitute: RingReplication | undefined
-  /** The assumed replication, if its RF is only so low because few nodes are known. */
-  readonly cappedReplication: RingReplication | undefined
   /** Set if `substitute` comes from the `Owns` column of saved output. */
   readonly derived: DerivedReplication | undefined
   /** Keyspaces that cannot be simulated, each with the reason as a clause. */
@@ -183,7 +182,6 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
     schemaNotice: describeMissingSchema(original, chosen),
     assumedKeyspaces: new Set(isAssumed ? replications.keys() : []),
     substitute: changed,
-    cappedReplication: isAssumed && !derived && changed && isCapped(changed) ? changed : undefined,
     derived,
     skippedKeyspaces,
     rivalKeyspaces,
@@ -192,10 +190,6 @@ const getCachedScenario = memoizeByKey((given: Cluster, key: string): Scenario =
     possibleLogins,
   }
 })
-
-const isCapped = (replication: RingReplication): boolean =>
-  replication.kind === 'networkTopology' &&
-  [...replication.rfByDatacenter.values()].some(({ total }) => total < assumedFactor)
 
 function applyReplications(
   original: PreparedCluster,
@@ -277,7 +271,10 @@ function chooseReplications(
 
   // Without a schema, the replication is derived from the `Owns` column of saved output, or else assumed.
   const hasSchema = userKeyspaces.some(keyspace => listReadings({ ...keyspace, cluster }, cluster).length > 0)
-  const replication = replicateInEachDatacenter(cluster, ({ nodes }) => Math.min(assumedFactor, nodes.length))
+  const isWhole = isClusterComplete(original) || isSingleNodeCluster(original)
+  const replication = replicateInEachDatacenter(cluster, ({ nodes }) =>
+    isWhole ? Math.min(assumedFactor, nodes.length) : assumedFactor,
+  )
   const names = hasSchema ? [] : listAssumedKeyspaceNames(original)
   const derived = hasSchema ? undefined : deriveReplication(original)
   if (!derived) return replace(names, replication)

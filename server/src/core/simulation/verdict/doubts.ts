@@ -5,7 +5,7 @@ import { countReplicasPerRange } from '../../analysis/failure/single-points-of-f
 import type { Failure } from '../../analysis/network/reachability.ts'
 import { noFailure } from '../../analysis/network/reachability.ts'
 import type { ConsistencyLevel } from '../../analysis/requests/consistency-level.ts'
-import { type ClusterTopology, getReplicationKey, type RingReplication } from '../../analysis/ring/cluster-topology.ts'
+import type { ClusterTopology, RingReplication } from '../../analysis/ring/cluster-topology.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Client } from '../../model/client/client.ts'
@@ -256,7 +256,6 @@ export function canOverturn(
   const isObserved = request.workload?.keyspace.isObserved === true
   switch (doubt.reason) {
     case 'missing-nodes':
-      return dependsOnNodes() || restsOnCappedRf({ basis, failure }, request.replication)
     case 'missing-datacenters':
       return dependsOnNodes()
     case 'unmatched-datacenters':
@@ -273,12 +272,6 @@ export function canOverturn(
       return false
   }
 }
-
-/** With more nodes, a higher RF would be assumed, which may survive the loss of one node or tunnel. */
-const restsOnCappedRf = ({ basis, failure }: SimulatedFailure, replication: RingReplication): boolean =>
-  basis.cappedReplication !== undefined &&
-  getReplicationKey(basis.cappedReplication) === getReplicationKey(replication) &&
-  failure.hosts.size + failure.tunnels.size === 1
 
 /**
  * Checks whether an outcome is the same in any larger cluster. It is if every replica has a known node, and if the
