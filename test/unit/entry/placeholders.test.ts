@@ -4,12 +4,13 @@ import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { computeRename } from '../../../server/src/core/editor/rename/rename.ts'
 import { getWireGuardHover } from '../../../server/src/core/editor/wireguard/hover.ts'
 import { createKey } from '../../support/file-editor.ts'
+import { createPublicKey } from '../../support/orders-cluster.ts'
 import { createRepository, type Repository } from './repository.ts'
 
 const tunnels = /wg0\.conf$/
 const keyOfDb3 = /(?<=# db3\n\[Peer\]\nPublicKey = ).*/
 const variable = '${DB3_PUBLIC_KEY}'
-const newKey = createKey('new')
+const newKey = createPublicKey('new')
 
 async function createMesh(placeholder = variable, paths = tunnels): Promise<Repository> {
   const repository = await createRepository('east:4')
