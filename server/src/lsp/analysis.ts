@@ -3,6 +3,7 @@
  * parse keeps its last good text, and pasted output counts as a file.
  */
 
+import { runToCompletion } from '../core/control-flow/task.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import { detectFileKindByName, isCassandraYamlByContent } from '../core/syntax/file-kind.ts'
 import type { LastGoodAnalysis } from '../core/workspace/last-good-files.ts'
@@ -26,7 +27,7 @@ export function getAnalysis(session: LanguageServerSession): Analysis {
 export function getLastGoodAnalysis(session: LanguageServerSession): LastGoodAnalysis {
   const { workspace, files } = session.main
   applyChanges(session)
-  return workspace.keepLastGood(path => files.documents.has(path))
+  return runToCompletion(workspace.keepLastGood(path => files.documents.has(path)))
 }
 
 /** Returns the snapshot of the workspace folders with their current texts, whether they parse or not. */

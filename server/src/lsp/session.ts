@@ -274,7 +274,7 @@ function* checkAndPublish(session: LanguageServerSession): Task<void> {
   if (session.firstPass?.stage === 'reading') {
     updateFirstPass(session, { progress: 'finding the nodes' })
     applyChanges(session)
-    yield* session.main.workspace.parse()
+    yield* session.main.workspace.build()
     // A read that has started meanwhile is followed by another pass.
     if (session.pendingReads > 0) return
   }

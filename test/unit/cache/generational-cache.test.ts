@@ -39,10 +39,33 @@ test('a fork starts with the same entries and does not affect the original', () 
   const cache = new GenerationalCache()
   const value = cache.getOrCompute('key', [1], create)
   cache.endGeneration()
-  expect(cache.fork(() => false).getOrCompute('key', [1], create)).not.toBe(value)
   const fork = cache.fork()
   expect(fork.getOrCompute('key', [1], create)).toBe(value)
   fork.getOrCompute('key', [2], create)
   fork.endGeneration()
   expect(cache.getOrCompute('key', [1], create)).toBe(value)
+})
+
+test('an abandoned computation keeps the entries that it has finished, and a finished one retains them', () => {
+  const cache = new GenerationalCache()
+  const seen: object[] = []
+  const start = () =>
+    cache.getOrRun('outer', [], function* () {
+      seen.push(cache.getOrCompute('inner', [], create))
+      yield
+      return create()
+    })
+
+  start().next()
+  const second = start()
+  second.next()
+  const between = cache.getOrCompute('between the steps', [], create)
+  const outer = second.next().value
+  expect(seen[1]).toBe(seen[0])
+
+  cache.endGeneration()
+  expect(start().next()).toEqual({ done: true, value: outer })
+  cache.endGeneration()
+  expect(cache.getOrCompute('inner', [], create)).toBe(seen[0])
+  expect(cache.getOrCompute('between the steps', [], create)).not.toBe(between)
 })

@@ -3,6 +3,7 @@
  */
 import { expect, test } from 'vitest'
 import { GenerationalCache } from '../../../server/src/core/cache/generational-cache.ts'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { readAnsibleDeployments } from '../../../server/src/core/deployments/ansible/ansible-deployments.ts'
 import type { DeployedNode } from '../../../server/src/core/deployments/deployment.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
@@ -37,7 +38,9 @@ rack={{ rack }}
 
 function readNodes(files: readonly SourceFile[], cache = new GenerationalCache()): readonly DeployedNode[] {
   const byPath = new Map(files.map(file => [file.path, file]))
-  const nodes = readAnsibleDeployments({ byPath, listPaths: () => [], cache }).flatMap(deployment => deployment.nodes)
+  const nodes = runToCompletion(readAnsibleDeployments({ byPath, listPaths: () => [], cache })).flatMap(
+    deployment => deployment.nodes,
+  )
   cache.endGeneration()
   return nodes
 }

@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { GenerationalCache } from '../../../server/src/core/cache/generational-cache.ts'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { collectDeployments } from '../../../server/src/core/deployments/collect-deployments.ts'
 import type { DeployedNode } from '../../../server/src/core/deployments/deployment.ts'
 import { containsPlaceholder } from '../../../server/src/core/source/placeholder.ts'
@@ -67,7 +68,7 @@ function listValues({ version, cassandraYaml, rackdc, environmentScript, address
 }
 
 function readNodes(files: readonly SourceFile[]) {
-  const deployments = collectDeployments(files, new GenerationalCache())
+  const deployments = runToCompletion(collectDeployments(files, new GenerationalCache()))
   for (const { readError } of deployments) if (readError) throw readError.error
   return {
     nodes: deployments.flatMap(({ nodes }) => nodes),

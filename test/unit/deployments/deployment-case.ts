@@ -9,6 +9,7 @@ import { join } from 'node:path'
 import { GenerationalCache } from '../../../server/src/core/cache/generational-cache.ts'
 import { parseCassandraVersion } from '../../../server/src/core/catalog/cassandra-version.ts'
 import { latestStableSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { collectDeployments } from '../../../server/src/core/deployments/collect-deployments.ts'
 import type { DeployedNode, Deployment } from '../../../server/src/core/deployments/deployment.ts'
 import { getLineText, offsetToPosition } from '../../../server/src/core/source/line-index.ts'
@@ -43,7 +44,7 @@ interface ExpectedClusters {
 }
 
 export function readDeployments(files: readonly SourceFile[]): readonly Deployment[] {
-  const deployments = collectDeployments(files, new GenerationalCache())
+  const deployments = runToCompletion(collectDeployments(files, new GenerationalCache()))
   for (const { readError } of deployments) if (readError) throw readError.error
   return deployments
 }

@@ -31,14 +31,34 @@ export class GenerationalCache {
     compute: (outdated: V | undefined) => V,
     isValid?: (value: V) => boolean,
   ): V {
-    const candidates = [this.current.get(key), this.previous.get(key)]
-    const entry =
-      candidates.find(
-        cached => cached && areIdentical(cached.inputs, inputs) && (isValid?.(cached.value as V) ?? true),
-      ) ?? this.createEntry(key, inputs, () => compute(candidates.find(Boolean)?.value as V | undefined))
-    this.retain(entry)
-    this.dependencies?.push(entry)
-    return entry.value as V
+    const valid = this.findValid(key, inputs, isValid)
+    if (valid) return this.use(valid)
+
+    const outdated = (this.current.get(key) ?? this.previous.get(key))?.value as V | undefined
+    const dependencies: Entry[] = []
+    return this.use({ key, inputs, value: this.collect(dependencies, () => compute(outdated)), dependencies })
+  }
+
+  /**
+   * Like `getOrCompute`, for a value that is computed in steps. It may be abandoned after any of them, and the entries
+   * that were finished by then stay.
+   */
+  *getOrRun<Step, V>(
+    key: string,
+    inputs: readonly unknown[],
+    start: () => Generator<Step, V>,
+    isValid?: (value: V) => boolean,
+  ): Generator<Step, V> {
+    const valid = this.findValid(key, inputs, isValid)
+    if (valid) return this.use(valid)
+
+    const steps = start()
+    const dependencies: Entry[] = []
+    for (;;) {
+      const step = this.collect(dependencies, () => steps.next())
+      if (step.done) return this.use({ key, inputs, value: step.value, dependencies })
+      yield step.value
+    }
   }
 
   /** Drops the entries that were not used since the last call. */
@@ -48,21 +68,33 @@ export class GenerationalCache {
   }
 
   /** Returns an independent cache that starts with the entries of the last completed generation. */
-  fork(includesKey?: (key: string) => boolean): GenerationalCache {
+  fork(): GenerationalCache {
     const fork = new GenerationalCache()
-    fork.previous = includesKey ? new Map([...this.previous].filter(([key]) => includesKey(key))) : this.previous
+    fork.previous = this.previous
     return fork
   }
 
-  private createEntry(key: string, inputs: readonly unknown[], compute: () => unknown): Entry {
+  private findValid<V>(key: string, inputs: readonly unknown[], isValid?: (value: V) => boolean): Entry | undefined {
+    return [this.current.get(key), this.previous.get(key)].find(
+      entry => entry && areIdentical(entry.inputs, inputs) && (isValid?.(entry.value as V) ?? true),
+    )
+  }
+
+  /** Adds the entries that a computation uses to `dependencies`. */
+  private collect<A>(dependencies: Entry[], compute: () => A): A {
     const outer = this.dependencies
-    const dependencies: Entry[] = []
     this.dependencies = dependencies
     try {
-      return { key, inputs, value: compute(), dependencies }
+      return compute()
     } finally {
       this.dependencies = outer
     }
+  }
+
+  private use<V>(entry: Entry): V {
+    this.retain(entry)
+    this.dependencies?.push(entry)
+    return entry.value as V
   }
 
   private retain(entry: Entry): void {
@@ -72,6 +104,6 @@ export class GenerationalCache {
   }
 }
 
-function areIdentical(a: readonly unknown[], b: readonly unknown[]): boolean {
+export function areIdentical(a: readonly unknown[], b: readonly unknown[]): boolean {
   return a.length === b.length && a.every((input, i) => input === b[i])
 }

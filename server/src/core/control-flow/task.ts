@@ -13,3 +13,36 @@ export function runToCompletion<A>(task: Task<A>): A {
     if (step.done) return step.value
   }
 }
+
+/** Maps items in order, with a step for each. */
+export function* mapInSteps<T, R>(items: Iterable<T>, progress: string, map: (item: T) => R): Task<R[]> {
+  const results: R[] = []
+  for (const item of items) {
+    yield progress
+    results.push(map(item))
+  }
+  return results
+}
+
+/**
+ * Lets several callers wait for one computation. Each continues it where the last one stopped, so a caller that gives
+ * up loses no work. After an error, the next caller starts it again.
+ */
+export function shareTask<A>(start: () => Task<A>): () => Task<A> {
+  let task: Task<A> | undefined
+  let result: { readonly value: A } | undefined
+
+  return function* () {
+    while (!result) {
+      const running = task ?? start()
+      task = undefined
+      const step = running.next()
+      if (step.done) result = step
+      else {
+        task = running
+        yield step.value
+      }
+    }
+    return result.value
+  }
+}

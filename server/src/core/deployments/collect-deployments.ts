@@ -1,6 +1,7 @@
 /** Collects the deployments of every kind that a set of files declares. */
 
 import { GenerationalCache } from '../cache/generational-cache.ts'
+import type { Task } from '../control-flow/task.ts'
 import { LimitExceededError } from '../source/limits.ts'
 import { isInFolder, type SourceFile } from '../source/source-file.ts'
 import { createSpan } from '../source/span.ts'
@@ -12,29 +13,42 @@ import type { Deployment, DeploymentSources } from './deployment.ts'
 import { findEmbeddedSchemas } from './embedded-cql/embedded-schemas.ts'
 import { readShellSchemaDeployments } from './embedded-cql/schemas-in-scripts.ts'
 import { readKubernetesDeployments } from './kubernetes/kubernetes-deployments.ts'
-import { readIntactDeployments } from './unreadable/withhold-deployments.ts'
+import { type DeploymentReader, readIntactDeployments } from './unreadable/withhold-deployments.ts'
+
+const inOneStep = (read: (sources: DeploymentSources) => readonly Deployment[]): DeploymentReader =>
+  function* (sources) {
+    yield 'reading the deployments'
+    return read(sources)
+  }
 
 const readers = [
   { kind: 'compose', scope: 'compose files', read: readComposeDeployments },
-  { kind: 'kubernetes', scope: 'manifests', read: readKubernetesDeployments },
+  { kind: 'kubernetes', scope: 'manifests', read: inOneStep(readKubernetesDeployments) },
   { kind: 'ansible', scope: 'inventories', read: readAnsibleDeployments },
-  { kind: 'shell', scope: 'scripts', read: readShellSchemaDeployments },
-  { kind: 'source', scope: 'source files', read: findEmbeddedSchemas },
+  { kind: 'shell', scope: 'scripts', read: inOneStep(readShellSchemaDeployments) },
+  { kind: 'source', scope: 'source files', read: inOneStep(findEmbeddedSchemas) },
 ] as const
 
 /**
  * Runs all readers. A reader that throws loses only its own deployments, and leaves a single one with `readError` set.
  */
-export function collectDeployments(files: readonly SourceFile[], cache: GenerationalCache): readonly Deployment[] {
+export function* collectDeployments(
+  files: readonly SourceFile[],
+  cache: GenerationalCache,
+): Task<readonly Deployment[]> {
   const sources = createDeploymentSources(files, cache)
-  const deployments = readers.flatMap(({ kind, scope, read }): readonly Deployment[] => {
+  const byReader: (readonly Deployment[])[] = []
+  for (const { kind, scope, read } of readers)
     try {
-      return readIntactDeployments(kind, read, sources)
+      byReader.push(yield* readIntactDeployments(kind, read, sources))
     } catch (error) {
       const span = error instanceof LimitExceededError ? error.span : createSpan(files[0]!, 0, 0)
-      return [{ kind, scope, nodes: [], nonNodes: [], schemas: [], usedPaths: new Set(), readError: { error, span } }]
+      byReader.push([
+        { kind, scope, nodes: [], nonNodes: [], schemas: [], usedPaths: new Set(), readError: { error, span } },
+      ])
     }
-  })
+  const deployments = byReader.flat()
+
   // The pods that run an image list what is unknown about it.
   const isRun = ({ kind, scope }: Deployment) =>
     kind === 'image' && deployments.some(other => other.kind === 'kubernetes' && other.usedPaths.has(scope))

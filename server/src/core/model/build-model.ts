@@ -8,6 +8,7 @@
 import { reuseEqual } from '../cache/reuse-equal.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { sumBy } from '../collections/lists.ts'
+import { mapInSteps, type Task } from '../control-flow/task.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import type { SkippedInput } from '../deployments/skipped-input.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
@@ -108,26 +109,29 @@ interface ModelOverrides {
 }
 
 /** Builds the model of a workspace, reusing unchanged objects from `cache`. */
-export function buildModel(
+export function* buildModel(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,
   { getVersion: getOverride, baseScripts, baseMembers, reviseDeployment }: ModelOverrides,
   caches: ModelCaches,
-): Model {
-  const allParts = splitIntoParts(files, configs, caches, reviseDeployment)
+): Task<Model> {
+  const allParts = yield* splitIntoParts(files, configs, caches, reviseDeployment)
+
+  yield 'finding the nodes'
   const { parts, unusedFiles } = nameDrafts(allParts, getOverride, caches)
-  const provisional = parts.map(part =>
+  const provisional = yield* mapInSteps(parts, 'finding the clusters', part =>
     joinScripts(buildProvisionalPart(part, getOverride, caches, baseMembers), { getOverride, baseScripts }),
   )
   const names = nameClusters(provisional.flatMap(({ groups }) => groups))
 
+  yield 'finding the clients'
   const deployments = parts.flatMap(part => part.deployments)
   const getPurpose = mergePurposes(parts, configs)
   const sources = { files, deployments, configs, getPurpose, cache: caches.deployments }
   const placed = placeClients(sources, provisional)
   const { clients, foreignClients, skipped, allSkipped, clientsByGroup, tied, hasUnreadClients } = placed
 
-  const models = provisional.map(part => {
+  const models = yield* mapInSteps(provisional, 'reading the schema', part => {
     const offset = sumBy(provisional.slice(0, provisional.indexOf(part)), ({ groups }) => groups.length)
     const partNames = names.slice(offset, offset + part.groups.length)
     const isOwn = ({ span }: Client) =>

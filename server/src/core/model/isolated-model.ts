@@ -3,6 +3,7 @@
  * meshes, and facts from other files are unknown.
  */
 
+import { runToCompletion } from '../control-flow/task.ts'
 import type { ProjectConfig } from '../project-config/project-config.ts'
 import { createSingleProjectConfigIndex } from '../project-config/project-config-index.ts'
 import { certain, isUsable } from '../source/basis.ts'
@@ -20,7 +21,9 @@ export function buildIsolatedModel(
   getOverride: VersionOverride,
 ): Model {
   const configs = createSingleProjectConfigIndex(config)
-  const fileModels = files.map(file => buildModel([file], configs, { getVersion: getOverride }, createModelCaches()))
+  const fileModels = files.map(file =>
+    runToCompletion(buildModel([file], configs, { getVersion: getOverride }, createModelCaches())),
+  )
   const getFallbackVersion = (path: string) => getOverride(path) ?? config.release ?? unspecifiedVersion
   const renderedFiles = fileModels.flatMap(model => model.renderedFiles)
   const scriptReaders = new Map(fileModels.flatMap(model => [...model.scriptReaders]))

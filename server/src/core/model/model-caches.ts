@@ -1,6 +1,5 @@
 /** The caches from which a model build reuses the objects of the previous build. */
 import { GenerationalCache } from '../cache/generational-cache.ts'
-import { isExcerptCacheKey } from '../source/excerpt.ts'
 
 /** Objects from the previous build, which are reused if their inputs have not changed. */
 export interface ModelCaches {
@@ -25,17 +24,22 @@ export function createModelCaches(): ModelCaches {
   }
 }
 
-/** Independent caches for a hypothetical snapshot, in which the files at the `changed` paths have other texts. */
-export function forkModelCaches(
-  { nodes, clusters, meshes, projects, deployments, nodeLists, observations }: ModelCaches,
-  changed: ReadonlySet<string>,
-): ModelCaches {
+/** Independent caches for a hypothetical snapshot. */
+export function forkModelCaches({
+  nodes,
+  clusters,
+  meshes,
+  projects,
+  deployments,
+  nodeLists,
+  observations,
+}: ModelCaches): ModelCaches {
   return {
     nodes: nodes.fork(),
     clusters: clusters.fork(),
     meshes: meshes.fork(),
     projects: projects.fork(),
-    deployments: deployments.fork(key => !isExcerptCacheKey(key, changed)),
+    deployments: deployments.fork(),
     nodeLists: nodeLists.fork(),
     observations: observations.fork(),
   }

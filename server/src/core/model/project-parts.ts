@@ -3,6 +3,7 @@
 import { lazy, memoize } from '../cache/memoize.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
+import type { Task } from '../control-flow/task.ts'
 import { listBuiltServices } from '../deployments/applications/list-containers.ts'
 import { collectDeployments, createDeploymentSources } from '../deployments/collect-deployments.ts'
 import type { Deployment } from '../deployments/deployment.ts'
@@ -78,73 +79,84 @@ function isStatedHostFile(parsed: ParsedFile, config: ProjectConfig): boolean {
   )
 }
 
-export function splitIntoParts(
+export function* splitIntoParts(
   files: readonly ParsedFile[],
   configs: ProjectConfigIndex,
   caches: ModelCaches,
   reviseDeployment = (deployment: Deployment) => deployment,
-): readonly ProjectPart[] {
+): Task<readonly ProjectPart[]> {
   const filesByConfig = new Map<ProjectConfig, ParsedFile[]>()
   for (const file of files) {
     const config = configs.getConfig(file.file.path)
     addToGroup(filesByConfig, config, file)
   }
 
-  return [...filesByConfig].map(([config, partFiles]) => {
-    const sources = partFiles.map(({ file }) => file)
-    const declared = collectDeployments(sources, caches.deployments)
-    const isReadable = !declared.some(({ kind, readError }) => kind === 'compose' && readError)
-    const services =
-      isReadable && sources.some(mayBuildService)
-        ? listBuiltServices(createDeploymentSources(sources, caches.deployments))
-        : []
-    const getPurpose = createPurposeLookup(partFiles, declared, config, services)
+  const parts: ProjectPart[] = []
+  for (const [config, own] of filesByConfig) parts.push(yield* readPart(config, own, caches, reviseDeployment))
+  return parts
+}
 
-    const isInUse = ({ kind, schemas }: Deployment) =>
-      kind !== 'source' || schemas.flatMap(listOriginFiles).every(file => isApplicationFile(file, getPurpose))
-    const isUsed = ({ file }: ParsedFile) => getPurpose(file.path) !== 'fixture'
-    const usedFiles = partFiles.filter(isUsed)
-    const deployments = markScaledDeployments(
-      declared.filter(isInUse),
-      usedFiles.map(({ file }) => file),
-    ).map(reviseDeployment)
+function* readPart(
+  config: ProjectConfig,
+  partFiles: readonly ParsedFile[],
+  caches: ModelCaches,
+  reviseDeployment: (deployment: Deployment) => Deployment,
+): Task<ProjectPart> {
+  const sources = partFiles.map(({ file }) => file)
+  const declared = yield* collectDeployments(sources, caches.deployments)
 
-    const isDeployed = createDeployedTest(deployments, partFiles)
-    const parsed = new Map(
-      partFiles.map(file => [file.file, file.kind === 'cassandra-yaml' ? toWholeFile(file) : file]),
-    )
-    const deployed = createDeployedNodeDrafts(deployments, { config, getPurpose }, parsed, caches.nodes)
+  yield 'finding the nodes'
+  const isReadable = !declared.some(({ kind, readError }) => kind === 'compose' && readError)
+  const services =
+    isReadable && sources.some(mayBuildService)
+      ? listBuiltServices(createDeploymentSources(sources, caches.deployments))
+      : []
+  const getPurpose = createPurposeLookup(partFiles, declared, config, services)
 
-    const isRead = (parsed: ParsedFile) => isDeployed(parsed) || isStatedHostFile(parsed, config)
-    const backups = findBackups(usedFiles.flatMap(withManagedInterfaces), deployed, isRead)
-    const backupPaths = new Set(backups.map(({ parsed }) => parsed.file.path))
+  const isInUse = ({ kind, schemas }: Deployment) =>
+    kind !== 'source' || schemas.flatMap(listOriginFiles).every(file => isApplicationFile(file, getPurpose))
+  const isUsed = ({ file }: ParsedFile) => getPurpose(file.path) !== 'fixture'
+  const usedFiles = partFiles.filter(isUsed)
+  const deployments = markScaledDeployments(
+    declared.filter(isInUse),
+    usedFiles.map(({ file }) => file),
+  ).map(reviseDeployment)
 
-    const standaloneFiles = partFiles
-      .filter(parsed => !isDeployed(parsed) && (parsed.kind !== 'saved-output' || isUsed(parsed)))
-      .filter(({ file }) => !backupPaths.has(file.path))
-      .flatMap(withManagedInterfaces)
-    const listDatacenters = lazy(() => listNamedDatacenters(standaloneFiles.filter(isUsed), config))
-    const { drafts, unowned } = gatherNodes(standaloneFiles, { config, getPurpose, listDatacenters }, deployed)
-    assignWireGuardByAddress(drafts, unowned)
-    const tunnels = new Set<ParsedFile>(drafts.flatMap(({ wireguard }) => wireguard))
-    const renderedFiles = listRenderedFiles(deployments, deployed)
+  yield 'finding the nodes'
+  const isDeployed = createDeployedTest(deployments, partFiles)
+  const parsed = new Map(partFiles.map(file => [file.file, file.kind === 'cassandra-yaml' ? toWholeFile(file) : file]))
+  const deployed = createDeployedNodeDrafts(deployments, { config, getPurpose }, parsed, caches.nodes)
 
-    return {
-      config,
-      getPurpose,
-      files: [
-        ...standaloneFiles,
-        ...renderedFiles.flatMap(withManagedInterfaces).filter(({ kind }) => kind === 'cql' || kind === 'wireguard'),
-      ],
-      renderedFiles,
-      sources: partFiles,
-      deployments,
-      backups,
-      unowned: unowned.filter(file => isUsed(file) && !tunnels.has(file)),
-      repairFiles: gatherRepairFiles(usedFiles),
-      drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned.filter(isUsed), config)],
-    }
-  })
+  yield 'finding the nodes'
+  const isRead = (parsed: ParsedFile) => isDeployed(parsed) || isStatedHostFile(parsed, config)
+  const backups = findBackups(usedFiles.flatMap(withManagedInterfaces), deployed, isRead)
+  const backupPaths = new Set(backups.map(({ parsed }) => parsed.file.path))
+
+  const standaloneFiles = partFiles
+    .filter(parsed => !isDeployed(parsed) && (parsed.kind !== 'saved-output' || isUsed(parsed)))
+    .filter(({ file }) => !backupPaths.has(file.path))
+    .flatMap(withManagedInterfaces)
+  const listDatacenters = lazy(() => listNamedDatacenters(standaloneFiles.filter(isUsed), config))
+  const { drafts, unowned } = gatherNodes(standaloneFiles, { config, getPurpose, listDatacenters }, deployed)
+  assignWireGuardByAddress(drafts, unowned)
+  const tunnels = new Set<ParsedFile>(drafts.flatMap(({ wireguard }) => wireguard))
+  const renderedFiles = listRenderedFiles(deployments, deployed)
+
+  return {
+    config,
+    getPurpose,
+    files: [
+      ...standaloneFiles,
+      ...renderedFiles.flatMap(withManagedInterfaces).filter(({ kind }) => kind === 'cql' || kind === 'wireguard'),
+    ],
+    renderedFiles,
+    sources: partFiles,
+    deployments,
+    backups,
+    unowned: unowned.filter(file => isUsed(file) && !tunnels.has(file)),
+    repairFiles: gatherRepairFiles(usedFiles),
+    drafts: [...drafts, ...createJvmOnlyNodeDrafts(unowned.filter(isUsed), config)],
+  }
 }
 
 /** Leaves out the scripts that are not for Cassandra. */

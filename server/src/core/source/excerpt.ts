@@ -19,15 +19,8 @@ interface Excerpt extends RenderedFile {
   declaration: Span
 }
 
-const keyPrefix = 'excerpt of '
-
-/**
- * Checks whether a cache key belongs to an excerpt of one of these files. A separate workspace with different texts for
- * the files must not share their excerpts, because the excerpts would then resolve to locations in those texts.
- */
-export function isExcerptCacheKey(key: string, paths: ReadonlySet<string>): boolean {
-  return key.startsWith(keyPrefix) && paths.has(key.slice(keyPrefix.length, key.indexOf('\n')))
-}
+/** A cache moves only the excerpts that it has created. Those that a fork inherits are still in use elsewhere. */
+const getOwnExcerpts = memoize((_cache: GenerationalCache) => new WeakSet<Excerpt>())
 
 /** Returns the excerpt between two offsets of a file. */
 export type ExcerptFactory = (start: number, end: number) => RenderedFile
@@ -42,8 +35,17 @@ export function createExcerptFactory(file: SourceFile, cache: GenerationalCache,
     const text = file.text.slice(start, end)
     const count = countByText.get(text) ?? 0
     countByText.set(text, count + 1)
-    const key = `${keyPrefix}${file.path}\n${count} ${owner}\n${text}`
-    const excerpt = cache.getOrCompute(key, [], () => createUnmappedExcerpt(file, text))
+
+    const own = getOwnExcerpts(cache)
+    const create = (): Excerpt => {
+      const created = createUnmappedExcerpt(file, text)
+      own.add(created)
+      return created
+    }
+    const isUsable = (cached: Excerpt): boolean =>
+      own.has(cached) || (cached.declaration.file === file && cached.declaration.start === start)
+
+    const excerpt = cache.getOrCompute(`excerpt of ${file.path}\n${count} ${owner}\n${text}`, [], create, isUsable)
     excerpt.declaration = createSpan(file, start, end)
     excerpt.segments = [{ end: text.length, kind: 'verbatim', origins: [excerpt.declaration] }]
     return excerpt

@@ -15,7 +15,7 @@ const rulesAboutConflict: readonly string[] = ['syntax/merge-conflict', 'asserti
 /** Returns their ids. A conflict that is not among the findings hides nothing. */
 export function* findConflictEffects(
   findings: readonly Finding[],
-  { parsed, withTexts }: Snapshot,
+  { parsed, withTextsInSteps }: Snapshot,
 ): Task<ReadonlySet<string>> {
   const ids = new Set<string>()
   const others = findings.filter(({ rule }) => !rulesAboutConflict.includes(rule))
@@ -23,7 +23,9 @@ export function* findConflictEffects(
   const files = [...parsed.values()].map(({ file }) => file).filter(findMergeConflict)
   if (files.length === 0) return ids
   for (const side of ['ours', 'theirs'] as const) {
-    const resolved = withTexts(new Map(files.map(({ path, text }) => [path, resolveConflicts(text, side)])))
+    const resolved = yield* withTextsInSteps(
+      new Map(files.map(({ path, text }) => [path, resolveConflicts(text, side)])),
+    )
     yield* resolved.check()
     for (const { id } of compareFindings(others, resolved.findings, () => true).removed) ids.add(id)
   }

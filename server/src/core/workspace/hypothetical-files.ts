@@ -1,27 +1,33 @@
 /** The files of a snapshot after a change that is only tried. */
 
+import { runToCompletion, type Task } from '../control-flow/task.ts'
 import { getLinkTarget, type SourceFile } from '../source/source-file.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import type { Snapshot } from './snapshot.ts'
 import type { WorkspaceOptions } from './workspace-options.ts'
 
-export type TakeFork = (files: readonly SourceFile[], options: WorkspaceOptions) => Snapshot
+export type TakeFork = (files: readonly SourceFile[], options: WorkspaceOptions) => Task<Snapshot>
 
 /** Creates the methods of a snapshot that try a change. */
 export function createForks(
   files: readonly SourceFile[],
   options: WorkspaceOptions,
-  fork: TakeFork,
+  takeFork: TakeFork,
   getSnapshot: () => Snapshot,
 ): Pick<Snapshot, keyof Snapshot & `with${string}`> {
   const forkOptions = { ...options, skipsCauses: true, isFork: true }
+  const fork = (...args: Parameters<TakeFork>): Snapshot => runToCompletion(takeFork(...args))
+  const withTextsInSteps: Snapshot['withTextsInSteps'] = (texts, isShown) =>
+    takeFork(replaceTexts(files, texts), isShown ? options : forkOptions)
+
   return {
     *withEdits(edits) {
-      const after = fork(editFiles(files, edits), forkOptions)
+      const after = yield* takeFork(editFiles(files, edits), forkOptions)
       yield* after.check()
       return after
     },
-    withTexts: (texts, isShown) => fork(replaceTexts(files, texts), isShown ? options : forkOptions),
+    withTextsInSteps,
+    withTexts: (texts, isShown) => runToCompletion(withTextsInSteps(texts, isShown)),
     withDeployments: reviseDeployment => fork(files, { ...forkOptions, reviseDeployment }),
     withBaseScripts: scripts => fork(files, { ...options, ...scripts }),
     withFiles(revise) {

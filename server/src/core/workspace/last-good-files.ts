@@ -2,8 +2,10 @@
  * The last good analysis. While a document is being typed it often does not parse, and its nodes, clients and findings
  * would be missing. An editor analyzes the last text that did parse instead.
  */
+
 import { memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
+import type { Task } from '../control-flow/task.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
@@ -51,12 +53,17 @@ export function createLastGoodTracker() {
   let previous: LastGoodAnalysis | undefined
   /** The paths that have changed since `previous`. Undefined if the options have. */
   let changedPaths: Set<string> | undefined
+  let changeCount = 0
+
   return {
     recordChange(paths: readonly string[], hasOptions: boolean): void {
+      changeCount++
       if (hasOptions) changedPaths = undefined
       for (const path of paths) changedPaths?.add(path)
     },
-    update(current: Snapshot, isOpen: (path: string) => boolean): LastGoodAnalysis {
+    /** Returns undefined if a file changes, or another call finishes, between its steps. */
+    *update(current: Snapshot, isOpen: (path: string) => boolean): Task<LastGoodAnalysis | undefined> {
+      const [initialCount, initial] = [changeCount, previous]
       const staleFiles = findStaleFiles(current, previous?.snapshot, isOpen)
       const texts = new Map([...staleFiles].map(([path, { lastGood }]) => [path, lastGood.text]))
       // Typing on in a broken line changes nothing that is analyzed. Only a snapshot that had the same stale files
@@ -65,8 +72,11 @@ export function createLastGoodTracker() {
         changedPaths &&
         staleFiles.size === previous?.staleFiles.size &&
         [...changedPaths, ...previous.staleFiles.keys()].every(path => staleFiles.has(path))
-      const getLastGood = () => (previous && isSame ? previous.snapshot : current.withTexts(texts, true))
-      previous = { snapshot: staleFiles.size === 0 ? current : getLastGood(), staleFiles }
+      const known = staleFiles.size === 0 ? current : isSame && previous?.snapshot
+      const snapshot = known || (yield* current.withTextsInSteps(texts, true))
+      if (changeCount !== initialCount || previous !== initial) return undefined
+
+      previous = { snapshot, staleFiles }
       changedPaths = new Set()
       return previous
     },

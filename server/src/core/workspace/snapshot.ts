@@ -125,6 +125,7 @@ export interface Snapshot {
    * causes of its findings are traced only if it `isShown` to the user.
    */
   withTexts(texts: ReadonlyMap<string, string | undefined>, isShown?: boolean): Snapshot
+  withTextsInSteps(texts: ReadonlyMap<string, string | undefined>, isShown?: boolean): Task<Snapshot>
   /** Returns the snapshot in which each deployment that the files declare is replaced by its revision. */
   withDeployments(revise: (deployment: Deployment) => Deployment): Snapshot
   /** Returns the snapshot that takes into account what the scripts and members were in the base of a `diff`. */

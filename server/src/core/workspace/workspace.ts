@@ -9,7 +9,7 @@
 import { GenerationalCache } from '../cache/generational-cache.ts'
 import { lazy, memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
-import { runToCompletion, type Task } from '../control-flow/task.ts'
+import { runToCompletion, shareTask, type Task } from '../control-flow/task.ts'
 import { foldConsequences } from '../findings/consequences.ts'
 import { expandMarkedOccurrences, type Finding, type FindingAtOccurrence } from '../findings/finding.ts'
 import { buildModel, type Model, type VersionOverride } from '../model/build-model.ts'
@@ -58,10 +58,10 @@ export interface WorkspaceChange {
 export interface Workspace {
   apply(change: WorkspaceChange): void
   snapshot(): Snapshot
-  /** Parses the files in steps. Otherwise the next snapshot parses them all at once. */
-  parse(): Task<void>
-  /** Like `snapshot`, but an open file that no longer parses keeps the text that it had in the previous call. */
-  keepLastGood(isOpen: (path: string) => boolean): LastGoodAnalysis
+  /** Like `snapshot`, in steps. After a change, it goes on with the new files, and keeps the work that they allow. */
+  build(): Task<Snapshot>
+  /** Like `build`, but an open file that no longer parses keeps the text that it had in the previous call. */
+  keepLastGood(isOpen: (path: string) => boolean): Task<LastGoodAnalysis>
   /** Returns the current snapshot after computing all its findings as a task. */
   check(): Task<Snapshot>
   /**
@@ -106,40 +106,57 @@ function createWithParser(
   const editTracker = createEditTracker()
   const lastGoodTracker = createLastGoodTracker()
 
-  const snapshot = () => {
-    current ??= takeSnapshot(listFiles(), options, caches, editTracker.createPassRecorder())
+  let building: (() => Task<Snapshot>) | undefined
+  /** The files that were replaced since the last finished build, and whether a build has begun since. */
+  let replaced = { files: new WeakSet<SourceFile>(), wereRead: false }
+
+  function* build(): Task<Snapshot> {
+    while (!current) {
+      replaced.wereRead = true
+      building ??= shareTask(() => takeSnapshot(listFiles(), options, caches, editTracker.createPassRecorder()))
+      const step = building().next()
+      if (!step.done) yield step.value
+      else [current, replaced] = [step.value, { files: new WeakSet(), wereRead: false }]
+    }
     return current
   }
 
+  // An abandoned build has moved the excerpts of a file, so after an undo nothing that was cached for it may be found.
+  const renew = (file: SourceFile): SourceFile => (replaced.wereRead && replaced.files.has(file) ? { ...file } : file)
+
   return {
-    apply(change) {
-      const paths = [...(change.remove ?? []), ...(change.set ?? []).map(file => file.path)]
+    apply(given) {
+      const change = { ...given, set: given.set?.map(renew) ?? [] }
+      const paths = [...(change.remove ?? []), ...change.set.map(file => file.path)]
       for (const path of paths) {
+        const old = files.get(path) ?? irrelevantFiles.get(path)
+        if (old) replaced.files.add(old)
         files.delete(path)
         irrelevantFiles.delete(path)
       }
       if (change.options) options = change.options
 
-      for (const file of change.set ?? []) {
+      for (const file of change.set) {
         if (isIrrelevantFile(file) && !options.neverExcluded?.has(file.path) && !mayBeTokenFile(file))
           irrelevantFiles.set(file.path, file)
         else files.set(file.path, file)
       }
 
       current = undefined
+      building = undefined
       editTracker.recordChange(change)
       lastGoodTracker.recordChange(paths, change.options !== undefined)
     },
-    snapshot,
-    *parse() {
-      for (const [index, file] of [...files.values()].entries()) {
-        caches.parse(file)
-        if (index % filesPerStep === filesPerStep - 1) yield 'parsing files'
+    snapshot: () => current ?? runToCompletion(build()),
+    build,
+    *keepLastGood(isOpen) {
+      for (;;) {
+        const analysis = yield* lastGoodTracker.update(yield* build(), isOpen)
+        if (analysis) return analysis
       }
     },
-    keepLastGood: isOpen => lastGoodTracker.update(snapshot(), isOpen),
     *check() {
-      const target = snapshot()
+      const target = yield* build()
       yield* target.check()
       // Few of these entries are needed again, and they take most of the memory of a large workspace.
       blocks.locatedEntries?.clear()
@@ -215,11 +232,17 @@ function indexByPath(files: readonly ParsedFile[]): ReadonlyMap<string, ParsedFi
 }
 
 /** Parses the files, builds their model, and sets aside those that are not to be checked. */
-function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, caches: WorkspaceCaches) {
+function* readFiles(files: readonly SourceFile[], options: WorkspaceOptions, caches: WorkspaceCaches) {
   const isContainerData = createContainerDataTest(files)
   const sorted = files
     .filter(({ path, isFolder }) => !(isFolder && isContainerData(path)))
     .sort((a, b) => compareAscending(a.path, b.path))
+  for (const [index, file] of sorted.entries()) {
+    if (index % filesPerStep === 0) yield 'parsing files'
+    caches.parse(file)
+  }
+
+  yield 'finding the nodes'
   const parsed = recognizeNamedYaml(sorted.map(caches.parse), options)
   const config = options.configFile && parseForetellYaml(options.configFile)
   const configs = buildConfigIndex(parsed, config, options)
@@ -235,7 +258,7 @@ function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, cach
   const getVersion = createVersionOverride(options)
   const model: Model = options.isolated
     ? buildIsolatedModel(withConfig(candidates), configs.getConfig(''), getVersion)
-    : buildModel(withConfig(candidates), configs, { ...options, getVersion }, caches.model)
+    : yield* buildModel(withConfig(candidates), configs, { ...options, getVersion }, caches.model)
   const workspaceFiles = ignoreQuotedOutput(candidates, options, model.getPurpose).map(candidate =>
     isUsable(model.scriptReaders.get(candidate.file) ?? certain) ? candidate : toUnrecognized(candidate.file),
   )
@@ -243,13 +266,13 @@ function readFiles(files: readonly SourceFile[], options: WorkspaceOptions, cach
   return { model, workspaceFiles, checkedFiles: withConfig(workspaceFiles), excluded, duplicates, duplicateFiles }
 }
 
-function takeSnapshot(
+function* takeSnapshot(
   files: readonly SourceFile[],
   options: WorkspaceOptions,
   caches: WorkspaceCaches,
   onChecked?: (pass: FullCheckResult) => void,
-): Snapshot {
-  const read = readFiles(files, options, caches)
+): Task<Snapshot> {
+  const read = yield* readFiles(files, options, caches)
   const { model, workspaceFiles, checkedFiles, duplicateFiles } = read
   const joins = createFileJoins(model, checkedFiles, options)
 
@@ -259,8 +282,7 @@ function takeSnapshot(
   // A duplicate is not checked, but it keeps its editor features.
   const filesByPath = indexByPath([...workspaceFiles, ...duplicateFiles])
 
-  function* check(): Task<CheckedModel> {
-    if (checked) return checked
+  const check = shareTask(function* (): Task<CheckedModel> {
     checked = yield* checkModel(model, checkedFiles, options, {
       subjectCache: caches.subjects,
       snapshot,
@@ -270,13 +292,13 @@ function takeSnapshot(
     getFindingsByPath()
     onChecked?.({ model, checked, parsed: filesByPath, options, getFileFindings })
     return checked
-  }
+  })
   // Findings are computed lazily: rules take most of the time, and many callers never read them.
   const getChecked = () => checked ?? runToCompletion(check())
 
   const account = accountForInput(read, options, joins)
   const getAllFilesByPath = lazy(() => indexByPath([...workspaceFiles, ...model.renderedFiles]))
-  const fork: TakeFork = (revised, forkOptions) => takeForkedSnapshot(files, revised, forkOptions, caches)
+  const fork: TakeFork = (revised, forkOptions) => takeSnapshot(revised, forkOptions, forkCaches(caches))
 
   const snapshot: Snapshot = {
     parsed: filesByPath,
@@ -329,21 +351,12 @@ function applyFileContext(files: readonly ParsedFile[], options: WorkspaceOption
   return applyImageScripts(applyProvisioningScripts(ignoreForeignJvmOptions(assembleNetworkConfigs(ordered))))
 }
 
-/**
- * Takes a snapshot of hypothetical files. It reuses the cached results for unchanged files without modifying the
- * workspace's caches.
- */
-function takeForkedSnapshot(
-  before: readonly SourceFile[],
-  files: readonly SourceFile[],
-  options: WorkspaceOptions,
-  caches: WorkspaceCaches,
-): Snapshot {
-  const existing = new Set(before)
-  const changed = new Set(files.flatMap(file => (existing.has(file) ? [] : file.path)))
-  const fork = { ...caches, model: forkModelCaches(caches.model, changed), subjects: caches.subjects.fork() }
-  return takeSnapshot(files, options, fork)
-}
+/** A snapshot of hypothetical files reuses the results for unchanged ones, but leaves the workspace's caches alone. */
+const forkCaches = ({ parse, model, subjects }: WorkspaceCaches): WorkspaceCaches => ({
+  parse,
+  model: forkModelCaches(model),
+  subjects: subjects.fork(),
+})
 
 /** Parses a file. An exception is a bug in Foretell: it affects only this file, and it is reported as a finding. */
 function parseSafely(file: SourceFile, blockCache: YamlBlockCache): ParsedFile {

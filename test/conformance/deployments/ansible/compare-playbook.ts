@@ -3,6 +3,7 @@ import { execFile } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { GenerationalCache } from '../../../../server/src/core/cache/generational-cache.ts'
+import { runToCompletion } from '../../../../server/src/core/control-flow/task.ts'
 import { collectDeployments } from '../../../../server/src/core/deployments/collect-deployments.ts'
 import { createKeyPlaceholder } from '../../../../server/src/core/source/placeholder.ts'
 import { generatePlaybookProject, outputPaths, playbookHosts } from './random-playbook.ts'
@@ -42,7 +43,7 @@ async function runAnsible(seed: number, folder: string, python: string): Promise
 export async function comparePlaybook(seed: number, folder: string, python: string): Promise<PlaybookComparison> {
   await runAnsible(seed, folder, python)
   const files = [...generatePlaybookProject(seed, '/srv')].map(([path, text]) => ({ path, text }))
-  const deployments = collectDeployments(files, new GenerationalCache())
+  const deployments = runToCompletion(collectDeployments(files, new GenerationalCache()))
   const nodes = deployments.flatMap(deployment => deployment.nodes)
   const hosts = [...nodes, ...deployments.flatMap(({ meshHosts = [] }) => meshHosts)]
   const hasGaps = deployments.some(({ notAnalyzed = [] }) => notAnalyzed.length > 0)

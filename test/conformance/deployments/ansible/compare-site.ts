@@ -1,6 +1,7 @@
 /** Compares the files that Foretell renders for each host of a random repository with Ansible's output. */
 
 import { GenerationalCache } from '../../../../server/src/core/cache/generational-cache.ts'
+import { runToCompletion } from '../../../../server/src/core/control-flow/task.ts'
 import { collectDeployments } from '../../../../server/src/core/deployments/collect-deployments.ts'
 import { describeMismatch, type RecordedText } from './compare-text.ts'
 import { generateSite } from './random-site.ts'
@@ -22,7 +23,9 @@ export interface SiteComparison {
 export function compareSite(seed: number, recorded: RecordedSite): SiteComparison {
   const site = generateSite(seed)
   const files = [...site.files(undefined)].map(([path, text]) => ({ path, text }))
-  const nodes = collectDeployments(files, new GenerationalCache()).flatMap(deployment => deployment.nodes)
+  const nodes = runToCompletion(collectDeployments(files, new GenerationalCache())).flatMap(
+    deployment => deployment.nodes,
+  )
   const texts = site.hosts.flatMap(host => {
     const node = nodes.find(({ name }) => name === host)
     return [node?.cassandraYaml, node?.rackdc].map((file, i) => {

@@ -3,7 +3,9 @@
  * separate cluster.
  */
 
+import { askSource, recordAnswers } from '../../cache/recorded-answers.ts'
 import { unique } from '../../collections/lists.ts'
+import type { Task } from '../../control-flow/task.ts'
 import { formatList } from '../../format/text-format.ts'
 import { describeLimit, inputLimits, LimitExceededError } from '../../source/limits.ts'
 import { nodeAspects } from '../../source/not-analyzed.ts'
@@ -12,12 +14,11 @@ import { baseName, dirName, isInFolder, type SourceFile } from '../../source/sou
 import { createSpan } from '../../source/span.ts'
 import type { DeployedMeshHost, DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
 import { hasHosts } from '../deployment-paths.ts'
-import { mapOrThrowAtNodeLimit } from '../node-limit.ts'
+import { createBuiltNodeCounter } from '../node-limit.ts'
 import { createSkippedDeployments, listNotAnalyzed, type SkippedInput } from '../skipped-input.ts'
 import { buildAnsibleHostNode } from './host-nodes.ts'
 import { parseAnsibleConfig } from './inventory/ansible-config.ts'
 import {
-  type AnsibleFiles,
   collectAnsibleFiles,
   getAnsibleTemplateRoot,
   isNodeConfigTemplate,
@@ -34,32 +35,36 @@ import { followsVaultConvention, listVaultUserFolders } from './inventory/vault-
 import type { InventoryRunInput } from './inventory-runs.ts'
 import { type PlaybookSurvey, type ProbedPlaybook, probePlaybooks, runPlaybooksOnInventory } from './inventory-runs.ts'
 import type { JinjaValue } from './jinja/value.ts'
-import type { PlaybookRun } from './plays/playbook-run.ts'
-import type { AnsibleRepository } from './plays/repository.ts'
+import { findNodeVariables } from './plays/name-flow.ts'
+import { getVariableStore, type RunResult } from './plays/playbook-run.ts'
+import { type AnsibleFiles, type AnsibleRepository, getFile, readFile } from './plays/repository.ts'
 import { findUntouchedInstallation } from './plays/stock-rackdc.ts'
 import { isExampleInventory, listUndefinedVariables, type UndefinedReads } from './undefined-variables.ts'
 
-export function readAnsibleDeployments({ byPath, cache }: DeploymentSources): readonly Deployment[] {
+export function* readAnsibleDeployments({ byPath, cache }: DeploymentSources): Task<readonly Deployment[]> {
   const files = collectAnsibleFiles({ byPath })
   if (!files) return []
 
   const variableSources = listVariableSources(files, byPath)
-  const compute = () => {
-    const reads = new Map<string, SourceFile | undefined>()
-    const allPaths = files.all.map(({ path }) => path).sort()
-    const paths = cache.getOrCompute('paths of Ansible', allPaths, () => allPaths)
-    const readFile = (path: string) => reads.set(path, byPath.get(path)).get(path)
-    const userFolders = listVaultUserFolders(files.all)
-    const vaultUserFolders = cache.getOrCompute('users of vaults', userFolders, () => userFolders)
-    const listReadFiles = () => [...reads.values()].filter(file => file !== undefined)
-    const repository = { ...files, cache, paths, vaultUserFolders, variableSources, readFile, work: { evaluations: 0 } }
-    return { reads, ...readDeployments(repository, listReadFiles) }
+  function* compute(files: AnsibleFiles) {
+    yield 'reading playbooks'
+    const names = findNodeVariables(variableSources)
+    const nodeVariables = cache.getOrCompute('variables of nodes', [...names].sort(), () => names)
+    const paths = files.all.map(({ path }) => path).sort()
+    const vaultUserFolders = listVaultUserFolders(files.all)
+
+    const { ask, answers } = recordAnswers(askSource({ ...files, byPath, paths, vaultUserFolders, nodeVariables }))
+    const reads = () => (answers.get(getFile) ?? new Map()) as ReadonlyMap<string, SourceFile | undefined>
+    const listReadFiles = () => [...reads().values()].filter(file => file !== undefined)
+    const found = yield* readDeployments({ ...files, cache, ask, work: { evaluations: 0 } }, listReadFiles)
+    return { ...found, reads: reads() }
   }
 
-  const { deployments, results, vaults } = cache.getOrCompute(
+  // All other answers follow from the inputs.
+  const { deployments, results, vaults } = yield* cache.getOrRun(
     'inventories of Ansible',
-    [...files.all, ...variableSources],
-    compute,
+    [...files.all, ...files.templates, ...variableSources],
+    () => compute(files),
     ({ reads }) => [...reads].every(([path, file]) => byPath.get(path) === file),
   )
 
@@ -88,7 +93,7 @@ function listEvaluatedFiles(results: readonly InventoryResult[], { variables }: 
 interface InventoryResult {
   readonly source: InventorySource
   readonly inventory: Inventory
-  readonly runs: readonly PlaybookRun[]
+  readonly runs: readonly RunResult[]
   readonly undefinedReads: UndefinedReads | undefined
   readonly nodes: readonly DeployedNode[]
   readonly meshHosts: readonly DeployedMeshHost[]
@@ -98,16 +103,16 @@ interface InventoryResult {
   readonly inventoryGaps: readonly SkippedInput[]
 }
 
-function readDeployments(
+function* readDeployments(
   repository: AnsibleRepository,
   listReadFiles: () => readonly SourceFile[],
-): {
+): Task<{
   readonly deployments: readonly Deployment[]
   readonly results: readonly InventoryResult[]
   /** The encrypted files that are assumed to follow the convention. */
   readonly vaults: readonly SourceFile[]
-} {
-  const survey = probePlaybooks(repository)
+}> {
+  const survey = yield* probePlaybooks(repository)
   const { playbooks } = survey
   const hasWritingPlay = playbooks.some(({ probe }) => probe.writingPlays.size > 0)
   if (playbooks.length === 0 && !repository.templates.some(isNodeConfigTemplate))
@@ -117,11 +122,13 @@ function readDeployments(
     repository.inventories,
     repository.configs.map(file => listConfiguredInventory(file, repository)),
   )
-  const results = mapOrThrowAtNodeLimit(
-    sources,
-    source => readInventoryNodes(source, survey, repository),
-    ({ nodes }) => nodes,
-  )
+  const results: InventoryResult[] = []
+  const countNodes = createBuiltNodeCounter()
+  for (const source of sources) {
+    const result = yield* readInventoryNodes(source, survey, repository)
+    countNodes(result.nodes)
+    results.push(result)
+  }
 
   const vaults = unique([...repository.variableFiles, ...listReadFiles()]).filter(file =>
     followsVaultConvention(file, repository),
@@ -155,21 +162,19 @@ function listUnusedRoleFiles({ unusedRoles }: PlaybookSurvey, { roles }: Ansible
 }
 
 /** Lists the static inventory files that an ansible.cfg names, directly or by their folder. */
-function listConfiguredInventory(
-  config: SourceFile,
-  { readFile, inventories }: AnsibleRepository,
-): readonly SourceFile[] {
+function listConfiguredInventory(config: SourceFile, repository: AnsibleRepository): readonly SourceFile[] {
   return (parseAnsibleConfig(config).inventory?.paths ?? []).flatMap(path => {
-    const file = readFile(path)
+    const file = readFile(path, repository)
     if (file) return isInventoryFile(file) ? [file] : []
-    return inventories.filter(inventory => dirName(inventory.path) === path)
+    return repository.inventories.filter(inventory => dirName(inventory.path) === path)
   })
 }
 
-function listDynamicInventories({ dynamicInventories, configs, readFile }: AnsibleRepository): readonly SkippedInput[] {
+function listDynamicInventories(repository: AnsibleRepository): readonly SkippedInput[] {
+  const { dynamicInventories, configs } = repository
   const reason =
     'This dynamic inventory lists its hosts at run time, so they are not analyzed. To check them, save them as a static inventory.'
-  const isScript = (path: string) => /\.(?:py|sh|rb)$/.test(path) || readFile(path)?.text.startsWith('#!')
+  const isScript = (path: string) => /\.(?:py|sh|rb)$/.test(path) || readFile(path, repository)?.text.startsWith('#!')
   const scripts = configs
     .flatMap(file => parseAnsibleConfig(file).inventory ?? [])
     .filter(({ paths }) => paths.some(isScript))
@@ -194,18 +199,18 @@ function listPlaysWithoutHosts(
 }
 
 /** An empty group is deliberate if other hosts of the inventory are nodes. */
-const isEmptyGroup = (hosts: JinjaValue, { inventory, files }: PlaybookRun): boolean =>
+const isEmptyGroup = (hosts: JinjaValue, { inventory, files }: RunResult): boolean =>
   hosts.kind === 'text' && inventory.groups.has(hosts.text) && files.size > 0
 
 /** An inventory is evaluated whole or not at all, because half of its playbooks would give its nodes wrong files. */
-function runWithinWorkLimit(
+function* runWithinWorkLimit(
   input: InventoryRunInput,
   survey: PlaybookSurvey,
-): { readonly runs: readonly PlaybookRun[]; readonly skipped: readonly SkippedInput[] } {
+): Task<{ readonly runs: readonly RunResult[]; readonly skipped: readonly SkippedInput[] }> {
   if (input.inventory.hosts.size === 0) return { runs: [], skipped: [] }
   const isOverLimit = (): boolean => input.repository.work.evaluations > inputLimits.ansibleWork.max
   try {
-    if (!isOverLimit()) return { runs: runPlaybooksOnInventory(input, survey), skipped: [] }
+    if (!isOverLimit()) return { runs: yield* runPlaybooksOnInventory(input, survey), skipped: [] }
   } catch (error) {
     if (!(error instanceof LimitExceededError && isOverLimit())) throw error
   }
@@ -213,16 +218,16 @@ function runWithinWorkLimit(
   return { runs: [], skipped: [{ span: createSpan(input.source.files[0]!, 0, 0), reason }] }
 }
 
-function readInventoryNodes(
+function* readInventoryNodes(
   source: InventorySource,
   survey: PlaybookSurvey,
   repository: AnsibleRepository,
-): InventoryResult {
+): Task<InventoryResult> {
   const { cache } = repository
   const { entries, gaps: inventoryGaps } = readInventory(source, cache)
   const inventory = assembleInventory(entries)
-  const { runs, skipped } = runWithinWorkLimit({ repository, source, entries, inventory }, survey)
-  const installation = findUntouchedInstallation(runs)
+  const { runs, skipped } = yield* runWithinWorkLimit({ repository, source, entries, inventory }, survey)
+  const installation = findUntouchedInstallation(runs, repository.all)
   const hosts = [...inventory.hosts.values()].map(host => {
     const files = runs.flatMap(run => [...(run.files.get(host.name)?.values() ?? [])])
     return buildAnsibleHostNode(host, files, { path: source.path, installation }, cache)
@@ -234,21 +239,22 @@ function readInventoryNodes(
   ]
   const [nodes, meshHosts] = [hosts.flatMap(({ node }) => node ?? []), hosts.flatMap(({ meshHost }) => meshHost ?? [])]
   const hasStockLocation = hosts.some(host => host.hasStockLocation)
-  const undefinedReads = findUndefinedReads(runs)
+  const undefinedReads = findUndefinedReads(runs, repository)
   return { source, inventory, runs, inventoryGaps, gaps, nodes, meshHosts, undefinedReads, hasStockLocation }
 }
 
 /** Collects the undefined variables of the runs that have seen every source of variables in the repository. */
-function findUndefinedReads(runs: readonly PlaybookRun[]): UndefinedReads | undefined {
+function findUndefinedReads(runs: readonly RunResult[], repository: AnsibleRepository): UndefinedReads | undefined {
   const completeRuns = runs.filter(({ mayDefineVariables, files }) => !mayDefineVariables && files.size > 0)
   const [first] = completeRuns
   const gaps = completeRuns
     .flatMap(({ files }) => [...files.values()].flatMap(hostFiles => [...hostFiles.values()]))
     .flatMap(file => file.gaps.filter(({ undefinedVariable }) => undefinedVariable))
-  const store = first && [...first.stores.values()].at(-1)
-  if (!first || !store || gaps.length === 0) return undefined
-  const isPartial = isExampleInventory(first.source.path) || listDynamicInventories(first.repository).length > 0
-  return isPartial ? undefined : { gaps, store }
+  const folder = first?.playbookFolders.at(-1)
+  if (!first || folder === undefined || gaps.length === 0) return undefined
+
+  const isPartial = isExampleInventory(first.source.path) || listDynamicInventories(repository).length > 0
+  return isPartial ? undefined : { gaps, store: getVariableStore({ ...first, repository, stores: new Map() }, folder) }
 }
 
 /** Checks whether the hosts of an inventory may load a file. That of a group or host only applies to its own. */
@@ -259,7 +265,7 @@ function mayLoadFile(
 ): boolean {
   const key = [...variables].find(([, files]) => files.includes(file))?.[0]
   if (key === undefined) return true
-  const folders = [...source.folders, ...runs.flatMap(({ stores }) => [...stores.keys()])]
+  const folders = [...source.folders, ...runs.flatMap(run => run.playbookFolders)]
   const hasHostsOfFile = inventory.hosts.has(baseName(key)) || inventory.groups.has(baseName(key))
   return hasHostsOfFile && folders.includes(dirName(dirName(key)))
 }

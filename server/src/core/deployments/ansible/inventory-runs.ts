@@ -1,6 +1,7 @@
 /** Selects the playbooks that apply to an inventory and runs them on it. */
 
 import { groupBy } from '../../collections/group-by.ts'
+import { mapInSteps, type Task } from '../../control-flow/task.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { substringBefore } from '../../strings/trim.ts'
@@ -9,7 +10,7 @@ import { assembleInventory } from './inventory/inventory.ts'
 import type { InventoryEntry } from './inventory/inventory-entries.ts'
 import { guessCassandraInventoryHosts, inferAnsibleFileTasks } from './plays/conventions.ts'
 import type { PlayStep, TaskScope } from './plays/playbook-run.ts'
-import { createPlaybookRun, type PlaybookRun } from './plays/playbook-run.ts'
+import { createPlaybookRun, type PlaybookRun, type RunResult, toRunResult } from './plays/playbook-run.ts'
 import { parsePlaybook } from './plays/playbooks.ts'
 import { type AnsibleRepository, workspaceRoot } from './plays/repository.ts'
 import { createRootScope, findImportedPlaybook, runPlaybook } from './plays/run-playbook.ts'
@@ -19,7 +20,7 @@ import type { AnsibleTask } from './plays/tasks.ts'
 /** A playbook that may affect a node, with a run that shows which of its plays do. */
 export interface ProbedPlaybook {
   readonly playbook: SourceFile
-  readonly probe: PlaybookRun
+  readonly probe: RunResult
 }
 
 export interface PlaybookSurvey {
@@ -29,16 +30,17 @@ export interface PlaybookSurvey {
   readonly unusedRoles: ReadonlySet<string>
 }
 
-export function probePlaybooks(repository: AnsibleRepository): PlaybookSurvey {
+export function* probePlaybooks(repository: AnsibleRepository): Task<PlaybookSurvey> {
   const imports = repository.playbooks.flatMap(parsePlaybook).filter(entry => entry.kind === 'import')
   const imported = new Set(imports.map(entry => findImportedPlaybook(entry, repository)))
-  const probed = repository.playbooks.flatMap(playbook => {
-    if (imported.has(playbook)) return []
+  const roots = repository.playbooks.filter(playbook => !imported.has(playbook))
+  const probed = yield* mapInSteps(roots, 'reading playbooks', playbook => {
     const survey = probePlaybook(playbook, repository, { probe: 'survey' })
     const neededSteps = getNeededSteps(survey)
     const probe = hasEffect(survey) ? probePlaybook(playbook, repository, { probe: 'plays', neededSteps }) : survey
-    return [{ playbook, probe, survey }]
+    return { playbook, probe, survey }
   })
+
   const isUnused = (folder: string) =>
     probed.length > 0 &&
     baseName(dirName(folder)) === 'roles' &&
@@ -49,23 +51,23 @@ export function probePlaybooks(repository: AnsibleRepository): PlaybookSurvey {
   }
 }
 
-const getNeededSteps = ({ steps, neededStepCount }: PlaybookRun): ReadonlySet<PlayStep> =>
+const getNeededSteps = ({ steps, neededStepCount }: RunResult): ReadonlySet<PlayStep> =>
   new Set(steps.slice(0, neededStepCount))
 
-const hasEffect = ({ mayWriteFiles, writingPlays, gaps, cronTasks }: PlaybookRun): boolean =>
+const hasEffect = ({ mayWriteFiles, writingPlays, gaps, cronTasks }: RunResult): boolean =>
   mayWriteFiles || writingPlays.size + gaps.length + cronTasks.length > 0
 
 function probePlaybook(
   playbook: SourceFile,
   repository: AnsibleRepository,
   options: Pick<PlaybookRun, 'probe' | 'neededSteps'>,
-): PlaybookRun {
+): RunResult {
   const { path } = playbook
   const span = repository.cache.getOrCompute(`probe host of ${path}`, [playbook], () => createSpan(playbook, 0, 0))
   const entries: readonly InventoryEntry[] = [
     { kind: 'hosts', group: 'all', names: ['probe'], variables: new Map(), span },
   ]
-  const run = createPlaybookRun({
+  return runPlaybook(playbook, {
     key: `probe (${options.probe}) of ${path}`,
     repository,
     source: { path, folders: [], files: [] },
@@ -74,8 +76,6 @@ function probePlaybook(
     entries,
     inventory: assembleInventory(entries),
   })
-  runPlaybook(playbook, run)
-  return run
 }
 
 /** The number of leading folders that two folders share, plus one if they are the same folder. */
@@ -86,16 +86,18 @@ function scoreProximity(a: string, b: string): number {
   return a === b ? depth + 1 : depth
 }
 
-export type InventoryRunInput = Pick<PlaybookRun, 'repository' | 'source' | 'entries' | 'inventory'>
+export interface InventoryRunInput extends Pick<PlaybookRun, 'source' | 'entries' | 'inventory'> {
+  readonly repository: AnsibleRepository
+}
 
 /**
  * Runs the playbooks that are closest to the inventory, moving outward until one writes a cassandra.yaml. If none does,
  * the tasks are inferred from the templates.
  */
-export function runPlaybooksOnInventory(
+export function* runPlaybooksOnInventory(
   input: InventoryRunInput,
   { playbooks, unusedRoles }: PlaybookSurvey,
-): readonly PlaybookRun[] {
+): Task<readonly RunResult[]> {
   const { source } = input
   const getProximity = (folder: string) => scoreProximity(folder, source.folders[0] ?? '')
   const byProximity = groupBy(
@@ -103,16 +105,15 @@ export function runPlaybooksOnInventory(
     ({ playbook }) => getProximity(dirName(playbook.path)),
   )
 
-  const runs: PlaybookRun[] = []
+  const runs: RunResult[] = []
   for (const [, group] of [...byProximity].sort(([a], [b]) => b - a)) {
-    const isCovered = group.map(({ playbook, probe }) => {
-      const run = createPlaybookRun({
+    const isCovered = yield* mapInSteps(group, 'running playbooks', ({ playbook, probe }) => {
+      const run = runPlaybook(playbook, {
         ...input,
         key: `${playbook.path} on ${source.path}`,
         config: probe.config,
         neededSteps: getNeededSteps(probe),
       })
-      runPlaybook(playbook, run)
       runs.push(run)
       // A play whose conditions exclude every host still shows that the templates are not meant for these hosts.
       const isExcluded = writesCassandraYaml(probe) && [...probe.writingPlays].every(play => run.matchedPlays.has(play))
@@ -124,7 +125,7 @@ export function runPlaybooksOnInventory(
   // Inferred tasks would lack the variables of a play that could not be followed.
   return runs.some(({ gaps }) => gaps.length > 0)
     ? runs
-    : [...runInferredTasks(input, getProximity, unusedRoles), ...runs]
+    : [...runInferredTasks(input, getProximity, unusedRoles).map(toRunResult), ...runs]
 }
 
 /** Checks whether a playbook and an inventory are in separate folders that each have their own counterpart. */
@@ -140,13 +141,16 @@ function belongsToOtherProject(playbook: SourceFile, { repository, source }: Inv
   )
 }
 
-const writesCassandraYaml = ({ files }: PlaybookRun): boolean =>
+const writesCassandraYaml = ({ files }: RunResult): boolean =>
   [...files.values()].some(hostFiles => hostFiles.get('cassandra.yaml')?.origin === 'written')
 
-/** Checks for a role whose tasks were all read, and whose templates no task or variable names. */
-function leavesTemplatesUnused(folder: string, inferred: readonly AnsibleTask[], run: PlaybookRun): boolean {
-  const { roles, all } = run.repository
-  if (run.gaps.length > 0 || !roles.get(folder)?.some(({ path }) => path.includes('tasks/main.'))) return false
+/** Checks for a role with tasks, whose templates no task or variable names. */
+function leavesTemplatesUnused(
+  folder: string,
+  inferred: readonly AnsibleTask[],
+  { roles, all }: AnsibleRepository,
+): boolean {
+  if (!roles.get(folder)?.some(({ path }) => path.includes('tasks/main.'))) return false
   const templates = inferred.map(({ span }) => span.file)
   const namesTemplate = (text: string) => templates.some(({ path }) => text.includes(baseName(path)))
   return !all
@@ -181,7 +185,7 @@ function runInferredTasks(
       runRole({ name: `${workspaceRoot}/${role.folder}`, span, entryPoints: {} }, roleScope, targets)
     if (roleScope.run.files.size > 0) return roleScope.run
 
-    const isUnused = leavesTemplatesUnused(role.folder, tasks, roleScope.run)
+    const isUnused = roleScope.run.gaps.length === 0 && leavesTemplatesUnused(role.folder, tasks, repository)
     // Only a play that is not in the workspace could still install them.
     if (isUnused && repository.playbooks.length > 0) return roleScope.run
 

@@ -14,8 +14,8 @@ import { detectFileKindByName } from '../../syntax/file-kind.ts'
 import { passesExtraVariables } from '../../syntax/start-commands.ts'
 import type { UndefinedVariable } from '../deployment.ts'
 import type { SkippedInput } from '../skipped-input.ts'
-import type { AnsibleFiles } from './inventory/ansible-files.ts'
 import type { AnsibleVariableStore } from './inventory/variable-store.ts'
+import type { AnsibleFiles } from './plays/repository.ts'
 
 /** The undefined variables that the playbooks of one inventory read. */
 export interface UndefinedReads {

@@ -2,12 +2,13 @@
 
 import { memoizeByKey } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
+import { mapInSteps, type Task } from '../../control-flow/task.ts'
 import { allAspects } from '../../source/not-analyzed.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
 import type { DeployedNode, Deployment, DeploymentFault, DeploymentSources } from '../deployment.ts'
 import { toSchemaFiles } from '../embedded-cql/schemas-in-scripts.ts'
 import { separateIsolatedNodes } from '../isolated-nodes.ts'
-import { createNodeCounter, mapOrThrowAtNodeLimit } from '../node-limit.ts'
+import { createBuiltNodeCounter, createNodeCounter } from '../node-limit.ts'
 import { createSkippedDeployments, hasHiddenNodes, listNotAnalyzed, type SkippedInput } from '../skipped-input.ts'
 import type { ComposeFile } from './compose-files.ts'
 import { selectActiveServices } from './compose-profiles.ts'
@@ -31,17 +32,16 @@ interface ProjectResult extends ProjectNodeServices {
   readonly paths: readonly string[]
 }
 
-export function readComposeDeployments(sources: DeploymentSources): readonly Deployment[] {
+export function* readComposeDeployments(sources: DeploymentSources): Task<readonly Deployment[]> {
   const builds = listScriptedBuilds(sources)
-  const readCached = (project: ComposeProject) => {
+  const countNodes = createBuiltNodeCounter()
+  const results = yield* mapInSteps(findComposeProjects(sources), 'reading Compose files', project => {
     const key = `compose ${[...project.paths, ...project.envPaths].join(' ')}`
-    return cacheWithFileReads(sources, { key, inputs: builds }, files => readProject(files, project, builds))
-  }
-  const results = mapOrThrowAtNodeLimit(
-    findComposeProjects(sources),
-    readCached,
-    result => result.deployment?.nodes ?? [],
-  )
+    const result = cacheWithFileReads(sources, { key, inputs: builds }, files => readProject(files, project, builds))
+    countNodes(result.deployment?.nodes ?? [])
+    return result
+  })
+
   const usedPaths = new Set(results.flatMap(({ paths }) => paths))
   const unusedFiles = listComposeFiles(sources).filter(({ path }) => !usedPaths.has(path))
   return [

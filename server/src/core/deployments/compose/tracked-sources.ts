@@ -2,6 +2,7 @@
  * Caches the result of reading a project or image, and tracks the files that were read so that a change to any of them
  * invalidates the result.
  */
+import { areAnswersUnchanged, askSource, recordAnswers } from '../../cache/recorded-answers.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import type { DeploymentSources } from '../deployment.ts'
 
@@ -11,11 +12,8 @@ export interface ComposeWorkspaceFiles {
   readonly cache: DeploymentSources['cache']
 }
 
-/** What a computation read: files by path, and the joined paths below each folder. */
-interface Reads {
-  readonly files: Map<string, SourceFile | undefined>
-  readonly folders: Map<string, string>
-}
+const getFile = ({ byPath }: ComposeWorkspaceFiles, path: string): SourceFile | undefined => byPath.get(path)
+const listPathsIn = ({ listPaths }: ComposeWorkspaceFiles, folder: string): readonly string[] => listPaths(folder)
 
 export interface ComposeCacheKey {
   readonly key: string
@@ -29,35 +27,14 @@ export function cacheWithFileReads<T>(
   { key, inputs = [] }: ComposeCacheKey,
   read: (files: ComposeWorkspaceFiles) => T,
 ): T {
+  const { cache } = sources
+  const askSources = askSource(sources)
   const compute = () => {
-    const reads: Reads = { files: new Map(), folders: new Map() }
-    return { ...reads, value: read(trackReads(sources, reads)) }
+    const { ask, answers } = recordAnswers(askSources)
+    const byPath = { get: (path: string) => ask(getFile, path) }
+    return { answers, value: read({ cache, byPath, listPaths: folder => ask(listPathsIn, folder) }) }
   }
-  const isValid = ({ files, folders }: Reads) =>
-    [...files].every(([path, file]) => sources.byPath.get(path) === file) &&
-    [...folders].every(([folder, paths]) => sources.listPaths(folder).join('\n') === paths)
-  return sources.cache.getOrCompute(key, inputs, compute, isValid).value
-}
-
-function trackReads(
-  { byPath, listPaths, cache }: ComposeWorkspaceFiles,
-  { files, folders }: Reads,
-): ComposeWorkspaceFiles {
-  return {
-    cache,
-    byPath: {
-      get(path) {
-        const file = byPath.get(path)
-        files.set(path, file)
-        return file
-      },
-    },
-    listPaths(folder) {
-      const paths = listPaths(folder)
-      folders.set(folder, paths.join('\n'))
-      return paths
-    },
-  }
+  return cache.getOrCompute(key, inputs, compute, ({ answers }) => areAnswersUnchanged(answers, askSources)).value
 }
 
 /** Returns the files below a folder by their relative paths. */

@@ -3,6 +3,7 @@
  * with missing nodes and wrong values, so the deployments that depend on it are withheld as a whole.
  */
 
+import type { Task } from '../../control-flow/task.ts'
 import { LimitExceededError } from '../../source/limits.ts'
 import { allAspects, notAnalyzedAt } from '../../source/not-analyzed.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -12,6 +13,8 @@ import { findUnreadableAnsibleFiles } from './unreadable-ansible-files.ts'
 import { findUnreadableComposeFiles } from './unreadable-compose-files.ts'
 import type { UnreadableFileImpact } from './unreadable-file.ts'
 import { findUnreadableManifests } from './unreadable-manifests.ts'
+
+export type DeploymentReader = (sources: DeploymentSources) => Task<readonly Deployment[]>
 
 type Finder = (sources: DeploymentSources, deployments: readonly Deployment[]) => readonly UnreadableFileImpact[]
 
@@ -25,18 +28,18 @@ const finders: Partial<Record<Deployment['kind'], Finder>> = {
  * Runs a reader. If it has unreadable files, runs it again without them and the files that depend on them, and adds a
  * deployment without nodes for each. The first run only serves to tell which files belong together.
  */
-export function readIntactDeployments(
+export function* readIntactDeployments(
   kind: Deployment['kind'],
-  read: (sources: DeploymentSources) => readonly Deployment[],
+  read: DeploymentReader,
   sources: DeploymentSources,
-): readonly Deployment[] {
-  const provisional = read(sources)
+): Task<readonly Deployment[]> {
+  const provisional = yield* read(sources)
   const impacts = finders[kind]?.(sources, provisional) ?? []
   if (impacts.length === 0) return provisional
   for (const { problem } of impacts)
     if (problem.kind === 'over-limit') throw new LimitExceededError(problem.limit, problem.span)
 
-  const intact = read(
+  const intact = yield* read(
     omitFiles(
       sources,
       impacts.flatMap(({ withheld }) => withheld),

@@ -5,6 +5,7 @@ import type { SourceFile } from '../../../source/source-file.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
 import type { AnsibleVariableSet } from '../inventory/variables-file.ts'
 import { getVariableStore, type TaskScope, type TaskTarget } from '../plays/playbook-run.ts'
+import type { RepositoryFiles } from '../plays/repository.ts'
 import type { KnownRole } from './known-roles.ts'
 
 export interface KnownRoleVariables {
@@ -19,15 +20,13 @@ export function checkKnownRoleVariables(
   targets: readonly TaskTarget[],
 ): KnownRoleVariables {
   const { prefix, inertPattern, unsupported = [], hasOtherDefaults } = role.definition
-  const { all, templates } = scope.run.repository
+  const { ask } = scope.run.repository
   const gaps = new Map<string, SkippedInput>()
   if (hasOtherDefaults) {
     const reason = `The role \`${role.name}\` is not in the workspace, so only the main settings that it writes are checked.`
     gaps.set('', { span: role.span, reason })
   }
   const blockedHosts = new Set<string>()
-  // A variable that the project's own files read is probably not meant for the role.
-  const isOwnVariable = (name: string) => [...all, ...templates].some(file => listExpressionWords(file).has(name))
   for (const { host } of role.tasks.length === 0 ? [] : targets)
     for (const [name, value] of listVariableSets(host, scope).flatMap(({ values }) => [...values])) {
       if (!name.startsWith(prefix) || role.modeledNames.has(name)) continue
@@ -36,11 +35,15 @@ export function checkKnownRoleVariables(
       if (unsupported.includes(name) && !(value.kind === 'truth' && !value.value)) {
         blockedHosts.add(host)
         gaps.set(name, { span, reason: `${problem} The files of the hosts that set it are not analyzed.` })
-      } else if (!gaps.has(name) && !inertPattern?.test(name.slice(prefix.length)) && !isOwnVariable(name))
+      } else if (!gaps.has(name) && !inertPattern?.test(name.slice(prefix.length)) && !ask(isOwnVariable, name))
         gaps.set(name, { span, reason: `${problem} To analyze it, install the role into the \`roles\` folder.` })
     }
   return { gaps: [...gaps.values()], blockedHosts }
 }
+
+/** A variable that the project's own files read is probably not meant for the role. */
+const isOwnVariable = ({ all, templates }: RepositoryFiles, name: string): boolean =>
+  [...all, ...templates].some(file => listExpressionWords(file).has(name))
 
 function listVariableSets(
   host: string,

@@ -13,6 +13,7 @@ import { type AnsibleVariableSet, createUncertainValue, toVariableSet } from '..
 import { createJinjaString, jinjaUndefinedValue } from '../jinja/value.ts'
 import { evaluateJinjaVersionTest } from '../jinja/version-comparison.ts'
 import type { PlayState, TaskScope } from '../plays/playbook-run.ts'
+import { readFile } from '../plays/repository.ts'
 import type { RoleUse } from '../plays/roles.ts'
 import { type AnsibleTask, listYamlItems, parseAnsibleTaskFile, readYamlText } from '../plays/tasks.ts'
 import { cassandraRoles } from './cassandra-roles-table.ts'
@@ -62,7 +63,7 @@ interface Requirement {
 function findRequirement(name: string, { playbookFolder, run }: TaskScope): Requirement | undefined {
   return [playbookFolder, dirName(playbookFolder)]
     .flatMap(folder => ['requirements', 'roles/requirements'].map(path => joinPath(folder, path)))
-    .flatMap(path => run.repository.readFile(`${path}.yml`) ?? run.repository.readFile(`${path}.yaml`) ?? [])
+    .flatMap(path => readFile(`${path}.yml`, run.repository) ?? readFile(`${path}.yaml`, run.repository) ?? [])
     .flatMap(parseRequirements)
     .find(requirement => requirement.name === name)
 }

@@ -13,29 +13,10 @@ import { hasInventoryPath, isCalledInventory, mayBeInventory } from '../../../sy
 import type { DeploymentSources } from '../../deployment.ts'
 import { hasFileNamePart } from '../plays/name-flow.ts'
 import { parsePlaybook } from '../plays/playbooks.ts'
+import type { AnsibleFiles } from '../plays/repository.ts'
 import { mentionsNodeSoftware } from '../plays/target-file.ts'
 import { parseAnsibleConfig } from './ansible-config.ts'
 import { isInventoryFile } from './inventory-sources.ts'
-
-export interface AnsibleFiles {
-  /** All Ansible files. While these are unchanged, so is everything derived from them. */
-  readonly all: readonly SourceFile[]
-  /** Group and host variable files, keyed by parent folder, kind and name: `inventory/group_vars/all`. */
-  readonly variables: ReadonlyMap<string, readonly SourceFile[]>
-  readonly variableFiles: readonly SourceFile[]
-  /** The ansible.cfg files. */
-  readonly configs: readonly SourceFile[]
-  /** Inventory plugins and scripts, which list their hosts at run time. */
-  readonly dynamicInventories: readonly SourceFile[]
-  /** The files of each role, keyed by the role's folder. */
-  readonly roles: ReadonlyMap<string, readonly SourceFile[]>
-  /** Files that are in a `templates` folder or have a template extension. */
-  readonly templates: readonly SourceFile[]
-  /** Candidate inventory files. */
-  readonly inventories: readonly SourceFile[]
-  /** YAML files that may be playbooks. */
-  readonly playbooks: readonly SourceFile[]
-}
 
 const rolePathPattern = /^((?:.*\/)?roles\/[^/]+)\/(?:tasks|defaults|vars|templates|files|meta|handlers)\//
 const yamlFilePattern = /\.ya?ml$/

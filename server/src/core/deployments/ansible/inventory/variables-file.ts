@@ -3,7 +3,6 @@
  * `!unsafe`. Each variable is cached by its own text, so editing one variable preserves the identity of the others.
  */
 
-import type { GenerationalCache } from '../../../cache/generational-cache.ts'
 import { memoize } from '../../../cache/memoize.ts'
 import { createExcerptFactory, type ExcerptFactory } from '../../../source/excerpt.ts'
 import type { SourceFile } from '../../../source/source-file.ts'
@@ -25,7 +24,8 @@ import {
   jinjaNoneValue,
   jinjaUnknownValue,
 } from '../jinja/value.ts'
-import { followsVaultConvention, type VaultEvidence, vaultPrefix } from './vault-convention.ts'
+import type { FileReader, RepositoryFiles } from '../plays/repository.ts'
+import { followsVaultConvention, vaultPrefix } from './vault-convention.ts'
 
 export interface AnsibleVariableSet {
   readonly values: ReadonlyMap<string, JinjaValue>
@@ -72,12 +72,9 @@ export function toVariableSet(node: YamlNode | undefined): AnsibleVariableSet {
 
 export const isUtf16 = ({ encoding }: SourceFile): boolean => encoding?.startsWith('utf-16') === true
 
-export function readVariablesFile(
-  file: SourceFile,
-  repository: VaultEvidence & { readonly cache: GenerationalCache },
-): AnsibleVariableSet {
-  const { cache } = repository
-  const isConventionalVault = followsVaultConvention(file, repository)
+export function readVariablesFile(file: SourceFile, reader: FileReader): AnsibleVariableSet {
+  const { cache } = reader
+  const isConventionalVault = followsVaultConvention(file, reader)
   return cache.getOrCompute(`variables ${file.path}`, [file, isConventionalVault], () => {
     const start = createSpan(file, 0, 0)
     if (isConventionalVault) {
@@ -98,6 +95,13 @@ export function readVariablesFile(
     return { values: readVariableMapping(root, createExcerptFactory(file, cache)) }
   })
 }
+
+/** Reads the files of a group or host by their key in `AnsibleFiles.variables`. */
+export const readKeyedVariables = (key: string, reader: FileReader): readonly AnsibleVariableSet[] =>
+  reader.ask(listVariableFiles, key).map(file => readVariablesFile(file, reader))
+
+const listVariableFiles = ({ variables }: RepositoryFiles, key: string): readonly SourceFile[] =>
+  variables.get(key) ?? []
 
 const isNull = (node: YamlNode): boolean => node.kind === 'scalar' && /^(?:|~|null)$/.test(node.text.trim())
 

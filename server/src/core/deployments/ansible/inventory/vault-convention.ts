@@ -7,6 +7,7 @@ import { memoize } from '../../../cache/memoize.ts'
 import { unique } from '../../../collections/lists.ts'
 import { baseName, dirName, type SourceFile } from '../../../source/source-file.ts'
 import { detectFileEncryption } from '../../../syntax/encrypted-file.ts'
+import type { FileReader, RepositoryFiles } from '../plays/repository.ts'
 
 export const vaultPrefix = 'vault_'
 
@@ -35,21 +36,16 @@ export function listVaultUserFolders(files: readonly SourceFile[]): readonly str
   return unique(users.map(({ path }) => dirName(path))).sort()
 }
 
-export interface VaultEvidence {
-  /** The result of `listVaultUserFolders`. It stays the same object while its content does. */
-  readonly vaultUserFolders: readonly string[]
-  readonly paths: readonly string[]
-}
-
 const isNamedLikeVault = (path: string): boolean => /vault|secret/i.test(baseName(path))
 
+export const followsVaultConvention = ({ path, text }: SourceFile, { ask }: FileReader): boolean =>
+  detectFileEncryption(text) !== undefined && ask(isPlaceOfVault, path)
+
 /** A vault with any other name must be in the folder of a group or host whose plain files refer to it. */
-export function followsVaultConvention(
-  { path, text }: SourceFile,
-  { vaultUserFolders, paths }: VaultEvidence,
-): boolean {
-  if (vaultUserFolders.length === 0 || !detectFileEncryption(text)) return false
+function isPlaceOfVault({ vaultUserFolders, paths }: RepositoryFiles, path: string): boolean {
+  if (vaultUserFolders.length === 0) return false
   if (isNamedLikeVault(path)) return true
+
   const folder = dirName(path)
   const hasOtherVault = paths.some(other => dirName(other) === folder && isNamedLikeVault(other))
   return folder.includes('_vars/') && vaultUserFolders.includes(folder) && !hasOtherVault

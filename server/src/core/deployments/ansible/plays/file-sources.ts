@@ -1,5 +1,6 @@
 /** Finds and renders the content that a `template` or `copy` task writes. */
 
+import { unique } from '../../../collections/lists.ts'
 import { hasCustomDelimiters } from '../../../source/placeholder.ts'
 import { createRenderedFileBuilder, type RenderedFile } from '../../../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../../../source/source-file.ts'
@@ -12,7 +13,7 @@ import { isTrue } from './file-edits.ts'
 import { type FileLocation, spliceFile } from './host-file.ts'
 import { getSearchPath } from './playbook-run.ts'
 import { renderJinjaFile } from './rendered-template.ts'
-import { findFile } from './repository.ts'
+import { findFile, listPathsWithPrefix, readFile } from './repository.ts'
 import { isKnownPath, renderPath, type TaskIteration } from './task-iterations.ts'
 import type { AnsibleTask } from './tasks.ts'
 
@@ -61,11 +62,11 @@ function describeMissingSource(task: AnsibleTask, iteration: TaskIteration): str
 function findSourceFile(task: AnsibleTask, path: string, iteration: TaskIteration): SourceFile | undefined {
   const folders = getSearchPath(iteration.scope, task.module === 'template' ? 'templates' : 'files')
   if (isKnownPath(path)) return findFile(path, folders, iteration)
-  const candidates = iteration.paths.filter(
-    candidate => baseName(candidate) === baseName(path) && folders.some(folder => candidate.startsWith(`${folder}/`)),
-  )
+
+  const below = unique(folders.flatMap(folder => listPathsWithPrefix(`${folder}/`, iteration)))
+  const candidates = below.filter(candidate => baseName(candidate) === baseName(path)).sort()
   const selected = candidates.length < 2 ? candidates[0] : selectByVersion(candidates, iteration.context)
-  return selected === undefined ? undefined : iteration.readFile(selected)
+  return selected === undefined ? undefined : readFile(selected, iteration)
 }
 
 /** Chooses among templates with the same name in version folders, such as `4.1.x` and `5.0`. */

@@ -4,6 +4,7 @@
  */
 
 import { lazy } from '../../../cache/memoize.ts'
+import { type Answers, areAnswersUnchanged, recordAnswers } from '../../../cache/recorded-answers.ts'
 import { unique } from '../../../collections/lists.ts'
 import { inputLimits, throwIfOverLimit } from '../../../source/limits.ts'
 import { joinPath, type SourceFile } from '../../../source/source-file.ts'
@@ -23,12 +24,12 @@ import { assembleInventory, type Inventory } from '../inventory/inventory.ts'
 import type { InventoryEntry } from '../inventory/inventory-entries.ts'
 import type { InventorySource } from '../inventory/inventory-sources.ts'
 import { type AnsibleVariableStore, createAnsibleVariableStore } from '../inventory/variable-store.ts'
-import { type AnsibleVariableSet, readVariablesFile } from '../inventory/variables-file.ts'
+import { type AnsibleVariableSet, readKeyedVariables } from '../inventory/variables-file.ts'
 import { createJinjaBudget } from '../jinja/evaluation-context.ts'
 import type { JinjaValue } from '../jinja/value.ts'
 import type { AnsibleHostFile } from './host-file.ts'
 import type { Play, RoleReference } from './playbooks.ts'
-import type { AnsibleRepository, FileReader } from './repository.ts'
+import type { FileReader, RepositoryFiles, RunEnvironment } from './repository.ts'
 import type { AnsibleTask } from './tasks.ts'
 
 /** A task or a role at the top level of a play. The play itself stands for its handlers. */
@@ -39,7 +40,7 @@ export interface PlaybookRun {
   readonly uninstalledPaths?: readonly string[]
   /** Identifies the run in the cache. */
   readonly key: string
-  readonly repository: AnsibleRepository
+  readonly repository: RunEnvironment
   readonly source: InventorySource
   readonly config: AnsibleConfig
   /**
@@ -82,12 +83,25 @@ export interface PlaybookRun {
   stepCount: number
 }
 
-export function createPlaybookRun(
-  input: Pick<
-    PlaybookRun,
-    'key' | 'repository' | 'source' | 'config' | 'probe' | 'neededSteps' | 'entries' | 'inventory'
-  >,
-): PlaybookRun {
+export type RunInput = Pick<
+  PlaybookRun,
+  'key' | 'repository' | 'source' | 'config' | 'probe' | 'neededSteps' | 'entries' | 'inventory'
+>
+
+/**
+ * What is kept of a finished run. The rest of its state refers to the repository, through which a cached result would
+ * keep all earlier ones alive.
+ */
+export interface RunResult extends Readonly<Omit<PlaybookRun, 'repository' | 'stores' | 'facts'>> {
+  /** The folders of the playbooks whose variables were read. */
+  readonly playbookFolders: readonly string[]
+}
+
+export function toRunResult({ repository: _repository, facts: _facts, stores, ...result }: PlaybookRun): RunResult {
+  return { ...result, playbookFolders: [...stores.keys()] }
+}
+
+export function createPlaybookRun(input: RunInput): PlaybookRun {
   return {
     ...input,
     steps: [],
@@ -119,13 +133,15 @@ export function extendInventory(run: PlaybookRun, entries: readonly InventoryEnt
   run.stores.clear()
 }
 
-export function getVariableStore(run: PlaybookRun, playbookFolder: string): AnsibleVariableStore {
+export function getVariableStore(
+  run: Pick<PlaybookRun, 'source' | 'repository' | 'stores' | 'entries' | 'inventory'>,
+  playbookFolder: string,
+): AnsibleVariableStore {
   const { source, repository, stores } = run
   const cached = stores.get(playbookFolder)
   if (cached) return cached
   const folders = unique([...source.folders, playbookFolder]).map(
-    folder => (kind: string, name: string) =>
-      (repository.variables.get(`${folder}/${kind}/${name}`) ?? []).map(file => readVariablesFile(file, repository)),
+    folder => (kind: string, name: string) => readKeyedVariables(`${folder}/${kind}/${name}`, repository),
   )
   const key = `${source.path} with ${run.entries.length} entries for ${playbookFolder}`
   const store = createAnsibleVariableStore(key, run.inventory, folders, repository.cache)
@@ -221,7 +237,7 @@ export interface HostEvaluation extends FileReader {
 interface CacheEntry<T> {
   readonly value: T
   readonly reads: AnsibleVariableReads
-  readonly fileReads: ReadonlyMap<string, SourceFile | undefined>
+  readonly answers: Answers<RepositoryFiles>
   readonly stepCount: number
 }
 
@@ -250,41 +266,32 @@ export function prepareEvaluation<T>(
   const getSources = captureVariableSources(scope, target)
   const { taskCount, inventory } = run
   return lazy(() => {
-    const { cache, readFile, paths, vaultUserFolders } = run.repository
+    const { repository } = run
+    const { cache } = repository
     const sources = getSources()
     const steps = computeStepLimit(inventory.hosts.size)
 
     const createEntry = (outdated: CacheEntry<T> | undefined): CacheEntry<T> => {
       const reads: AnsibleVariableReads = { local: new Map(), crossHost: new Map() }
-      const fileReads = new Map<string, SourceFile | undefined>()
+      const { ask, answers } = recordAnswers(repository.ask)
       const budget = createJinjaBudget(steps)
       const variables = { ...sources, locals: new Map(), reads, budget }
-      const recordRead = (path: string) => fileReads.set(path, readFile(path)).get(path)
-      const value = compute({ scope, target, variables, paths, readFile: recordRead }, outdated?.value)
-      return { value, reads, fileReads, stepCount: steps - budget.steps }
+      const value = compute({ scope, target, variables, cache, ask }, outdated?.value)
+      return { value, reads, answers, stepCount: steps - budget.steps }
     }
 
-    const isValid = ({ reads, fileReads }: CacheEntry<T>) =>
-      areVariableReadsUnchanged(reads, sources) && [...fileReads].every(([path, file]) => readFile(path) === file)
+    const isValid = ({ reads, answers }: CacheEntry<T>) =>
+      areVariableReadsUnchanged(reads, sources) && areAnswersUnchanged(answers, repository.ask)
     const { uncertainty } = target
     const allInputs = [
-      ...[
-        paths,
-        vaultUserFolders,
-        steps,
-        run.config,
-        sources.host.span,
-        folder,
-        playbookFolder,
-        uncertainty?.isPlatformOnly,
-      ],
+      ...[steps, run.config, sources.host.span, folder, playbookFolder, uncertainty?.isPlatformOnly],
       ...[inputs, scope.roleFolders, scope.conditions, scope.unsupported, uncertainty?.gaps ?? []].flat(),
     ]
     const key = `${kind} task ${taskCount} for ${target.host} in ${run.key}`
     const entry = cache.getOrCompute(key, allInputs, createEntry, isValid)
 
     run.stepCount += entry.stepCount
-    throwIfOverLimit(inputLimits.ansibleWork, ++run.repository.work.evaluations, span)
+    throwIfOverLimit(inputLimits.ansibleWork, ++repository.work.evaluations, span)
     throwIfOverLimit(inputLimits.ansibleEvaluationSteps, run.stepCount, span)
     return entry.value
   })

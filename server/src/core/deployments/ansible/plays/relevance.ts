@@ -14,19 +14,18 @@
  * the playbook is never run on an inventory. Otherwise it runs up to the last step that may affect a node.
  */
 
-import { memoize } from '../../../cache/memoize.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, isInFolder } from '../../../source/source-file.ts'
 import { getSpanText, type Span } from '../../../source/span.ts'
-import { findNodeVariables, mayNameNodeFile } from './name-flow.ts'
+import { mayNameNodeFile } from './name-flow.ts'
 import type { TaskScope } from './playbook-run.ts'
-import type { AnsibleRepository } from './repository.ts'
+import type { RepositoryFiles } from './repository.ts'
 import { matchAnsibleTargetFile, otherServerPattern } from './target-file.ts'
 
-const surveyRepository = memoize(({ variableSources, paths }: AnsibleRepository) => ({
-  nodeVariables: findNodeVariables(variableSources),
-  nodeFiles: paths.filter(path => matchAnsibleTargetFile(baseName(stripTemplateSuffix(path)))),
-}))
+const getNodeVariables = ({ nodeVariables }: RepositoryFiles): ReadonlySet<string> => nodeVariables
+
+const listNodeFiles = ({ paths }: RepositoryFiles): readonly string[] =>
+  paths.filter(path => matchAnsibleTargetFile(baseName(stripTemplateSuffix(path))))
 
 /** A part of the name of each role, package and job that the tasks are searched for. */
 const nodeWordPattern = /cassandra|wireguard|nodetool|repair|(?<![a-z])(?:wg|cass)(?![a-z])/i
@@ -37,12 +36,14 @@ export function concernsNodes(span: Span, scope: TaskScope): boolean {
   const text = getSpanText(span)
   if (scope.nodeTasks === 'all' || nodeWordPattern.test(file.path) || nodeWordPattern.test(text)) return true
   if (otherServerPattern.test(file.path.split('/').slice(-3).join('/'))) return false
-  const { nodeVariables, nodeFiles } = surveyRepository(scope.run.repository)
-  if (mayNameNodeFile(span, nodeVariables)) return true
+
+  const { ask } = scope.run.repository
+  if (mayNameNodeFile(span, ask(getNodeVariables))) return true
   if (!/\bcopy\b|fileglob/.test(text)) return false
+
   // A source is looked for in the task's own roles and beside the playbook, unless its path leads elsewhere.
   const leadsElsewhere = /\.\.\/|roles\//.test(text)
-  return nodeFiles.some(
+  return ask(listNodeFiles).some(
     path =>
       (leadsElsewhere || !path.includes('roles/') || scope.roleFolders.some(role => isInFolder(path, role))) &&
       (!path.includes('templates/') || text.includes('templates')),

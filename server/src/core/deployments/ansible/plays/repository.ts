@@ -1,26 +1,63 @@
-/** Access to the files of an Ansible project, by path and by pattern. */
+/**
+ * Access to the files of an Ansible project, by path and by pattern.
+ *
+ * A playbook run has only a `FileReader`, so everything that it learns about the files is recorded, and it is repeated
+ * only if one of those answers changes.
+ */
 
 import type { GenerationalCache } from '../../../cache/generational-cache.ts'
+import type { Ask } from '../../../cache/recorded-answers.ts'
 import { countLeading } from '../../../collections/lists.ts'
 import { joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { matchesStarPattern } from '../../../strings/wildcards.ts'
-import type { AnsibleFiles } from '../inventory/ansible-files.ts'
-import type { VaultEvidence } from '../inventory/vault-convention.ts'
 
-export interface FileReader {
-  /** Returns a file of the workspace and records the read, because another file at that path changes the result. */
-  readonly readFile: (path: string) => SourceFile | undefined
-  /** The sorted paths of all Ansible files. The array stays the same object until a path is added or removed. */
-  readonly paths: readonly string[]
+export interface AnsibleFiles {
+  /** All Ansible files. While these are unchanged, so is everything derived from them. */
+  readonly all: readonly SourceFile[]
+  /** Group and host variable files, keyed by parent folder, kind and name: `inventory/group_vars/all`. */
+  readonly variables: ReadonlyMap<string, readonly SourceFile[]>
+  readonly variableFiles: readonly SourceFile[]
+  /** The ansible.cfg files. */
+  readonly configs: readonly SourceFile[]
+  /** Inventory plugins and scripts, which list their hosts at run time. */
+  readonly dynamicInventories: readonly SourceFile[]
+  /** The files of each role, keyed by the role's folder. */
+  readonly roles: ReadonlyMap<string, readonly SourceFile[]>
+  /** Files that are in a `templates` folder or have a template extension. */
+  readonly templates: readonly SourceFile[]
+  /** Candidate inventory files. */
+  readonly inventories: readonly SourceFile[]
+  /** YAML files that may be playbooks. */
+  readonly playbooks: readonly SourceFile[]
 }
 
-export interface AnsibleRepository extends AnsibleFiles, FileReader, VaultEvidence {
+/** What the questions of a run are about. */
+export interface RepositoryFiles extends AnsibleFiles {
+  /** All files of the workspace. */
+  readonly byPath: ReadonlyMap<string, SourceFile>
+  /** The sorted paths of all Ansible files. */
+  readonly paths: readonly string[]
+  /** The result of `listVaultUserFolders`. */
+  readonly vaultUserFolders: readonly string[]
+  /** The result of `findNodeVariables`. It stays the same object while its content does. */
+  readonly nodeVariables: ReadonlySet<string>
+}
+
+export interface FileReader {
   readonly cache: GenerationalCache
-  /** The files that may define a variable. */
-  readonly variableSources: readonly SourceFile[]
+  readonly ask: Ask<RepositoryFiles>
+}
+
+export interface RunEnvironment extends FileReader {
   /** Counts the work of all runs, to limit it. */
   readonly work: { evaluations: number }
 }
+
+export interface AnsibleRepository extends AnsibleFiles, RunEnvironment {}
+
+export const getFile = ({ byPath }: RepositoryFiles, path: string): SourceFile | undefined => byPath.get(path)
+
+export const readFile = (path: string, { ask }: FileReader): SourceFile | undefined => ask(getFile, path)
 
 /** Stands for the root of the workspace in variables such as `role_path`, whose real values are not known. */
 export const workspaceRoot = '/\0workspace'
@@ -31,15 +68,17 @@ function listCandidatePaths(name: string, folders: readonly string[]): readonly 
   return name.startsWith('/') ? [] : folders.map(folder => joinPath(folder, name))
 }
 
-export function findFile(name: string, folders: readonly string[], { readFile }: FileReader): SourceFile | undefined {
+export function findFile(name: string, folders: readonly string[], reader: FileReader): SourceFile | undefined {
   for (const path of listCandidatePaths(name, folders)) {
-    const file = readFile(path)
+    const file = readFile(path, reader)
     if (file) return file
   }
   return undefined
 }
 
-export function listPathsWithPrefix(prefix: string, { paths }: FileReader): readonly string[] {
+export const listPathsWithPrefix = (prefix: string, { ask }: FileReader): readonly string[] => ask(selectPaths, prefix)
+
+function selectPaths({ paths }: RepositoryFiles, prefix: string): readonly string[] {
   const findFirst = (bound: string): number => countLeading(paths, path => path < bound)
   return paths.slice(findFirst(prefix), findFirst(`${prefix}\uffff`))
 }
@@ -55,7 +94,7 @@ export function findMatchingFiles(
     const paths = listPathsWithPrefix(candidate.split('*', 1)[0]!, reader).filter(
       path => matchesStarPattern(candidate, path) && countComponents(path) === countComponents(candidate),
     )
-    if (paths.length > 0) return paths.flatMap(path => reader.readFile(path) ?? [])
+    if (paths.length > 0) return paths.flatMap(path => readFile(path, reader) ?? [])
   }
   return []
 }
@@ -64,7 +103,7 @@ export function findMatchingFiles(
 export function findFilesBelow(name: string, folders: readonly string[], reader: FileReader): readonly SourceFile[] {
   for (const folder of listCandidatePaths(name, folders)) {
     const paths = listPathsWithPrefix(`${folder}/`, reader)
-    if (paths.length > 0) return paths.flatMap(path => reader.readFile(path) ?? [])
+    if (paths.length > 0) return paths.flatMap(path => readFile(path, reader) ?? [])
   }
   return []
 }

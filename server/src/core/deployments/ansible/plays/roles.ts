@@ -7,7 +7,14 @@ import { parseAnsibleYaml } from '../../../syntax/yaml/tool-yaml.ts'
 import { findYamlEntry } from '../../../syntax/yaml/yaml-tree.ts'
 import { type AnsibleVariableSet, readVariablesFile } from '../inventory/variables-file.ts'
 import { type RoleReference, readRoleReferences } from './playbooks.ts'
-import { type AnsibleRepository, findFile, listPathsWithPrefix, workspaceRoot } from './repository.ts'
+import {
+  type FileReader,
+  findFile,
+  listPathsWithPrefix,
+  type RepositoryFiles,
+  readFile,
+  workspaceRoot,
+} from './repository.ts'
 
 export interface AnsibleRole {
   readonly folder: string
@@ -32,38 +39,33 @@ export interface RoleUse {
  * Finds the folder of a role by its name or path. If it is not on the search path, any role of the repository with that
  * name is used, because the environment may extend the search path.
  */
-export function findRoleFolder(
-  name: string,
-  searchPath: readonly string[],
-  repository: AnsibleRepository,
-): string | undefined {
+export function findRoleFolder(name: string, searchPath: readonly string[], reader: FileReader): string | undefined {
   if (name.startsWith(workspaceRoot)) return joinPath('', `.${name.slice(workspaceRoot.length)}`)
   for (const folder of searchPath)
     for (const main of ['tasks/main.yml', 'tasks/main.yaml', 'meta/main.yml', 'defaults/main.yml']) {
-      const file = findFile(`${name}/${main}`, [folder], repository)
+      const file = findFile(`${name}/${main}`, [folder], reader)
       if (file) return file.path.slice(0, Math.max(0, file.path.length - main.length - 1))
     }
   // A role from a collection has the form `namespace.collection.role`.
   const parts = baseName(name).split('.')
   const shortName = parts.length === 3 ? parts[2] : baseName(name)
-  const folders = [...repository.roles.keys()].filter(folder => baseName(folder) === shortName).sort()
-  return folders.find(folder => isInFolder(folder, searchPath[0] ?? '')) ?? folders[0] ?? findOwnRole(name, repository)
+  const folders = reader.ask(listRoleFolders, shortName)
+  return folders.find(folder => isInFolder(folder, searchPath[0] ?? '')) ?? folders[0] ?? findOwnRole(name, reader)
 }
+
+const listRoleFolders = ({ roles }: RepositoryFiles, name: string): readonly string[] =>
+  [...roles.keys()].filter(folder => baseName(folder) === name).sort()
 
 /** A repository that is itself a role does not show the name that it is installed under. */
-function findOwnRole(name: string, { roles }: AnsibleRepository): string | undefined {
-  return roles.has('') && /cassandra$/.test(name) ? '' : undefined
+function findOwnRole(name: string, { ask }: FileReader): string | undefined {
+  return /cassandra$/.test(name) && ask(listRoleFolders, '').includes('') ? '' : undefined
 }
 
-export function readAnsibleRole(
-  folder: string,
-  repository: AnsibleRepository,
-  entryPoints: RoleEntryPoints = {},
-): AnsibleRole {
-  const [meta] = findRoleFiles(joinPath(folder, 'meta/main'), repository)
+export function readAnsibleRole(folder: string, reader: FileReader, entryPoints: RoleEntryPoints = {}): AnsibleRole {
+  const [meta] = findRoleFiles(joinPath(folder, 'meta/main'), reader)
   const readVariableSets = (subfolder: 'defaults' | 'vars') =>
-    findRoleFiles(joinPath(folder, `${subfolder}/${entryPoints[subfolder] ?? 'main'}`), repository)
-      .map(file => deferVariables(() => readVariablesFile(file, repository)))
+    findRoleFiles(joinPath(folder, `${subfolder}/${entryPoints[subfolder] ?? 'main'}`), reader)
+      .map(file => deferVariables(() => readVariablesFile(file, reader)))
       .reverse()
   return {
     folder,
@@ -90,13 +92,12 @@ function deferVariables(read: () => AnsibleVariableSet): AnsibleVariableSet {
 }
 
 /** Returns the file at a path that may lack its extension, or else every file in the folder at that path. */
-export function findRoleFiles(path: string, repository: AnsibleRepository): readonly SourceFile[] {
-  const { readFile } = repository
+export function findRoleFiles(path: string, reader: FileReader): readonly SourceFile[] {
   for (const extension of ['.yml', '.yaml', '.json', '']) {
-    const file = readFile(path + extension)
+    const file = readFile(path + extension, reader)
     if (file) return [file]
   }
-  return listPathsWithPrefix(`${path}/`, repository).flatMap(candidate => readFile(candidate) ?? [])
+  return listPathsWithPrefix(`${path}/`, reader).flatMap(candidate => readFile(candidate, reader) ?? [])
 }
 
 const readDependencies = memoize((meta: SourceFile): readonly RoleReference[] => {

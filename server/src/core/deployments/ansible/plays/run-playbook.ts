@@ -1,5 +1,7 @@
 /** Runs the plays of a playbook, and the playbooks that it imports, on the hosts of an inventory. */
 
+import { areAnswersUnchanged, recordAnswers } from '../../../cache/recorded-answers.ts'
+import { inputLimits } from '../../../source/limits.ts'
 import { dirName, type SourceFile } from '../../../source/source-file.ts'
 import { matchHostPattern } from '../inventory/host-patterns.ts'
 import type { InventoryHost } from '../inventory/inventory.ts'
@@ -11,13 +13,17 @@ import { guessCassandraInventoryHosts } from './conventions.ts'
 import { descend } from './inclusions.ts'
 import type { PlayStep } from './playbook-run.ts'
 import {
+  createPlaybookRun,
   createPlayState,
   evaluateForHost,
   keepStepsSoFar,
   type PlaybookRun,
+  type RunInput,
+  type RunResult,
   startTask,
   type TaskScope,
   type TaskTarget,
+  toRunResult,
 } from './playbook-run.ts'
 import { type Play, type PlaybookImport, parsePlaybook } from './playbooks.ts'
 import { concernsNodes } from './relevance.ts'
@@ -45,8 +51,30 @@ export function createRootScope(run: PlaybookRun, playbookFolder: string): TaskS
   }
 }
 
-export function runPlaybook(playbook: SourceFile, run: PlaybookRun): void {
-  runPlays(playbook, createRootScope(run, dirName(playbook.path)))
+/** Runs a playbook, unless the files that it read or looked for last time are still the same. */
+export function runPlaybook(playbook: SourceFile, input: RunInput): RunResult {
+  const { key, repository, source, config, neededSteps = [] } = input
+  const { cache, work } = repository
+  const earlierWork = work.evaluations
+
+  const compute = () => {
+    const { ask, answers } = recordAnswers(repository.ask)
+    const run = createPlaybookRun({ ...input, repository: { cache, work, ask } })
+    runPlays(playbook, createRootScope(run, dirName(playbook.path)))
+    return { result: toRunResult(run), answers, evaluations: work.evaluations - earlierWork }
+  }
+
+  // A reused run counts toward the limit as a new one does, and fails at the same task.
+  const { result, evaluations } = cache.getOrCompute(
+    `run ${key}`,
+    [playbook, config, ...source.folders, ...source.files, ...neededSteps],
+    compute,
+    cached =>
+      earlierWork + cached.evaluations <= inputLimits.ansibleWork.max &&
+      areAnswersUnchanged(cached.answers, repository.ask),
+  )
+  work.evaluations = earlierWork + evaluations
+  return result
 }
 
 export function findImportedPlaybook({ name, span }: PlaybookImport, reader: FileReader): SourceFile | undefined {

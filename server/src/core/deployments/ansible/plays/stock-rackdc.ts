@@ -5,7 +5,7 @@ import { createBuiltInDefaultText, toRenderedFile } from '../../../source/mapped
 import type { SourceFile } from '../../../source/source-file.ts'
 import type { Span } from '../../../source/span.ts'
 import type { AnsibleHostFile, FileLocation } from './host-file.ts'
-import type { PlaybookRun } from './playbook-run.ts'
+import type { RunResult } from './playbook-run.ts'
 
 export const rackdcName = 'cassandra-rackdc.properties'
 
@@ -26,8 +26,8 @@ export const readsRackdc = memoize(({ text }: SourceFile) =>
 )
 
 /** Finds the task that installs Cassandra, unless anything in the project or missing from it may replace the file. */
-export function findUntouchedInstallation(runs: readonly PlaybookRun[]): Span | undefined {
+export function findUntouchedInstallation(runs: readonly RunResult[], files: readonly SourceFile[]): Span | undefined {
   const run = runs.find(({ installation }) => installation)
   const isIncomplete = runs.some(({ gaps, mayDefineVariables }) => gaps.length > 0 || mayDefineVariables)
-  return isIncomplete || run?.repository.all.some(mentionsRackdc) ? undefined : run?.installation
+  return !run || isIncomplete || files.some(mentionsRackdc) ? undefined : run.installation
 }

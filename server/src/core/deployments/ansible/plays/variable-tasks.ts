@@ -9,6 +9,7 @@ import {
   type AnsibleVariableSet,
   createUncertainValue,
   createUnreadableVariables,
+  readKeyedVariables,
   readVariablesFile,
   toJinjaStringOrTemplate,
 } from '../inventory/variables-file.ts'
@@ -24,7 +25,7 @@ import {
   type TaskScope,
   type TaskTarget,
 } from './playbook-run.ts'
-import { findFile, findFilesBelow, findMatchingFiles, toFilePattern } from './repository.ts'
+import { findFile, findFilesBelow, findMatchingFiles, type RepositoryFiles, toFilePattern } from './repository.ts'
 import {
   isKnownPath,
   iterateTask,
@@ -126,7 +127,7 @@ function loadVariableFolder({ args, span }: AnsibleTask, evaluation: HostEvaluat
     .sort((a, b) => Number(dirName(a.path) > dirName(b.path)) - Number(dirName(a.path) < dirName(b.path)))
   if (files.length === 0 || !files.every(isInVarsFolder))
     return [createUnreadableVariables(span, 'The folder that this task loads variables from was not read')]
-  return files.map(file => readVariablesFile(file, scope.run.repository))
+  return files.map(file => readVariablesFile(file, evaluation))
 }
 
 /** All files in such a folder are read. Elsewhere, only files that are named literally or mention Cassandra are. */
@@ -152,7 +153,7 @@ function loadFirstExisting(
 ): readonly AnsibleVariableSet[] {
   const { scope } = evaluation
   const folders = getSearchPath(scope, 'vars')
-  const read = (file: SourceFile) => readVariablesFile(file, scope.run.repository)
+  const read = (file: SourceFile) => readVariablesFile(file, evaluation)
   const unknownIndex = paths.findIndex(path => !isKnownPath(path))
   for (const path of unknownIndex < 0 ? paths : paths.slice(0, unknownIndex)) {
     const file = findFile(path, folders, evaluation)
@@ -198,7 +199,11 @@ export function runGroupBy(task: AnsibleTask, scope: TaskScope, targets: readonl
 function listUncertainGroupVariables(pattern: string, span: Span, { run }: TaskScope): readonly AnsibleVariableSet[] {
   const reason =
     'The group that this task adds a host to is only known at run time, so the variables of that group are unknown.'
-  return [...run.repository.variables]
-    .filter(([key]) => matchesStarPattern(`*/group_vars/${pattern}`, key) && !run.inventory.groups.has(baseName(key)))
-    .flatMap(([, files]) => files.map(file => toUncertain(readVariablesFile(file, run.repository), [{ span, reason }])))
+  return run.repository
+    .ask(listVariableKeys, `*/group_vars/${pattern}`)
+    .flatMap(key => (run.inventory.groups.has(baseName(key)) ? [] : readKeyedVariables(key, run.repository)))
+    .map(variables => toUncertain(variables, [{ span, reason }]))
 }
+
+const listVariableKeys = ({ variables }: RepositoryFiles, pattern: string): readonly string[] =>
+  [...variables.keys()].filter(key => matchesStarPattern(pattern, key))
