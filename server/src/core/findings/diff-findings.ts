@@ -48,8 +48,9 @@ export function subtractFindings(
   }
 
   // Among several findings about the same entity, those with an identical message are matched first.
-  const messages = new Set(known.map(({ rule, message }) => `${rule} ${message}`))
-  const hasSameMessage = ({ rule, message }: Finding) => messages.has(`${rule} ${message}`)
+  const getMessageKey = (finding: Finding): string => `${finding.rule} ${(finding.unstated ?? finding).message}`
+  const messages = new Set(known.map(getMessageKey))
+  const hasSameMessage = (finding: Finding) => messages.has(getMessageKey(finding))
   const ordered = [...parts.filter(hasSameMessage), ...parts.filter(finding => !hasSameMessage(finding))]
   return dropIdleCauses(keepParts(candidates.findings, ordered.filter(isMissing)))
 }

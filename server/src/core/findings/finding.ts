@@ -1,5 +1,6 @@
 /** The finding types that all front ends show. A finding is a violation combined with the metadata of its rule. */
 
+import { mergeFields } from '../cache/deferred-fields.ts'
 import type { PlanLink } from '../format/plan-link.ts'
 import type { Wording } from '../format/text.ts'
 import type { Entity } from '../model/entity.ts'
@@ -156,12 +157,9 @@ export interface FindingAtOccurrence extends Finding {
 
 /** Expands a finding into one entry per occurrence. */
 export function expandOccurrences(finding: Finding): readonly FindingAtOccurrence[] {
-  return finding.occurrences.map((occurrence, occurrenceIndex) => ({
-    ...finding,
-    ...occurrence,
-    parent: finding,
-    occurrenceIndex,
-  }))
+  return finding.occurrences.map((occurrence, occurrenceIndex) =>
+    mergeFields(finding, occurrence, { parent: finding, occurrenceIndex }),
+  )
 }
 
 /**

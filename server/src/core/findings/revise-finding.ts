@@ -1,5 +1,6 @@
 /** Changes a finished finding together with its occurrences and its parts. */
 
+import { deferFields, mergeFields } from '../cache/deferred-fields.ts'
 import { lazy } from '../cache/memoize.ts'
 import { composeMessage } from '../format/compose-message.ts'
 import { joinTexts, renderText, simplifyText, text, uncapitalizeText, type Wording } from '../format/text.ts'
@@ -9,9 +10,12 @@ import type { Finding, FindingOccurrence, RawFinding } from './finding.ts'
 type Revision = (occurrence: FindingOccurrence) => Partial<Finding>
 
 export function reviseFinding(finding: Finding, getChanges: Revision): Finding {
-  const [first, ...others] = finding.occurrences.map(occurrence => ({ ...occurrence, ...getChanges(occurrence) }))
+  const [first, ...others] = finding.occurrences.map(occurrence => mergeFields(occurrence, getChanges(occurrence)))
   const parts = finding.parts?.map(part => reviseFinding(part, getChanges))
-  return { ...finding, ...getChanges(finding), occurrences: [first!, ...others], ...(parts && { parts }) }
+  return mergeFields(finding, getChanges(finding), {
+    occurrences: [first!, ...others] as const,
+    ...(parts && { parts }),
+  })
 }
 
 export const mapFixes = (
@@ -26,10 +30,14 @@ export const mapFixes = (
 export const withOtherReading = ({ otherReading }: Pick<RawFinding, 'otherReading'>, help: Wording): Wording =>
   otherReading ? text`${otherReading}. Otherwise, ${uncapitalizeText(help)}` : help
 
-export function withHelp(
-  occurrence: Pick<RawFinding, 'headline' | 'detail'>,
-  help: Wording,
-): Pick<FindingOccurrence, 'help' | 'helpText' | 'briefHelp' | 'helpParts' | 'helpVersusFix' | 'message' | 'plan'> {
+const helpFields = ['help', 'helpText', 'briefHelp', 'helpParts', 'helpVersusFix', 'message', 'plan'] as const
+
+export type Help = Pick<FindingOccurrence, (typeof helpFields)[number]>
+
+/** Returns the fields of a help that is worded when it is first read. */
+export const deferHelp = (compute: () => Help): Help => deferFields(helpFields, compute)
+
+export function withHelp(occurrence: Pick<RawFinding, 'headline' | 'detail'>, help: Wording): Help {
   const helpText = simplifyText(help)
   return {
     help: renderText(helpText),

@@ -3,6 +3,7 @@
  * host is missing in the file of each peer. Formats for programs still list every finding and location.
  */
 
+import { deferFields, mergeFields } from '../cache/deferred-fields.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { renderText } from '../format/text.ts'
@@ -38,7 +39,10 @@ function showAtRoot(group: readonly Finding[]): Finding {
   const { span, wording } = lead.root!
   const further = wording ? [] : unique(others.map(({ headline }) => headline)).filter(text => text !== lead.headline)
   const links = [lead, ...others].flatMap(finding => findLocated(finding)?.related ?? [])
-  const helpText = wording ? sanitizeMessage(wording.help) : lead.helpText
+  const help = deferFields(['help', 'helpText', 'helpParts'], () => {
+    const helpText = wording ? sanitizeMessage(wording.help) : lead.helpText
+    return { help: renderText(helpText), helpText, helpParts: wording ? undefined : lead.helpParts }
+  })
 
   const items = lead.root!.items && group.flatMap(({ root }) => root!.items!).map(sanitizeMessage)
 
@@ -46,9 +50,6 @@ function showAtRoot(group: readonly Finding[]): Finding {
     ...(items && { root: { ...lead.root!, items } }),
     span: located?.span ?? resolveOrigin(span),
     headline: wording ? sanitizeMessage(wording.headline) : lead.headline,
-    help: renderText(helpText),
-    helpText,
-    helpParts: wording ? undefined : lead.helpParts,
     ...addDetail(lead, items?.join(' ') ?? (further.length > 0 && `Also: ${further.join('; ')}.`)),
     related: [...new Map(links.map(link => [`${getSpanKey(link.span)} ${link.message}`, link])).values()].slice(
       0,
@@ -59,10 +60,8 @@ function showAtRoot(group: readonly Finding[]): Finding {
   }
 
   const consequences = group.flatMap(finding => finding.consequences ?? [])
-  return {
-    ...lead,
-    ...place,
-    occurrences: [{ ...occurrence, ...place }],
+  return mergeFields(lead, place, help, {
+    occurrences: [mergeFields(occurrence, place, help)] as const,
     ...(consequences.length > 0 && { consequences }),
-  }
+  })
 }

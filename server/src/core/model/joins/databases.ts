@@ -1,5 +1,7 @@
 /** The databases that a workspace declares or mentions: Apache Cassandra, and the others that speak CQL. */
 
+import { memoize } from '../../cache/memoize.ts'
+import { addToGroup } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Deployment } from '../../deployments/deployment.ts'
 import { identifyOtherDatabase } from '../../deployments/image/image-name.ts'
@@ -57,11 +59,22 @@ export function listProgramsOfHost(
   databases: readonly DeclaredDatabase[],
 ): readonly string[] {
   if (/^cassandra(?:-fips)?\.[\w-]{1,30}\.amazonaws\.com/.test(host)) return ['Amazon Keyspaces']
+
+  const byName = indexByName(databases)
+  const indexes = [host.split('.', 1)[0]!, host].flatMap(name => byName.get(name) ?? [])
+  if (indexes.length === 0) return []
   return listNearestPrograms(
     path,
-    databases.filter(({ names }) => names.includes(host.split('.', 1)[0]!) || names.includes(host)),
+    indexes.sort((a, b) => a - b).map(index => databases[index]!),
   )
 }
+
+/** Every word of every script is looked up. */
+const indexByName = memoize((databases: readonly DeclaredDatabase[]): ReadonlyMap<string, readonly number[]> => {
+  const byName = new Map<string, number[]>()
+  for (const [index, { names }] of databases.entries()) for (const name of names) addToGroup(byName, name, index)
+  return byName
+})
 
 /** Tools that only work with one database. */
 const programsByTool: ReadonlyMap<string, string> = new Map([

@@ -2,7 +2,7 @@
 
 import type { RequestOperation } from '../../analysis/requests/consistency-level.ts'
 import { computeBlockFor } from '../../analysis/requests/consistency-level.ts'
-import { memoize } from '../../cache/memoize.ts'
+import { memoize, memoizeByKey } from '../../cache/memoize.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
 import { findLoginWorkload } from '../../model/keyspace/logins.ts'
@@ -47,18 +47,21 @@ export function listDependencies(
   const logins = scope !== 'views' && ('logins' in basis ? basis.logins : findLogins(basis.cluster))
   const roles =
     logins && (scope === 'all' || !logins.isAssumed)
-      ? listRoleLevels(request, logins.level).map(
-          (level): RoleRead => ({
-            ...logins,
-            kind: 'role',
-            operation: 'read',
-            level,
-            isSuperuser: level !== logins.level,
-          }),
-        )
+      ? listRoleLevels(request, logins.level).map(level => getRoleRead(logins, level))
       : []
   return views ? [...roles, views] : roles
 }
+
+/** Many requests share one object, and with it all that is memoized on it. */
+const getRoleRead = memoizeByKey(
+  (logins: Omit<LoginScenario, 'assuming'>, level: RoleRead['level']): RoleRead => ({
+    ...logins,
+    kind: 'role',
+    operation: 'read',
+    level,
+    isSuperuser: level !== logins.level,
+  }),
+)
 
 /** A read that compares several replicas repairs those that differ, and waits for that write. */
 function findViewUpdates(

@@ -5,6 +5,7 @@
  * No rule says that it finds such a mistake. That follows from the finding's line, and from what the model made of it.
  */
 
+import { mergeFields } from '../../cache/deferred-fields.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
@@ -13,7 +14,7 @@ import { isFault, listEntities } from '../../findings/faults.ts'
 import { type Finding, isErrorOrWarning, type RawFinding } from '../../findings/finding.ts'
 import { toSourceSpan } from '../../findings/map-to-source.ts'
 import { isAboutCopy } from '../../findings/replaced-findings.ts'
-import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
+import { deferHelp, mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
 import { sanitizeMessage } from '../../findings/sanitize-message.ts'
 import type { Client } from '../../model/client/client.ts'
 import { listShownKeyspaces } from '../../model/client/described-clients.ts'
@@ -32,10 +33,6 @@ const layoutPlans = ['add-node', 'add-datacenter', 'change-factor', 'change-stra
 /** Checks whether the help changes replicas, nodes or consistency levels. */
 const advisesOnDesign = ({ goal, plan, delayedPlan }: RawFinding): boolean =>
   goal !== undefined || layoutPlans.includes((plan ?? delayedPlan)?.procedure ?? '')
-
-/** Such a help counts the nodes and racks of a datacenter, and has no plan. */
-const advisesOnRacks = ({ entities, fixes }: Finding): boolean =>
-  entities.some(({ kind }) => kind === 'datacenter') && fixes().length === 0
 
 /** Marks the findings that misplace something, and withdraws the advice that was computed from that place. */
 export function waitForMisplacements(findings: readonly Finding[], names: EntityResolver): readonly Finding[] {
@@ -61,9 +58,28 @@ export function waitForMisplacements(findings: readonly Finding[], names: Entity
 }
 
 export function withholdAdvice(finding: Finding, all: readonly Misplacement[], names: EntityResolver): Finding {
-  const cluster = all.length > 0 && (advisesOnDesign(finding) || advisesOnRacks(finding)) && findCluster(finding, names)
+  const cluster = all.length > 0 && findCluster(finding, names)
   const mistake = cluster && findMisplacement(all, cluster, findKeyspaceName(finding))
-  return mistake ? withdrawAdvice(finding, mistake) : finding
+  if (!mistake) return finding
+
+  const help = sanitizeMessage(describeFirstStep(mistake))
+  if (advisesOnDesign(finding)) return withdrawAdvice(finding, mistake, help)
+  return finding.entities.some(({ kind }) => kind === 'datacenter') ? withdrawAdviceOnRacks(finding, help) : finding
+}
+
+/**
+ * A help about a datacenter that comes without a fix counts its nodes and racks. The fixes of a deployment take long,
+ * so they are looked at only when the help is read.
+ */
+function withdrawAdviceOnRacks(finding: Finding, help: string): Finding {
+  const hasFixes = (): boolean => finding.fixes().length > 0
+  return reviseFinding(finding, occurrence =>
+    mergeFields(
+      deferHelp(() => (hasFixes() ? occurrence : withHelp(occurrence, help))),
+      mapFixes(occurrence, fixes => (hasFixes() ? fixes : [])),
+      { listAdviceHarms: () => (hasFixes() && occurrence.listAdviceHarms?.()) || [] },
+    ),
+  )
 }
 
 const findCluster = (finding: RawFinding, names: EntityResolver): Cluster | undefined =>
@@ -72,8 +88,7 @@ const findCluster = (finding: RawFinding, names: EntityResolver): Cluster | unde
 const findKeyspaceName = (finding: RawFinding): string | undefined =>
   (finding.goal?.keyspace ?? listEntities(finding).find(entity => entity.kind === 'keyspace'))?.name
 
-function withdrawAdvice(finding: Finding, mistake: Misplacement): Finding {
-  const help = sanitizeMessage(describeFirstStep(mistake))
+function withdrawAdvice(finding: Finding, mistake: Misplacement, help: string): Finding {
   const waiting = reviseFinding(finding, occurrence => ({
     ...withHelp(occurrence, help),
     goal: undefined,

@@ -1,8 +1,13 @@
-/** Puts the harms of a finding's fixes into their titles and its help, and withdraws the fixes that certainly harm. */
+/**
+ * Puts the harms of a finding's fixes into their titles and its help, and withdraws the fixes that certainly harm.
+ *
+ * In a deployment, finding a harm renders the nodes again. So a help, like a fix, is worded only when it is read.
+ */
 
+import { mergeFields } from '../../cache/deferred-fields.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
-import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
+import { deferHelp, type Help, mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
 import { sanitizeMessage, sanitizeText } from '../../findings/sanitize-message.ts'
 import { adaptToSketch, findPlanLink, joinTextsWith, renderText, text, type Wording } from '../../format/text.ts'
 import { type FixHarm, isCertainHarm } from '../../rules/fix-harm.ts'
@@ -29,20 +34,16 @@ export function stateHarms(finding: Finding, mayOccur: (harm: FixHarm) => boolea
 
   return reviseFinding(finding, occurrence => {
     const unstated = occurrence.unstated ?? occurrence
-    const { help, helpText, message, plan } = unstated
     const reviseFix = (fix: Fix) =>
       isCertainHarm(fix.harms?.filter(applies)) ? [] : stateConditions(fix, fix.harms?.filter(isPossible) ?? [])
-    return {
-      unstated,
-      ...mapFixes(unstated, fixes => fixes.flatMap(reviseFix)),
-      ...(reviseHelp(unstated, unstated.listAdviceHarms?.().filter(isPossible) ?? []) ?? {
-        help,
-        helpText,
-        message,
-        plan,
-        briefHelp: undefined,
-      }),
-    }
+    const help = deferHelp(
+      () => reviseHelp(unstated, unstated.listAdviceHarms?.().filter(isPossible) ?? []) ?? unstated,
+    )
+    return mergeFields(
+      { unstated },
+      mapFixes(unstated, fixes => fixes.flatMap(reviseFix)),
+      help,
+    )
   })
 }
 
@@ -87,7 +88,7 @@ function stateConditions(fix: Fix, harms: readonly FixHarm[]): Fix {
 }
 
 /** Returns the help with what it can harm, or undefined if the help can stay as it is. */
-function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Partial<Finding> | undefined {
+function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Help | undefined {
   const certain = harms.filter(({ isCertain }) => isCertain)
   // A plan or a remedy is made for a running cluster, so the conditions of the edit do not apply to it.
   if (harms.length === 0 || finding.plan || (finding.goal && certain.length === 0)) return undefined
