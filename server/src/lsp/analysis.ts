@@ -3,7 +3,7 @@
  * parse keeps its last good text, and pasted output counts as a file.
  */
 
-import { runToCompletion } from '../core/control-flow/task.ts'
+import { runToCompletion, type Task } from '../core/control-flow/task.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import { detectFileKindByName, isCassandraYamlByContent } from '../core/syntax/file-kind.ts'
 import type { LastGoodAnalysis } from '../core/workspace/last-good-files.ts'
@@ -25,15 +25,25 @@ export function getAnalysis(session: LanguageServerSession): Analysis {
 
 /** Returns the analysis without the pasted output. */
 export function getLastGoodAnalysis(session: LanguageServerSession): LastGoodAnalysis {
+  return runToCompletion(buildLastGoodAnalysis(session))
+}
+
+export function buildLastGoodAnalysis(session: LanguageServerSession): Task<LastGoodAnalysis> {
   const { workspace, files } = session.main
   applyChanges(session)
-  return runToCompletion(workspace.keepLastGood(path => files.documents.has(path)))
+  return workspace.keepLastGood(path => files.documents.has(path))
 }
 
 /** Returns the snapshot of the workspace folders with their current texts, whether they parse or not. */
 export function getFilesSnapshot(session: LanguageServerSession): Snapshot {
   applyChanges(session)
   return session.main.workspace.snapshot()
+}
+
+/** Checks whether no file has changed since a snapshot of the files was taken. It builds no other. */
+export function isCurrent(session: LanguageServerSession, files: Snapshot): boolean {
+  applyChanges(session)
+  return session.main.workspace.isCurrent(files)
 }
 
 const listOpenYamlPaths = ({ files }: SyncedWorkspace): readonly string[] =>

@@ -20,7 +20,7 @@ const maxItemsWithOwnRange = 85
 
 export function toCompletionList(
   all: readonly editor.CompletionItem[],
-  { file, offset, parsed }: LspDocumentContext,
+  { file, offset, parsed, isAfterEdit = false }: LspDocumentContext,
   capabilities: ClientCapabilities | undefined,
 ): CompletionList {
   const support = capabilities?.textDocument?.completion
@@ -33,7 +33,10 @@ export function toCompletionList(
   // In CQL, the list depends on the typed word: it may be a new name, or complete in another case.
   const dependsOnWord = parsed.kind === 'cql' && all.length > 0
   const isIncomplete =
-    isLong || dependsOnWord || (!isOwnLanguage && all.some(({ kind }) => kind !== 'key' && kind !== 'snippet'))
+    isLong ||
+    dependsOnWord ||
+    isAfterEdit ||
+    (!isOwnLanguage && all.some(({ kind }) => kind !== 'key' && kind !== 'snippet'))
 
   const matching = candidates.filter(
     ({ label, replace }) =>

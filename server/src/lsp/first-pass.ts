@@ -62,11 +62,17 @@ const fileIndependentRequests: ReadonlySet<string> = new Set(['shutdown', explai
 /** The other requests about a document need neither the rules nor simulations, which would block the pass. */
 const slowDocumentRequestPattern = /^textDocument\/(?:codeAction|codeLens|diagnostic|rename)$/
 
+/** Returns the part of the analysis that a request needs, if any. */
+export function getNeededPart(method: string): KnownPart | undefined {
+  if (fileIndependentRequests.has(method)) return undefined
+  return method.startsWith('textDocument/') && !slowDocumentRequestPattern.test(method) ? 'model' : 'findings'
+}
+
 export function mustWaitForFirstPass(pass: FirstPass | undefined, method: string): boolean {
-  if (!pass || fileIndependentRequests.has(method)) return false
+  const needed = getNeededPart(method)
+  if (!pass || !needed) return false
   if (!hasEarlyResults(pass)) return true
-  if (pass.stage === 'reading') return method !== 'textDocument/hover'
-  return !method.startsWith('textDocument/') || slowDocumentRequestPattern.test(method)
+  return pass.stage === 'reading' ? method !== 'textDocument/hover' : needed === 'findings'
 }
 
 /** Publishes the early findings of the open documents. Never rejects. */

@@ -48,8 +48,8 @@ function registerCursorHandlers(
   const completions = createLspResolveCache<CompletionItem>()
 
   connection.onHover(params =>
-    withAnalysis('hover', params, null, context => {
-      const { snapshot, path, offset, known, listShownFindings, bindCommand } = context
+    withAnalysis('hover', { ...params, isImmediate: true }, null, context => {
+      const { snapshot, path, offset, known, isAfterEdit, listShownFindings, bindCommand } = context
       const isWhole = 'isWhole' in params
       const toUri =
         hasClientCommands() && !isWhole ? (command: EditorCommand) => toCommandUri(bindCommand(command)) : undefined
@@ -57,6 +57,7 @@ function registerCursorHandlers(
       const hover = getHover(snapshot, path, offset, {
         findings: listShownFindings(offset),
         known,
+        isAfterEdit,
         toUri,
         toFileUri: context.toUri,
         details,
@@ -67,12 +68,16 @@ function registerCursorHandlers(
   )
 
   connection.onCompletion(params => {
-    const list = withDocument('completion', params, { isIncomplete: false, items: [] }, context =>
-      toCompletionList(
-        getCompletions(context.snapshot, context.path, context.offset, params.context?.triggerCharacter),
-        context,
-        getCapabilities(),
-      ),
+    const list = withDocument(
+      'completion',
+      { ...params, isImmediate: true },
+      { isIncomplete: false, items: [] },
+      context =>
+        toCompletionList(
+          getCompletions(context.snapshot, context.path, context.offset, params.context?.triggerCharacter),
+          context,
+          getCapabilities(),
+        ),
     )
 
     const resolvable = getCapabilities()?.textDocument?.completion?.completionItem?.resolveSupport?.properties ?? []
@@ -82,7 +87,7 @@ function registerCursorHandlers(
   connection.onCompletionResolve(item => withFallback('completion', item, () => completions.resolve(item)))
 
   connection.onSignatureHelp(params =>
-    withDocument('signature help', params, null, ({ snapshot, path, offset }) => {
+    withDocument('signature help', { ...params, isImmediate: true }, null, ({ snapshot, path, offset }) => {
       const help = getSignatureHelp(snapshot, path, offset)
       return help ? toSupportedSignatureHelp(toSignatureHelp(help), getCapabilities()) : null
     }),

@@ -57,7 +57,7 @@ export function viewDocument(session: LanguageServerSession, uri: string): Langu
   const file = session.loose.get(canonicalizeUri(uri))
   if (!file) return session
   applyChanges(session)
-  const paste = file === findDefaultFile(session) ? session.paste : undefined
+  const paste = session.paste && file === findDefaultFile(session) ? session.paste : undefined
   return {
     ...session,
     main: file,

@@ -18,7 +18,7 @@ import {
 import type { Task } from '../core/control-flow/task.ts'
 import { type FileMove, getFileMoveEdits } from '../core/editor/rename/moved-files.ts'
 import { computeRename, prepareRename, type RenameResult } from '../core/editor/rename/rename.ts'
-import { getAnalysis, getFilesSnapshot } from './analysis.ts'
+import { getAnalysis, getFilesSnapshot, isCurrent } from './analysis.ts'
 import { viewDocument } from './loose-files.ts'
 import { findLspRequestContext } from './request-context.ts'
 import type { LspRequestRunner } from './request-runner.ts'
@@ -81,7 +81,7 @@ function* handleRename(
   if (!result.ok) throw createRequestFailedError(result.error)
   const renaming = result.value
   // If the user has typed in the meantime, the spans are outdated.
-  if (findLspRequestContext(session, textDocument.uri)?.snapshot !== snapshot)
+  if (!isCurrent(viewDocument(session, textDocument.uri), snapshot))
     throw new ResponseError(LSPErrorCodes.ContentModified, 'The files changed during the rename. Try again.')
 
   if (clientConfirms === true) return toAnnotatedEdit(renaming, toUri, false) ?? null

@@ -9,6 +9,7 @@ import { applyChanges, getAnalysis } from './analysis.ts'
 import { addChanges, listFindingsInRange, toDiagnostics } from './diagnostics.ts'
 import { getEarlyFindings, getKnownPart, getSnapshotOfFile } from './first-pass.ts'
 import { isRecord } from './from-lsp.ts'
+import { findOutdatedAnalysis } from './late-analysis.ts'
 import { viewDocument, viewWorkspace } from './loose-files.ts'
 import type { LanguageServerSession, LspRequestContext } from './session-state.ts'
 import { getStaleLineMap, hasErrorOnLine, shiftLspPositions, toShownDiagnostics } from './stale-files.ts'
@@ -33,6 +34,26 @@ export function findLspRequestContext(whole: LanguageServerSession, uri: string)
     file &&
     createContext(session, file.path, isReading(session) ? getSnapshotOfFile(file) : session.main.workspace.snapshot())
   )
+}
+
+/**
+ * Returns undefined unless the analysis is behind. The context then has an interim snapshot of the workspace, or a
+ * snapshot of the file alone, and is missing if the file is not analyzed.
+ */
+export function findInterimContext(
+  session: LanguageServerSession,
+  uri: string,
+  scope: 'workspace' | 'file',
+): { readonly context: LspRequestContext | undefined } | undefined {
+  const isLoose = session.loose.has(canonicalizeUri(uri))
+  const earlier = isLoose ? undefined : findOutdatedAnalysis(session)?.snapshot
+  if (!earlier) return undefined
+
+  const path = uriToPath(session.roots, uri) ?? ''
+  const interim = session.main.workspace.takeInterim(earlier, path)
+  const snapshot = interim && scope === 'file' ? getSnapshotOfFile(interim.parsed.get(path)!.file) : interim
+  const context = snapshot && createContext(session, path, snapshot)
+  return { context: context && { ...context, known: 'file', isAfterEdit: true, listShownFindings: () => [] } }
 }
 
 const findPath = ({ viewed, roots }: LanguageServerSession, uri: string): string | undefined =>

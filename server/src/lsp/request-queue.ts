@@ -3,6 +3,7 @@ import {
   type Connection,
   type ConnectionOptions,
   DidChangeTextDocumentNotification,
+  DidCloseTextDocumentNotification,
   LSPErrorCodes,
   Message,
   type NotificationMessage,
@@ -17,6 +18,9 @@ export interface RequestQueue {
   release(): void
 }
 
+/** A request is refused if it is about a result that an edit has outdated. */
+export type Admission = 'run' | 'wait' | 'refuse'
+
 interface WaitingRequest {
   readonly request: RequestMessage
   readonly dispatch: (request: RequestMessage) => unknown
@@ -25,10 +29,17 @@ interface WaitingRequest {
 /** A connection responds only through a handler, so a request is refused by dispatching it under this method. */
 const refusalMethod = '$/foretell/refuse'
 
-/** Creates a connection on which a request waits while `mustWait` is true for its method. */
+const toRefusal = (request: RequestMessage, code: number): RequestMessage => ({
+  ...request,
+  method: refusalMethod,
+  params: { code },
+})
+
+/** Creates a connection on which `admit` decides about each request. `pause` lets other messages in before `run`. */
 export function createRequestQueue(
   connect: (options: ConnectionOptions) => Connection,
-  mustWait: (method: string) => boolean,
+  admit: (request: RequestMessage) => Admission,
+  pause: (run: () => void) => void,
 ): RequestQueue {
   const waiting = new Set<WaitingRequest>()
   const connection = connect({
@@ -42,34 +53,44 @@ export function createRequestQueue(
     },
     messageStrategy: {
       handleMessage(message, dispatch) {
-        if (Message.isRequest(message) && mustWait(message.method))
-          return void waiting.add({ request: message, dispatch })
         if (Message.isNotification(message)) refuseObsoleteRequests(waiting, message)
-        return dispatch(message)
+        if (!Message.isRequest(message)) return dispatch(message)
+
+        const admission = admit(message)
+        if (admission === 'wait') return void waiting.add({ request: message, dispatch })
+        return dispatch(admission === 'run' ? message : toRefusal(message, LSPErrorCodes.ContentModified))
       },
     },
   })
 
   connection.onRequest(refusalMethod, ({ code }: { code: number }) => new ResponseError(code, 'cancelled'))
-  return {
-    connection,
-    release() {
-      for (const entry of waiting)
-        if (!mustWait(entry.request.method) && waiting.delete(entry)) entry.dispatch(entry.request)
-    },
+
+  // One at a time, so that a key does not wait for all of them.
+  function release(): void {
+    const next = [...waiting].find(({ request }) => admit(request) !== 'wait')
+    if (!next) return
+    waiting.delete(next)
+    next.dispatch(admit(next.request) === 'run' ? next.request : toRefusal(next.request, LSPErrorCodes.ContentModified))
+    if (waiting.size > 0) pause(release)
   }
+  return { connection, release }
 }
+
+/** Closing a document drops its unsaved text. */
+const editMethods: readonly string[] = [
+  DidChangeTextDocumentNotification.method,
+  DidCloseTextDocumentNotification.method,
+]
 
 /** After an edit, the positions in a waiting request would refer to another text. */
 function refuseObsoleteRequests(waiting: Set<WaitingRequest>, { method, params }: NotificationMessage): void {
   for (const entry of waiting) {
     const { request, dispatch } = entry
     const isCanceled = method === '$/cancelRequest' && isRecord(params) && params.id === request.id
-    const isEdited = method === DidChangeTextDocumentNotification.method && findUri(params) === findUri(request.params)
+    const isEdited = editMethods.includes(method) && findUri(params) === findUri(request.params)
     if (!isCanceled && !isEdited) continue
     waiting.delete(entry)
-    const code = isCanceled ? LSPErrorCodes.RequestCancelled : LSPErrorCodes.ContentModified
-    dispatch({ ...request, method: refusalMethod, params: { code } })
+    dispatch(toRefusal(request, isCanceled ? LSPErrorCodes.RequestCancelled : LSPErrorCodes.ContentModified))
   }
 }
 

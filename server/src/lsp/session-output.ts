@@ -6,6 +6,8 @@ export interface LspSessionOutput {
   publish(uri: string, diagnostics: readonly Diagnostic[]): void
   /** Called after every full pass, whether or not any diagnostics were published. */
   onRefreshed(analysis: Analysis): void
+  /** Called when a full pass has built the model, has ended or has failed. */
+  onPassAdvanced(): void
   /** Called when another revision is compared with, which code lenses show. */
   onBaseChanged(): void
   /** Called when a comparison has changed the diagnostics. */

@@ -31,8 +31,10 @@ export interface LspRequestContext {
   /** Makes a command refer to the workspace of this file. */
   readonly bindCommand: (command: EditorCommand) => EditorCommand
   readonly snapshot: Snapshot
-  /** Less than `findings` only during the first pass. */
+  /** Less than `findings` only during the first pass, or if `isAfterEdit`. */
   readonly known: KnownPart
+  /** Set if the analysis is behind, and the request did not wait for it. */
+  readonly isAfterEdit?: boolean
   readonly parsed: ParsedFile
   readonly file: SourceFile
   /** Set if `file` is the last good text of a document that does not parse now. */
@@ -148,8 +150,14 @@ export interface LanguageServerSession extends ClientSettingsByFolder {
   readonly shownLenses: Map<string, { readonly file: SourceFile; readonly lenses: readonly ListedLens[] }>
   /** The analysis whose diagnostics were published. Undefined once a file has changed. */
   published: Analysis | undefined
+  /** In a large workspace, the last analysis that was published, also after a change (see late-analysis.ts). */
+  largeAnalysis: Analysis | undefined
+  /** The files of the last full pass that has built its model. */
+  builtFiles: Snapshot | undefined
   /** The number of nodes in the last full pass. */
   nodeCount: number
+  /** False while the next full pass waits for its delay, or none is due. */
+  isPassRunning: boolean
   /** These cancel the pending full pass and the pending incremental check. */
   cancelPass: (() => void) | undefined
   cancelIncrementalCheck: (() => void) | undefined

@@ -15,13 +15,14 @@ import { listNamedPaths } from '../core/syntax/named-files.ts'
 import { listReferencedPaths } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
-import { applyChanges, getAnalysis, getLastGoodAnalysis } from './analysis.ts'
+import { applyChanges, buildLastGoodAnalysis, getAnalysis, getLastGoodAnalysis } from './analysis.ts'
 import { type ClientSettingsByFolder, defaultEditorSettings } from './client-settings.ts'
 import { computeDebounceDelay } from './debounce-delay.ts'
 import { addChanges, groupDiagnosticsByUri, listProblems, toDiagnostics } from './diagnostics.ts'
 import { createDiagnosticsPublisher } from './diagnostics-publisher.ts'
 import { beginFirstPass, endFirstPass, publishEarlyFindings, updateFirstPass } from './first-pass.ts'
 import type { LanguageServerHost } from './host.ts'
+import { isLargeWorkspace } from './late-analysis.ts'
 import { syncLooseFile, viewDocument } from './loose-files.ts'
 import {
   type DiskChange,
@@ -76,7 +77,10 @@ export function createLanguageServerSession(
     typing: undefined,
     shownLenses: new Map(),
     published: undefined,
+    largeAnalysis: undefined,
+    builtFiles: undefined,
     nodeCount: 0,
+    isPassRunning: false,
     cancelPass: undefined,
     cancelIncrementalCheck: undefined,
   }
@@ -229,6 +233,7 @@ export function stopLspSession(session: LanguageServerSession): void {
   session.cancelIncrementalCheck?.()
   session.typing?.cancelTimer()
   endFirstPass(session)
+  session.output.onPassAdvanced()
 }
 
 /** Publishes the diagnostics of the edited files from an incremental check, long before the next full pass. */
@@ -257,35 +262,47 @@ function runFullPass(session: LanguageServerSession): void {
   if (session.stopped || session.pendingReads > 0 || session.firstPass?.stage === 'starting') return
   // This pass replaces any pending one.
   session.cancelPass?.()
+  session.isPassRunning = true
+
   const task = inTimeSlices(checkAndPublish(session), session.host)
   const runNextStep = () => {
     session.cancelPass = undefined
     try {
-      if (!task.next().done) session.cancelPass = session.host.schedule(0, runNextStep)
+      if (!task.next().done) {
+        session.cancelPass = session.host.schedule(0, runNextStep)
+        return
+      }
     } catch (error) {
       session.output.onError('checking the workspace', error)
+      // The waiting requests then try for themselves.
+      session.largeAnalysis = undefined
       endFirstPass(session)
     }
+    session.isPassRunning = false
+    session.output.onPassAdvanced()
   }
   runNextStep()
 }
 
 function* checkAndPublish(session: LanguageServerSession): Task<void> {
-  if (session.firstPass?.stage === 'reading') {
-    updateFirstPass(session, { progress: 'finding the nodes' })
-    applyChanges(session)
-    yield* session.main.workspace.build()
-    // A read that has started meanwhile is followed by another pass.
-    if (session.pendingReads > 0) return
-  }
+  if (session.firstPass?.stage === 'reading') updateFirstPass(session, { progress: 'finding the nodes' })
+  yield* buildLastGoodAnalysis(session)
+  // A read that has started meanwhile is followed by another pass.
+  if (session.pendingReads > 0) return
+
   const analysis = getAnalysis(session)
   if (loadReferencedFiles(session, getLastGoodAnalysis(session).snapshot)) return
+
+  session.builtFiles = analysis.files
+  session.output.onPassAdvanced()
   const { length } = analysis.snapshot.nodes
   updateFirstPass(session, {
     stage: 'checking',
     progress: `checking ${length > 0 ? pluralize(length, 'node') : 'files'}`,
   })
   yield* checkAnalysis(session, analysis)
+
+  yield 'publishing the diagnostics'
   publishAll(session, analysis)
   endFirstPass(session)
 }
@@ -326,6 +343,7 @@ function publishAll(session: LanguageServerSession, analysis: Analysis): void {
   session.nodeCount = snapshot.nodes.length
   session.showsOnlyFiles = snapshot === files
   session.published = analysis
+  session.largeAnalysis = isLargeWorkspace(snapshot) ? analysis : undefined
   publisher.update(collectDiagnostics(session, analysis))
   for (const rule of snapshot.failedRules) output.onError(`the ${rule}`, undefined)
   output.onRefreshed(analysis)
@@ -352,13 +370,22 @@ function loadReferencedFiles(session: LanguageServerSession, snapshot: Snapshot)
 }
 
 /** Debounces the full pass. */
-function scheduleFullPass(session: LanguageServerSession): void {
+function scheduleFullPass(
+  session: LanguageServerSession,
+  delay = computeDebounceDelay(session.options.debounce, session.nodeCount),
+): void {
   session.published = undefined
+  session.isPassRunning = false
   session.cancelPass?.()
-  session.cancelPass = session.host.schedule(computeDebounceDelay(session.options.debounce, session.nodeCount), () => {
+  session.cancelPass = session.host.schedule(delay, () => {
     session.cancelPass = undefined
     runFullPass(session)
   })
+}
+
+/** Starts the full pass without its delay, because a request waits for it. */
+export function hurryFullPass(session: LanguageServerSession): void {
+  if (!session.isPassRunning) scheduleFullPass(session, 0)
 }
 
 async function trackRead(session: LanguageServerSession, work: () => Promise<void>): Promise<void> {

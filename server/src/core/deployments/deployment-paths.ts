@@ -1,7 +1,8 @@
 /** Lists the workspace files that a deployment is built from. */
 import { memoize } from '../cache/memoize.ts'
 import { listOriginFiles } from '../source/rendered-file.ts'
-import type { Deployment } from './deployment.ts'
+import type { SourceFile } from '../source/source-file.ts'
+import type { DeployedNode, Deployment } from './deployment.ts'
 import type { UnreadableDeploymentFile } from './unreadable/unreadable-file.ts'
 
 /**
@@ -22,6 +23,12 @@ export const listDeploymentPaths = memoize((deployment: Deployment): readonly st
     ...rendered.flatMap(file => (file ? listOriginFiles(file).map(({ path }) => path) : [])),
   ]
 })
+
+/** Lists the files that a node starts with. */
+export const listDeployedFiles = (node: DeployedNode): readonly SourceFile[] =>
+  [node.cassandraYaml, node.rackdc, node.topology, node.environmentScript, node.jvmOptions, node.wireguard]
+    .flat()
+    .filter(file => file !== undefined)
 
 /** Checks whether a deployment declares a Cassandra node or a host of a mesh. */
 export const hasHosts = ({ nodes, meshHosts = [] }: Pick<Deployment, 'nodes' | 'meshHosts'>): boolean =>

@@ -25,7 +25,7 @@ import { getCassandraYamlHover, getSettingDescriptionHover } from './cassandra-y
 import { getInitialTokenHover } from './cassandra-yaml/token-hover.ts'
 import { getClientLevelHover } from './clients/hover.ts'
 import { getCodeStatementHover } from './clients/statement-hover.ts'
-import { getCqlHover } from './cql/hover.ts'
+import { getCqlHover, getLevelHover } from './cql/hover.ts'
 import { getCqlNameHover } from './cql/schema-hover.ts'
 import { getNodeDeclarationHover } from './deployments/node-declarations.ts'
 import { getDeploymentVariableHover, getImageVariableHover } from './deployments/variable-hover.ts'
@@ -52,6 +52,8 @@ export type KnownPart = 'file' | 'model' | 'findings'
 export interface HoverOptions {
   /** The default is `findings`. */
   readonly known?: KnownPart
+  /** Only the file is known because it was just edited, and not because the others are still being read. */
+  readonly isAfterEdit?: boolean | undefined
   /** The findings at the offset. */
   readonly findings?: readonly Finding[]
   /** Without it, the editor cannot run commands, and the hover has no links. */
@@ -70,9 +72,9 @@ export function getHover(
   snapshot: Snapshot,
   path: string,
   offset: number,
-  { findings = [], known = 'findings', toUri, toFileUri, details, isWhole }: HoverOptions = {},
+  { findings = [], known = 'findings', isAfterEdit, toUri, toFileUri, details, isWhole }: HoverOptions = {},
 ): Hover | undefined {
-  const hover = (known === 'file' ? findEarlyHover : findHover)(snapshot, path, offset)
+  const hover = (known === 'file' ? findEarlyHover : findHover)(snapshot, path, offset, isAfterEdit)
   const span = hover?.span ?? findings[0]?.span
   if (!span) return undefined
 
@@ -145,15 +147,22 @@ function shortenHover(
 }
 
 /** Returns only documentation, because any value or verdict may depend on a file that has not been read. */
-function findEarlyHover(snapshot: Snapshot, path: string, offset: number): LayeredHover | undefined {
+function findEarlyHover(
+  snapshot: Snapshot,
+  path: string,
+  offset: number,
+  isAfterEdit = false,
+): LayeredHover | undefined {
   const parsed = snapshot.parsed.get(path)
-  const docs = parsed && findDocumentation(parsed, offset)
+  const docs = parsed && findDocumentation(snapshot, parsed, offset)
   const span = docs?.span ?? findHover(snapshot, path, offset)?.span
-  const notice = '_Foretell is still reading the workspace._'
+  const notice = isAfterEdit
+    ? '_The quorum math and the values of your nodes are still being computed._'
+    : '_Foretell is still reading the workspace._'
   return span && { span, markdown: docs?.markdown ?? '', background: notice }
 }
 
-function findDocumentation(parsed: ParsedFile, offset: number): Hover | undefined {
+function findDocumentation(snapshot: Snapshot, parsed: ParsedFile, offset: number): Hover | undefined {
   switch (parsed.kind) {
     case 'cassandra-yaml':
       return getSettingDescriptionHover(parsed, offset)
@@ -164,8 +173,15 @@ function findDocumentation(parsed: ParsedFile, offset: number): Hover | undefine
     case 'rackdc':
     case 'topology':
       return getSnitchPropertyHover(parsed, offset)
+    case 'jvm-options':
+    case 'cassandra-env':
+      return getJavaOptionHover(snapshot, parsed, offset)
+    case 'network-config':
+      return getNetdevHover(parsed.file, offset)
+    case 'cql':
+      return getLevelHover({ keyspaces: [] }, parsed, offset)
     default:
-      return undefined
+      return getImageVariableHover(parsed.file, offset)
   }
 }
 

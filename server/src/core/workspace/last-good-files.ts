@@ -5,7 +5,7 @@
 
 import { memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
-import type { Task } from '../control-flow/task.ts'
+import { shareTask, type Task } from '../control-flow/task.ts'
 import { listSyntaxErrors } from '../deployments/deployment-paths.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
@@ -53,11 +53,14 @@ export function createLastGoodTracker() {
   let previous: LastGoodAnalysis | undefined
   /** The paths that have changed since `previous`. Undefined if the options have. */
   let changedPaths: Set<string> | undefined
+  /** The snapshot with the last good texts that is being built. */
+  let pending: { readonly key: string; readonly build: () => Task<Snapshot> } | undefined
   let changeCount = 0
 
   return {
     recordChange(paths: readonly string[], hasOptions: boolean): void {
       changeCount++
+      pending = undefined
       if (hasOptions) changedPaths = undefined
       for (const path of paths) changedPaths?.add(path)
     },
@@ -73,7 +76,10 @@ export function createLastGoodTracker() {
         staleFiles.size === previous?.staleFiles.size &&
         [...changedPaths, ...previous.staleFiles.keys()].every(path => staleFiles.has(path))
       const known = staleFiles.size === 0 ? current : isSame && previous?.snapshot
-      const snapshot = known || (yield* current.withTextsInSteps(texts, true))
+
+      const key = [...texts.keys()].join('\n')
+      if (pending?.key !== key) pending = { key, build: shareTask(() => current.withTextsInSteps(texts, true)) }
+      const snapshot = known || (yield* pending.build())
       if (changeCount !== initialCount || previous !== initial) return undefined
 
       previous = { snapshot, staleFiles }

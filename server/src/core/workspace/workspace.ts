@@ -36,6 +36,7 @@ import { ignoreForeignJvmOptions, toUnrecognized } from './foreign-jvm-options.t
 import { createForks, type TakeFork } from './hypothetical-files.ts'
 import { applyImageScripts } from './image-files.ts'
 import { checkIncrementally, type FullCheckResult } from './incremental-check.ts'
+import { createInterimSnapshot } from './interim-snapshot.ts'
 import { createLastGoodTracker, type LastGoodAnalysis } from './last-good-files.ts'
 import { findLinkedDuplicates } from './linked-duplicates.ts'
 import { recognizeNamedYaml } from './named-yaml.ts'
@@ -62,6 +63,10 @@ export interface Workspace {
   build(): Task<Snapshot>
   /** Like `build`, but an open file that no longer parses keeps the text that it had in the previous call. */
   keepLastGood(isOpen: (path: string) => boolean): Task<LastGoodAnalysis>
+  /** Checks whether nothing has been applied since a snapshot was taken. */
+  isCurrent(snapshot: Snapshot): boolean
+  /** Returns an earlier snapshot with the current text of a file, unless the file is excluded (interim-snapshot.ts). */
+  takeInterim(earlier: Snapshot, path: string): Snapshot | undefined
   /** Returns the current snapshot after computing all its findings as a task. */
   check(): Task<Snapshot>
   /**
@@ -154,6 +159,12 @@ function createWithParser(
         const analysis = yield* lastGoodTracker.update(yield* build(), isOpen)
         if (analysis) return analysis
       }
+    },
+    isCurrent: snapshot => snapshot === current,
+    takeInterim(earlier, path) {
+      const file = files.get(path) ?? (earlier.parsed.has(path) ? irrelevantFiles.get(path) : undefined)
+      const isIncluded = file && dropExcludedFiles([parse(file)], earlier.configs, options).length > 0
+      return isIncluded ? createInterimSnapshot(earlier, file, parse) : undefined
     },
     *check() {
       const target = yield* build()

@@ -13,7 +13,7 @@ import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import type { DeployedMeshHost, DeployedNode, Deployment, DeploymentSources } from '../deployment.ts'
-import { hasHosts } from '../deployment-paths.ts'
+import { hasHosts, listDeployedFiles } from '../deployment-paths.ts'
 import { createBuiltNodeCounter } from '../node-limit.ts'
 import { createSkippedDeployments, listNotAnalyzed, type SkippedInput } from '../skipped-input.ts'
 import { buildAnsibleHostNode } from './host-nodes.ts'
@@ -323,16 +323,9 @@ function listUsedPaths(
 }
 
 /** Lists the templates that a node's files are rendered from. For an unknown file, that is the file of its task. */
-function listTemplates({
-  cassandraYaml,
-  rackdc,
-  topology,
-  environmentScript,
-  jvmOptions = [],
-  wireguard = [],
-}: DeployedNode) {
-  return [cassandraYaml, rackdc, topology, environmentScript, ...jvmOptions, ...wireguard].flatMap(file => {
-    const origin = file && isRendered(file) ? file.segments[0]?.origins[0] : undefined
+function listTemplates(node: DeployedNode): readonly SourceFile[] {
+  return listDeployedFiles(node).flatMap(file => {
+    const origin = isRendered(file) ? file.segments[0]?.origins[0] : undefined
     return origin ? resolveOrigin(origin).file : []
   })
 }

@@ -8,9 +8,10 @@ import { formatDatacenterSize, getDatacenterSize } from '../../model/cluster/clu
 import { listBrokenClusterTunnels } from '../../reports/broken-tunnels.ts'
 import { formatMajority } from '../../reports/keyspace/explain-quorum.ts'
 import { renderLevelNeeds } from '../../reports/keyspace/level-tables.ts'
+import type { Span } from '../../source/span.ts'
 import type { CqlMapEntry, ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
-import type { LayeredHover } from '../editor-types.ts'
+import type { Hover, LayeredHover } from '../editor-types.ts'
 import { findCqlStatementAtOffset, findKeyspaceAtOffset } from './cursor-context.ts'
 import { getQueryHover } from './query-hover.ts'
 
@@ -45,17 +46,26 @@ export function renderConsistencyLevelHover(
   return [`**${level}**`, levelDescriptions[level], lines.join('\n')].filter(Boolean).join('\n\n')
 }
 
-export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: number): LayeredHover | undefined {
-  const statement = findCqlStatementAtOffset(parsed, offset) ?? findCqlStatementAtOffset(parsed, offset - 1)
-  const touchesOffset = ({ start, end }: { readonly start: number; readonly end: number }) =>
-    start <= offset && offset <= end
+const findStatement = (parsed: ParsedCql, offset: number) =>
+  findCqlStatementAtOffset(parsed, offset) ?? findCqlStatementAtOffset(parsed, offset - 1)
 
-  // A command of cqlsh, such as `CONSISTENCY QUORUM`, has a hover only on its level.
-  if (statement?.kind === 'cqlsh' && touchesOffset(statement.span)) {
-    const { level } = statement
-    if (!level || !touchesOffset(level.span) || !isConsistencyLevel(level.value)) return undefined
-    return { span: level.span, markdown: renderConsistencyLevelHover(snapshot, level.value) }
-  }
+const touches = ({ start, end }: Span, offset: number): boolean => start <= offset && offset <= end
+
+/** A command of cqlsh, such as `CONSISTENCY QUORUM`, has a hover only on its level. */
+export function getLevelHover(
+  snapshot: Pick<Snapshot, 'keyspaces'>,
+  parsed: ParsedCql,
+  offset: number,
+): Hover | undefined {
+  const statement = findStatement(parsed, offset)
+  const level = statement?.kind === 'cqlsh' ? statement.level : undefined
+  if (!level || !touches(level.span, offset) || !isConsistencyLevel(level.value)) return undefined
+  return { span: level.span, markdown: renderConsistencyLevelHover(snapshot, level.value) }
+}
+
+export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: number): LayeredHover | undefined {
+  const statement = findStatement(parsed, offset)
+  if (statement?.kind === 'cqlsh' && touches(statement.span, offset)) return getLevelHover(snapshot, parsed, offset)
 
   const queryHover = getQueryHover(snapshot, parsed, offset)
   if (queryHover) return queryHover
@@ -65,7 +75,7 @@ export function getCqlHover(snapshot: Snapshot, parsed: ParsedCql, offset: numbe
   const entries = statement.properties.flatMap(({ name, value }) =>
     name.value === 'replication' && value?.kind === 'map' ? value.entries : [],
   )
-  const entry = entries.find(({ value }) => value && touchesOffset(value.span))
+  const entry = entries.find(({ value }) => value && touches(value.span, offset))
   const markdown = entry && renderReplicationFactorHover(snapshot, parsed, entry)
   return markdown === undefined ? undefined : { span: entry!.value!.span, markdown, explainsQuorum: true }
 }

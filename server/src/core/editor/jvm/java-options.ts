@@ -88,7 +88,7 @@ function describeFlag({ type, min, max, lock }: JavaFlag): string {
  */
 function listJavaVersions(snapshot: Snapshot, parsed: JavaFile): readonly number[] {
   const java = parsed.kind === 'jvm-options' ? parsed.java : undefined
-  const node = snapshot.nodes.find(({ files }) => files.includes(parsed.file))
+  const node = snapshot.nodes.find(({ files }) => files.some(({ path }) => path === parsed.file.path))
   const { series } = snapshot.getFallbackVersion(parsed.file.path)
   const defaultVersions = java === undefined ? (findJavaSupport(series)?.defaultVersions ?? [8]) : [java]
   const javaVersions = node ? listJavaVersionsForFlag(node, { java }) : defaultVersions

@@ -5,7 +5,7 @@
 
 import { wireguardKeyDocs } from '../../catalog/wireguard-keys-prose.ts'
 import { formatIpAddress, getAddressWidth } from '../../ip/ip-network.ts'
-import type { Mesh, MeshInterface, MeshPeer } from '../../model/mesh/mesh.ts'
+import type { Mesh, MeshInterface } from '../../model/mesh/mesh.ts'
 import {
   findLikelyEndpoint,
   findLikelyPublicKey,
@@ -18,6 +18,7 @@ import { formatPublicKey } from '../../model/mesh/wireguard-keys.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
 import { createSpan } from '../../source/span.ts'
+import type { WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import type { CompletionItem } from '../editor-types.ts'
 import { findWireGuardCursorContext, type WireGuardCursorContext } from './cursor-context.ts'
@@ -25,10 +26,17 @@ import { findWireGuardCursorContext, type WireGuardCursorContext } from './curso
 /** More hosts would make the list too long to read. */
 const maxSuggestedHosts = 500
 
+/** In an interim snapshot, the mesh has an earlier text of the file, so no place is taken from it. */
+interface CompletionContext extends Pick<WireGuardCursorContext, 'parsed' | 'mesh' | 'iface'> {
+  /** The [Peer] section at the cursor. */
+  readonly section: WireGuardPeer | undefined
+}
+
 export function getWireGuardCompletions(snapshot: Snapshot, path: string, offset: number): readonly CompletionItem[] {
-  const baseContext = findWireGuardCursorContext(snapshot, path, offset)
-  if (!baseContext) return []
-  const context = { ...baseContext, peer: baseContext.peer ?? findPrecedingPeer(baseContext, offset) }
+  const found = findWireGuardCursorContext(snapshot, path, offset)
+  if (!found) return []
+  const context: CompletionContext = { ...found, section: findPeerSection(found, offset) }
+
   const { file } = context.parsed
   const lineStart = file.text.lastIndexOf('\n', offset - 1) + 1
   const before = file.text.slice(lineStart, offset)
@@ -52,23 +60,23 @@ export function getWireGuardCompletions(snapshot: Snapshot, path: string, offset
 }
 
 /**
- * Finds the [Peer] section that a line without a value continues. The parser does not count such a line as part of the
- * section yet.
+ * Finds the [Peer] section that contains an offset, or that a line without a value continues. The parser does not count
+ * such a line as part of the section yet.
  */
-function findPrecedingPeer({ parsed: { file }, iface }: WireGuardCursorContext, offset: number): MeshPeer | undefined {
-  const last = iface?.peers.findLast(({ section }) => section.block.end <= offset)
-  return last && file.text.slice(last.section.block.end, offset).includes('[') ? undefined : last
+function findPeerSection({ parsed, iface }: WireGuardCursorContext, offset: number): WireGuardPeer | undefined {
+  const last = iface && parsed.peers.findLast(({ block }) => block.start <= offset)
+  return last && parsed.file.text.slice(last.block.end, offset).includes('[') ? undefined : last
 }
 
 /** A completion item without the span that it replaces. */
 type Suggestion = Omit<CompletionItem, 'replace'>
 
 /** Suggests the keys of the section that are not set yet or may be repeated. */
-function suggestKeys({ parsed, peer }: WireGuardCursorContext, offset: number): readonly Suggestion[] {
+function suggestKeys({ parsed, section: peer }: CompletionContext, offset: number): readonly Suggestion[] {
   const header = parsed.headers.findLast(({ span }) => span.end <= offset)
   if (header?.section !== 'interface' && header?.section !== 'peer') return []
   const section = header.section === 'interface' ? 'Interface' : 'Peer'
-  const settings = header.section === 'peer' ? peer?.section.settings : parsed.interface.settings
+  const settings = header.section === 'peer' ? peer?.settings : parsed.interface.settings
   return wireguardKeyDocs
     .filter(
       ({ key, section: keySection, repeatable }) =>
@@ -84,13 +92,13 @@ function suggestKeys({ parsed, peer }: WireGuardCursorContext, offset: number): 
     }))
 }
 
-function suggestHeaders({ parsed }: WireGuardCursorContext): readonly Suggestion[] {
+function suggestHeaders({ parsed }: CompletionContext): readonly Suggestion[] {
   const labels = parsed.interface.headers.length === 0 ? ['[Interface]', '[Peer]'] : ['[Peer]']
   return labels.map(label => ({ label, kind: 'keyword', insertText: `${label}\n`, rank: 2 }))
 }
 
 /** Suggests a complete [Peer] section for each host that is not listed yet. */
-function suggestPeerSections(snapshot: Snapshot, { iface }: WireGuardCursorContext): readonly Suggestion[] {
+function suggestPeerSections(snapshot: Snapshot, { iface }: CompletionContext): readonly Suggestion[] {
   return listUnlistedInterfaces(snapshot, iface).flatMap(({ mesh, iface: other }): readonly Suggestion[] => {
     const block = iface ? draftPeerSection(mesh, iface, other) : suggestPeerSection(mesh, other)
     if (!block) return []
@@ -123,7 +131,7 @@ function listUnlistedInterfaces(snapshot: Snapshot, iface: MeshInterface | undef
     .slice(0, maxSuggestedHosts)
 }
 
-function suggestValues(key: string, snapshot: Snapshot, context: WireGuardCursorContext): readonly Suggestion[] {
+function suggestValues(key: string, snapshot: Snapshot, context: CompletionContext): readonly Suggestion[] {
   const suggestLiterals = (...labels: string[]) =>
     labels.map((label): Suggestion => ({ label, kind: 'value', insertText: label }))
   const { iface } = context
@@ -165,10 +173,14 @@ function suggestValues(key: string, snapshot: Snapshot, context: WireGuardCursor
  */
 function findPeerInterface(
   snapshot: Snapshot,
-  { mesh, iface, peer }: WireGuardCursorContext,
+  { mesh, iface, section }: CompletionContext,
 ): InterfaceInMesh | undefined {
+  const key = section && knownValue(section.publicKey)
+  const peer =
+    iface?.peers.find(other => other.section === section) ??
+    iface?.peers.find(other => key !== undefined && knownValue(other.section.publicKey) === key)
   if (mesh && peer?.remote) return { mesh, iface: peer.remote }
-  const key = peer && knownValue(peer.section.publicKey)
+
   return key === undefined
     ? undefined
     : listUnlistedInterfaces(snapshot, iface).find(entry => findLikelyPublicKey(entry.mesh, entry.iface) === key)

@@ -7,7 +7,7 @@
 
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
-import { keepBest, sumBy, unique } from '../../collections/lists.ts'
+import { keepBest, unique } from '../../collections/lists.ts'
 import type { Task } from '../../control-flow/task.ts'
 import { createFinding } from '../../findings/create-finding.ts'
 import type { Finding, RawFinding } from '../../findings/finding.ts'
@@ -16,10 +16,10 @@ import { mapFindingToSource } from '../../findings/map-to-source.ts'
 import type { Node } from '../../model/node/node.ts'
 import oddOneOut, { type OddLine, reportOddLine } from '../../rules/drift/odd-one-out.ts'
 import type { Fix } from '../../rules/rule.ts'
-import { getTextLength } from '../../source/file-interner.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
 import { getOriginPath, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
+import { estimateAnalysisSize } from '../analysis-size.ts'
 import type { CheckResult } from '../finalize-findings.ts'
 import { assessFixes } from '../fix-harms/assess-fixes.ts'
 import { judgeFix } from '../mending/judge-fix.ts'
@@ -47,21 +47,6 @@ interface Cause extends Suspect, Trial {
   readonly owner: Finding | undefined
 }
 
-/** Estimates the cost of a try, in nodes. */
-function estimateSize({ snapshot, rawFindings }: CauseContext): number {
-  const { nodes, parsed, meshes, renderedFiles } = snapshot
-  const peers = sumBy(meshes, ({ interfaces }) => sumBy(interfaces, ({ peers }) => peers.length))
-  const reported = new Set(rawFindings.map(({ span }) => span.file))
-  const text = sumBy(parsed.values(), ({ kind, file }) => {
-    if (kind === 'cql') return getTextLength(file) / 500
-    // A node's files are smaller than this, even with all their comments.
-    if (getTextLength(file) <= 150_000) return 0
-    // A file that a fix edits is parsed and checked again.
-    return getTextLength(file) / (reported.has(file) ? 100 : 500)
-  })
-  return nodes.length + parsed.size / 10 + renderedFiles.length / 2 + peers / 50 + text + rawFindings.length / 3
-}
-
 const maxSize = 3000
 const maxTries = 12
 /** Up to this size, the light bulb waits for a try of each fix. */
@@ -71,7 +56,7 @@ export function* traceCauses(context: CauseContext): Task<CheckResult> {
   const result = context.finalize()
   if (context.options.skipsCauses || result.findings.length === 0) return result
 
-  const size = estimateSize(context)
+  const size = estimateAnalysisSize(context.snapshot, context.rawFindings)
   const isAffordable = size <= maxSize || context.options.mendsPath !== undefined
   const rest = yield* traceCopies(context, isAffordable)
   return rest.merge(isAffordable ? yield* traceSlips(rest.context, size) : rest.context.finalize())
