@@ -28,10 +28,14 @@ export function getLastGoodAnalysis(session: LanguageServerSession): LastGoodAna
   return runToCompletion(buildLastGoodAnalysis(session))
 }
 
-export function buildLastGoodAnalysis(session: LanguageServerSession): Task<LastGoodAnalysis> {
+/** Does the same in steps. The result includes the edits that arrive between them. */
+export function* buildLastGoodAnalysis(session: LanguageServerSession): Task<LastGoodAnalysis> {
   const { workspace, files } = session.main
-  applyChanges(session)
-  return workspace.keepLastGood(path => files.documents.has(path))
+  for (;;) {
+    applyChanges(session)
+    const analysis = yield* workspace.keepLastGood(path => files.documents.has(path))
+    if (files.dirtyPaths.size === 0) return analysis
+  }
 }
 
 /** Returns the snapshot of the workspace folders with their current texts, whether they parse or not. */

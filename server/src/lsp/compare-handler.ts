@@ -12,7 +12,7 @@ import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReportTask } from '../core/change-review/change-report.ts'
 import { type FoldedChanges, foldChanges } from '../core/change-review/fold-changes.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
-import type { Task } from '../core/control-flow/task.ts'
+import { mapTasks, type Task } from '../core/control-flow/task.ts'
 import { listCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
 import { findEditPlan } from '../core/editor/remedy-actions.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
@@ -23,15 +23,17 @@ import { withLineEndsOf } from '../core/source/line-ends.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import { hasSameContents, type SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
+import { prepareHelp } from '../core/workspace/fix-harms/state-harms.ts'
 import { placePastedOutput } from '../core/workspace/pasted-output.ts'
 import { hasFileText, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
-import { getFilesSnapshot } from './analysis.ts'
+import { buildLastGoodAnalysis, getFilesSnapshot } from './analysis.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import { findAlarm } from './comparison-alarm.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
 import { addChanges, groupDiagnosticsByUri } from './diagnostics.ts'
 import { isJustSaved } from './just-saved.ts'
+import { runUntilEdit } from './late-analysis.ts'
 import { setChanges, setComparisonBase } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { inTimeSlices } from './time-slices.ts'
@@ -78,10 +80,9 @@ async function analyzeInBackground(session: LanguageServerSession, files: readon
     ...toWorkspaceVersionOptions(session),
   })
   const workspace = session.main.workspace.createRevision(getOptions())
-  const { parsed } = getFilesSnapshot(session)
   // What is known about an unchanged file then serves both revisions, and comparing it takes no time.
   const reuse = (file: SourceFile) => {
-    const current = parsed.get(file.path)?.file
+    const current = session.main.files.synced.get(file.path)
     const aligned = withLineEndsOf(file, current)
     return current && hasSameContents(current, aligned) ? current : aligned
   }
@@ -167,8 +168,17 @@ export function* listChangeErrors(session: LanguageServerSession, base: Snapshot
   )
 }
 
-/** Compares the files as they are when the task starts. Edits that arrive between its steps are not included. */
+/** Compares the current files. In a large workspace, an edit starts the comparison again. */
 export function* compareWithBaseRevision(session: LanguageServerSession): Task<CompareResponse> {
+  for (;;) {
+    yield* buildLastGoodAnalysis(session)
+    const response = yield* runUntilEdit(session, compareFiles(session))
+    if (response) return response.value
+  }
+}
+
+/** Compares the files as they are when the task starts. Edits that arrive between its steps are not included. */
+function* compareFiles(session: LanguageServerSession): Task<CompareResponse> {
   const { host, base, main } = session
   if (!base) return emptyCompareResponse
 
@@ -177,6 +187,9 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
   const addPaste = (files: Snapshot) => (paste ? placePastedOutput(files, paste.text).snapshot : files)
   const snapshot = addPaste(getFilesSnapshot(session))
   const report = yield* getChangeReport(addPaste(getBaseSnapshot(session)!), host.today())(snapshot)
+  yield* mapTasks(report.added, prepareHelp)
+
+  yield 'describing the changes'
   const groups = groupChanges({ ...report, added: foldConsequences(report.added) })
 
   // A span in the base's text of a file does not match the current lines.

@@ -2,8 +2,10 @@
 
 import type {
   CodeAction,
+  CodeActionParams,
   CompletionItem,
   Connection,
+  HoverParams,
   Location,
   ReferenceParams,
   ResultProgressReporter,
@@ -12,8 +14,10 @@ import type {
 import { getCompletions } from '../core/editor/completion.ts'
 import { findDefinition, findReferences } from '../core/editor/definition.ts'
 import type { EditorCommand } from '../core/editor/editor-types.ts'
+import { prepareHelps } from '../core/editor/finding-hover.ts'
 import { getDocumentHighlights } from '../core/editor/highlights.ts'
 import { getHover } from '../core/editor/hover.ts'
+import { prepareQuickFixes } from '../core/editor/quick-fix.ts'
 import { getSignatureHelp } from '../core/editor/signature-help.ts'
 import { getWorkspaceSymbols } from '../core/editor/workspace-symbols.ts'
 import { getAnalysis } from './analysis.ts'
@@ -25,14 +29,16 @@ import {
 } from './client-fallbacks.ts'
 import { getCodeActions } from './code-actions.ts'
 import { toCompletionList } from './completion-list.ts'
+import { listFindingsInRange } from './diagnostics.ts'
 import { registerDocumentHandlers } from './document-features.ts'
 import { registerRenameHandlers } from './rename-handlers.ts'
-import { type DocumentParams, type LspRequestRunner, logError } from './request-runner.ts'
+import { type DocumentParams, type LspDocumentContext, type LspRequestRunner, logError } from './request-runner.ts'
 import { createLspResolveCache } from './resolve-cache.ts'
 import { shiftLspPositions } from './stale-files.ts'
 import { toCommandUri, toLocations, toLspHover, toLspRange, toSignatureHelp, toWorkspaceSymbol } from './to-lsp.ts'
 
 export function registerLanguageFeatures(connection: Connection, runner: LspRequestRunner): void {
+  registerHoverHandler(connection, runner)
   registerCursorHandlers(connection, runner)
   registerNavigationHandlers(connection, runner)
   registerDocumentHandlers(connection, runner)
@@ -40,14 +46,11 @@ export function registerLanguageFeatures(connection: Connection, runner: LspRequ
   registerRenameHandlers(connection, runner)
 }
 
-/** Registers hover, completion and signature help. */
-function registerCursorHandlers(
+function registerHoverHandler(
   connection: Connection,
-  { withDocument, withAnalysis, getCapabilities, withFallback, hasClientCommands }: LspRequestRunner,
+  { withAnalysis, withPreparation, getCapabilities, hasClientCommands }: LspRequestRunner,
 ): void {
-  const completions = createLspResolveCache<CompletionItem>()
-
-  connection.onHover(params =>
+  const respond = (params: HoverParams) =>
     withAnalysis('hover', { ...params, isImmediate: true }, null, context => {
       const { snapshot, path, offset, known, isAfterEdit, listShownFindings, bindCommand } = context
       const isWhole = 'isWhole' in params
@@ -64,8 +67,18 @@ function registerCursorHandlers(
         isWhole,
       })
       return hover ? toLspHover(hover, getCapabilities()?.textDocument?.hover?.contentFormat) : null
-    }),
-  )
+    })
+
+  const handler = ({ listShownFindings, offset }: LspDocumentContext) => prepareHelps(listShownFindings(offset))
+  connection.onHover((params, token) => withPreparation('hover', { params, token, handler }, () => respond(params)))
+}
+
+/** Registers completion and signature help. */
+function registerCursorHandlers(
+  connection: Connection,
+  { withDocument, getCapabilities, withFallback }: LspRequestRunner,
+): void {
+  const completions = createLspResolveCache<CompletionItem>()
 
   connection.onCompletion(params => {
     const list = withDocument(
@@ -170,10 +183,10 @@ function sendPartialResults<T>(items: T[], partialResults: ResultProgressReporte
 /** Registers code actions, whose edits the editor applies. */
 function registerCodeActionHandlers(
   connection: Connection,
-  { withAnalysis, getCapabilities, hasClientCommands, withFallback }: LspRequestRunner,
+  { withAnalysis, withPreparation, getCapabilities, hasClientCommands, withFallback }: LspRequestRunner,
 ): void {
   const actions = createLspResolveCache<CodeAction>()
-  connection.onCodeAction(params => {
+  const respond = (params: CodeActionParams) => {
     const items = withAnalysis('code actions', params, [], context => {
       const operations = getCapabilities()?.workspace?.workspaceEdit?.resourceOperations ?? []
       const codeActions = getCodeActions(context, context.range, params.context, {
@@ -187,6 +200,12 @@ function registerCodeActionHandlers(
     if (!supportsCodeActionLiterals(getCapabilities())) return toCodeActionCommands(items)
     const resolvable = getCapabilities()?.textDocument?.codeAction?.resolveSupport?.properties
     return actions.defer(items, resolvable?.includes('edit') ? ['edit'] : [])
-  })
+  }
+
+  const handler = ({ listFindings, range }: LspDocumentContext) =>
+    prepareQuickFixes(listFindingsInRange(listFindings(), range))
+  connection.onCodeAction((params, token) =>
+    withPreparation('code actions', { params, token, handler }, () => respond(params)),
+  )
   connection.onCodeActionResolve(action => withFallback('code actions', action, () => actions.resolve(action)))
 }

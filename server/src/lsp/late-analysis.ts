@@ -6,9 +6,10 @@
  */
 
 import type { RequestMessage } from 'vscode-languageserver'
+import type { Task } from '../core/control-flow/task.ts'
 import { estimateAnalysisSize } from '../core/workspace/analysis-size.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { isCurrent } from './analysis.ts'
+import { applyChanges, getFilesSnapshot, isCurrent } from './analysis.ts'
 import { applyEditCommand } from './client-fallbacks.ts'
 import { getNeededPart } from './first-pass.ts'
 import { findJsonStringProperty, isRecord } from './from-lsp.ts'
@@ -46,4 +47,21 @@ export function admitAfterEdit(session: LanguageServerSession, { method, params 
 
   const hasModel = session.builtFiles !== undefined && isCurrent(session, session.builtFiles)
   return hasModel && needed === 'model' && !immediateMethods.has(method) ? 'run' : 'wait'
+}
+
+/** Runs a task on the current files. In a large workspace, an edit abandons it, which gives undefined. */
+export function* runUntilEdit<A>(
+  session: LanguageServerSession,
+  task: Task<A>,
+): Task<{ readonly value: A } | undefined> {
+  const { workspace, files } = session.main
+  if (!session.largeAnalysis) return { value: yield* task }
+
+  const snapshot = getFilesSnapshot(session)
+  for (let step = task.next(); ; step = task.next()) {
+    if (step.done) return step
+    yield step.value
+    if (files.dirtyPaths.size > 0) applyChanges(session)
+    if (!workspace.isCurrent(snapshot)) return undefined
+  }
 }

@@ -7,7 +7,7 @@ import { replaceChangedLines } from '../core/source/text-edit.ts'
 import { describeMending, describeRefusal, summarizeMending } from '../core/workspace/mending/describe-mending.ts'
 import { type FixedFileChange, mendCluster } from '../core/workspace/mending/mend-cluster.ts'
 import { selectMendingScope } from '../core/workspace/mending/mending-scope.ts'
-import { getAnalysis, getFilesSnapshot } from './analysis.ts'
+import { buildLastGoodAnalysis, getAnalysis, getFilesSnapshot } from './analysis.ts'
 import { findJsonStringProperty } from './from-lsp.ts'
 import type { MendResponse } from './mend-requests.ts'
 import type { LspRequestRunner } from './request-runner.ts'
@@ -49,6 +49,7 @@ function* handleMend(session: LanguageServerSession, cluster: string | undefined
   })
 
   // The user may have typed between the steps.
+  yield* buildLastGoodAnalysis(session)
   const current = getFilesSnapshot(session)
   const changes = mending.changes.filter(({ before }) => isFirstLink(before, mending.changes))
   if (

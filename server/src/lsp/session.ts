@@ -212,7 +212,7 @@ export function setComparisonBase(session: LanguageServerSession, base: Language
   session.base = base
   setChanges(session, undefined)
   // After a commit, output that was just saved is no longer the present.
-  if (hasMoved && session.main.workspace.snapshot().clusters.some(({ observed }) => observed)) {
+  if (hasMoved && session.builtFiles?.clusters.some(({ observed }) => observed)) {
     session.areOptionsStale = true
     scheduleFullPass(session)
   }

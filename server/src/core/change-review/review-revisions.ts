@@ -34,7 +34,8 @@ export interface RevisionReview extends RevisionComparison {
 /** `today` is a `YYYY-MM-DD` date, which decides whether a suppression has expired. */
 export function* reviewRevisions(base: Snapshot, after: Snapshot, today: string | undefined): Task<RevisionReview> {
   const before = copySavedOutput(after, base)
-  const [alignedBefore, alignedAfter] = [copyUnreadableFiles(after, before), copyUnreadableFiles(before, after)]
+  const alignedBefore = yield* copyUnreadableFiles(after, before)
+  const alignedAfter = yield* copyUnreadableFiles(before, after)
   for (const snapshot of new Set([before, after, alignedBefore, alignedAfter])) {
     yield 'checking a revision'
     yield* snapshot.check()

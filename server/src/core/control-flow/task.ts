@@ -14,15 +14,19 @@ export function runToCompletion<A>(task: Task<A>): A {
   }
 }
 
-/** Maps items in order, with a step for each. */
-export function* mapInSteps<T, R>(items: Iterable<T>, progress: string, map: (item: T) => R): Task<R[]> {
+/** Runs a task for each item, one after the other. */
+export function* mapTasks<T, R>(items: Iterable<T>, run: (item: T) => Task<R>): Task<R[]> {
   const results: R[] = []
-  for (const item of items) {
-    yield progress
-    results.push(map(item))
-  }
+  for (const item of items) results.push(yield* run(item))
   return results
 }
+
+/** Maps items in order, with a step for each. */
+export const mapInSteps = <T, R>(items: Iterable<T>, progress: string, map: (item: T) => R): Task<R[]> =>
+  mapTasks(items, function* (item) {
+    yield progress
+    return map(item)
+  })
 
 /**
  * Lets several callers wait for one computation. Each continues it where the last one stopped, so a caller that gives

@@ -4,6 +4,7 @@
  */
 
 import { groupBy } from '../collections/group-by.ts'
+import { mapTasks, type Task } from '../control-flow/task.ts'
 import type { Finding } from '../findings/finding.ts'
 import { renderMarkdownText } from '../format/escape.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
@@ -11,6 +12,7 @@ import { joinTexts, text, type Wording } from '../format/text.ts'
 import { findRuleById } from '../help/rule-page.ts'
 import type { Remedy } from '../remedies/describe-remedy.ts'
 import { addRemedies } from '../remedies/finding-remedies.ts'
+import { prepareHelp } from '../workspace/fix-harms/state-harms.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import type { LayeredHover } from './editor-types.ts'
 import { type LinkRenderer, nameCommand, renderFindingText } from './help-links.ts'
@@ -72,6 +74,10 @@ export function renderFindingHovers(
   const added = elsewhere && renderAdvice(snapshot, elsewhere, { label: '**Help:**', isBrief: true }, renderLink)
   return [...(added ? [added] : []), ...own].map(lines => lines.filter(Boolean).join('  \n'))
 }
+
+/** A help may depend on what the fixes of its finding harm. This does the slow part of that in steps. */
+export const prepareHelps = (findings: readonly Finding[]): Task<unknown> =>
+  mapTasks(findings.slice(0, maxListedFindings), prepareHelp)
 
 /** Renders a finding for a page, with all of its help and its consequences. */
 export function renderWholeFinding(snapshot: Snapshot, finding: Finding): string {

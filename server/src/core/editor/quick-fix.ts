@@ -2,6 +2,7 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
+import type { Task } from '../control-flow/task.ts'
 import type { Finding, FindingAtOccurrence, FindingOccurrence } from '../findings/finding.ts'
 import { findNextCodeLine } from '../project-config/suppression-comment.ts'
 import type { Fix } from '../rules/rule.ts'
@@ -13,6 +14,14 @@ import type { QuickFix } from './editor-types.ts'
 
 /** More findings than this come from a selection, and computing the fixes of all of them could take minutes. */
 const maxFindingsAtCursor = 10
+
+/** Does the slow part of `getQuickFixes` in steps. */
+export function* prepareQuickFixes(findings: readonly FindingAtOccurrence[]): Task<void> {
+  for (const [index, { prepare, parent }] of findings.entries()) {
+    yield* prepare(index < maxFindingsAtCursor ? 'all' : undefined)
+    yield* parent.prepare()
+  }
+}
 
 /**
  * Returns the quick fixes of the findings, safe ones first. The first fix of a finding is preferred, unless it is a

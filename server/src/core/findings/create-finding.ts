@@ -4,6 +4,7 @@ import { lazy, memoize } from '../cache/memoize.ts'
 import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { omitUndefined } from '../collections/omit-undefined.ts'
+import { mapTasks } from '../control-flow/task.ts'
 import { composeMessage } from '../format/compose-message.ts'
 import { adaptToSketch, findPlanLink, findUndeployedText, renderText, text, type Wording } from '../format/text.ts'
 import { pluralize } from '../format/text-format.ts'
@@ -133,6 +134,9 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
     ...finding,
     fixes: lazy(() => finding.fixes(resolver)),
     requireFixes: required => finding.fixes(contexts[required]),
+    *prepare(required) {
+      yield* finding.prepareFixes?.(required ? contexts[required] : resolver) ?? []
+    },
   })
 
   return groups.map(({ occurrences: [primary, ...others], sharedEntity }) => {
@@ -149,6 +153,7 @@ export function createFindingsWithIds(groups: readonly FindingGroup[], resolver:
       ...(others.length > 0 && first.listAdviceHarms && { listAdviceHarms: () => findAdviceHarms(occurrences) }),
       fixes: occurrences.length === 1 ? first.fixes : lazy(() => mergeFixes(occurrences.map(({ fixes }) => fixes()))),
       requireFixes: required => mergeFixes(occurrences.map(({ requireFixes }) => requireFixes(required))),
+      prepare: required => mapTasks(occurrences, ({ prepare }) => prepare(required)),
       id: addOrdinal(baseId),
       formerIds: () =>
         resolver

@@ -1,6 +1,7 @@
 /** The finding types that all front ends show. A finding is a violation combined with the metadata of its rule. */
 
 import { mergeFields } from '../cache/deferred-fields.ts'
+import type { Task } from '../control-flow/task.ts'
 import type { PlanLink } from '../format/plan-link.ts'
 import type { Wording } from '../format/text.ts'
 import type { Entity } from '../model/entity.ts'
@@ -73,11 +74,14 @@ export interface RawFinding {
   /** Other entities that the problem affects. */
   readonly relatedEntities: readonly Entity[]
   readonly fixes: (context: FixContext) => readonly Fix[]
+  /** Does in steps what `fixes` would do at once: rendering a deployment again. The fixes are the same without it. */
+  readonly prepareFixes?: (context: FixContext) => Task<unknown>
   readonly trialEdits?: Violation['trialEdits']
   readonly newName?: string
   readonly changesStored?: readonly StoredValueChange[]
   /** Lists what following the help can harm. Set once the fixes are assessed. */
   readonly listAdviceHarms?: () => readonly FixHarm[]
+  readonly prepareAdviceHarms?: () => Task<unknown>
   /** Set if a copied location may be the cause: the sentence that says so. Any advice must begin with it. */
   readonly otherReading?: string
   /** The cause, as the rule's violation states it. */
@@ -100,6 +104,8 @@ export interface FindingOccurrence extends RawFinding {
   readonly fixes: () => readonly Fix[]
   /** Like `fixes`, but the requested ones are also computed in a large deployment, where each of them takes long. */
   readonly requireFixes: (required: RequiredFixes) => readonly Fix[]
+  /** Does the slow part of `fixes`, or of `requireFixes`, in steps. */
+  readonly prepare: (required?: RequiredFixes) => Task<unknown>
   /** The occurrence before its help and its fixes got their conditions. */
   readonly unstated?: FindingOccurrence
   /** The help with its condition, but without the steps for when that does not hold. */

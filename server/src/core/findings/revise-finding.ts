@@ -21,9 +21,10 @@ export function reviseFinding(finding: Finding, getChanges: Revision): Finding {
 export const mapFixes = (
   occurrence: FindingOccurrence,
   map: (fixes: readonly Fix[]) => readonly Fix[],
-): Pick<FindingOccurrence, 'fixes' | 'requireFixes'> => ({
+): Pick<FindingOccurrence, 'fixes' | 'requireFixes' | 'prepare'> => ({
   fixes: lazy(() => map(occurrence.fixes())),
   requireFixes: required => map(occurrence.requireFixes(required)),
+  prepare: occurrence.prepare,
 })
 
 /** Puts the other reading of the files, if there is one, before some advice. */

@@ -57,6 +57,7 @@ function showAtRoot(group: readonly Finding[]): Finding {
     ),
     fixes: occurrence.fixes,
     requireFixes: occurrence.requireFixes,
+    prepare: occurrence.prepare,
   }
 
   const consequences = group.flatMap(finding => finding.consequences ?? [])

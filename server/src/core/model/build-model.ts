@@ -8,7 +8,7 @@
 import { reuseEqual } from '../cache/reuse-equal.ts'
 import type { CassandraVersion } from '../catalog/cassandra-version.ts'
 import { sumBy } from '../collections/lists.ts'
-import { mapInSteps, type Task } from '../control-flow/task.ts'
+import { mapInSteps, mapTasks, type Task } from '../control-flow/task.ts'
 import type { Deployment } from '../deployments/deployment.ts'
 import type { SkippedInput } from '../deployments/skipped-input.ts'
 import type { ProjectConfigIndex } from '../project-config/project-config-index.ts'
@@ -131,7 +131,7 @@ export function* buildModel(
   const placed = placeClients(sources, provisional)
   const { clients, foreignClients, skipped, allSkipped, clientsByGroup, tied, hasUnreadClients } = placed
 
-  const models = yield* mapInSteps(provisional, 'reading the schema', part => {
+  const models = yield* mapTasks(provisional, part => {
     const offset = sumBy(provisional.slice(0, provisional.indexOf(part)), ({ groups }) => groups.length)
     const partNames = names.slice(offset, offset + part.groups.length)
     const isOwn = ({ span }: Client) =>

@@ -3,7 +3,7 @@
 import { lazy, memoize } from '../cache/memoize.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
-import type { Task } from '../control-flow/task.ts'
+import { mapTasks, type Task } from '../control-flow/task.ts'
 import { listBuiltServices } from '../deployments/applications/list-containers.ts'
 import { collectDeployments, createDeploymentSources } from '../deployments/collect-deployments.ts'
 import type { Deployment } from '../deployments/deployment.ts'
@@ -91,9 +91,7 @@ export function* splitIntoParts(
     addToGroup(filesByConfig, config, file)
   }
 
-  const parts: ProjectPart[] = []
-  for (const [config, own] of filesByConfig) parts.push(yield* readPart(config, own, caches, reviseDeployment))
-  return parts
+  return yield* mapTasks(filesByConfig, ([config, own]) => readPart(config, own, caches, reviseDeployment))
 }
 
 function* readPart(
@@ -122,10 +120,9 @@ function* readPart(
     usedFiles.map(({ file }) => file),
   ).map(reviseDeployment)
 
-  yield 'finding the nodes'
   const isDeployed = createDeployedTest(deployments, partFiles)
   const parsed = new Map(partFiles.map(file => [file.file, file.kind === 'cassandra-yaml' ? toWholeFile(file) : file]))
-  const deployed = createDeployedNodeDrafts(deployments, { config, getPurpose }, parsed, caches.nodes)
+  const deployed = yield* createDeployedNodeDrafts(deployments, { config, getPurpose }, parsed, caches.nodes)
 
   yield 'finding the nodes'
   const isRead = (parsed: ParsedFile) => isDeployed(parsed) || isStatedHostFile(parsed, config)

@@ -7,6 +7,7 @@
  */
 
 import { groupBy } from '../collections/group-by.ts'
+import type { Task } from '../control-flow/task.ts'
 import type { Finding } from '../findings/finding.ts'
 import type { Keyspace, KeyspaceStatementExecution } from '../model/cluster/cluster.ts'
 import { getScriptGroup } from '../model/joins/stated-histories.ts'
@@ -38,7 +39,7 @@ function listUnreadableOnlyIn(source: Snapshot, target: Snapshot): readonly Sour
 }
 
 /** Returns `target` with the unreadable files of `source`, or `target` itself if it has them all. */
-export function copyUnreadableFiles(source: Snapshot, target: Snapshot): Snapshot {
+export function* copyUnreadableFiles(source: Snapshot, target: Snapshot): Task<Snapshot> {
   const files = listUnreadableOnlyIn(source, target)
   if (files.length === 0) return target
   const texts = new Map<string, string | undefined>(files.map(({ path, text }) => [path, text]))
@@ -48,7 +49,7 @@ export function copyUnreadableFiles(source: Snapshot, target: Snapshot): Snapsho
       const { path } = resolveOrigin(span).file
       if (!source.parsed.has(path)) texts.set(path, undefined)
     }
-  return target.withTexts(texts)
+  return yield* target.withTextsInSteps(texts)
 }
 
 /** Returns `target` with the line ends of `source`. Git converts them in a checkout, so they are no edit. */

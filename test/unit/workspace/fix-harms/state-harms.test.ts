@@ -16,6 +16,7 @@ function state(harms: readonly FixHarm[], fields: Partial<Finding> = {}): Findin
   const occurrence = {
     ...createFinding(snapshot, edits),
     fixes,
+    prepare: function* () {},
     requireFixes: fixes,
     listAdviceHarms: () => harms,
     ...fields,

@@ -1,7 +1,7 @@
 /** Selects the playbooks that apply to an inventory and runs them on it. */
 
 import { groupBy } from '../../collections/group-by.ts'
-import { mapInSteps, type Task } from '../../control-flow/task.ts'
+import { mapTasks, type Task } from '../../control-flow/task.ts'
 import { baseName, dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import { createSpan } from '../../source/span.ts'
 import { substringBefore } from '../../strings/trim.ts'
@@ -34,10 +34,12 @@ export function* probePlaybooks(repository: AnsibleRepository): Task<PlaybookSur
   const imports = repository.playbooks.flatMap(parsePlaybook).filter(entry => entry.kind === 'import')
   const imported = new Set(imports.map(entry => findImportedPlaybook(entry, repository)))
   const roots = repository.playbooks.filter(playbook => !imported.has(playbook))
-  const probed = yield* mapInSteps(roots, 'reading playbooks', playbook => {
-    const survey = probePlaybook(playbook, repository, { probe: 'survey' })
+  const probed = yield* mapTasks(roots, function* (playbook) {
+    const survey = yield* probePlaybook(playbook, repository, { probe: 'survey' })
     const neededSteps = getNeededSteps(survey)
-    const probe = hasEffect(survey) ? probePlaybook(playbook, repository, { probe: 'plays', neededSteps }) : survey
+    const probe = hasEffect(survey)
+      ? yield* probePlaybook(playbook, repository, { probe: 'plays', neededSteps })
+      : survey
     return { playbook, probe, survey }
   })
 
@@ -61,7 +63,7 @@ function probePlaybook(
   playbook: SourceFile,
   repository: AnsibleRepository,
   options: Pick<PlaybookRun, 'probe' | 'neededSteps'>,
-): RunResult {
+): Task<RunResult> {
   const { path } = playbook
   const span = repository.cache.getOrCompute(`probe host of ${path}`, [playbook], () => createSpan(playbook, 0, 0))
   const entries: readonly InventoryEntry[] = [
@@ -107,8 +109,8 @@ export function* runPlaybooksOnInventory(
 
   const runs: RunResult[] = []
   for (const [, group] of [...byProximity].sort(([a], [b]) => b - a)) {
-    const isCovered = yield* mapInSteps(group, 'running playbooks', ({ playbook, probe }) => {
-      const run = runPlaybook(playbook, {
+    const isCovered = yield* mapTasks(group, function* ({ playbook, probe }) {
+      const run = yield* runPlaybook(playbook, {
         ...input,
         key: `${playbook.path} on ${source.path}`,
         config: probe.config,
@@ -125,7 +127,7 @@ export function* runPlaybooksOnInventory(
   // Inferred tasks would lack the variables of a play that could not be followed.
   return runs.some(({ gaps }) => gaps.length > 0)
     ? runs
-    : [...runInferredTasks(input, getProximity, unusedRoles).map(toRunResult), ...runs]
+    : [...(yield* runInferredTasks(input, getProximity, unusedRoles)).map(toRunResult), ...runs]
 }
 
 /** Checks whether a playbook and an inventory are in separate folders that each have their own counterpart. */
@@ -158,11 +160,11 @@ function leavesTemplatesUnused(
     .some(({ text }) => text.split('\n').some(line => namesTemplate(substringBefore(line, '#'))))
 }
 
-function runInferredTasks(
+function* runInferredTasks(
   input: InventoryRunInput,
   getProximity: (folder: string) => number,
   unusedRoles: ReadonlySet<string>,
-): readonly PlaybookRun[] {
+): Task<readonly PlaybookRun[]> {
   const { repository, source, inventory } = input
   const inferred = inferAnsibleFileTasks(repository, getProximity, unusedRoles)
   if (!inferred) return []
@@ -170,7 +172,7 @@ function runInferredTasks(
   const hosts = guessCassandraInventoryHosts(inventory, inferred.templates)
   const targets = hosts.map(({ name }) => ({ host: name, parameters: [] }))
 
-  return inferred.roles.map(({ role, tasks }) => {
+  return yield* mapTasks(inferred.roles, function* ({ role, tasks }) {
     const createScope = (kind: string): TaskScope => {
       const key = `${kind} of ${role.folder} on ${source.path}`
       const run = createPlaybookRun({ ...input, key, config })
@@ -182,7 +184,7 @@ function runInferredTasks(
     const roleScope = createScope('tasks')
     const span = tasks[0]?.span
     if (span && repository.roles.has(role.folder))
-      runRole({ name: `${workspaceRoot}/${role.folder}`, span, entryPoints: {} }, roleScope, targets)
+      yield* runRole({ name: `${workspaceRoot}/${role.folder}`, span, entryPoints: {} }, roleScope, targets)
     if (roleScope.run.files.size > 0) return roleScope.run
 
     const isUnused = roleScope.run.gaps.length === 0 && leavesTemplatesUnused(role.folder, tasks, repository)
@@ -190,7 +192,7 @@ function runInferredTasks(
     if (isUnused && repository.playbooks.length > 0) return roleScope.run
 
     const scope = createScope('templates')
-    runTasks(
+    yield* runTasks(
       tasks,
       { ...scope, variables: { parameters: [], overrides: role.variables, defaults: role.defaults } },
       targets,

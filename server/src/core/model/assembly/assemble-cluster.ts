@@ -67,6 +67,8 @@ export function assembleCluster({
   const unplacedContents: KeyspaceContents[] = []
   const scripts = sortSchemasByExecutionOrder(schemas)
   const tables = createTableCatalog(scripts)
+  // Clusters with the same scripts share their catalog, so that each table is replayed once.
+  const tablesKey = `\0tables ${scripts.map(({ file }) => file.path).join('\n')}`
 
   const cluster: Cluster = {
     kind: 'cluster',
@@ -80,7 +82,7 @@ export function assembleCluster({
     keyspaces,
     unplacedContents,
     schemas,
-    tables: cache.getOrCompute(`\0tables ${name}`, listCatalogInputs(tables), () => tables),
+    tables: cache.getOrCompute(tablesKey, listCatalogInputs(tables), () => tables),
     ...fields,
     mesh:
       meshes.find(mesh => mesh.interfaces.some(iface => iface.node !== undefined && members.has(iface.node))) ??

@@ -1,5 +1,6 @@
 /** Builds the nodes, clusters and meshes of the files under one foretell.yaml. */
 
+import { mapInSteps, type Task } from '../../control-flow/task.ts'
 import { getClusterConfig } from '../../project-config/cluster-config.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import type { KeyspaceRecord } from '../../syntax/saved-output/saved-output.ts'
@@ -125,7 +126,7 @@ function buildPartMeshes(
   )
 }
 
-export function buildPartModel(
+export function* buildPartModel(
   part: PartWithClients,
   names: readonly string[],
   getOverride: VersionOverride,
@@ -138,8 +139,11 @@ export function buildPartModel(
   const members = finalGroups.map(splitUnpairedMembers)
   const nodes = members.flatMap(group => group.nodes)
   const templates = provisional.filter(node => !node.counted).map(node => applyMachineConfig(node, config, caches))
+
+  yield 'finding the tunnels'
   const meshes = buildPartMeshes(part, nodes, caches)
 
+  yield 'reading the schema'
   const users = listPossibleUsers(part.sources)
   const production = findStatedProduction(groups)
   const outlines = finalGroups.map((group, i) => ({
@@ -154,6 +158,7 @@ export function buildPartModel(
   const { standaloneSchemas } = assignment
   const schemasByCluster = lendSchemas(assignment.schemasByCluster, production)
 
+  yield 'reading the schema'
   const getObserved = ([first]: readonly Node[]) => first!.draft.observedCluster
   const candidates = groups.map((nodes, i) => ({ nodes, schemas: schemasByCluster.get(i), saved: getObserved(nodes) }))
   const assumedClients = listAssumedClients(part.untiedClients, candidates, part.getAnyPurpose)
@@ -166,7 +171,7 @@ export function buildPartModel(
   const selected = addSampleFolders(addToolRuns(placed, part, existing), part, nodes)
 
   const joined = { outlines, members, schemasByCluster, assumedClients, selected, meshes, templates, production }
-  const clusters = assembleClusters(part, joined, caches)
+  const clusters = yield* assembleClusters(part, joined, caches)
 
   const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion
   return {
@@ -205,7 +210,7 @@ interface JoinedPart
   readonly production: number
 }
 
-function assembleClusters(part: PartWithClients, joined: JoinedPart, caches: ModelCaches): readonly Cluster[] {
+function* assembleClusters(part: PartWithClients, joined: JoinedPart, caches: ModelCaches): Task<readonly Cluster[]> {
   const { outlines, members, schemasByCluster, assumedClients, selected, meshes, production } = joined
   const groups = outlines.map(({ nodes }) => nodes)
   const templates = joined.templates.filter(({ role }) => role === 'template' || role === 'alternative')
@@ -225,7 +230,7 @@ function assembleClusters(part: PartWithClients, joined: JoinedPart, caches: Mod
       ? []
       : groups.flatMap((nodes, i) => (isSetupForDevelopers(nodes) ? [] : listCreated(i)))
 
-  return outlines.map(({ nodes: group, ...outline }, i) => {
+  return yield* mapInSteps(outlines.entries(), 'reading the schema', ([i, { nodes: group, ...outline }]) => {
     const further =
       i === production
         ? listProductionClients(

@@ -1,8 +1,10 @@
 /** The datacenter and rack names that a snitch ignores, and whether other configuration relies on them. */
 
+import { memoizeByKey } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { knownValue } from '../../source/fact.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findPropertyEntry, type PropertiesFileEntry } from '../../syntax/properties/properties.ts'
 import { locationSourceBySnitch } from '../node/location.ts'
@@ -34,16 +36,15 @@ export function isIgnoredDatacenterNamed(nodes: readonly Node[], files: readonly
     const isOwn = (path: string, offset: number) =>
       origins.get(path)?.some(({ start, end }) => start <= offset && offset < end)
     return (
-      name !== '' &&
-      files.some(({ file }) => listOccurrences(file.text, name).some(offset => !isOwn(file.path, offset)))
+      name !== '' && files.some(({ file }) => listOccurrences(file, name).some(offset => !isOwn(file.path, offset)))
     )
   })
 }
 
 /** `east` occurs in `${DC:-east}`, but not in `least` or `east-2`. */
-function listOccurrences(text: string, name: string): readonly number[] {
+const listOccurrences = memoizeByKey(({ text }: SourceFile, name: string): readonly number[] => {
   const offsets: number[] = []
   for (let offset = text.indexOf(name); offset >= 0; offset = text.indexOf(name, offset + name.length))
     if (!/\w/.test(text.charAt(offset - 1)) && !/[\w-]/.test(text.charAt(offset + name.length))) offsets.push(offset)
   return offsets
-}
+})

@@ -81,6 +81,8 @@ export function getSequence(path: string): string {
 
 /** Orders scripts by path, and those of one history by version. */
 export function compareScriptPaths(a: string, b: string): number {
+  if (a === b) return 0
+
   const getVersion = (path: string) => findMigrationName(path)?.version ?? ''
   const [first, second] = [getSequence(a), getSequence(b)]
   if (first !== second) return compareNaturally(first, second)

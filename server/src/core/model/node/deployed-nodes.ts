@@ -5,6 +5,7 @@
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
+import { mapInSteps, type Task } from '../../control-flow/task.ts'
 import type { DeployedNode, Deployment } from '../../deployments/deployment.ts'
 import { isRendered } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
@@ -31,16 +32,19 @@ function parseDeployedWireGuard(files: readonly SourceFile[], parsed: ParsedFile
   return assembleNetworkConfigs(files.map(file => parseDeployed(file, parsed)))
 }
 
-export function createDeployedNodeDrafts(
+export function* createDeployedNodeDrafts(
   deployments: readonly Deployment[],
   project: Project,
   parsed: ParsedFiles,
   cache: GenerationalCache,
-): readonly NodeDraft[] {
-  return deployments.flatMap(deployment => {
+): Task<readonly NodeDraft[]> {
+  const nodes = deployments.flatMap(deployment => {
     const summary = getDeploymentSummary(deployment, cache)
-    return deployment.nodes.map(deployed => createDeployedDraft(summary, deployed, project, parsed))
+    return deployment.nodes.map(deployed => ({ summary, deployed }))
   })
+  return yield* mapInSteps(nodes, 'finding the nodes', ({ summary, deployed }) =>
+    createDeployedDraft(summary, deployed, project, parsed),
+  )
 }
 
 function createDeployedDraft(

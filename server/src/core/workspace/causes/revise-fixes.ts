@@ -1,7 +1,7 @@
 /** Changes the fixes and the help of findings, once trials have shown what each fix does. */
 
 import { lazy } from '../../cache/memoize.ts'
-import { runToCompletion } from '../../control-flow/task.ts'
+import { mapTasks, runToCompletion, shareTask } from '../../control-flow/task.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { isErrorOrWarning } from '../../findings/finding.ts'
 import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
@@ -81,11 +81,12 @@ export function putFixFirst(finding: Finding, restoring: Fix): Finding {
  * it, as in the light bulb, unless it is safe. Programs apply the fixes of a report unseen.
  */
 export function vetFixes(finding: Finding, tryFix: TryFix, inReports: boolean): Finding {
-  const listEffects = lazy(() => {
+  const tryFixes = shareTask(function* () {
+    yield* finding.prepare()
     const fixes = finding.fixes()
-    const added = fixes.map(fix => {
+    const added = yield* mapTasks(fixes, function* (fix) {
       if (fix.safe && !isErrorOrWarning(finding)) return 0
-      const trial = runToCompletion(tryFix(fix))
+      const trial = yield* tryFix(fix)
       // Nothing is known about a deployment that cannot be read, so it is unknown what its fix only uncovers.
       const isBlind = finding.rule === 'syntax/deployment-unreadable'
       return isBlind ? trial.added.length : countBlamed(trial.added, finding, fix)
@@ -95,13 +96,20 @@ export function vetFixes(finding: Finding, tryFix: TryFix, inReports: boolean): 
       return added[index]! > 0 && !fix.safe ? 'reveals' : undefined
     })
   })
+  const listEffects = () => runToCompletion(tryFixes())
+
   // The fixes of a finding correspond to those of its occurrences by position.
   const keepHarmless = (fixes: readonly Fix[]) => fixes.filter((_, index) => listEffects()[index] !== 'harms')
-  const vetted = reviseFinding(finding, ({ fixes, requireFixes }) => ({
+  const vetted = reviseFinding(finding, ({ fixes, requireFixes, prepare }) => ({
     ...(inReports && { fixes: lazy(() => fixes().filter((_, index) => !listEffects()[index])) }),
     requireFixes: required =>
       inReports || required === 'all' ? keepHarmless(requireFixes(required)) : requireFixes(required),
+    *prepare(required) {
+      yield* prepare(required)
+      if (inReports || required === 'all') yield* tryFixes()
+    },
   }))
+
   const isNotRefuted = (fix: Fix) =>
     mayReveal(finding, fix) || countBlamed(tryFix.recall(fix)?.added ?? [], finding, fix) === 0
   return inReports ? { ...vetted, listUntriedFixes: lazy(() => finding.fixes().filter(isNotRefuted)) } : vetted

@@ -8,14 +8,14 @@
 import { memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { keepBest, unique } from '../../collections/lists.ts'
-import type { Task } from '../../control-flow/task.ts'
+import { runToCompletion, type Task } from '../../control-flow/task.ts'
 import { createFinding } from '../../findings/create-finding.ts'
 import type { Finding, RawFinding } from '../../findings/finding.ts'
 import { isErrorOrWarning } from '../../findings/finding.ts'
 import { mapFindingToSource } from '../../findings/map-to-source.ts'
 import type { Node } from '../../model/node/node.ts'
 import oddOneOut, { type OddLine, reportOddLine } from '../../rules/drift/odd-one-out.ts'
-import type { Fix } from '../../rules/rule.ts'
+import type { Fix, FixContext } from '../../rules/rule.ts'
 import { offsetToPosition } from '../../source/line-index.ts'
 import { getOriginPath, listOriginFiles, resolveOrigin } from '../../source/rendered-file.ts'
 import { getSpanKey, type Span } from '../../source/span.ts'
@@ -36,7 +36,7 @@ import { createFixTrials, getResultKey, type Trial, type TryFix } from './try-fi
 interface Suspect {
   readonly finding: RawFinding
   readonly odd?: OddLine
-  readonly getFix: () => Fix | undefined
+  readonly getFix: () => Task<Fix | undefined>
 }
 
 interface Cause extends Suspect, Trial {
@@ -122,7 +122,7 @@ function planMendingSearch(
   const isApplied = (finding: RawFinding, fix: Fix, removed?: readonly Finding[]) =>
     !judgeFix(finding, fix, snapshot, removed).objection && fix.edits.every(({ span }) => mendsPath(span.file.path))
   const needsTry = ({ odd, finding, getFix }: Suspect) => {
-    const fix = odd ? undefined : getFix()
+    const fix = odd ? undefined : runToCompletion(getFix())
     return odd || finding.trialEdits || (fix && !isApplied(finding, fix))
   }
   return {
@@ -145,7 +145,7 @@ function* findCauses(
   const tried = new Set<string | Suspect>()
   for (const suspect of suspects) {
     if (tried.size === tries || unexplained.size === 0) break
-    const fix = suspect.getFix()
+    const fix = yield* suspect.getFix()
     // An odd line has no fix only if rendering showed that its source cannot be edited, which costs as much as a try.
     if (fix || suspect.odd) tried.add(fix ? getResultKey(fix) : suspect)
     const cause = fix && judge(suspect, fix, yield* tryFix(fix))
@@ -221,7 +221,13 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
   const others = own.filter(finding => !isLarge || broken.has(findCluster(finding)))
 
   const toSuspect = memoize(
-    (finding: Finding): Suspect => ({ finding, getFix: () => finding.fixes()[0] ?? createTrialFix(finding, context) }),
+    (finding: Finding): Suspect => ({
+      finding,
+      *getFix() {
+        yield* finding.prepare()
+        return finding.fixes()[0] ?? (yield* createTrialFix(finding, context))
+      },
+    }),
   )
   return unique([
     ...marked,
@@ -234,11 +240,16 @@ function listSuspects(findings: readonly Finding[], context: CauseContext, isLar
 }
 
 /** Makes a fix of the edits that a rule gives only to have them tried. */
-function createTrialFix(finding: Finding, { snapshot, names }: CauseContext): Fix | undefined {
+function* createTrialFix(finding: Finding, { snapshot, names }: CauseContext): Task<Fix | undefined> {
   const edits = finding.occurrences.flatMap(({ trialEdits = [] }) => trialEdits)
   if (edits.length === 0) return undefined
   const [mapped] = mapFixesToSources([{ ...finding, fixes: () => [{ title: '', safe: false, edits }] }], snapshot)
-  return mapped!.fixes(names)[0]
+  return yield* getFirstFix(mapped!, names)
+}
+
+function* getFirstFix({ fixes, prepareFixes }: RawFinding, context: FixContext): Task<Fix | undefined> {
+  yield* prepareFixes?.(context) ?? []
+  return fixes(context)[0]
 }
 
 function hasSettingsIn({ files, rackdc }: Node, paths: ReadonlySet<string>): boolean {
@@ -283,7 +294,7 @@ function listOddSuspects(
     if (harms.errorLines.isCopiedBy([odd.edit], raw)) return []
     return mapFixesToSources([assessFixes(raw, harms)], snapshot)
       .flatMap(finding => mapFindingToSource(finding, true))
-      .map(finding => ({ finding, odd, getFix: () => finding.fixes(names)[0] }))
+      .map(finding => ({ finding, odd, getFix: () => getFirstFix(finding, names) }))
   })
 }
 

@@ -8,6 +8,7 @@
 
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { mapTasks, runToCompletion, shareTask, type Task } from '../../control-flow/task.ts'
 import type { EntityResolver } from '../../findings/entity-names.ts'
 import type { RawFinding } from '../../findings/finding.ts'
 import { withHelp } from '../../findings/revise-finding.ts'
@@ -63,7 +64,11 @@ const toNodeContext = ({ names, findDeployed }: HarmContext): NodeHarmContext =>
   findDeployed,
 })
 
-function listFixHarms(edits: readonly TextEdit[], finding: RawFinding, context: HarmContext): readonly FixHarm[] {
+function* listFixHarms(
+  edits: readonly TextEdit[],
+  finding: RawFinding,
+  context: HarmContext,
+): Task<readonly FixHarm[]> {
   const { snapshot, names, errorLines } = context
   const isInScript = ({ span }: TextEdit) => snapshot.joins.getKind(span.file) === 'cql'
   const others = edits.filter(edit => !isInScript(edit))
@@ -72,7 +77,7 @@ function listFixHarms(edits: readonly TextEdit[], finding: RawFinding, context: 
 
   const cluster = finding.entities[0] && names.findCluster(finding.entities[0])
   return [
-    ...listNodeHarms(listEditedNodes(others, snapshot), others, toNodeContext(context)),
+    ...listNodeHarms(yield* listEditedNodes(others, snapshot), others, toNodeContext(context)),
     ...[...groupBy(edits.filter(isInScript), ({ span }) => span.file.path)].flatMap(([path, scriptEdits]) =>
       listScriptHarms(scriptEdits, {
         series: (cluster?.version ?? snapshot.getFallbackVersion(path)).series,
@@ -94,24 +99,37 @@ export const assessFixes = (finding: RawFinding, context: HarmContext): RawFindi
 const getAssessor = memoize((context: HarmContext) => memoize((finding: RawFinding) => addHarms(finding, context)))
 
 function addHarms(finding: RawFinding, context: HarmContext): RawFinding {
-  const assess = (fix: Fix, _index: number, all: readonly Fix[]): Fix => {
-    const harms = listFixHarms(fix.edits, finding, context)
-    const assessed = harms.length > 0 ? { ...fix, safe: false, harms } : fix
-    const caution = findCaution(assessed, finding, all.length > 1 && !fix.safe)
-    return caution ? { ...assessed, caution } : assessed
-  }
-  const getFixes = lazy(() => finding.fixes(context.names).map(assess))
-  const listAdviceHarms = (): readonly FixHarm[] => {
+  const prepareFixes = shareTask(() => {
+    const all = finding.fixes(context.names)
+    return mapTasks(all, function* (fix): Task<Fix> {
+      const harms = yield* listFixHarms(fix.edits, finding, context)
+      const assessed = harms.length > 0 ? { ...fix, safe: false, harms } : fix
+      const caution = findCaution(assessed, finding, all.length > 1 && !fix.safe)
+      return caution ? { ...assessed, caution } : assessed
+    })
+  })
+  const getFixes = () => runToCompletion(prepareFixes())
+
+  function* findAdviceHarms(): Task<readonly FixHarm[]> {
     if (finding.newName) return listRunHarms(finding.span.file)
     const kind = context.snapshot.joins.getKind(finding.span.file)
     if (kind === 'cassandra-yaml' && context.isCrowded(finding)) return [{ kind: 'may-change-identity' }]
     // No fix of a tunnel has a condition, and those of a large mesh take long to compute.
-    const [first] = kind === 'wireguard' ? [] : getFixes()
+    const [first] = kind === 'wireguard' ? [] : yield* prepareFixes()
     if (first) return first.harms ?? []
     return finding.changesStored?.flatMap(change => assessStoredValue(change, toNodeContext(context))) ?? []
   }
+  const listAdviceHarms = () => runToCompletion(findAdviceHarms())
+
   const title = finding.helpVersusFix === 'replaced' ? getFixes()[0]?.title : undefined
-  return { ...finding, ...(title && replaceAction(finding, title)), fixes: getFixes, listAdviceHarms }
+  return {
+    ...finding,
+    ...(title && replaceAction(finding, title)),
+    fixes: getFixes,
+    prepareFixes,
+    listAdviceHarms,
+    prepareAdviceHarms: findAdviceHarms,
+  }
 }
 
 function replaceAction(finding: RawFinding, action: string): Partial<RawFinding> {

@@ -4,6 +4,7 @@ import { LruCache } from '../../cache/lru-cache.ts'
 import { memoize, memoizeByKey, memoizeWithKey } from '../../cache/memoize.ts'
 import type { BeforeAfter } from '../../changes/match-by-keys.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import type { Task } from '../../control-flow/task.ts'
 import { replaceNodeFile } from '../../model/node/create-node.ts'
 import { indexNodesByFile, type Node } from '../../model/node/node.ts'
 import { storedValueReaders } from '../../model/node/stored-values.ts'
@@ -18,16 +19,16 @@ import { getDerivedFileBlocks } from '../../syntax/yaml/block-cache.ts'
 import { parseCassandraYaml } from '../../syntax/yaml/cassandra-yaml.ts'
 import type { Snapshot } from '../snapshot.ts'
 
-export type NodeSources = Pick<Snapshot, 'nodes' | 'templates' | 'withTexts'>
+export type NodeSources = Pick<Snapshot, 'nodes' | 'templates' | 'withTextsInSteps'>
 
-export function listEditedNodes(edits: readonly TextEdit[], sources: NodeSources): readonly BeforeAfter<Node>[] {
+export function* listEditedNodes(edits: readonly TextEdit[], sources: NodeSources): Task<readonly BeforeAfter<Node>[]> {
   const edited = new Map<Node, Node>()
   const [parse, replace] =
     sources.nodes.length > maxCachedNodes ? [parseWithEdits, replaceNodeFile] : [parseOnce, replaceOnce]
   for (const [path, fileEdits] of groupBy(edits, ({ span }) => span.file.path)) {
     const owners = [sources.nodes, sources.templates].flatMap(nodes => indexNodesByFile(nodes)(path))
     if (owners.some(node => node.deployed && !findNodeFile(node, path) && !isHostFile(node, path)))
-      return renderAgain(edits, sources)
+      return yield* renderAgain(edits, sources)
     const { file } = fileEdits[0]!.span
     const parseEdited = memoize((parsed: NodeFile) => parse(parsed, file, fileEdits))
     for (const node of owners) {
@@ -123,11 +124,14 @@ function isBelowIdentity(file: SourceFile, line: number): boolean {
 }
 
 /** An edit of a declaration, such as a variable in a Compose file, shows its effect only in the rendered files. */
-function renderAgain(edits: readonly TextEdit[], { nodes, withTexts }: NodeSources): readonly BeforeAfter<Node>[] {
+function* renderAgain(
+  edits: readonly TextEdit[],
+  { nodes, withTextsInSteps }: NodeSources,
+): Task<readonly BeforeAfter<Node>[]> {
   const sourceEdits = edits.flatMap(edit => mapEditToSource(edit) ?? [])
   const texts = new Map(sourceEdits.map(({ span: { file } }) => [file.path, applyEdits(file, sourceEdits)]))
   const getKey = ({ name, yaml, span }: Node): string => `${name} ${(yaml ?? span).file.path}`
-  const edited = new Map(withTexts(texts).nodes.map(node => [getKey(node), node]))
+  const edited = new Map((yield* withTextsInSteps(texts)).nodes.map(node => [getKey(node), node]))
   return nodes.flatMap(before => {
     const after = edited.get(getKey(before))
     return after && after !== before ? { before, after } : []

@@ -6,6 +6,7 @@
 
 import { mergeFields } from '../../cache/deferred-fields.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import type { Task } from '../../control-flow/task.ts'
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
 import { deferHelp, type Help, mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
 import { sanitizeMessage, sanitizeText } from '../../findings/sanitize-message.ts'
@@ -45,6 +46,14 @@ export function stateHarms(finding: Finding, mayOccur: (harm: FixHarm) => boolea
       help,
     )
   })
+}
+
+/** Does in steps what reading the help of a finding would do at once. */
+export function* prepareHelp(finding: Finding): Task<void> {
+  for (const { prepareAdviceHarms } of finding.occurrences) yield* prepareAdviceHarms?.() ?? []
+
+  const { helpVersusFix, listAdviceHarms } = finding.unstated ?? finding
+  if (helpVersusFix === 'vaguer' && listAdviceHarms?.().length) yield* finding.prepare()
 }
 
 function listWordings(harms: readonly FixHarm[]): readonly HarmWording[] {

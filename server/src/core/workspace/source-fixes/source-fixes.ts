@@ -12,6 +12,7 @@
 import { lazy, memoize } from '../../cache/memoize.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { sumBy, unique } from '../../collections/lists.ts'
+import { mapTasks, runToCompletion, type Task } from '../../control-flow/task.ts'
 import type { RawFinding } from '../../findings/finding.ts'
 import { indexNodesByFile } from '../../model/node/node.ts'
 import type { Fix, FixContext } from '../../rules/rule.ts'
@@ -26,7 +27,7 @@ import { proposeSettingEdits } from './setting-proposals.ts'
 import { proposeTextEdits } from './text-proposals.ts'
 import { hasOtherUse } from './variable-uses.ts'
 
-export type FixSources = Pick<Snapshot, 'nodes' | 'parsed' | 'renderedFiles' | 'withTexts'>
+export type FixSources = Pick<Snapshot, 'nodes' | 'parsed' | 'renderedFiles' | 'withTextsInSteps'>
 
 /** Limits the text that is rendered again for the findings of one rule, unless their fixes are required. */
 const maxRenderedCharacters = 5_000_000
@@ -36,6 +37,8 @@ interface Mapper {
   readonly renderedByPath: ReadonlyMap<string, SourceFile>
   /** The rendered files that a list of edits changes, or undefined if it adds or removes a file. */
   readonly previews: Map<string, ReadonlyMap<string, SourceFile> | undefined>
+  /** Whether a list of edits removes a finding, by both. */
+  readonly resolutions: Map<string, boolean>
 }
 
 /** The fixes of all findings of one rule, by the paths of the files that they edit. */
@@ -45,30 +48,43 @@ type RuleFixes = () => ReadonlyMap<string, readonly { readonly fix: Fix }[]>
 export function mapFixesToSources(findings: readonly RawFinding[], sources: FixSources): readonly RawFinding[] {
   const getMapper = lazy((): Mapper => {
     const renderedByPath = new Map(sources.renderedFiles.map(({ file }) => [file.path, file]))
-    return { sources, renderedByPath, previews: new Map() }
+    return { sources, renderedByPath, previews: new Map(), resolutions: new Map() }
   })
   const getFindingsByRule = lazy(() => groupBy(findings, ({ rule }) => rule))
   const getFixableSpans = memoize((ruleFindings: readonly RawFinding[]) => selectFixableSpans(ruleFindings, sources))
   const getRuleFixes = memoize((context: FixContext) =>
     memoize((ruleFindings: readonly RawFinding[]) => lazy(() => indexFixesByPath(ruleFindings, context))),
   )
-  const mapFixes = (finding: RawFinding, context: FixContext): readonly Fix[] =>
-    finding.fixes(context).flatMap(fix => {
-      const ruleFindings = getFindingsByRule().get(finding.rule)!
-      const isRendered = fix.edits.some(({ span }) => getMapper().renderedByPath.has(span.file.path))
-      if (!isRendered) return mapVerbatimFix(fix)
-      const ruleFixes = getRuleFixes(context)(ruleFindings)
-      const fixableSpans = getFixableSpans(ruleFindings)
-      const isRequiredAsSafe = context.required === 'safe' && fix.safe
-      if (isRequiredAsSafe && fixableSpans.size < ruleFindings.length) {
-        const mapped = mapWithEqualFixes(fix, getMapper(), ruleFixes)
-        if (mapped) return [mapped]
-      }
-      const isWanted =
-        isRequiredAsSafe || context.required === 'all' || fixableSpans.has(getSpanKey(resolveOrigin(finding.span)))
-      return isWanted ? mapRenderedFix(finding, fix, getMapper(), ruleFixes) : []
-    })
-  return findings.map(finding => ({ ...finding, fixes: context => mapFixes(finding, context) }))
+
+  function* mapFix(fix: Fix, finding: RawFinding, context: FixContext): Task<readonly Fix[]> {
+    const isRendered = fix.edits.some(({ span }) => getMapper().renderedByPath.has(span.file.path))
+    if (!isRendered) return mapVerbatimFix(fix)
+
+    const ruleFindings = getFindingsByRule().get(finding.rule)!
+    const ruleFixes = getRuleFixes(context)(ruleFindings)
+    const fixableSpans = getFixableSpans(ruleFindings)
+    const isRequiredAsSafe = context.required === 'safe' && fix.safe
+    if (isRequiredAsSafe && fixableSpans.size < ruleFindings.length) {
+      const mapped = yield* mapWithEqualFixes(fix, getMapper(), ruleFixes)
+      if (mapped) return [mapped]
+    }
+
+    const isWanted =
+      isRequiredAsSafe || context.required === 'all' || fixableSpans.has(getSpanKey(resolveOrigin(finding.span)))
+    return isWanted ? yield* mapRenderedFix(finding, fix, getMapper(), ruleFixes) : []
+  }
+
+  // The mapper keeps what was rendered, so a second call is quick.
+  function* mapFixes(finding: RawFinding, context: FixContext): Task<readonly Fix[]> {
+    yield* finding.prepareFixes?.(context) ?? []
+    return (yield* mapTasks(finding.fixes(context), fix => mapFix(fix, finding, context))).flat()
+  }
+
+  return findings.map(finding => ({
+    ...finding,
+    fixes: context => runToCompletion(mapFixes(finding, context)),
+    prepareFixes: context => mapFixes(finding, context),
+  }))
 }
 
 const getEditKey = ({ span, newText }: TextEdit): string => `${getSpanKey(span)}\n${newText}`
@@ -93,17 +109,24 @@ function mapVerbatimFix(fix: Fix): readonly Fix[] {
   return edits.length < fix.edits.length ? [] : [{ ...fix, edits: deduplicate(edits) }]
 }
 
-function mapRenderedFix(finding: RawFinding, fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): readonly Fix[] {
+function* mapRenderedFix(finding: RawFinding, fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): Task<readonly Fix[]> {
+  function* findEffective(parts: readonly Alternatives[]): Task<readonly TextEdit[] | undefined> {
+    for (const edits of combineAlternatives(parts)) {
+      const effect = yield* checkEffect(edits, fix, mapper, getRuleFixes)
+      if (effect === 'intended') return edits
+      if (effect === 'restores-default' && (yield* resolvesFinding(edits, finding, mapper))) return edits
+    }
+    return undefined
+  }
+
   const editsByFile = [...groupBy(fix.edits, ({ span }) => span.file.path).values()]
   const asText = editsByFile.map(edits => proposeEditsOfText(edits, mapper))
-  const findEffective = (parts: readonly Alternatives[]) =>
-    combineAlternatives(parts).find(edits => {
-      const effect = checkEffect(edits, fix, mapper, getRuleFixes)
-      return effect === 'intended' || (effect === 'restores-default' && resolvesFinding(edits, finding, mapper.sources))
-    })
   const edits =
-    findEffective(asText) ??
-    findEffective(editsByFile.map((fileEdits, index) => proposeNewSettings(fileEdits, mapper) ?? asText[index]!))
+    (yield* findEffective(asText)) ??
+    (yield* findEffective(
+      editsByFile.map((fileEdits, index) => proposeNewSettings(fileEdits, mapper) ?? asText[index]!),
+    ))
+
   // `--fix --diff` would print the code around a statement, which may contain a password.
   const isInSourceCode = fix.edits.some(({ span }) => getEmbedding(span.file))
   return edits ? [{ ...fix, safe: fix.safe && !isInSourceCode, edits }] : []
@@ -113,7 +136,7 @@ function mapRenderedFix(finding: RawFinding, fix: Fix, mapper: Mapper, getRuleFi
  * Tries the proposals for all safe fixes with one title together, because one rendering for each of hundreds of nodes
  * would take minutes. Returns undefined if no choice of proposal suits all of them.
  */
-function mapWithEqualFixes(fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): Fix | undefined {
+function* mapWithEqualFixes(fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): Task<Fix | undefined> {
   const propose = ({ edits }: Fix) =>
     [...groupBy(edits, ({ span }) => span.file.path).values()].map(fileEdits => proposeEditsOfText(fileEdits, mapper))
   const isPlain = (other: Fix) =>
@@ -123,9 +146,12 @@ function mapWithEqualFixes(fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): F
     const all = new Set([...getRuleFixes().values()].flat().map(entry => entry.fix))
     const equal = [...all].filter(other => other.title === fix.title && other.safe && isPlain(other))
     const combined = { ...fix, edits: equal.flatMap(({ edits }) => edits) }
-    const isIntended = (edits: readonly TextEdit[]) => checkEffect(edits, combined, mapper, getRuleFixes) === 'intended'
-    choices.set(fix.title, combineAlternatives(equal.flatMap(propose)).findIndex(isIntended))
+    let found = -1
+    for (const [index, edits] of combineAlternatives(equal.flatMap(propose)).entries())
+      if (found < 0 && (yield* checkEffect(edits, combined, mapper, getRuleFixes)) === 'intended') found = index
+    choices.set(fix.title, found)
   }
+
   const choice = choices.get(fix.title)!
   if (choice < 0 || !isPlain(fix)) return undefined
   const alternatives = combineAlternatives(propose(fix))
@@ -161,15 +187,17 @@ function combineAlternatives(parts: readonly Alternatives[]): Alternatives {
 /** `restores-default`: a removed setting comes back with the value of the image or operator. */
 type Effect = 'intended' | 'restores-default' | 'other'
 
-function checkEffect(edits: readonly TextEdit[], fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): Effect {
+function* checkEffect(edits: readonly TextEdit[], fix: Fix, mapper: Mapper, getRuleFixes: RuleFixes): Task<Effect> {
   if (edits.some(({ span }) => hasOtherUse(span, mapper.sources))) return 'other'
 
   const key = edits.map(getEditKey).join('\n')
-  if (!mapper.previews.has(key)) mapper.previews.set(key, listChangedFiles(edits, mapper))
+  if (!mapper.previews.has(key)) mapper.previews.set(key, yield* listChangedFiles(edits, mapper))
   const changed = mapper.previews.get(key)
   if (!changed) return 'other'
+
   let effect: Effect = 'intended'
   for (const path of new Set([...fix.edits.map(({ span }) => span.file.path), ...changed.keys()])) {
+    yield 'checking a fix'
     const file = mapper.renderedByPath.get(path)
     if (!file) continue
     const actual = changed.get(path) ?? file
@@ -188,13 +216,13 @@ function checkEffect(edits: readonly TextEdit[], fix: Fix, mapper: Mapper, getRu
   return effect
 }
 
-function applyToSources(edits: readonly TextEdit[], { withTexts }: FixSources): Snapshot {
+function applyToSources(edits: readonly TextEdit[], { withTextsInSteps }: FixSources): Task<Snapshot> {
   const files = new Map(edits.map(({ span }) => [span.file.path, span.file]))
-  return withTexts(new Map([...files].map(([path, file]) => [path, applyEdits(file, edits)])))
+  return withTextsInSteps(new Map([...files].map(([path, file]) => [path, applyEdits(file, edits)])))
 }
 
-function listChangedFiles(edits: readonly TextEdit[], { sources, renderedByPath }: Mapper) {
-  const files = applyToSources(edits, sources).renderedFiles.map(({ file }) => file)
+function* listChangedFiles(edits: readonly TextEdit[], { sources, renderedByPath }: Mapper) {
+  const files = (yield* applyToSources(edits, sources)).renderedFiles.map(({ file }) => file)
   if (files.length !== sources.renderedFiles.length || !files.every(({ path }) => renderedByPath.has(path)))
     return undefined
   return new Map(
@@ -203,7 +231,12 @@ function listChangedFiles(edits: readonly TextEdit[], { sources, renderedByPath 
 }
 
 /** A finding about a default is not shown, so this asks the rules themselves. */
-function resolvesFinding(edits: readonly TextEdit[], { rule, message }: RawFinding, sources: FixSources): boolean {
-  const { nodes } = applyToSources(edits, sources)
-  return !nodes.some(node => runNodeRules(node).some(other => other.rule === rule && other.message === message))
+function* resolvesFinding(edits: readonly TextEdit[], { rule, message }: RawFinding, mapper: Mapper): Task<boolean> {
+  const key = [rule, message, ...edits.map(getEditKey)].join('\n')
+  if (!mapper.resolutions.has(key)) {
+    const { nodes } = yield* applyToSources(edits, mapper.sources)
+    const isReported = (other: RawFinding): boolean => other.rule === rule && other.message === message
+    mapper.resolutions.set(key, !nodes.some(node => runNodeRules(node).some(isReported)))
+  }
+  return mapper.resolutions.get(key)!
 }

@@ -2,6 +2,7 @@
 
 import { memoize } from '../../../cache/memoize.ts'
 import { unique } from '../../../collections/lists.ts'
+import type { Task } from '../../../control-flow/task.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { isSameRenderedFile } from '../../../source/rendered-file.ts'
 import { baseName } from '../../../source/source-file.ts'
@@ -59,7 +60,7 @@ const mayChangeNodeFile = memoize((task: AnsibleTask): boolean => {
   return dest?.kind !== 'text' || matchAnsibleTargetFile(dest.text) !== undefined || !/\.\w+$/.test(dest.text)
 })
 
-export function runFileTask(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): void {
+export function* runFileTask(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): Task<void> {
   const { run, play } = scope
   if (installsCassandra(task)) {
     run.installation ??= task.span
@@ -71,7 +72,9 @@ export function runFileTask(task: AnsibleTask, scope: TaskScope, targets: readon
     keepStepsSoFar(run)
     return
   }
+
   for (const target of targets) {
+    yield 'running playbooks'
     const files = run.files.get(target.host) ?? new Map<string, AnsibleHostFile>()
     const inputs = [task, ...files.values()]
     const { changed, gaps, readsVariables } = evaluateForHost<FileTaskResult>(

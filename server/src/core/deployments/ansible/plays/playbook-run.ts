@@ -6,6 +6,7 @@
 import { lazy } from '../../../cache/memoize.ts'
 import { type Answers, areAnswersUnchanged, recordAnswers } from '../../../cache/recorded-answers.ts'
 import { unique } from '../../../collections/lists.ts'
+import type { Task } from '../../../control-flow/task.ts'
 import { inputLimits, throwIfOverLimit } from '../../../source/limits.ts'
 import { joinPath, type SourceFile } from '../../../source/source-file.ts'
 import type { Span } from '../../../source/span.ts'
@@ -188,7 +189,7 @@ export interface PlayState {
   /** The hosts that have left the play, or may have. */
   readonly endedHosts: Map<string, Uncertainty | 'ended'>
   /** Runs the handlers of the roles so far. */
-  readonly handlers: (() => void)[]
+  readonly handlers: (() => Task<void>)[]
 }
 
 export const createPlayState = (): PlayState => ({

@@ -1,6 +1,7 @@
 /** Runs the plays of a playbook, and the playbooks that it imports, on the hosts of an inventory. */
 
 import { areAnswersUnchanged, recordAnswers } from '../../../cache/recorded-answers.ts'
+import type { Task } from '../../../control-flow/task.ts'
 import { inputLimits } from '../../../source/limits.ts'
 import { dirName, type SourceFile } from '../../../source/source-file.ts'
 import { matchHostPattern } from '../inventory/host-patterns.ts'
@@ -52,20 +53,21 @@ export function createRootScope(run: PlaybookRun, playbookFolder: string): TaskS
 }
 
 /** Runs a playbook, unless the files that it read or looked for last time are still the same. */
-export function runPlaybook(playbook: SourceFile, input: RunInput): RunResult {
+export function* runPlaybook(playbook: SourceFile, input: RunInput): Task<RunResult> {
+  yield 'running playbooks'
   const { key, repository, source, config, neededSteps = [] } = input
   const { cache, work } = repository
   const earlierWork = work.evaluations
 
-  const compute = () => {
+  function* compute() {
     const { ask, answers } = recordAnswers(repository.ask)
     const run = createPlaybookRun({ ...input, repository: { cache, work, ask } })
-    runPlays(playbook, createRootScope(run, dirName(playbook.path)))
+    yield* runPlays(playbook, createRootScope(run, dirName(playbook.path)))
     return { result: toRunResult(run), answers, evaluations: work.evaluations - earlierWork }
   }
 
   // A reused run counts toward the limit as a new one does, and fails at the same task.
-  const { result, evaluations } = cache.getOrCompute(
+  const { result, evaluations } = yield* cache.getOrRun(
     `run ${key}`,
     [playbook, config, ...source.folders, ...source.files, ...neededSteps],
     compute,
@@ -83,17 +85,17 @@ export function findImportedPlaybook({ name, span }: PlaybookImport, reader: Fil
 }
 
 /** The overrides of `scope` hold the `vars` of the imports that led to the playbook. */
-function runPlays(playbook: SourceFile, scope: TaskScope): void {
+function* runPlays(playbook: SourceFile, scope: TaskScope): Task<void> {
   const { run } = scope
   for (const entry of parsePlaybook(playbook)) {
     startTask(run, entry.span)
     if (entry.kind === 'play') {
-      runPlay(entry, scope)
+      yield* runPlay(entry, scope)
       continue
     }
     const imported = findImportedPlaybook(entry, run.repository)
     run.mayDefineVariables ||= !imported
-    if (imported) runPlays(imported, inherit(descend(scope, entry.span), entry))
+    if (imported) yield* runPlays(imported, inherit(descend(scope, entry.span), entry))
     else if (mayConfigureNodes(entry.name) || entry.name.includes('{{')) {
       const reason =
         'The playbook that is imported here cannot be found, so the configuration that it writes is unknown.'
@@ -102,7 +104,7 @@ function runPlays(playbook: SourceFile, scope: TaskScope): void {
   }
 }
 
-function runPlay(play: Play, imports: TaskScope): void {
+function* runPlay(play: Play, imports: TaskScope): Task<void> {
   const { run } = imports
   const playVariables = [play.runtimeVariables, ...imports.variables.overrides, play.variables]
   const { hosts, isGuessed } = resolvePlayHosts(play, playVariables, run)
@@ -131,12 +133,12 @@ function runPlay(play: Play, imports: TaskScope): void {
   scope.playState.loadVariables = () =>
     loadPlayVariables(play, scope, targets, [...playVariables, createHostListVariables(hosts, run)])
 
-  for (const task of play.preTasks) runStep(task, run, () => runTasks([task], scope, targets))
-  for (const role of play.roles) runStep(role, run, () => runRoles([role], scope, targets))
-  for (const task of play.tasks) runStep(task, run, () => runTasks([task], scope, targets))
-  runStep(play, run, () => {
-    for (const runRoleHandlers of [...scope.playState.handlers]) runRoleHandlers()
-    runHandlers(play.handlers, scope, targets)
+  for (const task of play.preTasks) yield* runStep(task, run, () => runTasks([task], scope, targets))
+  for (const role of play.roles) yield* runStep(role, run, () => runRoles([role], scope, targets))
+  for (const task of play.tasks) yield* runStep(task, run, () => runTasks([task], scope, targets))
+  yield* runStep(play, run, function* () {
+    for (const runRoleHandlers of [...scope.playState.handlers]) yield* runRoleHandlers()
+    yield* runHandlers(play.handlers, scope, targets)
   })
 
   if (isGuessed && run.writingPlays.has(play)) {
@@ -145,12 +147,12 @@ function runPlay(play: Play, imports: TaskScope): void {
   }
 }
 
-function runStep(step: PlayStep, run: PlaybookRun, runItsTasks: () => void): void {
+function* runStep(step: PlayStep, run: PlaybookRun, runItsTasks: () => Task<void>): Task<void> {
   if (run.neededSteps?.has(step) === false) return
   const countResults = (): number => run.gaps.length + run.cronTasks.length
   const before = countResults()
   run.steps.push(step)
-  runItsTasks()
+  yield* runItsTasks()
   if (countResults() > before) keepStepsSoFar(run)
 }
 

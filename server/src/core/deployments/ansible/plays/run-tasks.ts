@@ -1,5 +1,6 @@
 /** Runs lists of tasks on hosts, following blocks, includes and roles. */
 
+import type { Task } from '../../../control-flow/task.ts'
 import { dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan, getSpanText, type Span } from '../../../source/span.ts'
 import { checkKnownRoleVariables } from '../galaxy/known-role-variables.ts'
@@ -28,7 +29,8 @@ import { isKnownPath, iterateTask } from './task-iterations.ts'
 import { type AnsibleTask, type AnsibleTaskContext, parseAnsibleTaskFile } from './tasks.ts'
 import { runGroupBy, runIncludeVars, runSetFact } from './variable-tasks.ts'
 
-type TaskRunner = (task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]) => void
+/** One that includes other tasks returns their steps. */
+type TaskRunner = (task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]) => Task<void> | void
 
 /** The modules that control the run, set variables or schedule jobs. Others count by their effect on files. */
 const taskRunners: ReadonlyMap<string, TaskRunner> = new Map<string, TaskRunner>([
@@ -46,7 +48,7 @@ const taskRunners: ReadonlyMap<string, TaskRunner> = new Map<string, TaskRunner>
   [
     'add_host',
     ({ span }, { run }) =>
-      run.hostGaps.push({ span, reason: 'This task adds hosts at run time. They are not analyzed.' }),
+      void run.hostGaps.push({ span, reason: 'This task adds hosts at run time. They are not analyzed.' }),
   ],
 ])
 
@@ -54,7 +56,7 @@ const taskRunners: ReadonlyMap<string, TaskRunner> = new Map<string, TaskRunner>
 const registeredResult: JinjaValue = { kind: 'unknown' }
 const getRegistered = (): FactValues => ({ get: () => registeredResult })
 
-export function runTasks(tasks: readonly AnsibleTask[], scope: TaskScope, targets: readonly TaskTarget[]): void {
+export function* runTasks(tasks: readonly AnsibleTask[], scope: TaskScope, targets: readonly TaskTarget[]): Task<void> {
   const { run, playState } = scope
   for (const task of tasks) {
     const active = playState.endedHosts.size === 0 ? targets : targets.flatMap(target => excludeEnded(target, scope))
@@ -63,9 +65,9 @@ export function runTasks(tasks: readonly AnsibleTask[], scope: TaskScope, target
     run.mayDefineVariables ||= /_facts$|(?:load|merge)_var|^add_host$/.test(task.module)
     const runner = taskRunners.get(task.module)
     if (runner && (task.module === 'block' || mayAffectNodes(getSpanText(task.span), scope)))
-      runner(task, inherit(scope, task), active)
+      yield* runner(task, inherit(scope, task), active) ?? []
     else if (scope.nodeTasks !== 'none')
-      runFileTask(task, inherit(scope, task), task.runsOnce ? active.slice(0, 1) : active)
+      yield* runFileTask(task, inherit(scope, task), task.runsOnce ? active.slice(0, 1) : active)
     if (task.register) for (const { host } of active) run.facts.set(host, [task.register], getRegistered)
   }
 }
@@ -111,7 +113,7 @@ function runMeta(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarg
       )
 }
 
-function runTaskInclude(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): void {
+function* runTaskInclude(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): Task<void> {
   const { repository } = scope.run
   const folders = [scope.folder, ...getSearchPath(scope, 'tasks')]
   const included = task.module === 'include' ? withInlineParameters(task) : task
@@ -127,7 +129,7 @@ function runTaskInclude(task: AnsibleTask, scope: TaskScope, targets: readonly T
       skipMissing(task.span, 'The task file that is included here is not in the workspace', scope, inclusion.targets)
     for (const file of files) {
       // A file that includes itself is a retry loop, and a pattern may match the files that led here.
-      if (!scope.taskFiles.includes(file)) runTaskFile(file, enterInclude(included, scope), inclusion.targets)
+      if (!scope.taskFiles.includes(file)) yield* runTaskFile(file, enterInclude(included, scope), inclusion.targets)
       else if (isKnownPath(name) && mayChangeConfiguration(parseAnsibleTaskFile(file) ?? []))
         skipMissing(task.span, 'Foretell does not follow a task file that includes itself', scope, inclusion.targets)
     }
@@ -160,11 +162,12 @@ function enterTaskFile(file: SourceFile, outer: TaskScope, targets: readonly Tas
   return undefined
 }
 
-function runTaskFile(file: SourceFile, outer: TaskScope, targets: readonly TaskTarget[]): void {
+function* runTaskFile(file: SourceFile, outer: TaskScope, targets: readonly TaskTarget[]): Task<void> {
   const scope = enterTaskFile(file, outer, targets)
   if (!scope) return
   const tasks = parseAnsibleTaskFile(file)
-  if (tasks) runTasks(tasks, { ...scope, folder: dirName(file.path), taskFiles: [...scope.taskFiles, file] }, targets)
+  if (tasks)
+    yield* runTasks(tasks, { ...scope, folder: dirName(file.path), taskFiles: [...scope.taskFiles, file] }, targets)
   else if (mayConfigureNodes(file.path) || mentionsNodeSoftware(file.text))
     skipMissing(createSpan(file, 0, 0), 'This file cannot be read as a list of Ansible tasks', scope, targets)
 }
@@ -181,7 +184,7 @@ function skipMissing(span: Span, cause: string, { run, play }: TaskScope, target
   }
 }
 
-function runRoleInclude(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): void {
+function* runRoleInclude(task: AnsibleTask, scope: TaskScope, targets: readonly TaskTarget[]): Task<void> {
   const { args, span, module } = task
   const readName = (name: string) => {
     const value = args.get(name)
@@ -197,12 +200,16 @@ function runRoleInclude(task: AnsibleTask, scope: TaskScope, targets: readonly T
   for (const inclusion of listIncludedNames(task, scope, targets)) {
     const use = { name: inclusion.name, span, entryPoints }
     if (isPublic) exposeRole(use, scope)
-    runRole(use, enterInclude(task, scope), inclusion.targets)
+    yield* runRole(use, enterInclude(task, scope), inclusion.targets)
   }
 }
 
 /** Runs the roles of a play or the dependencies of a role. */
-export function runRoles(references: readonly RoleReference[], scope: TaskScope, targets: readonly TaskTarget[]): void {
+export function* runRoles(
+  references: readonly RoleReference[],
+  scope: TaskScope,
+  targets: readonly TaskTarget[],
+): Task<void> {
   for (const reference of references) {
     const { span, name, parameters, variables } = reference
     const inherited = inherit(descend(scope, span), { ...reference, variables: noVariables })
@@ -223,7 +230,7 @@ export function runRoles(references: readonly RoleReference[], scope: TaskScope,
       { ...inherit(roleScope, reference), conditions: [] },
       targets,
     ))
-      runRole({ name: inclusion.name, span, entryPoints: {}, variables }, roleScope, inclusion.targets)
+      yield* runRole({ name: inclusion.name, span, entryPoints: {}, variables }, roleScope, inclusion.targets)
   }
 }
 
@@ -270,13 +277,13 @@ export function exposeRole(use: RoleUse, scope: TaskScope): void {
   playState.defaults = [...playState.defaults, { values: new Map(), fallback: createUncertainValue([]) }]
 }
 
-export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTarget[]): void {
+export function* runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTarget[]): Task<void> {
   const { run, playState, variables } = scope
   const { variables: useVariables = noVariables } = use
   const role = findRole(use, scope)
   const known = role ? undefined : findKnownRole(use, scope)
   if (known) {
-    runKnownRole(known, inherit(scope, { conditions: [], unsupported: [], variables: useVariables }), targets)
+    yield* runKnownRole(known, inherit(scope, { conditions: [], unsupported: [], variables: useVariables }), targets)
     return
   }
 
@@ -304,23 +311,23 @@ export function runRole(use: RoleUse, scope: TaskScope, targets: readonly TaskTa
     },
   }
 
-  runRoles(role.dependencies, roleScope, targets)
-  for (const file of files) if (!scope.taskFiles.includes(file)) runTaskFile(file, roleScope, targets)
+  yield* runRoles(role.dependencies, roleScope, targets)
+  for (const file of files) if (!scope.taskFiles.includes(file)) yield* runTaskFile(file, roleScope, targets)
   for (const file of findRoleFiles(joinPath(role.folder, 'handlers/main'), run.repository))
-    playState.handlers.push(() => {
+    playState.handlers.push(function* () {
       const handlerScope = enterTaskFile(file, roleScope, targets)
-      if (handlerScope) runHandlers(parseAnsibleTaskFile(file) ?? [], handlerScope, targets)
+      if (handlerScope) yield* runHandlers(parseAnsibleTaskFile(file) ?? [], handlerScope, targets)
     })
 }
 
 /** Runs the tasks that stand in for a role from Ansible Galaxy. */
-function runKnownRole(role: KnownRole, scope: TaskScope, targets: readonly TaskTarget[]): void {
+function* runKnownRole(role: KnownRole, scope: TaskScope, targets: readonly TaskTarget[]): Task<void> {
   const { variables } = scope
   const { gaps, blockedHosts } = checkKnownRoleVariables(role, scope, targets)
   scope.run.gaps.push(...gaps)
   const defaults = [role.defaults, ...variables.defaults]
   const supported = targets.filter(({ host }) => !blockedHosts.has(host))
-  runTasks(role.tasks, { ...scope, variables: { ...variables, defaults }, nodeTasks: 'all' }, supported)
+  yield* runTasks(role.tasks, { ...scope, variables: { ...variables, defaults }, nodeTasks: 'all' }, supported)
 }
 
 function skipMissingRole(
@@ -344,9 +351,13 @@ function skipMissingRole(
 }
 
 /** Runs handlers. Whether a task notifies them is only known at run time. */
-export function runHandlers(handlers: readonly AnsibleTask[], scope: TaskScope, targets: readonly TaskTarget[]): void {
+export function* runHandlers(
+  handlers: readonly AnsibleTask[],
+  scope: TaskScope,
+  targets: readonly TaskTarget[],
+): Task<void> {
   const uncertainty = { gaps: [], isPlatformOnly: false }
-  runTasks(
+  yield* runTasks(
     handlers,
     scope,
     targets.map(target => ({ ...target, uncertainty: combineUncertainty(target.uncertainty, uncertainty) })),
