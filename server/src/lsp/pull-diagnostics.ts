@@ -9,8 +9,8 @@ import type {
 } from 'vscode-languageserver'
 import { unique } from '../core/collections/lists.ts'
 import type { InitializationOptions } from './custom-requests.ts'
+import { getAllDiagnostics } from './full-pass.ts'
 import type { LspRequestRunner } from './request-runner.ts'
-import { getAllDiagnostics } from './session.ts'
 
 /**
  * Decides whether the client pulls diagnostics. Most clients support both models. They get published diagnostics, which

@@ -96,7 +96,7 @@ interface Typing {
   lines: { readonly uri: string; readonly first: number; readonly last: number; holdsBack: boolean } | undefined
 }
 
-/** The session state. Only session.ts, read-files.ts, first-pass.ts, typing.ts and analysis.ts modify it. */
+/** Only session.ts, read-files.ts, first-pass.ts, full-pass.ts, typing.ts and analysis.ts modify it. */
 export interface LanguageServerSession extends ClientSettingsByFolder {
   readonly host: LanguageServerHost
   readonly output: LspSessionOutput

@@ -6,24 +6,17 @@
  * outside them is a workspace of its own.
  */
 
-import type { Diagnostic } from 'vscode-languageserver'
 import type { FoldedChanges } from '../core/change-review/fold-changes.ts'
-import { unique } from '../core/collections/lists.ts'
-import type { Task } from '../core/control-flow/task.ts'
-import { pluralize } from '../core/format/text-format.ts'
-import { listNamedPaths } from '../core/syntax/named-files.ts'
-import { listReferencedPaths } from '../core/workspace/project-config-file.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { createWorkspace } from '../core/workspace/workspace.ts'
-import { applyChanges, buildLastGoodAnalysis, getAnalysis, getLastGoodAnalysis } from './analysis.ts'
+import { applyChanges, getAnalysis } from './analysis.ts'
 import { type ClientSettingsByFolder, defaultEditorSettings } from './client-settings.ts'
-import { computeDebounceDelay } from './debounce-delay.ts'
-import { addChanges, groupDiagnosticsByUri, listProblems, toDiagnostics } from './diagnostics.ts'
+import { addChanges, toDiagnostics } from './diagnostics.ts'
 import { createDiagnosticsPublisher } from './diagnostics-publisher.ts'
-import { beginFirstPass, endFirstPass, publishEarlyFindings, updateFirstPass } from './first-pass.ts'
+import { beginFirstPass, endFirstPass, publishEarlyFindings } from './first-pass.ts'
+import { collectDiagnostics, publishAll, runFullPass, scheduleFullPass, trackRead } from './full-pass.ts'
 import type { LanguageServerHost } from './host.ts'
-import { isLargeWorkspace } from './late-analysis.ts'
-import { syncLooseFile, viewDocument } from './loose-files.ts'
+import { syncLooseFile } from './loose-files.ts'
 import {
   type DiskChange,
   forgetChangedFiles,
@@ -35,11 +28,9 @@ import {
 } from './read-files.ts'
 import type { LspSessionOutput } from './session-output.ts'
 import type { LanguageServerSession, LspSessionOptions, OpenDocument } from './session-state.ts'
-import { toShownDiagnostics } from './stale-files.ts'
-import { type Analysis, createSyncedWorkspace } from './synced-workspace.ts'
-import { inTimeSlices } from './time-slices.ts'
+import { createSyncedWorkspace } from './synced-workspace.ts'
 import { holdBack, recordKeystroke } from './typing.ts'
-import { canonicalizeUri, createWorkspaceRoots, pathToUri, uriToPath } from './uri-paths.ts'
+import { canonicalizeUri, createWorkspaceRoots, uriToPath } from './uri-paths.ts'
 import { clearDiskFiles, closeDocument, listLinkUris, openDocument } from './workspace-files.ts'
 
 export function createLanguageServerSession(
@@ -121,6 +112,9 @@ export function setClientSettings(
   scheduleFullPass(session)
 }
 
+/** In milliseconds. A typed character asks for completion, which should not wait for the check of its file. */
+const completionHeadStart = 20
+
 /** Records the text of a document that was opened or edited. */
 export function handleDocumentChange(session: LanguageServerSession, { uri, text, languageId }: OpenDocument): void {
   const before = session.documents.get(canonicalizeUri(uri))?.text
@@ -135,7 +129,8 @@ export function handleDocumentChange(session: LanguageServerSession, { uri, text
   syncDocument(session, uri, text, languageId)
   scheduleFullPass(session)
   // Let queued edits arrive first, so that a slow machine checks fewer edits instead of falling behind.
-  session.cancelIncrementalCheck ??= session.host.schedule(0, () => {
+  const delay = session.largeAnalysis && session.typing?.lines ? completionHeadStart : 0
+  session.cancelIncrementalCheck ??= session.host.schedule(delay, () => {
     session.cancelIncrementalCheck = undefined
     if (session.firstPass) void publishEarlyFindings(session)
     else publishIncrementally(session)
@@ -251,152 +246,6 @@ function publishIncrementally(session: LanguageServerSession): void {
     }
   } catch (error) {
     output.onError('checking an edit', error)
-  }
-}
-
-/**
- * Runs a full pass and publishes its diagnostics. Messages are processed between its steps, and an edit restarts the
- * pass.
- */
-function runFullPass(session: LanguageServerSession): void {
-  if (session.stopped || session.pendingReads > 0 || session.firstPass?.stage === 'starting') return
-  // This pass replaces any pending one.
-  session.cancelPass?.()
-  session.isPassRunning = true
-
-  const task = inTimeSlices(checkAndPublish(session), session.host)
-  const runNextStep = () => {
-    session.cancelPass = undefined
-    try {
-      if (!task.next().done) {
-        session.cancelPass = session.host.schedule(0, runNextStep)
-        return
-      }
-    } catch (error) {
-      session.output.onError('checking the workspace', error)
-      // The waiting requests then try for themselves.
-      session.largeAnalysis = undefined
-      endFirstPass(session)
-    }
-    session.isPassRunning = false
-    session.output.onPassAdvanced()
-  }
-  runNextStep()
-}
-
-function* checkAndPublish(session: LanguageServerSession): Task<void> {
-  if (session.firstPass?.stage === 'reading') updateFirstPass(session, { progress: 'finding the nodes' })
-  yield* buildLastGoodAnalysis(session)
-  // A read that has started meanwhile is followed by another pass.
-  if (session.pendingReads > 0) return
-
-  const analysis = getAnalysis(session)
-  if (loadReferencedFiles(session, getLastGoodAnalysis(session).snapshot)) return
-
-  session.builtFiles = analysis.files
-  session.output.onPassAdvanced()
-  const { length } = analysis.snapshot.nodes
-  updateFirstPass(session, {
-    stage: 'checking',
-    progress: `checking ${length > 0 ? pluralize(length, 'node') : 'files'}`,
-  })
-  yield* checkAnalysis(session, analysis)
-
-  yield 'publishing the diagnostics'
-  publishAll(session, analysis)
-  endFirstPass(session)
-}
-
-function* checkAnalysis({ main }: LanguageServerSession, { snapshot, files, staleFiles }: Analysis): Task<void> {
-  // The syntax errors of stale files are among the findings of the current texts.
-  if (snapshot === files || staleFiles.size > 0) yield* main.workspace.check()
-  yield* snapshot.check()
-}
-
-/** Returns the diagnostics of every file that has any, by URI. */
-export function getAllDiagnostics(session: LanguageServerSession): ReadonlyMap<string, readonly Diagnostic[]> {
-  return collectDiagnostics(session, getAnalysis(session))
-}
-
-function collectDiagnostics(session: LanguageServerSession, analysis: Analysis) {
-  const views = [...session.loose.values()].map(({ uri }) => viewDocument(session, uri))
-  return new Map([
-    ...listDiagnostics(session, analysis),
-    ...views.flatMap(view => listDiagnostics(view, getAnalysis(view))),
-  ])
-}
-
-function listDiagnostics(session: LanguageServerSession, analysis: Analysis) {
-  const { main, options, publisher } = session
-  const resolvers = { toUri: main.toUri, getDocsUrl: options.getDocsUrl }
-  const problems = listProblems(analysis.snapshot.findings).map(finding => addChanges(session, finding))
-  const byUri = groupDiagnosticsByUri(problems, main.toUri, options.getDocsUrl)
-  const uris = new Set([...byUri.keys(), ...[...analysis.staleFiles.keys()].flatMap(path => main.toUri(path) ?? [])])
-  const listShown = (uri: string) =>
-    holdBack(session, uri, toShownDiagnostics(analysis, uri, byUri.get(uri) ?? [], resolvers), publisher.getShown(uri))
-  return [...uris].map(uri => [uri, listShown(uri)] as const)
-}
-
-function publishAll(session: LanguageServerSession, analysis: Analysis): void {
-  const { output, publisher } = session
-  const { snapshot, files } = analysis
-  session.nodeCount = snapshot.nodes.length
-  session.showsOnlyFiles = snapshot === files
-  session.published = analysis
-  session.largeAnalysis = isLargeWorkspace(snapshot) ? analysis : undefined
-  publisher.update(collectDiagnostics(session, analysis))
-  for (const rule of snapshot.failedRules) output.onError(`the ${rule}`, undefined)
-  output.onRefreshed(analysis)
-}
-
-/**
- * Starts reading the files that foretell.yaml or a deployment file newly references, and returns whether there are any.
- * The pass restarts once they are read.
- */
-function loadReferencedFiles(session: LanguageServerSession, snapshot: Snapshot): boolean {
-  const { referencedPaths, roots, folderGeneration } = session
-  const requiredPaths = snapshot.configs.all.flatMap(listReferencedPaths)
-  const namedPaths = [...snapshot.parsed.values()]
-    .flatMap(({ file }) => listNamedPaths(file))
-    .filter(path => !path.startsWith('../') && (referencedPaths.has(path) || !session.main.files.disk.has(path)))
-  session.optionalPaths = new Set(namedPaths.filter(path => !requiredPaths.includes(path)))
-  const paths = unique([...requiredPaths, ...namedPaths])
-  const newPaths = paths.filter(path => !referencedPaths.has(path))
-  session.referencedPaths = new Set(paths)
-  if (newPaths.length === 0) return false
-  const uris = newPaths.flatMap(path => pathToUri(roots, path) ?? [])
-  void trackRead(session, () => readFiles(session, uris, folderGeneration)).then(() => runFullPass(session))
-  return true
-}
-
-/** Debounces the full pass. */
-function scheduleFullPass(
-  session: LanguageServerSession,
-  delay = computeDebounceDelay(session.options.debounce, session.nodeCount),
-): void {
-  session.published = undefined
-  session.isPassRunning = false
-  session.cancelPass?.()
-  session.cancelPass = session.host.schedule(delay, () => {
-    session.cancelPass = undefined
-    runFullPass(session)
-  })
-}
-
-/** Starts the full pass without its delay, because a request waits for it. */
-export function hurryFullPass(session: LanguageServerSession): void {
-  if (!session.isPassRunning) scheduleFullPass(session, 0)
-}
-
-async function trackRead(session: LanguageServerSession, work: () => Promise<void>): Promise<void> {
-  session.pendingReads++
-  session.published = undefined
-  try {
-    await work()
-  } catch (error) {
-    session.output.onError('reading files', error)
-  } finally {
-    session.pendingReads--
   }
 }
 

@@ -2,6 +2,7 @@
  * Tests that old file versions are released, because a language server runs for weeks, and that hosts share the text
  * that their files have in common.
  */
+
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
 import { describe, expect, test, vi } from 'vitest'
@@ -10,6 +11,7 @@ import { createFileInterner } from '../../../server/src/core/source/file-interne
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import { baseName, type SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { ansibleSite, templatePath, toSourceFiles } from '../../support/ansible-site.ts'
 import { healthyCluster, parseFixture } from '../../support/fixture.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 import { share } from '../../support/test-size.ts'
@@ -38,17 +40,22 @@ async function expectReleasedFiles(getFiles: (edit: number) => readonly SourceFi
     const files = getFiles(edit)
     const set = files.filter(file => !previousFiles.includes(file))
     const remove = previousFiles.map(({ path }) => path).filter(path => !files.some(file => file.path === path))
-    workspace.apply({ set, remove })
+    // Each edit is typed in two keys, and the second abandons the build of the first.
+    const halfTyped = set.map(file => ({ ...file, text: `${file.text}\n` }))
+    workspace.apply({ set: halfTyped, remove })
+    const abandoned = workspace.build()
+    for (let step = 0; step < edit; step++) abandoned.next()
+    workspace.apply({ set })
     workspace.checkEdits()
     Array.from(workspace.check())
     for (const file of set) offsetToPosition(file, 0)
-    if (shouldBeReleased(edit)) watched.push(...set.map(file => new WeakRef(file)))
+    if (shouldBeReleased(edit)) watched.push(...[...halfTyped, ...set].map(file => new WeakRef(file)))
     previousFiles = files
   }
 
   const listRetained = () => {
     collectGarbage()
-    return watched.flatMap(file => file.deref()?.path ?? [])
+    return watched.flatMap(file => (previousFiles.includes(file.deref()!) ? [] : (file.deref()?.path ?? [])))
   }
   // A WeakRef keeps its target alive until the current task ends, and the JIT compiler retains what it is working on,
   // which takes long on a busy machine. The timeout only ends the wait for a real leak.
@@ -77,6 +84,20 @@ describe.each(share(['two-datacenters', 'compose-two-datacenters', 'k8ssandra-tw
     })
   },
 )
+
+test('a playbook run that is kept holds no file that it has not read', async () => {
+  // Each playbook changes once, so the kept runs are from as many versions of the repository.
+  const site = toSourceFiles(ansibleSite).filter(({ path }) => path !== templatePath)
+  const createPlaybooks = (role: string) =>
+    Array.from({ length: editCount }, (_, i) => ({ path: `app${i}.yml`, text: `- hosts: web\n  roles: [${role}]\n` }))
+  const [before, after] = [createPlaybooks('web'), createPlaybooks('mail')]
+  await expectReleasedFiles(edit => [
+    ...site,
+    ...after.slice(0, edit),
+    ...before.slice(edit),
+    { path: templatePath, text: `${ansibleSite[templatePath]}# Edit ${edit}\n` },
+  ])
+})
 
 test('the files of many hosts keep no copy of the comments that they share', () => {
   const hostCount = 200

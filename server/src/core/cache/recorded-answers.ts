@@ -6,7 +6,7 @@
 
 import { areIdentical } from './generational-cache.ts'
 
-/** Questions are told apart by identity, so they must be constants. A list that they return is compared by its items. */
+/** Questions are told apart by identity, so they must be constants. Lists are compared by their items. */
 export type Question<Source, Answer> = (source: Source, subject: string) => Answer
 
 export type Ask<Source> = <Answer>(question: Question<Source, Answer>, subject?: string) => Answer

@@ -9,7 +9,7 @@ import type { Entity } from '../model/entity.ts'
 import { keepParts, listParts } from './client-lines.ts'
 import { dropIdleCauses } from './consequences.ts'
 import { type EntityResolver, escapeEntityNameSegment } from './entity-names.ts'
-import type { Finding, RawFinding } from './finding.ts'
+import { type Finding, getMessageKey, type RawFinding } from './finding.ts'
 
 export interface RevisionFindings {
   readonly findings: readonly Finding[]
@@ -48,7 +48,6 @@ export function subtractFindings(
   }
 
   // Among several findings about the same entity, those with an identical message are matched first.
-  const getMessageKey = (finding: Finding): string => `${finding.rule} ${(finding.unstated ?? finding).message}`
   const messages = new Set(known.map(getMessageKey))
   const hasSameMessage = (finding: Finding) => messages.has(getMessageKey(finding))
   const ordered = [...parts.filter(hasSameMessage), ...parts.filter(finding => !hasSameMessage(finding))]

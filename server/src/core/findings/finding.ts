@@ -112,6 +112,10 @@ export interface FindingOccurrence extends RawFinding {
   readonly briefHelp?: Wording | undefined
 }
 
+/** Tells findings apart by their rule and message. It leaves out the conditions of the help, which may take long. */
+export const getMessageKey = (finding: FindingOccurrence): string =>
+  `${finding.rule} ${(finding.unstated ?? finding).message}`
+
 /** The id of a finding without its ordinal. */
 export interface BaselineEntry {
   readonly rule: string

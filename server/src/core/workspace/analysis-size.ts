@@ -1,4 +1,4 @@
-/** Estimates what it costs to analyze a workspace again after an edit. It is a count, so no result depends on a clock. */
+/** Estimates what it costs to analyze a workspace again after an edit. It counts, and reads no clock. */
 
 import { sumBy } from '../collections/lists.ts'
 import type { RawFinding } from '../findings/finding.ts'

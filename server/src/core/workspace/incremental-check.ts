@@ -5,6 +5,7 @@
  * cluster of 10,000 nodes as in a cluster of three.
  */
 
+import { mergeFields } from '../cache/deferred-fields.ts'
 import { memoize } from '../cache/memoize.ts'
 import { addToGroup } from '../collections/group-by.ts'
 import { addConsequences } from '../findings/consequences.ts'
@@ -12,6 +13,7 @@ import {
   expandOccurrences,
   type Finding,
   type FindingAtOccurrence,
+  getMessageKey,
   isMarkedOnce,
   type RawFinding,
 } from '../findings/finding.ts'
@@ -218,10 +220,10 @@ function restoreOccurrences(
   finding: FindingAtOccurrence,
   previous: readonly FindingAtOccurrence[],
 ): FindingAtOccurrence {
-  const match = previous.find(({ rule, message }) => rule === finding.rule && message === finding.message)
+  const match = previous.find(other => getMessageKey(other) === getMessageKey(finding))
   if (!match || match.occurrences.length < 2) return finding
   const [first, ...rest] = match.occurrences.map(occurrence => (occurrence.span === match.span ? finding : occurrence))
-  return { ...finding, occurrences: [first!, ...rest], occurrenceIndex: match.occurrenceIndex }
+  return mergeFields(finding, { occurrences: [first!, ...rest] as const, occurrenceIndex: match.occurrenceIndex })
 }
 
 /** A file that belongs to more nodes is a shared base file, and a full pass is just as fast. */

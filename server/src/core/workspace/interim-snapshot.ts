@@ -7,17 +7,19 @@
  */
 
 import { mergeFields } from '../cache/deferred-fields.ts'
-import { GenerationalCache } from '../cache/generational-cache.ts'
+import { areIdentical, GenerationalCache } from '../cache/generational-cache.ts'
 import { lazy } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
 import { runToCompletion } from '../control-flow/task.ts'
 import { collectDeployments } from '../deployments/collect-deployments.ts'
 import { listDeployedFiles, listDeploymentPaths } from '../deployments/deployment-paths.ts'
+import { listScriptedOperations } from '../model/keyspace/scripted-operations.ts'
 import { createRenderedFileBuilder, isRendered, isRenderedFrom, resolveOrigin } from '../source/rendered-file.ts'
 import type { SourceFile } from '../source/source-file.ts'
-import { createSpan } from '../source/span.ts'
+import { createSpan, getSpanText } from '../source/span.ts'
 import { measureCommonEnds } from '../strings/common-ends.ts'
 import { parseCql } from '../syntax/cql/parser.ts'
+import type { ParsedCql } from '../syntax/cql/syntax-tree.ts'
 import type { ParsedFile } from '../syntax/parsed-file.ts'
 import { parseCassandraYaml } from '../syntax/yaml/cassandra-yaml.ts'
 import { toUnrecognized } from './foreign-jvm-options.ts'
@@ -40,6 +42,7 @@ export function createInterimSnapshot(earlier: Snapshot, file: SourceFile, parse
   const parsed = new Map(earlier.parsed).set(path, own)
   return mergeFields(earlier, {
     parsed,
+    ...(hasSameOperations(earlier.parsed.get(path), own) && { tableSource: earlier }),
     get renderedFiles() {
       return getRenderedFiles()
     },
@@ -54,6 +57,14 @@ function parseAsBefore(file: SourceFile, before: ParsedFile | undefined, parse: 
   if (before.kind === 'cql') return parseCql(file)
   if (before.kind === 'cassandra-yaml') return parseCassandraYaml(file)
   return before.kind === 'unrecognised' ? toUnrecognized(file) : parse(file)
+}
+
+/** Typing a query at the end of a script should not replay all migrations for each key. */
+function hasSameOperations(before: ParsedFile | undefined, after: ParsedFile): boolean {
+  if (before?.kind !== 'cql' || after.kind !== 'cql') return false
+  const describe = (script: ParsedCql) =>
+    listScriptedOperations(script).flatMap(({ span }) => [span.start, getSpanText(span)])
+  return areIdentical(describe(before), describe(after))
 }
 
 /** Renders what the edited place of a declaration becomes, without running a playbook. */

@@ -96,6 +96,8 @@ export interface Snapshot {
   readonly renderedFiles: readonly ParsedFile[]
   readonly scriptReaders: Model['scriptReaders']
   readonly selectedKeyspaces: Model['selectedKeyspaces']
+  /** Set in an interim snapshot whose edit changes no table: the snapshot that has the same tables. */
+  readonly tableSource?: Snapshot
   /** Finds a workspace file or a rendered file. */
   findFile(path: string): ParsedFile | undefined
   /** Returns the version for a file that belongs to no node. */

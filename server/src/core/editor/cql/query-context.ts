@@ -1,7 +1,7 @@
 /** Finds the query at an offset of a CQL file, and the tables that it can name. */
 import { memoize } from '../../cache/memoize.ts'
 import { latestSeries } from '../../catalog/versions/version-series.ts'
-import { createTableCatalog } from '../../model/keyspace/table-catalog.ts'
+import { createTableCatalog, type TableCatalog } from '../../model/keyspace/table-catalog.ts'
 import { type QueryPosition, resolveTable } from '../../model/keyspace/table-lookup.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { listQueryRanges, type QueryRange } from '../../syntax/cql/query-ranges.ts'
@@ -11,7 +11,9 @@ import { type ParsedQuery, parseCqlQuery } from '../../validation/cql/grammar/pa
 import type { QueryTable } from '../../validation/cql/query/query-table.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 
-export const getTableCatalog = memoize(({ parsed, renderedFiles, selectedKeyspaces, getPurpose }: Snapshot) =>
+export const getTableCatalog = (snapshot: Snapshot): TableCatalog => buildTableCatalog(snapshot.tableSource ?? snapshot)
+
+const buildTableCatalog = memoize(({ parsed, renderedFiles, selectedKeyspaces, getPurpose }: Snapshot) =>
   createTableCatalog([...parsed.values(), ...renderedFiles], { selectedKeyspaces, getPurpose }),
 )
 

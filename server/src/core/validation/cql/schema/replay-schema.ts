@@ -231,7 +231,9 @@ function alterType(operation: ScriptOperation, state: SchemaState): readonly Sch
   type.isCertain &&= added !== undefined
   const newNames = new Map(operation.renamedColumns.map(({ from, to }) => [from.value, to]))
   const fields = type.fields.map(field => {
-    const { value: name, span } = newNames.get(field.name) ?? located(field.name, field.span)
+    const renamed = newNames.get(field.name)
+    if (!renamed) return field
+    const { value: name, span } = renamed
     if (name !== field.name) state.removals.set(`type ${operation.name.value}.${field.name}`, { span, newName: name })
     return { ...field, name, span }
   })
