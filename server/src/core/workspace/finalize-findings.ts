@@ -6,6 +6,7 @@
  */
 
 import { lazy, memoize } from '../cache/memoize.ts'
+import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { isAdviceForLab, isFindingApplicable, isWorthReporting } from '../findings/applicability.ts'
 import { dropHiddenAssertionCauses, keepAssertionCauses, markSharedReasons } from '../findings/assertion-causes.ts'
@@ -304,10 +305,13 @@ function listConfigScopes(
   { all, getConfig }: ProjectConfigIndex,
 ): readonly ConfigScope[] {
   if (all.length === 1) return [{ config: all[0]!, files, filterFindings: findings => findings }]
+
+  const filesByConfig = groupBy(files, ({ file }) => getConfig(file.path))
+  const getOwner = memoize(({ span }: RawFinding) => getConfig(span.file.path))
   return all.map(config => ({
     config,
-    files: files.filter(({ file }) => getConfig(file.path) === config),
-    filterFindings: findings => findings.filter(({ span }) => getConfig(span.file.path) === config),
+    files: filesByConfig.get(config) ?? [],
+    filterFindings: findings => findings.filter(finding => getOwner(finding) === config),
   }))
 }
 

@@ -12,7 +12,7 @@ import { type CodeValue, isLevelSetting } from '../../syntax/source-code/code-va
 import { type DriverSetting, java4 } from '../../syntax/source-code/driver-table.ts'
 import { type DriverUse, findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
+import { isApplicationFile, isForTests, type PurposeLookup } from '../joins/file-purpose.ts'
 import { countCommonFolders } from '../node/node-layout.ts'
 import type { Client } from './client.ts'
 import { listEnvironments } from './code-environment.ts'
@@ -40,7 +40,9 @@ export function addCodeClients(
   sources: CodeSources,
 ): { readonly clients: readonly Client[]; readonly skipped: readonly SkippedInput[] } {
   const { files, containers, getPurpose } = sources
+  // Tests are left out first, because they have many statements and reading them takes long.
   const found = files
+    .filter(({ path }) => !isForTests(getPurpose(path)))
     .flatMap(file => findDriverUse(file) ?? [])
     .filter(({ span }) => isApplicationFile(span.file, getPurpose))
 

@@ -94,7 +94,7 @@ export function gatherClients(sources: ClientSources, hasClusters: boolean): Gat
   )
   if (!first) return noClients
 
-  const queryFiles = selectQueryFiles(sources.files)
+  const queryFiles = selectQueryFiles(sources.files, sources.getPurpose)
   return cache.getOrCompute(
     'clients',
     [

@@ -14,6 +14,7 @@ import type { CodeStatement, DriverUse } from '../../syntax/source-code/driver-u
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import type { NamedFile } from '../../syntax/source-code/query-files.ts'
 import { findDemandingStatements } from '../../syntax/source-code/query-files.ts'
+import { isForTests, type PurposeLookup } from '../joins/file-purpose.ts'
 import { countCommonFolders } from '../node/node-layout.ts'
 import { skipTransactions } from './skip-client.ts'
 
@@ -30,8 +31,10 @@ export interface QueryFiles {
 }
 
 /** Leaves out the CQL files that no code can mean, so that an edit of one keeps the clients. */
-export function selectQueryFiles(files: readonly ParsedFile[]): QueryFiles {
-  const names = new Set(files.flatMap(({ file }) => findDriverUse(file)?.namedFiles?.map(({ name }) => name) ?? []))
+export function selectQueryFiles(files: readonly ParsedFile[], getPurpose: PurposeLookup): QueryFiles {
+  const code = files.filter(({ file }) => !isForTests(getPurpose(file.path)))
+  const names = new Set(code.flatMap(({ file }) => findDriverUse(file)?.namedFiles?.map(({ name }) => name) ?? []))
+
   const isNamed = ({ file: { path } }: ParsedFile): boolean => names.has(baseName(path)) || names.has(path.slice(-4))
   const scripts = files.filter(parsed => parsed.kind === 'cql').filter(isNamed)
   const others = files.filter(

@@ -1,5 +1,6 @@
 /** Finds the start script or second file that may replace a value before Cassandra gets it. */
 
+import { memoize } from '../../cache/memoize.ts'
 import { getLineText, offsetToPosition } from '../../source/line-index.ts'
 import { baseName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
@@ -42,9 +43,14 @@ export function findOverridingFile(
       return named.flatMap(other => (!applied.has(other.path) && other.text.includes(key) ? other.path : []))
     })
   }
-  const scripts = files.filter(script => startsDeployment(script) && !isDocumentation(script.path))
+
+  const scripts = listStartScripts(files)
   const exporting = scripts.find(({ text }) => variables.some(name => text.includes(`${name}=`)))
   return exporting?.path ?? scripts.flatMap(listCommands).filter(startsDeployment).flatMap(findInCommand)[0]
 }
+
+const listStartScripts = memoize((files: readonly SourceFile[]): readonly SourceFile[] =>
+  files.filter(script => startsDeployment(script) && !isDocumentation(script.path)),
+)
 
 const fileOptionPattern = /\s(?:-f|--file|--values)[ =]["']?([^\s"']{1,300})/g

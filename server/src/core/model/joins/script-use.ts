@@ -100,14 +100,16 @@ function findNamedScripts(file: SourceFile, { scripts, byName, byFolder, compone
     if (matches.length === 0) return []
     // A path in a container or on a host ends like that of its script, which usually comes from a named folder.
     const end = word.slice(word.lastIndexOf('/', word.lastIndexOf('/') - 1) + 1)
+    const ownFolders = word.includes('/') ? resolve(dirName(word) || '/') : []
     const preferences = [
-      (path: string) => word.includes('/') && resolve(dirName(word) || '/').includes(dirName(path)),
+      (path: string) => ownFolders.includes(dirName(path)),
       (path: string) => folders.has(path),
       (path: string) => word.includes('/') && `/${path}`.endsWith(`/${end}`),
       (path: string) => listAncestorFolders(path).some(folder => folder !== '' && folders.has(folder)),
       (path: string) => isInFolder(path, dirName(file.path)),
     ]
-    return preferences.map(test => matches.filter(test)).find(list => list.length > 0) ?? matches
+    const best = preferences.find(test => matches.some(test))
+    return best ? matches.filter(best) : matches
   })
   const pickedFrom = new Set(named.map(dirName))
   return [...named, ...[...folders].flatMap(folder => (pickedFrom.has(folder) ? [] : (byFolder.get(folder) ?? [])))]

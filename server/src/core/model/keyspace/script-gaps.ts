@@ -10,6 +10,7 @@ import type { SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
+import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import type { Cluster } from '../cluster/cluster.ts'
 import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import { getKeyspaceSchema } from './keyspace-schema.ts'
@@ -108,8 +109,10 @@ export const listViewsInCode = (file: SourceFile, getPurpose: PurposeLookup): re
   listViews(file).filter(() => isApplicationFile(file, getPurpose))
 
 const listViews = memoize((file: SourceFile): readonly NotAnalyzed[] => {
-  const offset = findDriverUse(file) ? file.text.search(/["'`]\s{0,99}create\s{1,99}materialized\s{1,99}view\s/i) : -1
-  if (offset < 0) return []
+  const offset = detectProgrammingLanguage(file.path)
+    ? file.text.search(/["'`]\s{0,99}create\s{1,99}materialized\s{1,99}view\s/i)
+    : -1
+  if (offset < 0 || !findDriverUse(file)) return []
   const reason = 'It creates a materialized view, which Foretell simulates only from a CQL script.'
   return [notAnalyzedAt(createSpan(file, offset, offset), reason, ['clients'])]
 })

@@ -13,6 +13,7 @@
  * A place may have a receiver, as in `connection.setup()`. `cluster` stands for any receiver that may be a cluster,
  * `QueryOptions` for an object of that class, and an empty one for none.
  */
+import { substringBefore } from '../../strings/trim.ts'
 import type { SourceCodeToken } from './source-lexer.ts'
 import { matchBrackets } from './string-expressions.ts'
 
@@ -124,8 +125,12 @@ export function listCodeArguments(code: Code, places: ReadonlySet<string>): read
     if (place !== undefined) found.push({ place, ...readValue(code, first) })
   }
 
+  // Most calls are in no place, whatever their receiver and arguments are.
+  const callees = new Set([...places].map(place => substringBefore(place, '(').split('.').at(-1)))
   const addCall = (index: number): void => {
     if (queryOptions.has(text(index)) || isOnOptions(index)) optionCalls.add(code.closing.get(index + 1))
+    if (!callees.has(text(index))) return
+
     add(qualify(index, '()'), index)
     const items = listItems(code, index + 1)
     for (const [position, { first }] of items.entries()) {
