@@ -81,7 +81,7 @@ describe.each(share(sampleNames))('the sample %s', sample => {
 
     const shown = [
       snapshot.findings.map(finding => showFinding(snapshot, finding)),
-      buildClusterTree(snapshot, String, []),
+      runToCompletion(buildClusterTree(snapshot, String, [])),
       failures.map(lose => {
         const { answer, markdown, problem } = runToCompletion(askWhatIf(snapshot, { cluster: name, lose }))
         return [answer, markdown, problem]

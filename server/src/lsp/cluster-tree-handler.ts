@@ -5,6 +5,7 @@
  */
 
 import { unique } from '../core/collections/lists.ts'
+import { mapTasks, type Task } from '../core/control-flow/task.ts'
 import type { RawFinding } from '../core/findings/finding.ts'
 import { indexNodeErrors } from '../core/findings/node-errors.ts'
 import { joinSentences } from '../core/format/message-template.ts'
@@ -37,20 +38,20 @@ import type { ClusterTreeNode, ClusterTreeResponse, LspFileLocation } from './cu
 import { toLspLocation, type UriResolver } from './to-lsp.ts'
 
 /** `changeFindings` are those of the comparison with a revision, which the snapshot does not have. */
-export function buildClusterTree(
+export function* buildClusterTree(
   snapshot: Snapshot,
   toUri: UriResolver,
   changeFindings: readonly RawFinding[] = [],
-): ClusterTreeResponse {
+): Task<ClusterTreeResponse> {
   const listErrors = indexNodeErrors([
     ...snapshot.findings.flatMap(({ occurrences }) => occurrences),
     ...changeFindings,
   ])
-  const clusters = listSimulatedClusters(snapshot).map((cluster): ClusterTreeNode => {
+  const clusters = yield* mapTasks(listSimulatedClusters(snapshot), function* (cluster): Task<ClusterTreeNode> {
     const scorecard = lacksLayout(cluster)
       ? buildUnknownLayoutItem(cluster.name)
-      : buildScorecardItem(buildClusterScorecard(cluster, snapshot, 'editor'), cluster.name)
-    const item = buildClusterItem(cluster, snapshot, { toUri, listErrors })
+      : buildScorecardItem(yield* buildClusterScorecard(cluster, snapshot, 'editor'), cluster.name)
+    const item = yield* buildClusterItem(cluster, snapshot, { toUri, listErrors })
     return { ...item, children: [scorecard, ...item.children] }
   })
   const meshes = selectMeshes(snapshot, {}).map(mesh => buildMeshItem(mesh, toUri))
@@ -157,11 +158,11 @@ interface ClusterContext {
 const notObserved = 'not in the saved output'
 
 /** Shows the running cluster, as simulations see it, followed by the nodes and keyspaces that only the files have. */
-function buildClusterItem(
+function* buildClusterItem(
   declared: Cluster,
   snapshot: Snapshot,
   common: Pick<ClusterContext, 'toUri' | 'listErrors'>,
-): ClusterTreeNode {
+): Task<ClusterTreeNode> {
   const running = getRunningCluster(declared)
   const { name: cluster, nodes, keyspaces } = running
   const { sites: datacenters } = buildClusterMap(running)
@@ -178,8 +179,10 @@ function buildClusterItem(
   }
 
   const judge = createKeyspaceJudge(declared, snapshot)
-  const buildKeyspaceItems = (items: readonly Keyspace[], getVerdict: (name: string) => KeyspaceVerdict) =>
-    items.filter(({ isSystem }) => !isSystem).map(item => buildKeyspaceItem(item, getVerdict(item.name), context))
+  const listOwn = (items: readonly Keyspace[]) => items.filter(({ isSystem }) => !isSystem)
+  const keyspaceItems = yield* mapTasks(listOwn(keyspaces), function* (keyspace) {
+    return buildKeyspaceItem(keyspace, yield* judge(keyspace.name), context)
+  })
 
   const isPasted = listSavedOutputPaths([declared]).some(path => baseName(path) === pastedFileName)
   return {
@@ -200,8 +203,10 @@ function buildClusterItem(
         const { loseId: _, ...item } = buildNodeItem(node, context)
         return { ...item, detail: `${notObserved} · ${item.detail}` }
       }),
-      ...buildKeyspaceItems(keyspaces, judge),
-      ...buildKeyspaceItems(listMissing(declared.keyspaces, keyspaces), () => ({ summary: notObserved, details: [] })),
+      ...keyspaceItems,
+      ...listOwn(listMissing(declared.keyspaces, keyspaces)).map(keyspace =>
+        buildKeyspaceItem(keyspace, { summary: notObserved, details: [] }, context),
+      ),
       ...declared.clients.map(client => buildClientItem(client, context)),
       ...declared.config.workloads
         .filter(({ keyspace }) => declared.isOnlyCluster || declared.keyspaces.some(({ name }) => name === keyspace))

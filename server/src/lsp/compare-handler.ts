@@ -27,13 +27,13 @@ import { prepareHelp } from '../core/workspace/fix-harms/state-harms.ts'
 import { placePastedOutput } from '../core/workspace/pasted-output.ts'
 import { hasFileText, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
-import { buildLastGoodAnalysis, getFilesSnapshot } from './analysis.ts'
+import { getFilesSnapshot } from './analysis.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import { findAlarm } from './comparison-alarm.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
 import { addChanges, groupDiagnosticsByUri } from './diagnostics.ts'
 import { isJustSaved } from './just-saved.ts'
-import { runUntilEdit } from './late-analysis.ts'
+import { restartAfterEdit } from './late-analysis.ts'
 import { setChanges, setComparisonBase } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { inTimeSlices } from './time-slices.ts'
@@ -168,14 +168,8 @@ export function* listChangeErrors(session: LanguageServerSession, base: Snapshot
   )
 }
 
-/** Compares the current files. In a large workspace, an edit starts the comparison again. */
-export function* compareWithBaseRevision(session: LanguageServerSession): Task<CompareResponse> {
-  for (;;) {
-    yield* buildLastGoodAnalysis(session)
-    const response = yield* runUntilEdit(session, compareFiles(session))
-    if (response) return response.value
-  }
-}
+export const compareWithBaseRevision = (session: LanguageServerSession): Task<CompareResponse> =>
+  restartAfterEdit(session, () => compareFiles(session))
 
 /** Compares the files as they are when the task starts. Edits that arrive between its steps are not included. */
 function* compareFiles(session: LanguageServerSession): Task<CompareResponse> {

@@ -71,7 +71,7 @@ function* checkAndPublish(session: LanguageServerSession): Task<void> {
   endFirstPass(session)
 }
 
-function* checkAnalysis({ main }: LanguageServerSession, { snapshot, files, staleFiles }: Analysis): Task<void> {
+export function* checkAnalysis({ main }: LanguageServerSession, { snapshot, files, staleFiles }: Analysis): Task<void> {
   // The syntax errors of stale files are among the findings of the current texts.
   if (snapshot === files || staleFiles.size > 0) yield* main.workspace.check()
   yield* snapshot.check()

@@ -9,7 +9,7 @@ import type { RequestMessage } from 'vscode-languageserver'
 import type { Task } from '../core/control-flow/task.ts'
 import { estimateAnalysisSize } from '../core/workspace/analysis-size.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { applyChanges, getFilesSnapshot, isCurrent } from './analysis.ts'
+import { applyChanges, buildLastGoodAnalysis, getFilesSnapshot, isCurrent } from './analysis.ts'
 import { applyEditCommand } from './client-fallbacks.ts'
 import { getNeededPart } from './first-pass.ts'
 import { findJsonStringProperty, isRecord } from './from-lsp.ts'
@@ -63,5 +63,14 @@ export function* runUntilEdit<A>(
     yield step.value
     if (files.dirtyPaths.size > 0) applyChanges(session)
     if (!workspace.isCurrent(snapshot)) return undefined
+  }
+}
+
+/** Builds the model and then runs a task. In a large workspace, an edit starts both again. */
+export function* restartAfterEdit<A>(session: LanguageServerSession, start: () => Task<A>): Task<A> {
+  for (;;) {
+    yield* buildLastGoodAnalysis(session)
+    const result = yield* runUntilEdit(session, start())
+    if (result) return result.value
   }
 }

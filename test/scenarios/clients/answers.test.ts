@@ -1,6 +1,7 @@
 /** What an answer assumes about clients, logins and keyspace names, and that a strict result does not. */
 
 import { describe, expect, test } from 'vitest'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { buildFailureReport, type FailureRequest } from '../../../server/src/core/reports/failure-report.ts'
 import { buildClusterScorecard } from '../../../server/src/core/reports/scorecard-report.ts'
 import { isIrrelevantFile } from '../../../server/src/core/syntax/file-kind.ts'
@@ -37,7 +38,9 @@ describe('LOCAL_QUORUM beside a client at LOCAL_ONE', () => {
     ])
     expect(assumes).toEqual(['no-other-clients'])
     const snapshot = load(text)
-    expect(buildClusterScorecard(snapshot.clusters[0]!, snapshot).caveat).toContain('would fail with one node down')
+    expect(runToCompletion(buildClusterScorecard(snapshot.clusters[0]!, snapshot)).caveat).toContain(
+      'would fail with one node down',
+    )
   })
 
   test('gets no warning if it would succeed', () => {

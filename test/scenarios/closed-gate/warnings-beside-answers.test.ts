@@ -1,5 +1,7 @@
 /** What each front end says about a fault, and when it leaves the fault out because its answer is bad already. */
+
 import { describe, expect, test } from 'vitest'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { createKeyspaceJudge } from '../../../server/src/core/reports/keyspace-verdict.ts'
 import { buildClusterScorecard } from '../../../server/src/core/reports/scorecard-report.ts'
@@ -138,11 +140,11 @@ test.each([
   ],
 ])('the sidebar with %s', (_, fixture, summary, faultSummary) => {
   const snapshot = snapshotOf(fixture)
-  const verdict = createKeyspaceJudge(snapshot.clusters[0]!, snapshot)('orders')
+  const verdict = runToCompletion(createKeyspaceJudge(snapshot.clusters[0]!, snapshot)('orders'))
 
   expect(verdict).toMatchObject({ summary, hasWarning: faultSummary !== undefined })
   expect(verdict.details.filter(line => line.startsWith('WARN'))).toHaveLength(faultSummary ? 1 : 0)
-  expect(buildClusterScorecard(snapshot.clusters[0]!, snapshot).faultSummary).toBe(faultSummary)
+  expect(runToCompletion(buildClusterScorecard(snapshot.clusters[0]!, snapshot)).faultSummary).toBe(faultSummary)
 })
 
 test.each([

@@ -1,5 +1,7 @@
 /** No OK stands bare beside a fault, on any surface. */
+
 import { expect, test } from 'vitest'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { buildClusterTree } from '../../../server/src/lsp/cluster-tree-handler.ts'
 import { ask } from '../../support/ask-panel.ts'
 import { findKeyspaceLens } from '../../support/keyspace-lens.ts'
@@ -20,7 +22,7 @@ test.each([
 
   const snapshot = snapshotOf(fixture)
   expect(findKeyspaceLens(snapshot, 'orders')!.title).toMatch(new RegExp(`^WARN: ${file}:\\d+ has a problem`))
-  const [scorecard] = buildClusterTree(snapshot, path => path).clusters[0]!.children
+  const [scorecard] = runToCompletion(buildClusterTree(snapshot, path => path)).clusters[0]!.children
   expect(scorecard).toMatchObject({ hasWarning: true, detail: expect.stringContaining(simulated!.faults![0]!.says) })
 
   const { banner, faults } = ask(snapshot, {})

@@ -1,5 +1,7 @@
 /** A cluster with a node that will not start again is never simply OK. */
+
 import { expect, test } from 'vitest'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { buildClusterTree } from '../../../server/src/lsp/cluster-tree-handler.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { type Files, open, toFixture } from '../../support/cluster-layouts.ts'
@@ -8,7 +10,8 @@ import { deployWithAnsible, design, hostFolders, oneHost, run, statedAddresses }
 
 const append = (files: Files, path: string, line: string): Files => ({ ...files, [path]: `${files[path]}${line}\n` })
 const getScorecardItem = (files: Files) =>
-  buildClusterTree(buildSnapshot(parseFixture(toFixture(files))), path => path).clusters[0]!.children[0]!
+  runToCompletion(buildClusterTree(buildSnapshot(parseFixture(toFixture(files))), path => path)).clusters[0]!
+    .children[0]!
 
 const workspaces: [string, Files, readonly string[]][] = [
   ['a folder for each host', append(hostFolders, 'turku-db2/cassandra.yaml', 'num_tokns: 16'), ['turku-db2']],

@@ -100,9 +100,9 @@ test('one action suppresses all findings of a line', () => {
 
 test('the scorecard joins the parts of the network, and the tree has the gateways', () => {
   const snapshot = analyzeFiles(writeNetwork(createNetwork({ shape: 'mesh', siteCount: 2 })))
-  const { lines } = buildClusterScorecard(snapshot.clusters[0]!, snapshot)
+  const { lines } = runToCompletion(buildClusterScorecard(snapshot.clusters[0]!, snapshot))
   expect(lines.filter(({ condition }) => /link|gateway|tunnel/.test(condition))).toHaveLength(1)
-  const [cluster] = buildClusterTree(snapshot, path => `file:///${path}`).clusters
+  const [cluster] = runToCompletion(buildClusterTree(snapshot, path => `file:///${path}`)).clusters
   const gateways = cluster!.children.flatMap(({ children }) => children.filter(({ detail }) => detail === 'gateway'))
   expect(gateways.map(({ loseId, children }) => [loseId, children.length])).toEqual([
     ['gateway:gw-east', 1],
@@ -112,7 +112,7 @@ test('the scorecard joins the parts of the network, and the tree has the gateway
 
 test('the scorecard says once that requests still fail', () => {
   const snapshot = open(define('shop', 7))
-  expect(buildClusterScorecard(snapshot.clusters[0]!, snapshot).lines.map(({ condition }) => condition)).toEqual([
-    'If a node or a rack is lost',
-  ])
+  expect(
+    runToCompletion(buildClusterScorecard(snapshot.clusters[0]!, snapshot)).lines.map(({ condition }) => condition),
+  ).toEqual(['If a node or a rack is lost'])
 })

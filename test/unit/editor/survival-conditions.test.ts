@@ -1,5 +1,7 @@
 /** Tests that the lens and the sidebar keep the conditions of what they claim. */
+
 import { expect, test } from 'vitest'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { createKeyspaceLenses } from '../../../server/src/core/editor/keyspace-lenses.ts'
 import { buildClusterTree } from '../../../server/src/lsp/cluster-tree-handler.ts'
 import { buildSnapshot } from '../../support/check.ts'
@@ -21,7 +23,7 @@ datastax-java-driver {
 }
 `
   const snapshot = open('2x3', "'dc1': 3, 'dc2': 3", createClient('dc1') + createClient('dc2'))
-  const { children } = buildClusterTree(snapshot, () => undefined).clusters[0]!
+  const { children } = runToCompletion(buildClusterTree(snapshot, () => undefined)).clusters[0]!
 
   expect(createKeyspaceLenses(snapshot, 'schema.cql', undefined)[0]!.title).toContain(
     'or a lost datacenter, if the app survives',

@@ -177,6 +177,17 @@ test('a waiting command ends when it is canceled, or when the server shuts down'
   await shutdown
 })
 
+test('the cluster tree lets an edit in, and then has the verdict of the new text', async () => {
+  const { lsp, sync, resume } = await start()
+  const tree = lsp.request('foretell/clusterTree', {})
+  await sync()
+
+  void lsp.edit('schema.cql', weakSchema)
+  await sync()
+  resume()
+  expect(JSON.stringify(await tree)).toContain('"name":"shop","detail":"would fail with 1 node down"')
+})
+
 test('a lens of the earlier analysis gets no title', async () => {
   const capabilities = { textDocument: { codeLens: { resolveSupport: { properties: ['command'] } } } }
   const { lsp, ask, sync, runNext } = await start(largeFiles, { capabilities })

@@ -1,6 +1,7 @@
 /** An application that also runs in a surviving site gets a WARN, and the gate says how to declare the move. */
 
 import { describe, expect, test } from 'vitest'
+import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { summarizeCluster } from '../../../server/src/core/reports/cluster-summaries.ts'
 import { buildFailureReport, type FailureReportResult } from '../../../server/src/core/reports/failure-report.ts'
 import { createKeyspaceJudge } from '../../../server/src/core/reports/keyspace-verdict.ts'
@@ -50,7 +51,7 @@ test('the picker, the tree and the HTML report show the same WARN', async () => 
     status: 'WARN',
     text: 'works if its traffic moves to west',
   })
-  const { summary, details } = createKeyspaceJudge(snapshot.clusters[0]!, snapshot)('shop')
+  const { summary, details } = runToCompletion(createKeyspaceJudge(snapshot.clusters[0]!, snapshot)('shop'))
   expect(summary).toBe('tolerates 1 failure, if traffic moves')
   expect(details.join()).toContain('WARN: If a datacenter is lost')
   const { files } = await runCommand(['report', '-o', 'page.html'], Object.entries(everywhere))

@@ -54,7 +54,7 @@ test.each([
   ['1x2', "'dc1': 2", '', 'If any node or rack is lost', 'RF 2 of keyspace shop on only 2 nodes'],
 ])('%s with %s %s', (shape, factors, more, condition, cause) => {
   const snapshot = open(shape, factors, more)
-  const { now, lines, weakestPoint } = buildClusterScorecard(snapshot.clusters[0]!, snapshot)
+  const { now, lines, weakestPoint } = runToCompletion(buildClusterScorecard(snapshot.clusters[0]!, snapshot))
   expect(now).toBeUndefined()
   expect(lines.find(({ result }) => result === 'fails')?.condition).toBe(condition)
   expect(weakestPoint).toBe(`The weakest point is ${cause}.`)
@@ -71,7 +71,7 @@ Status=Up/Down
 --  Address  Load  Tokens  Owns (effective)  Host ID  Rack
 ${row('UN', 1)}\n${row('DN', 2)}\n${row('UN', 3)}\n\n`
   const snapshot = open('1x3', "'dc1': 3", status)
-  const { now, lines, weakestPoint } = buildClusterScorecard(snapshot.clusters[0]!, snapshot)
+  const { now, lines, weakestPoint } = runToCompletion(buildClusterScorecard(snapshot.clusters[0]!, snapshot))
   expect(now).toEqual({ result: 'ok', condition: 'Now, with db2 down', effect: 'requests succeed' })
   expect(lines[0]).toMatchObject({ result: 'fails', condition: 'If any node or a rack such as dc1/r1 is also lost' })
   expect(weakestPoint).toBe('The weakest point is node db2, which is down now.')

@@ -178,7 +178,7 @@ test('the map, the tree and the saved page have the hosts', () => {
       ['hub', 'nas'],
     ],
   })
-  const [tree] = buildClusterTree(snapshot, path => `file:///${path}`).clusters
+  const [tree] = runToCompletion(buildClusterTree(snapshot, path => `file:///${path}`)).clusters
   expect(tree!.children[0]).toMatchObject({ kind: 'host', loseId: 'node:hub', children: [{ name: 'wg0.conf' }] })
   expect(runToCompletion(precomputeSimulations(snapshot, 1)).answers).toMatchObject([
     { lose: [], closing: '' },

@@ -1,6 +1,7 @@
 /** Creates the folder of a new cluster. The files are analyzed before they are written, to say what they survive. */
 
 import { err, ok, type Result } from '../control-flow/result.ts'
+import { runToCompletion } from '../control-flow/task.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { pluralize } from '../format/text-format.ts'
 import { buildAssertionReport } from '../reports/assertion-report.ts'
@@ -53,7 +54,7 @@ export function createCluster(
 
   const snapshot = workspace.snapshot()
   const cluster = snapshot.clusters[0]!
-  const scorecard = buildClusterScorecard(cluster, snapshot)
+  const scorecard = runToCompletion(buildClusterScorecard(cluster, snapshot))
   const lines = listScorecardLines(scorecard)
   const weaknesses = lines.filter(({ result }) => result !== 'ok').map(formatScorecardLine)
   const warnings = snapshot.findings.filter(({ severity }) => severity === 'error' || severity === 'warning')

@@ -1,6 +1,6 @@
 /** The scorecard of one keyspace, short enough for a row of the cluster tree. */
 
-import { runToCompletion } from '../control-flow/task.ts'
+import type { Task } from '../control-flow/task.ts'
 import { getSimulatedName } from '../model/client/name-keyspace.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { findWorstVerdict, type Verdict } from '../simulation/assessment/assess-request.ts'
@@ -34,18 +34,18 @@ export interface KeyspaceVerdict {
 }
 
 /** Returns a function that judges a keyspace by its name. */
-export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keyspace: string) => KeyspaceVerdict {
+export function createKeyspaceJudge(cluster: Cluster, snapshot: Snapshot): (keyspace: string) => Task<KeyspaceVerdict> {
   const scenario = buildScenario(cluster)
   const { coversKeyspace } = listExpectedRequests(scenario.cluster)
   const isDegraded = (scenario.savedState?.down.length ?? 0) > 0
 
-  return written => {
+  return function* (written) {
     const keyspace = getSimulatedName(scenario.cluster, written)
     if (!coversKeyspace(keyspace))
       return { summary: 'no workload', details: ['It is not counted, because foretell.yaml has no workload for it.'] }
 
     const subject = prepareAssessment(scenario, { keyspaces: [keyspace] }, snapshot)
-    const scorecard = runToCompletion(computeScorecard(subject))
+    const scorecard = yield* computeScorecard(subject)
     const { current, rows } = scorecard
     const result = findWorstVerdict([current, ...rows].map(({ result }) => result))
     const weakest = findWeakestRow(scorecard) ?? rows.find(row => row.result === 'fails')

@@ -1,6 +1,6 @@
 /** The scorecard as the cluster tree and the HTML report show it. */
 
-import { runToCompletion } from '../control-flow/task.ts'
+import type { Task } from '../control-flow/task.ts'
 import type { Surface } from '../format/text.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { findWorstVerdict, type Verdict } from '../simulation/assessment/assess-request.ts'
@@ -33,9 +33,13 @@ export interface ClusterScorecard extends ScorecardText {
   readonly faultSummary: string | undefined
 }
 
-export function buildClusterScorecard(cluster: Cluster, snapshot: Snapshot, surface?: Surface): ClusterScorecard {
+export function* buildClusterScorecard(
+  cluster: Cluster,
+  snapshot: Snapshot,
+  surface?: Surface,
+): Task<ClusterScorecard> {
   const subject = addSavedErrors(prepareAssessment(buildScenario(cluster), {}, snapshot), snapshot, cluster)
-  const scorecard = runToCompletion(computeScorecard(subject))
+  const scorecard = yield* computeScorecard(subject)
   const text = describeScorecard(subject, scorecard, surface)
   const result = findWorstVerdict(listScorecardLines(text).map(line => line.result))
   return {
