@@ -222,17 +222,21 @@ export function peerConversation(folder = oneFile()) {
   return conversation([peerServer(), '--stdio'], folder, peerSettings(folder))
 }
 
+/** Starts yaml-language-server with a text as its cassandra.yaml. */
+export async function openPeer(text, folder = oneFile()) {
+  const editor = await openEditor([peerServer(), '--stdio'], folder, { settings: peerSettings(folder) })
+  await openStockFile(editor, text)
+  return { editor, path: stockFile }
+}
+
 /**
  * The median time of a hover in Foretell and in its peer. An answer takes less than a millisecond, so both servers run
  * and get each request in turn: every top-level key of the file, five times.
  */
 export async function hoversBesidePeer(folder = oneFile()) {
   const text = readFileSync(join(folder, stockFile), 'utf8')
-  const editors = [
-    await openEditor(ours, folder),
-    await openEditor([peerServer(), '--stdio'], folder, { settings: peerSettings(folder) }),
-  ]
-  for (const editor of editors) await openStockFile(editor, text)
+  const editors = [await openEditor(ours, folder), (await openPeer(text, folder)).editor]
+  await openStockFile(editors[0], text)
   await pause()
   const lines = text.split('\n').flatMap((each, line) => (/^[a-z_]+:/.test(each) ? line : []))
   const times = editors.map(() => [])

@@ -21,6 +21,7 @@ interface Position {
 /** See tasks/bench/editor.mjs. */
 export interface Editor {
   readonly pid: number
+  uri(path: string): string
   start(): Promise<void>
   pass(): Promise<void>
   open(path: string, text: string): Promise<void>
@@ -59,6 +60,8 @@ interface BenchTools {
   peerConversation(): Promise<Conversation>
   /** The same with Foretell's server, which Node starts with these arguments. */
   ownConversation(command: readonly string[]): Promise<Conversation>
+  /** Starts yaml-language-server with this text as its cassandra.yaml, which is open under `path`. */
+  openPeer(text: string): Promise<{ readonly editor: Editor; readonly path: string }>
 }
 
 /** The tasks locate files relative to themselves, so they must not be bundled. */
