@@ -103,22 +103,27 @@ test('after edits, new and deleted files, undos and abandoned builds, the findin
   fc.assert(property, { numRuns: shareOfRuns(180) })
 })
 
-test.each(['roles/cassandra/defaults/main.yml', 'inventories/staging/hosts', 'lab/compose.yaml'])(
-  'an undo in %s after any step of a build restores the places of the findings',
-  path => {
-    const files = toSourceFiles(initial)
-    const workspace = load(files)
-    const expected = analyzeAfresh(files)
+const moveLines = (text: string): string => `\n\n${text}`
+const moveWords = (text: string): string => text.replaceAll(' ', ' rack=a ').replace('cassandra', 'db')
 
-    for (let [steps, isDone] = [1, false]; !isDone; steps += 5) {
-      const { file } = workspace.snapshot().parsed.get(path)!
-      workspace.apply({ set: [{ path, text: `\n\n${file.text}` }] })
-      isDone = runSteps(workspace.build(), steps)
-      workspace.apply({ set: [file] })
-      expect(summarize(workspace.snapshot()), `after ${steps} steps`).toEqual(expected)
-    }
-  },
-)
+test.each([
+  ['roles/cassandra/defaults/main.yml', moveLines],
+  ['inventories/staging/hosts', moveLines],
+  ['inventories/staging/hosts', moveWords],
+  ['lab/compose.yaml', moveLines],
+])('an undo in %s after any step of a build restores the places of the findings (%#)', (path, edit) => {
+  const files = toSourceFiles(initial)
+  const workspace = load(files)
+  const expected = analyzeAfresh(files)
+
+  for (let [steps, isDone] = [1, false]; !isDone; steps += 5) {
+    const { file } = workspace.snapshot().parsed.get(path)!
+    workspace.apply({ set: [{ path, text: edit(file.text) }] })
+    isDone = runSteps(workspace.build(), steps)
+    workspace.apply({ set: [file] })
+    expect(summarize(workspace.snapshot()), `after ${steps} steps`).toEqual(expected)
+  }
+})
 
 test('trying a change on an earlier snapshot moves no finding of the current one', () => {
   const path = 'roles/cassandra/defaults/main.yml'

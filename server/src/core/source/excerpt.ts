@@ -9,7 +9,7 @@
  */
 import type { GenerationalCache } from '../cache/generational-cache.ts'
 import { memoize } from '../cache/memoize.ts'
-import type { RenderedFile } from './rendered-file.ts'
+import { isRendered, type RenderedFile } from './rendered-file.ts'
 import type { SourceFile } from './source-file.ts'
 import { createSpan, type Span } from './span.ts'
 
@@ -21,6 +21,21 @@ interface Excerpt extends RenderedFile {
 
 /** A cache moves only the excerpts that it has created. Those that a fork inherits are still in use elsewhere. */
 const getOwnExcerpts = memoize((_cache: GenerationalCache) => new WeakSet<Excerpt>())
+
+/** The files and excerpts from which a cache has moved a part to another text. */
+const getVacated = memoize((_cache: GenerationalCache) => new WeakSet<SourceFile>())
+
+/**
+ * An undo brings back a file whose excerpts an abandoned build may have moved. What is cached for it would then point
+ * into the undone text, so it gets a new identity.
+ */
+export const renewIfVacated = (file: SourceFile, cache: GenerationalCache): SourceFile =>
+  getVacated(cache).has(file) ? { ...file } : file
+
+function vacate(file: SourceFile, cache: GenerationalCache): void {
+  getVacated(cache).add(file)
+  if (isRendered(file)) vacate(file.declaration.file, cache)
+}
 
 /** Returns the excerpt between two offsets of a file. */
 export type ExcerptFactory = (start: number, end: number) => RenderedFile
@@ -43,17 +58,20 @@ export function createExcerptFactory(file: SourceFile, cache: GenerationalCache,
       return created
     }
     const isUsable = (cached: Excerpt): boolean =>
-      own.has(cached) || (cached.declaration.file === file && cached.declaration.start === start)
+      own.has(cached)
+        ? !getVacated(cache).has(cached)
+        : cached.declaration.file === file && cached.declaration.start === start
 
     const excerpt = cache.getOrCompute(`excerpt of ${file.path}\n${count} ${owner}\n${text}`, [], create, isUsable)
+    if (excerpt.declaration.file !== file) vacate(excerpt.declaration.file, cache)
     excerpt.declaration = createSpan(file, start, end)
     excerpt.segments = [{ end: text.length, kind: 'verbatim', origins: [excerpt.declaration] }]
     return excerpt
   }
 }
 
-function createUnmappedExcerpt({ path }: SourceFile, text: string): Excerpt {
-  return { path, text, isExcerpt: true, segments: [], declaration: createSpan({ path, text }, 0, 0) }
+function createUnmappedExcerpt(file: SourceFile, text: string): Excerpt {
+  return { path: file.path, text, isExcerpt: true, segments: [], declaration: createSpan(file, 0, 0) }
 }
 
 /** Returns the span of a whole excerpt, always as the same object. */

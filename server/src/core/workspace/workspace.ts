@@ -19,6 +19,7 @@ import { createFileJoins } from '../model/joins/file-joins.ts'
 import { createModelCaches, forkModelCaches, type ModelCaches } from '../model/model-caches.ts'
 import { markExcerpts } from '../model/node/excerpts.ts'
 import { certain, isUsable } from '../source/basis.ts'
+import { renewIfVacated } from '../source/excerpt.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
 import { isContentCandidate, isIrrelevantFile, isSavedOutputCandidate, parseFile } from '../syntax/file-kind.ts'
@@ -108,34 +109,25 @@ function createWithParser(
   const caches: WorkspaceCaches = { parse, model: createModelCaches(), subjects: new GenerationalCache() }
   let options = initialOptions
   let current: Snapshot | undefined
+  let building: (() => Task<Snapshot>) | undefined
   const editTracker = createEditTracker()
   const lastGoodTracker = createLastGoodTracker()
 
-  let building: (() => Task<Snapshot>) | undefined
-  /** The files that were replaced since the last finished build, and whether a build has begun since. */
-  let replaced = { files: new WeakSet<SourceFile>(), wereRead: false }
-
   function* build(): Task<Snapshot> {
     while (!current) {
-      replaced.wereRead = true
       building ??= shareTask(() => takeSnapshot(listFiles(), options, caches, editTracker.createPassRecorder()))
       const step = building().next()
-      if (!step.done) yield step.value
-      else [current, replaced] = [step.value, { files: new WeakSet(), wereRead: false }]
+      if (step.done) current = step.value
+      else yield step.value
     }
     return current
   }
 
-  // An abandoned build has moved the excerpts of a file, so after an undo nothing that was cached for it may be found.
-  const renew = (file: SourceFile): SourceFile => (replaced.wereRead && replaced.files.has(file) ? { ...file } : file)
-
   return {
     apply(given) {
-      const change = { ...given, set: given.set?.map(renew) ?? [] }
+      const change = { ...given, set: given.set?.map(file => renewIfVacated(file, caches.model.deployments)) ?? [] }
       const paths = [...(change.remove ?? []), ...change.set.map(file => file.path)]
       for (const path of paths) {
-        const old = files.get(path) ?? irrelevantFiles.get(path)
-        if (old) replaced.files.add(old)
         files.delete(path)
         irrelevantFiles.delete(path)
       }
