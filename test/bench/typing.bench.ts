@@ -10,7 +10,7 @@ import { writeSharedRoles } from './ansible-folders.ts'
 import { type Editor, loadBenchTools, median, writeBenchFolder } from './measure.ts'
 import { monorepoFiles, range } from './monorepo-files.ts'
 
-const { openChecked, openPeer, rounds, settledMemory, workspaceOf } = await loadBenchTools()
+const { openChecked, openPeer, rounds, workspaceOf } = await loadBenchTools()
 
 /** Long enough for the analysis to start, so that the next key interrupts it. */
 const millisecondsPerKey = 650
@@ -42,7 +42,7 @@ async function typeKeys(editor: Editor, path: string, text: string): Promise<Wai
   }
 
   await insert({ line: lines.length - 1, character: lines.at(-1)!.length }, `\n${line}`)
-  await settledMemory(editor)
+  await setTimeout(millisecondsPerKey)
 
   const waits = { completions: [] as number[], hovers: [] as number[] }
   for (const [index, key] of [...keys].entries()) {
