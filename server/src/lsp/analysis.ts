@@ -3,6 +3,7 @@
  * parse keeps its last good text, and pasted output counts as a file.
  */
 
+import { runToCompletion, type Task } from '../core/control-flow/task.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import { detectFileKindByName, isCassandraYamlByContent } from '../core/syntax/file-kind.ts'
 import type { LastGoodAnalysis } from '../core/workspace/last-good-files.ts'
@@ -24,15 +25,29 @@ export function getAnalysis(session: LanguageServerSession): Analysis {
 
 /** Returns the analysis without the pasted output. */
 export function getLastGoodAnalysis(session: LanguageServerSession): LastGoodAnalysis {
+  return runToCompletion(buildLastGoodAnalysis(session))
+}
+
+/** Does the same in steps. The result includes the edits that arrive between them. */
+export function* buildLastGoodAnalysis(session: LanguageServerSession): Task<LastGoodAnalysis> {
   const { workspace, files } = session.main
-  applyChanges(session)
-  return workspace.keepLastGood(path => files.documents.has(path))
+  for (;;) {
+    applyChanges(session)
+    const analysis = yield* workspace.keepLastGood(path => files.documents.has(path))
+    if (files.dirtyPaths.size === 0) return analysis
+  }
 }
 
 /** Returns the snapshot of the workspace folders with their current texts, whether they parse or not. */
 export function getFilesSnapshot(session: LanguageServerSession): Snapshot {
   applyChanges(session)
   return session.main.workspace.snapshot()
+}
+
+/** Checks whether no file has changed since a snapshot of the files was taken. It builds no other. */
+export function isCurrent(session: LanguageServerSession, files: Snapshot): boolean {
+  applyChanges(session)
+  return session.main.workspace.isCurrent(files)
 }
 
 const listOpenYamlPaths = ({ files }: SyncedWorkspace): readonly string[] =>

@@ -12,7 +12,7 @@ import { renderChangeMarkdown } from '../core/change-review/change-markdown.ts'
 import { buildChangeReportTask } from '../core/change-review/change-report.ts'
 import { type FoldedChanges, foldChanges } from '../core/change-review/fold-changes.ts'
 import { err, ok, type Result } from '../core/control-flow/result.ts'
-import type { Task } from '../core/control-flow/task.ts'
+import { mapTasks, type Task } from '../core/control-flow/task.ts'
 import { listCodeLenses, maxLensesPerLine } from '../core/editor/code-lens.ts'
 import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
@@ -21,6 +21,7 @@ import { joinSentences } from '../core/format/message-template.ts'
 import { offsetToPosition } from '../core/source/line-index.ts'
 import type { SourceFile } from '../core/source/source-file.ts'
 import type { Span } from '../core/source/span.ts'
+import { prepareHelp } from '../core/workspace/fix-harms/state-harms.ts'
 import { placePastedOutput } from '../core/workspace/pasted-output.ts'
 import { hasFileText, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { Workspace } from '../core/workspace/workspace.ts'
@@ -28,6 +29,7 @@ import { getFilesSnapshot } from './analysis.ts'
 import { findAlarm } from './comparison-alarm.ts'
 import type { CompareParams, CompareResponse } from './custom-requests.ts'
 import { addChanges, groupDiagnosticsByUri } from './diagnostics.ts'
+import { restartAfterEdit } from './late-analysis.ts'
 import { getRevisionOptions, reuseFile, toSourceFiles } from './revision-workspace.ts'
 import { setChanges, setComparisonBase } from './session.ts'
 import type { LanguageServerSession } from './session-state.ts'
@@ -69,10 +71,9 @@ const filesPerStep = 32
 async function analyzeInBackground(session: LanguageServerSession, files: readonly SourceFile[]): Promise<Workspace> {
   const pause = () => new Promise<void>(resolve => void session.host.schedule(0, resolve))
   const workspace = session.main.workspace.createRevision(getRevisionOptions(session))
-  const current = getFilesSnapshot(session)
   for (let start = 0; start < files.length; start += filesPerStep) {
     await pause()
-    workspace.apply({ set: files.slice(start, start + filesPerStep).map(file => reuseFile(current, file)) })
+    workspace.apply({ set: files.slice(start, start + filesPerStep).map(file => reuseFile(session, file)) })
   }
   const [task, { settings, undeployed }] = [inTimeSlices(workspace.check(), session.host), session]
   do await pause()
@@ -150,8 +151,11 @@ export function* listChangeErrors(session: LanguageServerSession, base: Snapshot
   )
 }
 
+export const compareWithBaseRevision = (session: LanguageServerSession): Task<CompareResponse> =>
+  restartAfterEdit(session, () => compareFiles(session))
+
 /** Compares the files as they are when the task starts. Edits that arrive between its steps are not included. */
-export function* compareWithBaseRevision(session: LanguageServerSession): Task<CompareResponse> {
+function* compareFiles(session: LanguageServerSession): Task<CompareResponse> {
   const { host, base, main } = session
   if (!base) return emptyCompareResponse
 
@@ -160,6 +164,9 @@ export function* compareWithBaseRevision(session: LanguageServerSession): Task<C
   const addPaste = (files: Snapshot) => (paste ? placePastedOutput(files, paste.text).snapshot : files)
   const snapshot = addPaste(getFilesSnapshot(session))
   const report = yield* getChangeReport(addPaste(getBaseSnapshot(session)!), host.today())(snapshot)
+  yield* mapTasks(report.added, prepareHelp)
+
+  yield 'describing the changes'
   const groups = groupChanges({ ...report, added: foldConsequences(report.added) })
 
   // A span in the base's text of a file does not match the current lines.

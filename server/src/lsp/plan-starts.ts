@@ -10,7 +10,6 @@ import {
 } from '../core/change-review/edit-plan/revision-history.ts'
 import { computeChecksum } from '../core/strings/checksum.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
-import { getFilesSnapshot } from './analysis.ts'
 import { getRevisionOptions, reuseFile, toSourceFiles } from './revision-workspace.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { getBaseSnapshot } from './undeployed-handler.ts'
@@ -77,8 +76,7 @@ function readCommit(session: LanguageServerSession, folder: string, commit: stri
   const files = session.host.readRevisionNow?.(folder, commit)
   if (!files?.ok) return undefined
 
-  const current = getFilesSnapshot(session)
   const workspace = session.main.workspace.createRevision(getRevisionOptions(session))
-  workspace.apply({ set: toSourceFiles(session, files.value).map(file => reuseFile(current, file)) })
+  workspace.apply({ set: toSourceFiles(session, files.value).map(file => reuseFile(session, file)) })
   return { name: commit.length < 40 ? commit : commit.slice(0, shortHashLength), snapshot: workspace.snapshot() }
 }

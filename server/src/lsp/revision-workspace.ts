@@ -2,7 +2,6 @@
 
 import { withLineEndsOf } from '../core/source/line-ends.ts'
 import { hasSameContents, type SourceFile } from '../core/source/source-file.ts'
-import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { WorkspaceOptions } from '../core/workspace/workspace-options.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
 import { getFileState } from './file-state.ts'
@@ -24,8 +23,8 @@ export const toSourceFiles = ({ roots }: LanguageServerSession, files: RevisionF
   })
 
 /** What is known about an unchanged file then serves both revisions, and comparing it takes no time. */
-export function reuseFile({ parsed }: Snapshot, file: SourceFile): SourceFile {
-  const current = parsed.get(file.path)?.file
+export function reuseFile({ main }: LanguageServerSession, file: SourceFile): SourceFile {
+  const current = main.files.synced.get(file.path)
   const aligned = withLineEndsOf(file, current)
   return current && hasSameContents(current, aligned) ? current : aligned
 }

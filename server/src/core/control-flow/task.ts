@@ -13,3 +13,40 @@ export function runToCompletion<A>(task: Task<A>): A {
     if (step.done) return step.value
   }
 }
+
+/** Runs a task for each item, one after the other. */
+export function* mapTasks<T, R>(items: Iterable<T>, run: (item: T) => Task<R>): Task<R[]> {
+  const results: R[] = []
+  for (const item of items) results.push(yield* run(item))
+  return results
+}
+
+/** Maps items in order, with a step for each. */
+export const mapInSteps = <T, R>(items: Iterable<T>, progress: string, map: (item: T) => R): Task<R[]> =>
+  mapTasks(items, function* (item) {
+    yield progress
+    return map(item)
+  })
+
+/**
+ * Lets several callers wait for one computation. Each continues it where the last one stopped, so a caller that gives
+ * up loses no work. After an error, the next caller starts it again.
+ */
+export function shareTask<A>(start: () => Task<A>): () => Task<A> {
+  let task: Task<A> | undefined
+  let result: { readonly value: A } | undefined
+
+  return function* () {
+    while (!result) {
+      const running = task ?? start()
+      task = undefined
+      const step = running.next()
+      if (step.done) result = step
+      else {
+        task = running
+        yield step.value
+      }
+    }
+    return result.value
+  }
+}

@@ -9,7 +9,7 @@ import type { Entity } from '../model/entity.ts'
 import { keepParts, listParts } from './client-lines.ts'
 import { dropIdleCauses } from './consequences.ts'
 import { type EntityResolver, escapeEntityNameSegment } from './entity-names.ts'
-import type { Finding, FindingOccurrence, RawFinding } from './finding.ts'
+import { type Finding, type FindingOccurrence, getMessageKey, type RawFinding } from './finding.ts'
 
 export interface RevisionFindings {
   readonly findings: readonly Finding[]
@@ -50,8 +50,8 @@ export function subtractFindings(
   }
 
   // Among several findings about the same entity, those with an identical message are matched first.
-  const messages = new Set(known.map(({ rule, message }) => `${rule} ${message}`))
-  const hasSameMessage = ({ rule, message }: Finding) => messages.has(`${rule} ${message}`)
+  const messages = new Set(known.map(getMessageKey))
+  const hasSameMessage = (finding: Finding) => messages.has(getMessageKey(finding))
   const ordered = [...parts.filter(hasSameMessage), ...parts.filter(finding => !hasSameMessage(finding))]
   const found = keepParts(candidates.findings, ordered.filter(isMissing))
   return dropIdleCauses(found.map(finding => keepOccurrences(finding, missing)))

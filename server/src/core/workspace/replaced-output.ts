@@ -3,6 +3,7 @@
  * the members and their states, but not the keyspaces that only an older `describecluster` shows.
  */
 
+import type { Task } from '../control-flow/task.ts'
 import type { Model } from '../model/build-model.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
 import { hasNodeFiles, listObservedNodes } from '../model/observed/cluster-membership.ts'
@@ -31,17 +32,17 @@ interface LaterOutput {
 }
 
 /** `build` gives the model of all files, which tells whose output each is. It runs only if their times differ. */
-export function replaceOlderOutput(
+export function* replaceOlderOutput(
   files: readonly ParsedFile[],
   options: WorkspaceOptions,
-  build: () => Model,
-): readonly ParsedFile[] {
+  build: () => Task<Model>,
+): Task<readonly ParsedFile[]> {
   const saved = files.filter(parsed => parsed.kind === 'saved-output')
   const listLater = (file: SourceFile) =>
     saved.filter(other => other.outputs[0]?.timing === 'present' && isLaterOutput(other.file, file, options))
   if (saved.every(({ file }) => listLater(file).length === 0)) return files
 
-  const { clusters, configs } = build()
+  const { clusters, configs } = yield* build()
   const tokenFiles = new Set(configs.all.flatMap(listReferencedPaths))
   return files.map(parsed => {
     if (parsed.kind !== 'saved-output' || tokenFiles.has(parsed.file.path)) return parsed

@@ -96,6 +96,8 @@ export interface Snapshot {
   readonly renderedFiles: readonly ParsedFile[]
   readonly scriptReaders: Model['scriptReaders']
   readonly selectedKeyspaces: Model['selectedKeyspaces']
+  /** Set in an interim snapshot whose edit changes no table: the snapshot that has the same tables. */
+  readonly tableSource?: Snapshot
   /** Finds a workspace file or a rendered file. */
   findFile(path: string): ParsedFile | undefined
   /** Returns the version for a file that belongs to no node. */
@@ -125,6 +127,7 @@ export interface Snapshot {
    * causes of its findings are traced only if it `isShown` to the user.
    */
   withTexts(texts: ReadonlyMap<string, string | undefined>, isShown?: boolean): Snapshot
+  withTextsInSteps(texts: ReadonlyMap<string, string | undefined>, isShown?: boolean): Task<Snapshot>
   /** Returns the snapshot in which each deployment that the files declare is replaced by its revision. */
   withDeployments(revise: (deployment: Deployment) => Deployment): Snapshot
   /** Returns the snapshot that takes into account what the scripts and members were in the base of a `diff`. */

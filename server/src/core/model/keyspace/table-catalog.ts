@@ -62,9 +62,14 @@ export interface TableSources {
   readonly renderedFiles: readonly ParsedFile[]
   readonly selectedKeyspaces: SelectedKeyspaces
   readonly getPurpose: PurposeLookup
+  /** An earlier snapshot with the same tables, whose catalog serves this one too. */
+  readonly tableSource?: TableSources
 }
 
-export const getTableCatalog = memoize(
+export const getTableCatalog = (sources: TableSources): TableCatalog =>
+  buildTableCatalog(sources.tableSource ?? sources)
+
+const buildTableCatalog = memoize(
   (sources: TableSources): TableCatalog =>
     createTableCatalog([...sources.parsed.values(), ...sources.renderedFiles], sources),
 )

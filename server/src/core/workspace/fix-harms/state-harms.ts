@@ -1,8 +1,14 @@
-/** Puts the harms of a finding's fixes into their titles and its help, and withdraws the fixes that certainly harm. */
+/**
+ * Puts the harms of a finding's fixes into their titles and its help, and withdraws the fixes that certainly harm.
+ *
+ * In a deployment, finding a harm renders the nodes again. So a help, like a fix, is worded only when it is read.
+ */
 
+import { mergeFields } from '../../cache/deferred-fields.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import type { Task } from '../../control-flow/task.ts'
 import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
-import { mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
+import { deferHelp, type Help, mapFixes, reviseFinding, withHelp } from '../../findings/revise-finding.ts'
 import { sanitizeMessage, sanitizeText } from '../../findings/sanitize-message.ts'
 import { adaptToSketch, findPlanLink, joinTextsWith, renderText, text, type Wording } from '../../format/text.ts'
 import { type FixHarm, isCertainHarm } from '../../rules/fix-harm.ts'
@@ -29,21 +35,25 @@ export function stateHarms(finding: Finding, mayOccur: (harm: FixHarm) => boolea
 
   return reviseFinding(finding, occurrence => {
     const unstated = occurrence.unstated ?? occurrence
-    const { help, helpText, message, plan } = unstated
     const reviseFix = (fix: Fix) =>
       isCertainHarm(fix.harms?.filter(applies)) ? [] : stateConditions(fix, fix.harms?.filter(isPossible) ?? [])
-    return {
-      unstated,
-      ...mapFixes(unstated, fixes => fixes.flatMap(reviseFix)),
-      ...(reviseHelp(unstated, unstated.listAdviceHarms?.().filter(isPossible) ?? []) ?? {
-        help,
-        helpText,
-        message,
-        plan,
-        briefHelp: undefined,
-      }),
-    }
+    const help = deferHelp(
+      () => reviseHelp(unstated, unstated.listAdviceHarms?.().filter(isPossible) ?? []) ?? unstated,
+    )
+    return mergeFields(
+      { unstated },
+      mapFixes(unstated, fixes => fixes.flatMap(reviseFix)),
+      help,
+    )
   })
+}
+
+/** Does in steps what reading the help of a finding would do at once. */
+export function* prepareHelp(finding: Finding): Task<void> {
+  for (const { prepareAdviceHarms } of finding.occurrences) yield* prepareAdviceHarms?.() ?? []
+
+  const { helpVersusFix, listAdviceHarms } = finding.unstated ?? finding
+  if (helpVersusFix === 'vaguer' && listAdviceHarms?.().length) yield* finding.prepare()
 }
 
 function listWordings(harms: readonly FixHarm[]): readonly HarmWording[] {
@@ -87,7 +97,7 @@ function stateConditions(fix: Fix, harms: readonly FixHarm[]): Fix {
 }
 
 /** Returns the help with what it can harm, or undefined if the help can stay as it is. */
-function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Partial<Finding> | undefined {
+function reviseHelp(finding: FindingOccurrence, harms: readonly FixHarm[]): Help | undefined {
   const certain = harms.filter(({ isCertain }) => isCertain)
   // A plan or a remedy is made for a running cluster, so the conditions of the edit do not apply to it.
   if (harms.length === 0 || finding.plan || (finding.goal && certain.length === 0)) return undefined
