@@ -10,7 +10,7 @@ import type { LastGoodAnalysis } from '../core/workspace/last-good-files.ts'
 import { placePastedOutput } from '../core/workspace/pasted-output.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import { toWorkspaceVersionOptions } from './client-settings.ts'
-import { getFileState } from './file-state.ts'
+import { getFileState, wasInFiles } from './file-state.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import type { SyncedWorkspace } from './synced-workspace.ts'
 import { type Analysis, syncWorkspace } from './synced-workspace.ts'
@@ -66,16 +66,11 @@ export function applyChanges(session: LanguageServerSession): void {
   session.openYamlPaths = openPaths
   const askHost = (uri: string | undefined) => uri !== undefined && session.host.isOutsideGit?.(uri) === true
   const isOutsideGit = (path: string) => askHost(pathToUri(session.roots, path))
-  const wasInFiles = (paths: readonly string[], text: string) =>
-    session.host.wasInFiles?.(
-      paths.flatMap(path => pathToUri(session.roots, path) ?? []),
-      text,
-    ) === true
   const options = session.areOptionsStale
     ? {
         today,
         isOutsideGit,
-        wasInFiles,
+        wasInFiles: (paths: readonly string[], text: string) => wasInFiles(session, paths, text),
         getFileState: (file: SourceFile) => getFileState(session, file),
         openPaths,
         undeployed: session.undeployed,

@@ -26,3 +26,14 @@ export function getFileState({ base, host, roots }: LanguageServerSession, file:
   const { state, askedAt } = answers.get(file)!
   return state && { ...state, ageSeconds: state.ageSeconds + (Date.now() - askedAt) / 1000 }
 }
+
+/** While Git may not run, any text may have been in a file of a repository. */
+export function wasInFiles(
+  { base, host, roots }: LanguageServerSession,
+  paths: readonly string[],
+  text: string,
+): boolean {
+  const uris = paths.flatMap(path => pathToUri(roots, path) ?? [])
+  if (!host.wasInFiles) return false
+  return base?.commits ? host.wasInFiles(uris, text) : !uris.every(uri => host.isOutsideGit?.(uri))
+}
