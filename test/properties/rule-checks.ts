@@ -15,6 +15,7 @@ import { analyzeFixture, describeFinding, matchesMark } from '../support/check.t
 import { type Fixture, type Mark, parseFixture } from '../support/fixture.ts'
 import { findHiddenMarks } from '../support/hidden-marks.ts'
 import { readSource } from '../support/source-files.ts'
+import { checkGate, checkOutageField, checkSupersededFaults } from './fault-checks.ts'
 import { listWordingProblems } from './finding-wording.ts'
 import { checkFixedExample } from './fixed-example.ts'
 import { checkRuleSources } from './rule-sources.ts'
@@ -54,6 +55,9 @@ export const ruleChecks: readonly RuleCheck[] = [
   { name: 'cites a verifiable source', problems: ({ sources }) => checkRuleSources(sources) },
   { name: 'has fixes that remove their findings', problems: checkFixes },
   { name: 'has examples that show what its fix writes', problems: checkFixedExample },
+  { name: 'says whether a warning that breaks something later is a fault', problems: checkOutageField },
+  { name: 'has no fault that an info can hide', problems: checkSupersededFaults },
+  { name: 'closes the gate with its errors', problems: checkGate },
   { name: 'has nothing left of its scaffold', problems: findScaffoldLines },
 ]
 
