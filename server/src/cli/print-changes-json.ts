@@ -49,12 +49,14 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
   }
 }
 
+const publicVersionName = 'release'
+
 function changeToJson(change: ReviewedChange, formatPath: DiffOutputContext['formatPath']) {
   const { kind, nodes, key, before = null, after = null, takesEffect, action, override, steps, span, side } = change
   return {
-    kind,
+    kind: kind === 'version' ? publicVersionName : kind,
     nodes: nodes.map(({ name }) => name),
-    key,
+    key: kind === 'version' ? publicVersionName : key,
     before,
     after,
     takesEffect,

@@ -215,7 +215,7 @@ describe('an edit of a tunnel', () => {
       'A reload adds no routes, so also run `ip route replace 10.40.0.0/16 dev wg0` on host db1',
     ],
     [addRange('0.0.0.0/0'), 'A reload is not enough, so run `systemctl restart wg-quick@wg0`'],
-    [formatFile(db1, hosts, true).replace('1420', '1400'), 'A reload is not enough'],
+    [formatFile(db1, hosts, true).replace('1420', '1400'), 'run `ip link set dev wg0 mtu 1400`'],
     [formatFile(db1, hosts, true).replace('Keepalive = 25', 'Keepalive = 20'), 'Reload with `wg syncconf'],
   ])('says how to apply it (%#)', (edit, step) => {
     expect(

@@ -51,10 +51,10 @@ baseline: .foretell-baseline.json
 test('reads every documented key', () => {
   const config = parseConfig(fullConfig)
   expect(config.problems).toEqual([])
-  expect(config.release).toMatchObject({ stated: true, series: '5.0' })
+  expect(config.version).toMatchObject({ stated: true, series: '5.0' })
   expect(config.upgradeTo?.series).toBe('6.0')
   expect(config.wireguardTools).toBe('1.0.20210914')
-  expect(config.clusters.get('prod')?.release?.series).toBe('4.1')
+  expect(config.clusters.get('prod')?.version?.series).toBe('4.1')
   expect(config.datacenters.get('dc3')).toMatchObject({ role: 'analytics', state: 'joining' })
   expect(config.datacenters.get('dc1')).toMatchObject({
     loadBytes: 480 * 2 ** 30,
@@ -98,10 +98,10 @@ test('reads every documented key', () => {
 })
 
 test('reads a version as text, so that 5.0 does not become 5', () => {
-  expect(parseConfig('cassandra: 5.0').release?.series).toBe('5.0')
-  expect(parseConfig('cassandra: 4.1').release?.series).toBe('4.1')
-  expect(parseConfig('cassandra: 4.1.10').release).toMatchObject({ series: '4.1', patch: 10 })
-  expect(parseConfig('cassandra: 3.0').release).toMatchObject({ series: '3.11', isVersion30: true })
+  expect(parseConfig('cassandra: 5.0').version?.series).toBe('5.0')
+  expect(parseConfig('cassandra: 4.1').version?.series).toBe('4.1')
+  expect(parseConfig('cassandra: 4.1.10').version).toMatchObject({ series: '4.1', patch: 10 })
+  expect(parseConfig('cassandra: 3.0').version).toMatchObject({ series: '3.11', isVersion30: true })
 })
 
 test('reports an invalid value at its span and keeps the rest', () => {

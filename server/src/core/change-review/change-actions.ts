@@ -76,7 +76,7 @@ const leavesAddress = ({ kind, key }: RevisionChange): boolean =>
 
 const noProcedure = (why: string): ChangeAction => ({ kind: 'manual', why })
 
-/** If no ALTER makes one edit of a CREATE, those of its other edits would lead to a table that the files do not have. */
+/** If no ALTER makes one edit of a CREATE, those of its other edits would give a table that the files lack. */
 function createObstacleLookup(comparison: ModelComparison): (change: SchemaChange) => ChangeAction | undefined {
   const edited = listEdits(comparison)
     .flatMap(({ schemaChanges }) => schemaChanges)
@@ -116,7 +116,7 @@ function getUsualAction(change: RevisionChange): ChangeAction {
     case 'node-added':
     case 'node-removed':
       return noProcedure('Data has to be streamed, and none of the procedures fits this edit.')
-    case 'release':
+    case 'version':
       return takesEffect === 'restart' ? { kind: 'restart' } : noProcedure('An upgrade needs the files of its nodes.')
   }
 

@@ -283,7 +283,7 @@ function describeValueChange(change: ReviewedChange): string {
 }
 
 function formatChangeKey({ kind, key }: ReviewedChange): string {
-  return kind === 'release' ? 'Cassandra version' : key
+  return kind === 'version' ? 'Cassandra version' : key
 }
 
 /** Returns true if the report has no changes or findings. Parts of the edit may still not have been analyzed. */

@@ -101,7 +101,7 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
 
 /** The kinds or settings of the changes that belong to each procedure, the most telling first. */
 const changesByProcedure: Readonly<Record<string, readonly string[]>> = {
-  upgrade: ['storage_compatibility_mode', 'release'],
+  upgrade: ['storage_compatibility_mode', 'version'],
   'internode-encryption': ['server_encryption_options'],
   'client-encryption': ['client_encryption_options'],
   login: ['authorizer', 'authenticator'],

@@ -11,7 +11,7 @@ import type { ReviewedChange } from './change-actions.ts'
 const maxListedDefaults = 6
 
 export function addUpgradeSteps(change: ReviewedChange, { clusters }: ModelComparison): ReviewedChange {
-  if (change.kind !== 'release') return change
+  if (change.kind !== 'version') return change
   const cluster = clusters.find(({ after }) => after.nodes.includes(change.nodes[0]!))
   const pair = cluster?.nodes.find(({ after }) => after === change.nodes[0])
   if (!cluster || !pair) return change

@@ -30,8 +30,8 @@ export type RevisionChangeKind =
   | 'place'
   /** `key` is the flag without its value: `-Xmx`, `-Dcassandra.join_ring`. */
   | 'java-option'
-  /** The Cassandra version. `key` is `release`. */
-  | 'release'
+  /** The Cassandra version. `key` is `version`. */
+  | 'version'
   | 'node-added'
   | 'node-removed'
   /** `key` is the keyspace's name. */

@@ -211,9 +211,9 @@ function diffVersion({ before, after }: BeforeAfter<Node>, cluster: Cluster | un
   const format = ({ series, patch }: CassandraVersion) => (isPatch ? `${series}.${patch}` : series)
   return [
     {
-      kind: 'release',
+      kind: 'version',
       nodes: [after],
-      key: 'release',
+      key: 'version',
       before: format(oldVersion),
       after: format(newVersion),
       takesEffect: isPatch ? 'restart' : 'ordered',

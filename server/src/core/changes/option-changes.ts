@@ -22,12 +22,12 @@ export interface OptionValue {
   readonly span: Span
 }
 
-export type Difference = Pick<RevisionChange, 'key' | 'before' | 'after' | 'span' | 'side'>
+export type OptionChange = Pick<RevisionChange, 'key' | 'before' | 'after' | 'span' | 'side'>
 
 export function diffOptions<T>(
   { before, after }: BeforeAfter<T>,
   read: (item: T) => ReadonlyMap<string, OptionValue>,
-): Difference[] {
+): OptionChange[] {
   const [oldOptions, newOptions] = [read(before), read(after)]
   return unique([...newOptions.keys(), ...oldOptions.keys()]).flatMap(key => {
     const [oldValue, newValue] = [oldOptions.get(key), newOptions.get(key)]

@@ -9,7 +9,7 @@ import type { WireGuardSetting, WireGuardSettingName } from '../syntax/wireguard
 import type { ChangeEffect, RevisionChange } from './change.ts'
 import { listChangedInterfaces } from './changed-interfaces.ts'
 import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys.ts'
-import { type Difference, diffOptions, type OptionValue } from './option-changes.ts'
+import { diffOptions, type OptionChange, type OptionValue } from './option-changes.ts'
 
 /** One changed setting or [Peer] section, in a file that both revisions have. */
 export interface TunnelEdit {
@@ -51,7 +51,7 @@ function compareInterfaces(
   identify: (iface: MeshInterface) => string,
 ): readonly TunnelEdit[] {
   const { node, host, interfaceName } = interfaces.after
-  const toEdit = (difference: Difference, takesEffect: ChangeEffect, suffix = ''): TunnelEdit => ({
+  const toEdit = (difference: OptionChange, takesEffect: ChangeEffect, suffix = ''): TunnelEdit => ({
     interfaces,
     change: {
       ...difference,
@@ -62,7 +62,7 @@ function compareInterfaces(
       takesEffect,
     },
   })
-  const getEffect = ({ key }: Difference) => effectByWireGuardKey[key as WireGuardSettingName] ?? 'restart'
+  const getEffect = ({ key }: OptionChange) => effectByWireGuardKey[key as WireGuardSettingName] ?? 'restart'
 
   // A playbook may read the keys at run time, so a section is also known by its host, or by the expression for its key.
   const { pairs, added, removed } = matchByKeys(interfaces.before.peers, interfaces.after.peers, [

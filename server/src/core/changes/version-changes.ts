@@ -48,10 +48,10 @@ export function listVersionChanges({ after: cluster, nodes }: ClusterNodes): rea
 
 /** Returns the image tag, resource field or line of foretell.yaml that states the version, or else the node's span. */
 export function getVersionSpan({ config, name }: Cluster, node: Node): Span {
-  if (node.deployed?.version && !node.config.release) return node.deployed.version.span
-  const nodeSpan = node.config.release ? node.config.span : undefined
+  if (node.deployed?.version && !node.config.version) return node.deployed.version.span
+  const nodeSpan = node.config.version ? node.config.span : undefined
   const clusterConfig = config.clusters.get(name)
-  if (nodeSpan ?? clusterConfig?.release) return nodeSpan ?? clusterConfig!.span
+  if (nodeSpan ?? clusterConfig?.version) return nodeSpan ?? clusterConfig!.span
   return findConfiguredVersionSpan(config) ?? node.span
 }
 

@@ -24,7 +24,7 @@ export function buildIsolatedModel(
   const fileModels = files.map(file =>
     runToCompletion(buildModel([file], configs, { getVersion: getOverride }, createModelCaches())),
   )
-  const getFallbackVersion = (path: string) => getOverride(path) ?? config.release ?? unspecifiedVersion
+  const getFallbackVersion = (path: string) => getOverride(path) ?? config.version ?? unspecifiedVersion
   const renderedFiles = fileModels.flatMap(model => model.renderedFiles)
   const scriptReaders = new Map(fileModels.flatMap(model => [...model.scriptReaders]))
 

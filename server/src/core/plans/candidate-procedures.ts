@@ -289,7 +289,7 @@ function listSettingCandidates(change: ChangedCluster): readonly CandidateProced
   const optional = findChangedValue(change, node =>
     getBooleanSetting(node, 'server_encryption_options.optional', false),
   )
-  const [upgraded] = listClusterChanges(change).flatMap(({ kind, nodes }) => (kind === 'release' ? nodes : []))
+  const [upgraded] = listClusterChanges(change).flatMap(({ kind, nodes }) => (kind === 'version' ? nodes : []))
   const version = upgraded ? formatCassandraVersion(upgraded.version) : mode && nodes[0]?.after.version.series
   const outbound = nodes[0] && knownValue(getInternodeEncryption(nodes[0].after))
   const tlsMode = internode?.to ?? (optional && (outbound === 'none' && optional.to ? 'all' : outbound))

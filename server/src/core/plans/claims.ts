@@ -37,7 +37,7 @@ export const ofKeyspaces =
 export const ofSystemKeyspaces: Claim = ({ kind, key }) =>
   kind === 'keyspace-added' && replicatedSystemKeyspaces.includes(key)
 
-export const ofVersion: Claim = ({ kind }) => kind === 'release'
+export const ofVersion: Claim = ({ kind }) => kind === 'version'
 
 /** An operator's resource for a datacenter that comes or goes. */
 export const ofResource =

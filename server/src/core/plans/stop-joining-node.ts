@@ -38,14 +38,14 @@ export function describeStop(cluster: Cluster, kind: JoinKind): string {
   const status = `${code(nodetoolCommands.status)} on another node`
   // With the address of the dead node, `nodetool status` shows DN in either case.
   const sign = kind === 'same-address' ? 'its log has "Bootstrap completed"' : `${status} shows it as DN`
-  const release = isSince(cluster.version.series, '6.0')
+  const unlist = isSince(cluster.version.series, '6.0')
     ? 'run `nodetool abortbootstrap --ip ITS_ADDRESS` on another node, and '
     : kind !== 'same-address' && 'wait until it is no longer listed, and '
   return joinSentences(
     describeCost(cluster, kind),
     'It may still join before it exits, so check after the stop.',
     `If ${sign}, it has joined: keep its data, and start it again.`,
-    `Otherwise, ${release || ''}empty its directories before you try again.`,
+    `Otherwise, ${unlist || ''}empty its directories before you try again.`,
   )
 }
 

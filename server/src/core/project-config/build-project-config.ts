@@ -25,7 +25,7 @@ export function buildProjectConfig(yaml: ForetellYaml, spans: SpanLookup): Omit<
 
   return {
     file: spans.file,
-    ...optionalField('release', parseOptionalVersion(yaml.cassandra)),
+    ...optionalField('version', parseOptionalVersion(yaml.cassandra)),
     ...optionalField('upgradeTo', parseOptionalVersion(yaml.upgradeTo)),
     ...optionalField('java', yaml.java),
     ...readMachine(yaml, getValueSpan('memory')),
@@ -86,7 +86,7 @@ function readClusters(
     Object.entries(clusters).map(([name, { schemas = [], ...cluster }]): [string, ClusterConfig] => [
       name,
       {
-        ...optionalField('release', parseOptionalVersion(cluster.cassandra)),
+        ...optionalField('version', parseOptionalVersion(cluster.cassandra)),
         schemas: schemas.map((pattern, i) => located(pattern, getValueSpan('clusters', name, 'schemas', i))),
         ...readScopedEntries(cluster, {
           ...shared,
@@ -183,7 +183,7 @@ function readNodes({ nodes = {} }: ForetellYaml, { getKeySpan, getValueSpan }: S
         ...optionalField('volumes', node.volumes),
         ...optionalField('tokens', node.tokens),
         ...optionalField('state', node.state),
-        ...optionalField('release', parseOptionalVersion(node.cassandra)),
+        ...optionalField('version', parseOptionalVersion(node.cassandra)),
         ...optionalField('wireguardTools', node.wireguardTools?.toString()),
         span: getKeySpan('nodes', name),
       },

@@ -32,7 +32,7 @@ export interface NodeConfig extends MachineConfig {
   readonly rack?: Located<string>
   readonly zone?: Located<string>
   readonly cluster?: string
-  readonly release?: CassandraVersion
+  readonly version?: CassandraVersion
   readonly wireguardTools?: string
   readonly span?: Span
 }
@@ -138,7 +138,7 @@ export type ProjectConfigProblem = ProjectConfigSchemaProblem | YamlProblem | Me
 
 /** The entry of one cluster. */
 export interface ClusterConfig
-  extends Pick<ProjectConfig, 'release' | 'datacenters' | 'keyspaces' | 'authentication' | 'workloads' | 'assertions'> {
+  extends Pick<ProjectConfig, 'version' | 'datacenters' | 'keyspaces' | 'authentication' | 'workloads' | 'assertions'> {
   /** Path patterns of the CQL scripts that run on the cluster, relative to the folder of foretell.yaml. */
   readonly schemas: readonly Located<string>[]
   readonly span: Span
@@ -147,7 +147,7 @@ export interface ClusterConfig
 /** The contents of a foretell.yaml. `problems` holds the errors in the file itself (`syntax/foretell-unreadable`). */
 export interface ProjectConfig extends MachineConfig {
   readonly file: SourceFile | undefined
-  readonly release?: CassandraVersion
+  readonly version?: CassandraVersion
   readonly upgradeTo?: CassandraVersion
   readonly java?: number
   readonly wireguardTools?: string

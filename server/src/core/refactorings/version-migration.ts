@@ -119,8 +119,8 @@ function createSpanningEdit(file: SourceFile, text: string): TextEdit {
 }
 
 function listFilesWithOtherVersion(snapshot: Snapshot, { series }: CassandraVersion): readonly string[] {
-  const configPaths = snapshot.configs.all.flatMap(({ file, release, clusters, nodes }) => {
-    const versions = [release, ...[...clusters.values(), ...nodes.values()].map(config => config.release)]
+  const configPaths = snapshot.configs.all.flatMap(({ file, version, clusters, nodes }) => {
+    const versions = [version, ...[...clusters.values(), ...nodes.values()].map(config => config.version)]
     return file && versions.some(candidate => candidate && candidate.series !== series) ? [file.path] : []
   })
   const commentedFiles = [...snapshot.parsed.values()].filter(parsed => {

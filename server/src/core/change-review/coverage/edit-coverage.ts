@@ -224,7 +224,7 @@ function collectExplainedOffsets(
   for (const span of listExplainingSpans(fixed)) explained.addStart('before', span)
   for (const edit of comparedEdits) explained.addEdit(edit)
   for (const edit of embeddedEdits) if (explained.explains(edit)) explained.addEdit(edit)
-  const upgraded = new Set(changes.flatMap(({ kind, nodes }) => (kind === 'release' ? nodes : [])))
+  const upgraded = new Set(changes.flatMap(({ kind, nodes }) => (kind === 'version' ? nodes : [])))
   for (const { after } of comparison.clusters.flatMap(({ nodes }) => nodes))
     if (upgraded.has(after) && after.deployed?.version) explained.addStart('after', after.deployed.version.span)
   return explained

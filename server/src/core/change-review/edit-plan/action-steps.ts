@@ -46,8 +46,8 @@ export function createTunnelSteps({ cluster }: Edit, differences: readonly Typed
         .slice(0, 1)
         .flatMap(({ mtu, interfaces }) => (cluster ? listMtuRepairActions(cluster.before, interfaces, mtu) : [])),
     ]
-    const releases = differences.filter(({ change }) => batch.some(other => other === change))
-    return createPlainStep({ title: 'Update the tunnels', preconditions, actions }, releases)
+    const applies = differences.filter(({ change }) => batch.some(other => other === change))
+    return createPlainStep({ title: 'Update the tunnels', preconditions, actions }, applies)
   })
 }
 
@@ -93,9 +93,9 @@ function nameNodes({ cluster }: Edit, differences: readonly TypedDifference[], a
 const listRestartActions = (differences: readonly TypedDifference[]): readonly RestartAction[] =>
   differences.map(getOwnAction).filter(action => action.kind === 'restart')
 
-/** Adds what the released settings need before and after their restart. */
-export function addRestartNeeds<Step extends PrintableStep>(step: Step, releases: readonly TypedDifference[]): Step {
-  const needs = listRestartActions(releases.filter(({ change }) => change.action.kind === 'restart'))
+/** Adds what the applied settings need before and after their restart. */
+export function addRestartNeeds<Step extends PrintableStep>(step: Step, applies: readonly TypedDifference[]): Step {
+  const needs = listRestartActions(applies.filter(({ change }) => change.action.kind === 'restart'))
   const afterward = unique(needs.flatMap(({ after }) => after ?? []))
   return {
     ...step,
@@ -117,7 +117,7 @@ export function createRestartSteps(
 
   return [...(step ? [step] : []), ...(others.length > 0 ? [describeRestart(edit, others)] : [])].map(ordered => ({
     ...ordered,
-    step: addRestartNeeds(ordered.step, ordered.releases),
+    step: addRestartNeeds(ordered.step, ordered.applies),
   }))
 }
 
@@ -134,20 +134,20 @@ function describeOneWay(differences: readonly TypedDifference[]): { undo: string
 
 function planRestart(
   edit: Edit,
-  releases: readonly TypedDifference[],
+  applies: readonly TypedDifference[],
   parts: readonly ChainedPart[],
   surface: Surface,
 ): OrderedStep | undefined {
-  const byNode = groupBy(releases, ({ unit }) => unit.name)
+  const byNode = groupBy(applies, ({ unit }) => unit.name)
 
   // A pod that an earlier step has added shares the manifest of the others, and so its old values.
-  const hasPods = releases.some(({ node }) => node && isPod(node))
+  const hasPods = applies.some(({ node }) => node && isPod(node))
   const added = hasPods ? edit.cluster!.added.filter(isPod).map(({ name }) => name) : []
   const listNodes = ({ cluster }: PlanClusterState) =>
     cluster.nodes.filter(({ name }) => byNode.has(name) || added.includes(name))
 
   const step: PlanStep = {
-    title: formatTitle(edit, releases),
+    title: formatTitle(edit, applies),
     purpose: 'typed-edit',
     guarantee: 'as before',
     preconditions(state) {
@@ -162,7 +162,7 @@ function planRestart(
     actions: state =>
       [...groupBy(listNodes(state), ({ name }) => describeWork(byNode.get(name) ?? []))].flatMap(([work, nodes]) => {
         const undo = 'Restore the previous files, move the data back, and restart in the same way.'
-        const details = { ...(work !== '' && { instruction: work, undo }), ...describeOneWay(releases) }
+        const details = { ...(work !== '' && { instruction: work, undo }), ...describeOneWay(applies) }
         const retry = describeFailedStart(state, nodes[0]!.name, { movesFiles: work !== '' })
         return buildConfigRestartActions(state, nodes, details).map(action => ({ ...action, retry }))
       }),
@@ -189,19 +189,19 @@ function planRestart(
     lastSteps: new Map(),
     candidate,
   }
-  return { step: plan.value.steps[0]!, releases, origin: { part, index: 0 } }
+  return { step: plan.value.steps[0]!, applies, origin: { part, index: 0 } }
 }
 
-function describeRestart(edit: Edit, releases: readonly TypedDifference[]): OrderedStep {
-  const work = describeWork(releases)
-  const instruction = releases.every(({ node }) => node && isOperatorManaged(node))
+function describeRestart(edit: Edit, applies: readonly TypedDifference[]): OrderedStep {
+  const work = describeWork(applies)
+  const instruction = applies.every(({ node }) => node && isOperatorManaged(node))
     ? 'The operator restarts the pods by itself, so do not restart them yourself.'
     : joinSentences('On one node at a time, run `nodetool drain` and stop Cassandra.', work, 'Then start it again.')
   const undo = `Restore the previous files, ${work === '' ? '' : 'move the data back, '}and restart in the same way.`
 
-  const actions = [{ kind: 'do', instruction, verify: restartCheck, undo, ...describeOneWay(releases) }] as const
+  const actions = [{ kind: 'do', instruction, verify: restartCheck, undo, ...describeOneWay(applies) }] as const
   return createPlainStep(
-    { title: formatTitle(edit, releases), preconditions: [stableRingPrecondition], actions },
-    releases,
+    { title: formatTitle(edit, applies), preconditions: [stableRingPrecondition], actions },
+    applies,
   )
 }

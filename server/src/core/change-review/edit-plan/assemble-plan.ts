@@ -135,7 +135,7 @@ function joinProcedures(steps: readonly OrderedStep[], { edit, report }: PlanInp
 
   // The states do not have the user's edits of the clients either.
   const areClientsReady =
-    steps.some(({ releases }) => releases.some(({ change }) => change.kind === 'client')) &&
+    steps.some(({ applies }) => applies.some(({ change }) => change.kind === 'client')) &&
     report.added.every(({ rule }) => !rule.startsWith('client/') && rule !== 'change/client-broken')
 
   let count = 0

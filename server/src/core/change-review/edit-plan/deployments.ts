@@ -35,14 +35,12 @@ export interface DeploymentContext {
 /** Gives each step the lines that say what to deploy, in place of the edits that the user has made already. */
 export function addDeployments(context: DeploymentContext): readonly PrintableStep[] {
   const { edit, steps } = context
-  const releaseIndexes = new Map(steps.flatMap(({ releases }, index) => releases.map(other => [other, index] as const)))
+  const stepIndexes = new Map(steps.flatMap(({ applies }, index) => applies.map(other => [other, index] as const)))
 
   return steps.map((ordered, index) => {
-    const { step, releases } = ordered
+    const { step, applies } = ordered
     const typedUnits = listTypedUnits(steps, index)
-    const held = edit.differences.filter(
-      other => !hasNoEffect(other) && (releaseIndexes.get(other) ?? Infinity) > index,
-    )
+    const held = edit.differences.filter(other => !hasNoEffect(other) && (stepIndexes.get(other) ?? Infinity) > index)
     const describe = (kind: Unit['kind']) =>
       describeDeployment(
         typedUnits.filter(unit => unit.kind === kind),
@@ -61,7 +59,7 @@ export function addDeployments(context: DeploymentContext): readonly PrintableSt
       ...describeOwnEdits(ordered, typedUnits, edit),
     ]
     const loadsFiles =
-      typedUnits.some(({ kind }) => kind === 'node') || releases.some(({ unit }) => unit.kind === 'tunnel')
+      typedUnits.some(({ kind }) => kind === 'node') || applies.some(({ unit }) => unit.kind === 'tunnel')
     const checks = loadsFiles ? listUnreadChecks(context) : []
     return { ...step, shownEdits, preconditions: [...step.preconditions, ...checks] }
   })
@@ -74,33 +72,33 @@ function listTypedUnits(steps: readonly OrderedStep[], index: number): readonly 
   const ordered = steps[index]!
   const { part, index: own = 0 } = ordered.origin ?? {}
   const toCome = steps.slice(index).filter(({ origin }) => origin?.part === part)
-  const released = new Set(
-    toCome.flatMap(({ releases }) =>
-      releases.filter(other => other.change.kind !== 'stated').map(({ unitId }) => unitId),
+  const applied = new Set(
+    toCome.flatMap(({ applies }) =>
+      applies.filter(other => other.change.kind !== 'stated').map(({ unitId }) => unitId),
     ),
   )
-  const isTyped = ({ unitId }: Difference) => released.has(unitId) || (part?.lastSteps.get(unitId) ?? -1) >= own
+  const isTyped = ({ unitId }: Difference) => applied.has(unitId) || (part?.lastSteps.get(unitId) ?? -1) >= own
   return [
     ...new Map(
-      [...listChanges(ordered), ...ordered.releases].filter(isTyped).map(({ unit, unitId }) => [unitId, unit]),
+      [...listChanges(ordered), ...ordered.applies].filter(isTyped).map(({ unit, unitId }) => [unitId, unit]),
     ).values(),
   ]
 }
 
 interface StepContext extends DeploymentContext {
   readonly index: number
-  /** The user's edits that this step does not release yet. */
+  /** The user's edits that this step does not apply yet. */
   readonly held: readonly TypedDifference[]
 }
 
 function describeDeployment(units: readonly Unit[], context: StepContext): readonly string[] {
   const { edit, steps, index } = context
-  const { releases } = steps[index]!
+  const { applies } = steps[index]!
   if (units.length === 0) return []
 
   // The files of a host that is gone are deployed nowhere.
   const isGone = ({ name, kind }: Unit) =>
-    releases.some(
+    applies.some(
       ({ unit, topic, change }) => unit.kind === kind && unit.name === name && topic === wholeUnit && isRemoval(change),
     )
   const targets = units.filter(unit => !isGone(unit))
@@ -151,9 +149,9 @@ function coversAll(units: readonly Unit[], { cluster }: Edit): boolean {
 
 /** A crash would start a node on an empty directory, and a playbook may restart it. */
 function describeTiming({ edit, steps, index }: StepContext): string | undefined {
-  const { step, origin, releases } = steps[index]!
+  const { step, origin, applies } = steps[index]!
   const usesAnsible = edit.cluster?.before.nodes.some(node => getNodePlatform(node) === 'ansible')
-  const hasWork = releases.map(getOwnAction).some(action => action.kind === 'restart' && action.work !== undefined)
+  const hasWork = applies.map(getOwnAction).some(action => action.kind === 'restart' && action.work !== undefined)
   if (hasWork || (usesAnsible && listRestartedNodes(step.actions).length > 0))
     return 'Do that for each node only when it has stopped.'
 
@@ -175,7 +173,7 @@ function listGaps(unit: Unit, isWhole: boolean, { steps, index, held }: StepCont
   const isHere = (other: Difference) => other.unit.kind === unit.kind && other.unit.name === unit.name
   const adopted = steps
     .slice(0, index + 1)
-    .flatMap(({ releases }) => releases.filter(other => !origin?.part.matched.has(other)))
+    .flatMap(({ applies }) => applies.filter(other => !origin?.part.matched.has(other)))
   const staged = (origin?.part.gaps[origin.index] ?? []).filter(
     gap => isHere(gap) && !adopted.some(({ id }) => id === gap.id),
   )
@@ -189,7 +187,7 @@ function listGaps(unit: Unit, isWhole: boolean, { steps, index, held }: StepCont
   const isPlanned = (other: TypedDifference) => origin?.part.matched.has(other) || origin?.part.unmatched.has(other)
 
   // A restart that goes node by node has begun with the first of them.
-  const begun = new Set(steps.slice(0, index + 1).flatMap(({ releases }) => releases.map(({ topic }) => topic)))
+  const begun = new Set(steps.slice(0, index + 1).flatMap(({ applies }) => applies.map(({ topic }) => topic)))
   const isApplied = (other: TypedDifference) => {
     const isShared = isWhole && other.unit.kind === 'node' && !isHere(other)
     if (other.topic === wholeUnit) return isShared
@@ -250,7 +248,7 @@ function describeValue({ kind, key, before, after }: RevisionChange): string | u
   if (kind === 'node-removed') return `with node ${key} still in them`
   if (before === undefined) return after === undefined ? undefined : `without ${code(key)}`
   if (before.endsWith('…')) return undefined
-  if (kind === 'release') return `with Cassandra ${before}`
+  if (kind === 'version') return `with Cassandra ${before}`
   if (before === 'set') return `with ${code(key)}`
   if (kind !== 'setting') return `with ${code(key)} at ${before}`
 
@@ -263,7 +261,7 @@ function describeValue({ kind, key, before, after }: RevisionChange): string | u
 /** The step prints its ALTER, so a script that has the same statement need not run. */
 function describeStatements({ steps }: DeploymentContext, index: number): readonly string[] {
   const paths = unique(
-    steps[index]!.releases.filter(({ unit, change }) => unit.kind === 'keyspace' && change.side === 'after').map(
+    steps[index]!.applies.filter(({ unit, change }) => unit.kind === 'keyspace' && change.side === 'after').map(
       getPath,
     ),
   )
@@ -271,8 +269,8 @@ function describeStatements({ steps }: DeploymentContext, index: number): readon
 }
 
 /** The release of new code has its own step. */
-function describeClients({ origin, releases }: OrderedStep, held: readonly TypedDifference[]): readonly string[] {
-  const clients = releases.filter(({ change }) => change.kind === 'client')
+function describeClients({ origin, applies }: OrderedStep, held: readonly TypedDifference[]): readonly string[] {
+  const clients = applies.filter(({ change }) => change.kind === 'client')
   if (!origin || clients.length === 0) return []
   const waits = held.some(({ change }) => change.kind === 'client' || change.action.kind === 'statement')
   return [

@@ -1,4 +1,4 @@
-/** Says which failures the user's files no longer tolerate. One cause is one line, with the findings that follow from it. */
+/** Says which failures the user's files no longer tolerate. One cause is one line, with its findings. */
 
 import { listResilienceChanges } from '../../changes/resilience-changes.ts'
 import { unique } from '../../collections/lists.ts'

@@ -14,7 +14,7 @@ export const getPath = ({ change, tunnelEdit }: Difference): string =>
 function nameEdit({ unit, change: { kind, key, option } }: Difference): string {
   if (unit.kind === 'keyspace') return `the replication of ${code(key)}`
   if (kind === 'node-added' || kind === 'node-removed') return `node ${key}`
-  if (kind === 'release') return 'the Cassandra version'
+  if (kind === 'version') return 'the Cassandra version'
   if (kind === 'setting' && key === 'seed_provider') return 'the seeds'
   if (kind !== 'client') return code(key)
   return option === undefined ? `client ${key}` : `the ${option} of client ${key.slice(0, -option.length - 1)}`

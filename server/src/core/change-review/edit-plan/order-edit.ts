@@ -1,6 +1,6 @@
 /**
  * Puts the user's edit in order: the procedures, then the tunnels, the commands and one rolling restart, and last the
- * statements with the release among them. Each difference is released by one step. An unknown one is never released.
+ * statements with the release among them. Each difference is applied by one step. An unknown one is never applied.
  */
 
 import type { ChangeAction } from '../../changes/change-action.ts'
@@ -23,17 +23,17 @@ export interface OrderedEdit {
   readonly notes: readonly string[]
 }
 
-type ProcedureStep = Required<OrderedStep> & { readonly releases: TypedDifference[] }
+type ProcedureStep = Required<OrderedStep> & { readonly applies: TypedDifference[] }
 
 export function orderEdit(edit: Edit, { parts, refusals }: Chain, report: ChangeReport, surface: Surface): OrderedEdit {
   const steps = parts.flatMap(part =>
-    part.plan.steps.map((step, index): ProcedureStep => ({ step, releases: [], origin: { part, index } })),
+    part.plan.steps.map((step, index): ProcedureStep => ({ step, applies: [], origin: { part, index } })),
   )
   const isRefused = ({ change, node }: TypedDifference) =>
     change.action.kind === 'procedure' && refusals.some(({ candidate }) => candidate.claims(change, node))
 
   const place = (differences: readonly TypedDifference[], find: typeof findPlannedStep) =>
-    differences.filter(difference => !find(difference, steps)?.releases.push(difference))
+    differences.filter(difference => !find(difference, steps)?.applies.push(difference))
   const unplanned = place(edit.differences, findPlannedStep).filter(other => !hasNoEffect(other))
   const rest = place(
     unplanned.filter(other => !isRefused(other)),
@@ -50,7 +50,7 @@ export function orderEdit(edit: Edit, { parts, refusals }: Chain, report: Change
 
   const procedureSteps = steps.flatMap(ordered => [
     ...(ordered === leaving && early.length > 0 ? [createReleaseStep(early)] : []),
-    { ...ordered, step: addRestartNeeds(ordered.step, ordered.releases) },
+    { ...ordered, step: addRestartNeeds(ordered.step, ordered.applies) },
   ])
   const commands = select('command')
   const statements = listStatementSteps(edit, select('statement', 'release'), report, surface)
@@ -87,7 +87,7 @@ function findRide(difference: TypedDifference, steps: readonly ProcedureStep[]):
   const restarts = ({ step }: ProcedureStep) => listRestartedNodes(step.actions).includes(unit.name)
   const claiming = steps.filter(({ origin }) => origin.part.candidate.claims(change, node))
 
-  if (isMeshChange(change)) return steps.find(({ releases }) => releases.some(other => other.change === change))
+  if (isMeshChange(change)) return steps.find(({ applies }) => applies.some(other => other.change === change))
   if (change.kind === 'client')
     return (
       claiming.find(({ step }) => step.purpose === 'clients') ??
@@ -99,7 +99,7 @@ function findRide(difference: TypedDifference, steps: readonly ProcedureStep[]):
   if (claiming.length > 0) {
     const own = claiming.filter(restarts)
     const arrives = action.kind === 'restart' && change.side === 'after'
-    return (arrives ? own[0] : own.at(-1)) ?? claiming.find(({ releases }) => releases.length > 0)
+    return (arrives ? own[0] : own.at(-1)) ?? claiming.find(({ applies }) => applies.length > 0)
   }
 
   // A setting may be one of the new version.

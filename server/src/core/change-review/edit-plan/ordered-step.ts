@@ -8,7 +8,7 @@ import type { TypedDifference } from './differences.ts'
 export interface OrderedStep {
   readonly step: PrintableStep
   /** The user's edits that take effect in this step. */
-  readonly releases: readonly TypedDifference[]
+  readonly applies: readonly TypedDifference[]
   /** Set for a step of a procedure, with its index there. */
   readonly origin?: { readonly part: ChainedPart; readonly index: number }
 }
@@ -20,10 +20,10 @@ export const getOwnAction = ({ change: { action } }: TypedDifference): ChangeAct
 /** Creates a step that is not simulated, and so promises nothing. */
 export function createPlainStep(
   step: Pick<PrintableStep, 'title' | 'actions'> & Partial<Pick<PrintableStep, 'purpose' | 'preconditions'>>,
-  releases: readonly TypedDifference[],
+  applies: readonly TypedDifference[],
 ): OrderedStep {
   const guarantee = { isMet: undefined, reasons: [] }
   const result = { rows: [], tolerance: [], isUnchanged: true, guarantee, findings: [], dataRisks: [] }
   const empty = { purpose: 'typed-edit', preconditions: [], files: [], pendingEdits: [] } as const
-  return { step: { ...empty, guarantee: 'as before', outOfOrder: '', hasCaution: false, result, ...step }, releases }
+  return { step: { ...empty, guarantee: 'as before', outOfOrder: '', hasCaution: false, result, ...step }, applies }
 }

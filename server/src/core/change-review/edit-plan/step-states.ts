@@ -34,7 +34,7 @@ function compareTexts({ step }: OrderedStep, { base, edited }: Edit, follows: bo
 }
 
 /** `follows` says that the edit before it is made. A step that only takes an edit back looks made from the start. */
-function compareValues({ releases, origin }: OrderedStep, follows: boolean): StepEditState {
+function compareValues({ applies, origin }: OrderedStep, follows: boolean): StepEditState {
   const { part, index } = origin!
   const changes = part.changes[index]!
   const units = new Set(changes.map(({ unitId }) => unitId))
@@ -43,7 +43,7 @@ function compareValues({ releases, origin }: OrderedStep, follows: boolean): Ste
     gap => units.has(gap.unitId) && !isRemovedMark(gap, part, index) && !isChosen(gap),
   )
 
-  const isBegun = releases.some(other => changes.some(({ id }) => id === other.id))
+  const isBegun = applies.some(other => changes.some(({ id }) => id === other.id))
   if (gaps.length === 0 && (isBegun || follows)) return 'made'
   if ([...units].some(unitId => (part.lastSteps.get(unitId) ?? -1) > index)) return 'overtaken'
   return isBegun ? 'partly made' : 'open'
@@ -54,8 +54,8 @@ const maxHolds = 2
 /** Says from which step on the files that a procedure orders may be deployed as they are. */
 export function describeHolds(steps: readonly OrderedStep[]): readonly string[] {
   const ordered = steps
-    .flatMap(({ releases, origin }, at) =>
-      releases
+    .flatMap(({ applies, origin }, at) =>
+      applies
         .filter(({ change }) => change.action.kind === 'procedure')
         .map(difference => {
           const delay = origin ? (origin.part.lastSteps.get(difference.unitId) ?? 0) - origin.index : 0

@@ -8,7 +8,7 @@ import { createEdit, listDifferences } from './differences.ts'
 import { formatEdits } from './edit-names.ts'
 import type { Revision } from './resume-plan.ts'
 
-/** `plan` starts at the `edited` files. Says why it must not be followed, if it takes back or goes on with their edit. */
+/** `plan` starts at the `edited` files. Says why not to follow it, if it takes back or continues their edit. */
 export function describeUndeployedStart(plan: Plan, base: Revision, edited: Snapshot): string | undefined {
   const edit = createEdit(alignBase(base.snapshot, edited), edited, plan.cluster)
   const end = plan.steps.at(-1)?.after.snapshot

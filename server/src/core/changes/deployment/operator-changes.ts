@@ -77,9 +77,9 @@ export const listOverriddenNodes: (edit: ClusterEdit) => ReadonlySet<Node> = mem
   ])
 })
 
-type Difference = Omit<OperatorChange, 'datacenter'>
+type ChangeOfDatacenter = Omit<OperatorChange, 'datacenter'>
 
-function compareDatacenter(pair: BeforeAfter<ManagedDatacenter>): readonly Difference[] {
+function compareDatacenter(pair: BeforeAfter<ManagedDatacenter>): readonly ChangeOfDatacenter[] {
   const { before, after } = pair
   // K8ssandra adopts an existing CassandraDatacenter, and the two resources spell their fields differently.
   if (before.kind !== after.kind) return []
@@ -116,10 +116,13 @@ export function computeMinSize({ before, after }: BeforeAfter<ManagedDatacenter>
   return before.size.value + Math.max(1, (newCount - oldCount) * Math.floor(before.size.value / oldCount))
 }
 
-function compareRacks(pair: BeforeAfter<ManagedDatacenter>): readonly Difference[] {
+function compareRacks(pair: BeforeAfter<ManagedDatacenter>): readonly ChangeOfDatacenter[] {
   const { before, after } = pair
   const [oldNames, newNames] = [listRackNames(before), listRackNames(after)]
-  const create = (outcome: OperatorOutcome, span = after.racksSpan ?? after.objectName.span): readonly Difference[] => [
+  const create = (
+    outcome: OperatorOutcome,
+    span = after.racksSpan ?? after.objectName.span,
+  ): readonly ChangeOfDatacenter[] => [
     { outcome, key: 'racks', before: oldNames.join(', '), after: newNames.join(', '), span, side: 'after' },
   ]
   if (newNames.length < oldNames.length) return create('rack-removed')
@@ -143,7 +146,7 @@ function classifyStorageChange(
 }
 
 /** K8ssandra also compares its defaults, which are 256 tokens in 3.11 and 16 in later versions. */
-function compareTokenCounts({ before, after }: BeforeAfter<ManagedDatacenter>): readonly Difference[] {
+function compareTokenCounts({ before, after }: BeforeAfter<ManagedDatacenter>): readonly ChangeOfDatacenter[] {
   if (after.kind !== 'K8ssandraCluster') return []
   const [oldFact, newFact] = [before, after].map(({ nodes }) => getNumberSetting(nodes[0], 'num_tokens'))
   if (oldFact?.kind !== 'known' || newFact?.kind !== 'known' || knownValue(oldFact) === knownValue(newFact)) return []

@@ -87,7 +87,7 @@ export function assembleCluster({
     mesh:
       meshes.find(mesh => mesh.interfaces.some(iface => iface.node !== undefined && members.has(iface.node))) ??
       findGatewayMesh(meshes, nodes),
-    version: nodes.find(node => !node.config.release)?.version ?? nodes[0]!.version,
+    version: nodes.find(node => !node.config.version)?.version ?? nodes[0]!.version,
     config,
     observed: nodes[0]!.draft.observedCluster,
     unpairedNodes,

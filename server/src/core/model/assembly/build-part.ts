@@ -101,10 +101,10 @@ function applyClusterVersions(
 ): readonly (readonly Node[])[] {
   return groups.map((group, i) => {
     const configuredVersion =
-      getOverride(getPrimaryPath(group[0]!.draft)) ?? config.clusters.get(names[i]!)?.release ?? config.release
+      getOverride(getPrimaryPath(group[0]!.draft)) ?? config.clusters.get(names[i]!)?.version ?? config.version
     const version = configuredVersion ?? narrowVersions(group.map(node => node.version)) ?? unspecifiedVersion
     return group.map(node =>
-      getOrCreateNode(node.draft, node.config.release ?? (node.version.stated ? node.version : version), caches),
+      getOrCreateNode(node.draft, node.config.version ?? (node.version.stated ? node.version : version), caches),
     )
   })
 }
@@ -173,7 +173,7 @@ export function* buildPartModel(
   const joined = { outlines, members, schemasByCluster, assumedClients, selected, meshes, templates, production }
   const clusters = yield* assembleClusters(part, joined, caches)
 
-  const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.release ?? unspecifiedVersion
+  const standaloneVersion = getOverride(standaloneSchemas[0]?.file.path ?? '') ?? config.version ?? unspecifiedVersion
   return {
     config,
     getPurpose: part.getPurpose,

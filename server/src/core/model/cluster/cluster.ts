@@ -75,10 +75,10 @@ export interface Cluster {
    */
   readonly unpairedNodes?: readonly Node[] | undefined
   /** Where the files and saved output differ in members or replication. */
-  readonly differences?: readonly Difference[] | undefined
+  readonly differences?: readonly OutputDifference[] | undefined
 }
 
-export type DifferenceSubject =
+export type OutputDifferenceSubject =
   /** `moved` is a node that is matched by its name or its folder, and that has another address in the output. */
   | { readonly kind: 'only-in-files' | 'moved'; readonly node: Node }
   /** A member that `isSetAside` is not among `Cluster.nodes`, and returns in `getRunningCluster`. */
@@ -88,7 +88,7 @@ export type DifferenceSubject =
   | { readonly kind: 'absent-keyspace'; readonly keyspace: Keyspace }
 
 /** See `compareWithOutput`. */
-export type Difference = DifferenceSubject & {
+export type OutputDifference = OutputDifferenceSubject & {
   /** The output that differs. */
   readonly span: Span
   /** That output is not the present. */

@@ -41,7 +41,7 @@ export function listDeclaredDatabases(
       return { program: otherDatabase, path: file, names: services.flatMap(({ hostNames }) => hostNames!) }
     }),
   )
-  const stated = config.release && config.file ? [{ program: cassandra, path: config.file.path, names: [] }] : []
+  const stated = config.version && config.file ? [{ program: cassandra, path: config.file.path, names: [] }] : []
   return [...ofNodes, ...others, ...stated]
 }
 

@@ -165,7 +165,7 @@ function findStatedBasis(script: ParsedCql, context: Context): Basis | undefined
   const { path } = script.file
   const { config, nodes, claimable, baseScripts, getOverride } = context
   const isVersionStated =
-    [config, ...config.clusters.values()].some(({ release }) => release) ||
+    [config, ...config.clusters.values()].some(({ version }) => version) ||
     getOverride(path) !== undefined ||
     (isBesideNodes(script, context) && nodes.some(({ version }) => version.stated))
   if (isVersionStated && claimable.has(script)) return certain

@@ -23,9 +23,9 @@ export function resolveDraftVersion(
 ): CassandraVersion {
   return (
     getOverride(getPrimaryPath(draft)) ??
-    draft.config.release ??
+    draft.config.version ??
     findImageVersion(draft) ??
-    config.release ??
+    config.version ??
     inferRunningVersion(draft)
   )
 }

@@ -1,7 +1,7 @@
 /** The cluster as its files declare it, where saved output differs from them. */
 
 import { memoize } from '../../cache/memoize.ts'
-import type { Cluster, Difference, Keyspace } from '../cluster/cluster.ts'
+import type { Cluster, Keyspace, OutputDifference } from '../cluster/cluster.ts'
 import { copyCluster } from '../cluster/copy-cluster.ts'
 import { listMapDatacenters } from '../keyspace/map-replicas.ts'
 import { getNodeDatacenter, type Node } from '../node/node.ts'
@@ -33,7 +33,7 @@ export function separateOutput(cluster: Cluster): Cluster {
 /** Lists the datacenters that only the files have, and those that only the output has. */
 export function compareDatacenters(
   { nodes }: Pick<Cluster, 'nodes'>,
-  differences: readonly Difference[],
+  differences: readonly OutputDifference[],
 ): Readonly<Record<'added' | 'removed', readonly string[]>> {
   const listOwn = (kind: 'only-in-files' | 'only-in-output'): readonly string[] => {
     const own = new Set(differences.flatMap(difference => (difference.kind === kind ? difference.node : [])))

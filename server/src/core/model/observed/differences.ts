@@ -9,7 +9,7 @@ import { getReplicationKey, type RingReplication } from '../../analysis/ring/clu
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { getRingReplication } from '../client/workload.ts'
-import type { Cluster, Difference, DifferenceSubject, Keyspace, MemberCount } from '../cluster/cluster.ts'
+import type { Cluster, Keyspace, MemberCount, OutputDifference, OutputDifferenceSubject } from '../cluster/cluster.ts'
 import { isMarkedNode } from '../cluster/marked-new.ts'
 import { isDescribed } from '../keyspace/described-statements.ts'
 import type { Node } from '../node/node.ts'
@@ -17,33 +17,33 @@ import { compareMemberCounts, findRingApart, listNonMembers } from './cluster-me
 import { listLeftOutMembers } from './left-out-members.ts'
 import { listObservedKeyspaces } from './observed-keyspaces.ts'
 
-export type DifferenceOf<K extends Difference['kind']> = Difference & { readonly kind: K }
+export type OutputDifferenceOf<K extends OutputDifference['kind']> = OutputDifference & { readonly kind: K }
 
-export const compareWithOutput = (cluster: Cluster): readonly Difference[] =>
+export const compareWithOutput = (cluster: Cluster): readonly OutputDifference[] =>
   cluster.observed ? [...compareMembers(cluster), ...compareKeyspaces(cluster)] : []
 
-export const listDifferences = <K extends Difference['kind']>(
+export const listOutputDifferences = <K extends OutputDifference['kind']>(
   { differences = [] }: Cluster,
   ...kinds: readonly K[]
-): readonly DifferenceOf<K>[] =>
-  differences.filter((difference): difference is DifferenceOf<K> => kinds.includes(difference.kind as K))
+): readonly OutputDifferenceOf<K>[] =>
+  differences.filter((difference): difference is OutputDifferenceOf<K> => kinds.includes(difference.kind as K))
 
 /** Lists the differences from found output, among the keyspaces that a question `covers`. */
 export const listDisputes = (
   { differences = [] }: Cluster,
   covers: (keyspace: string) => boolean = () => true,
-): readonly Difference[] =>
+): readonly OutputDifference[] =>
   differences.filter(
     difference => difference.isFound && (!('keyspace' in difference) || covers(difference.keyspace.name)),
   )
 
-function compareMembers(cluster: Cluster): readonly Difference[] {
+function compareMembers(cluster: Cluster): readonly OutputDifference[] {
   const { members, areMembersPresent } = cluster.observed!
   const span = members[0]?.views[0]?.output.span
   if (!span) return []
 
   const isFound = !areMembersPresent
-  const subjects: readonly DifferenceSubject[] = [
+  const subjects: readonly OutputDifferenceSubject[] = [
     ...listOnlyInFiles(cluster).map(node => ({ kind: 'only-in-files', node }) as const),
     ...listLeftOutMembers(cluster).map(
       ({ node, isReplaced }) => ({ kind: 'only-in-output', node, isSetAside: isFound || isReplaced }) as const,
@@ -82,12 +82,12 @@ const hasOtherCount = ({ observed }: Cluster, { declared, members, leftovers }: 
   leftovers.length === 0 &&
   (members.length > declared.length || (members.length < declared.length && !observed!.separateRings))
 
-function compareKeyspaces(cluster: Cluster): readonly Difference[] {
+function compareKeyspaces(cluster: Cluster): readonly OutputDifference[] {
   const { outputs, hasAllKeyspaces } = cluster.observed!
   const lists = outputs.filter(output => 'keyspaces' in output).filter(({ keyspaces }) => keyspaces.length > 0)
   const savedByName = new Map(listObservedKeyspaces(cluster).map(keyspace => [keyspace.name, keyspace]))
 
-  return listDeclaredKeyspaces(cluster).flatMap((keyspace): Difference | [] => {
+  return listDeclaredKeyspaces(cluster).flatMap((keyspace): OutputDifference | [] => {
     const saved = savedByName.get(keyspace.name)
     const sources = saved ? lists.filter(list => list.keyspaces.some(({ name }) => name.value === saved.name)) : lists
     const isFound = !sources.some(({ timing }) => timing === 'present')

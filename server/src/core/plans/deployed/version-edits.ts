@@ -27,14 +27,14 @@ export function extractVersionEdits(
   let text = desired.get(path)
   if (text === undefined) return { contents: desired, versions }
   const values = listYamlValues({ path, text })
-  const nodes = cluster.nodes.filter(({ deployed, config }) => deployed?.version && !config.release)
+  const nodes = cluster.nodes.filter(({ deployed, config }) => deployed?.version && !config.version)
   for (const node of nodes) {
     const version = values.get(`nodes.${node.name}.cassandra`)?.text
     if (version === undefined) continue
     versions.set(node, version)
     text = removeYamlKey(text, ['nodes', node.name, 'cassandra'])
   }
-  if (nodes.length === cluster.nodes.length && !cluster.config.release) text = removeYamlKey(text, ['cassandra'])
+  if (nodes.length === cluster.nodes.length && !cluster.config.version) text = removeYamlKey(text, ['cassandra'])
   const contents = new Map(desired).set(path, text)
   if (!cluster.config.file && text.trim() === '') contents.delete(path)
   return { contents, versions }

@@ -52,7 +52,7 @@ export const rollingUpgradeProcedure: Procedure = {
     if (!requested) return err(to === undefined ? 'upgrade needs --to VERSION.' : `Unknown Cassandra version "${to}".`)
     const problem = validateUpgrade(requested, cluster)
     if (problem !== undefined) return err(problem)
-    const target = resolveRelease(requested, cluster)
+    const target = resolveVersion(requested, cluster)
     const upgrade = findUpgradeRequirements(cluster, target)
     if (!upgrade) return planRemainingSteps(state, target)
     const getMigration = lazy(() => computeVersionMigration(state.snapshot, target, undefined))
@@ -97,8 +97,8 @@ function validateUpgrade(target: CassandraVersion, { nodes }: Cluster): string |
   return undefined
 }
 
-/** A deployment that names an exact release needs an exact release again. The operators reject anything else. */
-function resolveRelease(requested: CassandraVersion, { nodes }: Cluster): CassandraVersion {
+/** A deployment that names an exact version needs an exact version again. The operators reject anything else. */
+function resolveVersion(requested: CassandraVersion, { nodes }: Cluster): CassandraVersion {
   const needsPatch = nodes.some(
     ({ deployed, version }) =>
       deployed?.version && version.patch !== undefined && isSeriesBefore(version.series, requested.series),

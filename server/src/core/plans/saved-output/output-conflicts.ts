@@ -4,11 +4,16 @@ import { getDatacenterRf, getTotalRf, type RingReplication } from '../../analysi
 import { groupBy } from '../../collections/group-by.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
-import type { Cluster, Difference } from '../../model/cluster/cluster.ts'
+import type { Cluster, OutputDifference } from '../../model/cluster/cluster.ts'
 import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { findReplacement, hasAddress } from '../../model/node/replacement.ts'
 import { compareDatacenters } from '../../model/observed/declared-cluster.ts'
-import { type DifferenceOf, hasSameMap, listDifferences, listDisputes } from '../../model/observed/differences.ts'
+import {
+  hasSameMap,
+  listDisputes,
+  listOutputDifferences,
+  type OutputDifferenceOf,
+} from '../../model/observed/differences.ts'
 import { describeMismatch, saveAgainHelp, summarizeDifferences } from '../../simulation/wording/difference-messages.ts'
 import { splitList } from '../../strings/split-list.ts'
 import type { Plan } from '../plan.ts'
@@ -56,13 +61,13 @@ const addsNodes = ['add-node', 'add-datacenter']
 const removesNodes = ['decommission', 'remove-node', 'replace-node', 'remove-datacenter']
 
 /** Checks whether the plan leads from what the output shows to what the files have. */
-function isOwnChange(dispute: Difference, { cluster, procedure, request, alters }: AskedChange): boolean {
+function isOwnChange(dispute: OutputDifference, { cluster, procedure, request, alters }: AskedChange): boolean {
   const isNamed = (node: Node): boolean =>
     node.name === request.node ||
     request.hosts.some(({ name, address }) => name === node.name || hasAddress(node, address)) ||
     (procedure.endsWith('-datacenter') && getNodeDatacenter(node) === request.datacenter)
   const isHeir = (node: Node): boolean =>
-    listDifferences(cluster, 'only-in-output').some(
+    listOutputDifferences(cluster, 'only-in-output').some(
       ({ node: dead }) => hasAddress(dead, findReplacement(node)?.target) && (isNamed(dead) || isNamed(node)),
     )
 
@@ -87,15 +92,15 @@ function isOwnChange(dispute: Difference, { cluster, procedure, request, alters 
 }
 
 /** Even output that the user calls the present may be old, and an ALTER replaces the whole map. */
-function listHarmedDifferences(cluster: Cluster, request: PlanRequest, alters: Alters): readonly Difference[] {
+function listHarmedDifferences(cluster: Cluster, request: PlanRequest, alters: Alters): readonly OutputDifference[] {
   const asked = splitList(request.datacenter ?? '', item => cluster.datacenters.some(({ name }) => name === item))
-  const maps = listDifferences(cluster, 'replication').filter(difference =>
+  const maps = listOutputDifferences(cluster, 'replication').filter(difference =>
     undoesFiles(difference, alters.get(difference.keyspace.name) ?? [], asked),
   )
   if (maps.length > 0 || alters.size === 0) return maps
 
   // For a keyspace that no script has, only the members show that a datacenter came or went.
-  const members = listDifferences(cluster, 'only-in-files', 'only-in-output')
+  const members = listOutputDifferences(cluster, 'only-in-files', 'only-in-output')
   const { added, removed } = compareDatacenters(cluster, members)
   const isUndeclared = (name: string): boolean =>
     cluster.keyspaces.find(other => other.name === name)?.isObserved ?? true
@@ -109,7 +114,7 @@ function listHarmedDifferences(cluster: Cluster, request: PlanRequest, alters: A
 
 /** Checks whether the ALTERs drop or lower replicas that the files have, or keep a datacenter that the files lack. */
 function undoesFiles(
-  { keyspace, saved }: DifferenceOf<'replication'>,
+  { keyspace, saved }: OutputDifferenceOf<'replication'>,
   alters: readonly RingReplication[],
   asked: readonly string[],
 ): boolean {

@@ -33,7 +33,7 @@ export function listTransitionSettings(node: Node, { series }: CassandraVersion)
 
 /** Whether the version comes from an image tag, an operator's field or a variable, and not from foretell.yaml. */
 const hasDeployedVersion = ({ deployed, config }: Node): boolean =>
-  deployed?.version !== undefined && config.release === undefined
+  deployed?.version !== undefined && config.version === undefined
 
 /** Upgrades the named nodes that are still old. Fixes are not applied to a template, which old nodes still share. */
 export function draftNodeUpgrade(
@@ -62,8 +62,8 @@ export function draftClusterVersion(state: PlanClusterState, target: CassandraVe
   const drafts = createPlanFileDrafts(state)
   const { config, name, nodes } = state.cluster
   for (const node of nodes) writeProjectConfig(drafts, state, ['nodes', node.name, 'cassandra'], undefined)
-  const clusterVersion = config.clusters.get(name)?.release
-  const declared = clusterVersion ?? config.release
+  const clusterVersion = config.clusters.get(name)?.version
+  const declared = clusterVersion ?? config.version
   if (declared ? isOlderVersion(declared, target) : !nodes.every(hasDeployedVersion)) {
     const keys = clusterVersion ? ['clusters', name, 'cassandra'] : ['cassandra']
     writeProjectConfig(drafts, state, keys, `"${formatCassandraVersion(target)}"`)

@@ -162,7 +162,7 @@ function isTwoThirdsMajority(majority: NodeValueGroup<string>, nodes: readonly N
   return majority.nodes.length * 3 >= nodes.length * 2
 }
 
-interface Difference {
+interface DifferingValue {
   readonly name: string
   readonly subject: string
   readonly minorityValue: string
@@ -173,7 +173,7 @@ function createViolation(
   datacenter: Datacenter,
   minority: NodeValueGroup<string>,
   majority: NodeValueGroup<string>,
-  { name, subject, minorityValue, majorityValue }: Difference,
+  { name, subject, minorityValue, majorityValue }: DifferingValue,
 ): Violation {
   const outlier = minority.nodes.find(({ span }) => span) ?? minority.nodes[0]!
   const example = majority.nodes.find(({ span }) => span)

@@ -4,7 +4,7 @@ import { code, joinParagraphs, joinSentences } from '../../format/message-templa
 import { joinTextParagraphs, joinTexts, text } from '../../format/text.ts'
 import type { Keyspace } from '../../model/cluster/cluster.ts'
 import { datacenterEntity } from '../../model/entity.ts'
-import { listDeclaredKeyspaces, listDifferences } from '../../model/observed/differences.ts'
+import { listDeclaredKeyspaces, listOutputDifferences } from '../../model/observed/differences.ts'
 import { listDifferingDatacenters } from '../../simulation/wording/difference-messages.ts'
 import { defineRule, type Fix, type Violation } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
@@ -84,7 +84,7 @@ CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc
   *check(cluster) {
     if (!cluster.observed) return
     const declared = listDeclaredKeyspaces(cluster)
-    for (const difference of listDifferences(cluster, 'replication', 'absent-keyspace')) {
+    for (const difference of listOutputDifferences(cluster, 'replication', 'absent-keyspace')) {
       const keyspace = declared.find(({ name }) => name === difference.keyspace.name)!
       const drift =
         difference.kind === 'replication' ? describeDrift(keyspace, difference.saved) : describeAbsence(keyspace)

@@ -5,7 +5,7 @@ import { text, type Wording } from '../../format/text.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { compareMemberCounts } from '../../model/observed/cluster-membership.ts'
-import { listDifferences } from '../../model/observed/differences.ts'
+import { listOutputDifferences } from '../../model/observed/differences.ts'
 import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
 import { adviseOnDownNodes } from '../../simulation/recovery/down-node-advice.ts'
 import { buildScenario } from '../../simulation/scenario/scenario.ts'
@@ -79,7 +79,7 @@ DN  172.18.0.3  12 GiB  16      100.0%            ...      rack1
       }
       const counts = msg`${members.length} [member|members], but the files declare ${declared.length}`
 
-      const difference = listDifferences(cluster, 'count').find(({ count }) => count.datacenter === datacenter)
+      const difference = listOutputDifferences(cluster, 'count').find(({ count }) => count.datacenter === datacenter)
 
       if (leftovers.length > 0)
         yield {

@@ -4,7 +4,7 @@ import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { findReplacement } from '../../model/node/replacement.ts'
 import { isOnlyObserved, listNonMembers, listObservedNodes } from '../../model/observed/cluster-membership.ts'
-import { listDifferences } from '../../model/observed/differences.ts'
+import { listOutputDifferences } from '../../model/observed/differences.ts'
 import { type Fact, knownValue } from '../../source/fact.ts'
 import { defineRule, type ViolationText } from '../rule.ts'
 import { reportDifference } from '../shared/output-differences.ts'
@@ -61,7 +61,7 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
     const seeds = new Set(
       cluster.nodes.flatMap(node => knownValue(node.seeds)?.map(({ value }) => value.address) ?? []),
     )
-    for (const difference of listDifferences(cluster, 'only-in-files', 'moved')) {
+    for (const difference of listOutputDifferences(cluster, 'only-in-files', 'moved')) {
       const { node, kind } = difference
       const address = node.addresses.effectiveBroadcast
       // A new address takes effect at the next restart, so only a doubt about the output's age is news.

@@ -8,7 +8,7 @@ import { listUncoveredSeeds } from '../../model/cluster/uncovered-seeds.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { isOnlyObserved, listAllNodes, listOnlyObservedNodes } from '../../model/observed/cluster-membership.ts'
-import { type DifferenceOf, listDifferences } from '../../model/observed/differences.ts'
+import { listOutputDifferences, type OutputDifferenceOf } from '../../model/observed/differences.ts'
 import { defineRule, type Violation } from '../rule.ts'
 import { reportDifference } from '../shared/output-differences.ts'
 
@@ -56,7 +56,7 @@ UN  10.20.1.12  12 GiB  16      100.0%            ...      r2
   valid: { replace: 'UN  10.20.1.13  12 GiB  16      100.0%            ...      r3\n', with: '' },
   *check(cluster) {
     const declared = cluster.nodes.filter(node => !isOnlyObserved(node))
-    const differences = listDifferences(cluster, 'only-in-output')
+    const differences = listOutputDifferences(cluster, 'only-in-output')
     const others = listOnlyObservedNodes(cluster).filter(
       node => node.observed?.isMember && !differences.some(difference => difference.node === node),
     )
@@ -91,7 +91,7 @@ function describeMembers(nodes: readonly Node[]): Violation {
 /** No other finding says that the tunnels cut off a member that is set aside, so the milder case must not hide that. */
 function identifyMember(
   cluster: Cluster,
-  { node, isSetAside }: DifferenceOf<'only-in-output'>,
+  { node, isSetAside }: OutputDifferenceOf<'only-in-output'>,
 ): Pick<Violation, 'entities' | 'relatedEntities' | 'formerFindings'> {
   const uncovered = isSetAside ? listUncoveredSeeds(getMergedCluster(cluster)) : []
   const cutOff = uncovered.filter(({ address }) => address === node.observed!.address)

@@ -1,6 +1,6 @@
 /** Shows all differences from found output as one warning. Each stays a finding, so a baseline hides no later one. */
 
-import type { Cluster, Difference } from '../../model/cluster/cluster.ts'
+import type { Cluster, OutputDifference } from '../../model/cluster/cluster.ts'
 import { listDisputes } from '../../model/observed/differences.ts'
 import { describeDifference, describeMismatch } from '../../simulation/wording/difference-messages.ts'
 import { toAnchorSpan } from '../../source/span.ts'
@@ -23,7 +23,7 @@ export function findDisputeRoot(cluster: Cluster): SharedRoot | undefined {
 }
 
 /** `drift` is what a difference from present output means. Found output may be the wrong side, so it gets no fix. */
-export function reportDifference(cluster: Cluster, difference: Difference, drift: Violation): Violation {
+export function reportDifference(cluster: Cluster, difference: OutputDifference, drift: Violation): Violation {
   const sentence = describeDifference(difference)
   const violation = { ...drift, cause: sentence }
   if (!difference.isFound) return violation

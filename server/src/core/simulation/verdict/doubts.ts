@@ -10,7 +10,7 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Client } from '../../model/client/client.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
-import { type Cluster, type Difference, hasKnownNodes, unnamedDatacenter } from '../../model/cluster/cluster.ts'
+import { type Cluster, hasKnownNodes, type OutputDifference, unnamedDatacenter } from '../../model/cluster/cluster.ts'
 import { hasNodesFor } from '../../model/cluster/complete-cluster.ts'
 import { getKnowledge, hasAllMembers } from '../../model/cluster/knowledge.ts'
 import { listUnmatchedDatacenters, type UnmatchedDatacenter } from '../../model/cluster/map-datacenters.ts'
@@ -73,7 +73,7 @@ export type Doubt =
     }
   | { readonly reason: 'unknown-authentication' }
   | { readonly reason: 'chance-datacenter'; readonly clients: readonly Client[] }
-  | { readonly reason: 'old-output'; readonly differences: readonly Difference[] }
+  | { readonly reason: 'old-output'; readonly differences: readonly OutputDifference[] }
   | { readonly reason: 'unseen-requests'; readonly levels: readonly ConsistencyLevel[] }
   | { readonly reason: 'unmatched-datacenters'; readonly entries: readonly UnmatchedDatacenter[] }
   | { readonly reason: 'unknown-place'; readonly nodes: readonly string[] }

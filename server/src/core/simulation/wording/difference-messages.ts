@@ -6,20 +6,20 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
-import type { Cluster, Difference, Keyspace } from '../../model/cluster/cluster.ts'
+import type { Cluster, Keyspace, OutputDifference } from '../../model/cluster/cluster.ts'
 import { listDisputes } from '../../model/observed/differences.ts'
 import { knownValue } from '../../source/fact.ts'
 import { formatReplication } from '../scenario/replication-option.ts'
 import { nameSavedFile } from '../scenario/saved-state.ts'
 
-const nameFile = ({ span }: Difference): string => nameSavedFile(span.file.path)
+const nameFile = ({ span }: OutputDifference): string => nameSavedFile(span.file.path)
 
 /** A clause such as `status.txt does not match your files`. */
-export const describeMismatch = (differences: readonly Difference[]): string =>
+export const describeMismatch = (differences: readonly OutputDifference[]): string =>
   msg`${unique(differences.map(nameFile))} [does|do] not match your files`
 
 /** Describes differences of one kind in a sentence. Only nodes come in groups. */
-export function describeDifference(...alike: readonly Difference[]): string {
+export function describeDifference(...alike: readonly OutputDifference[]): string {
   const first = alike[0]!
   const file = nameFile(first)
   const nodes = alike.flatMap(difference => ('node' in difference ? difference.node : []))
@@ -65,8 +65,8 @@ function contrastMaps(...keyspaces: readonly [Keyspace, Keyspace]): readonly str
 const maxSentences = 2
 
 /** Gives the first differences in sentences, and counts the others. */
-export function summarizeDifferences(differences: readonly Difference[]): string {
-  const isGrouped = ({ kind }: Difference): boolean => kind === 'only-in-files' || kind === 'only-in-output'
+export function summarizeDifferences(differences: readonly OutputDifference[]): string {
+  const isGrouped = ({ kind }: OutputDifference): boolean => kind === 'only-in-files' || kind === 'only-in-output'
   const groups = [...groupBy(differences, other => (isGrouped(other) ? other.kind : other)).values()]
   const omitted = groups.slice(maxSentences).flat().length
   return joinSentences(
