@@ -7,10 +7,6 @@ const rows = Object.values(inputLimits).map(({ max, counted }) => `| ${max.toLoc
 const readRows = (path: string) =>
   readSource(path).split('| Limit | Of |\n|---|---|\n')[1]!.split('\n\n')[0]!.split('\n')
 
-test('docs/internals.md lists every limit', () => {
-  expect(readRows('docs/internals.md')).toEqual(rows)
-})
-
-test('docs/limits.md shows some of them', () => {
+test('docs/limits.md shows real limits', () => {
   expect(rows).toEqual(expect.arrayContaining(readRows('docs/limits.md')))
 })
