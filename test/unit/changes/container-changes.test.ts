@@ -69,13 +69,13 @@ describe('Compose', () => {
   })
 
   test.each([
-    ['cassandra:4.1.9', [], 'release release'],
-    ['cassandra:5.0.4', [], 'release release'],
+    ['cassandra:4.1.9', [], 'version version'],
+    ['cassandra:5.0.4', [], 'version version'],
     ['cassandra:4.1.8-jammy', [], 'image image'],
     ['cassandra@sha256:0123', [], 'image image'],
     ['cassandra', ['warning floating-image-tag'], 'image image'],
     ['docker.io/library/cassandra:jammy', ['warning floating-image-tag'], 'image image'],
-    ['cassandra:4.0.13', ['warning release-lowered'], 'release release'],
+    ['cassandra:4.0.13', ['warning release-lowered'], 'version version'],
   ])('lists the image %s as one change', (image, findings, change) => {
     const review = reviewReplacement(compose, ['cassandra:4.1.8', image])
     expect(review).toMatchObject({ findings, changes: [change], changedLines: [`image: ${image}`] })

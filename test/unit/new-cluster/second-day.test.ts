@@ -187,16 +187,19 @@ describe('plans', () => {
     ['5.0', 'replace-node --node db3 --to 10.1.0.33', /spare two replicas fail for up to 5 minutes.*as DN.*Otherwise/],
     ['5.0', 'replace-node --node db3', /as it was.*"Bootstrap completed".*Otherwise, empty/],
     ['6.0', 'add-node --dc east --new db7=10.1.0.14,r1', /fail until you abort.*as DN.*abortbootstrap.*empty/],
-  ])('in %s, Retry and Undo of %s give the cost of a stop, and a check', async (cassandra, options, pattern) => {
-    const output = await run(`plan ${options} --format json`, generateFiles({ cassandra }))
-    const actions: { retry?: string; undo?: string }[] = JSON.parse(output).steps.flatMap(
-      (step: { actions: object[] }) => step.actions,
-    )
-    expect(actions.find(({ retry }) => retry?.includes('streaming'))).toMatchObject({
-      retry: expect.stringMatching(pattern),
-      undo: expect.stringMatching(pattern),
-    })
-  })
+  ])(
+    'in %s, the Undo of %s gives the cost of a stop and a check, and Retry refers to it',
+    async (cassandra, options, pattern) => {
+      const output = await run(`plan ${options} --format json`, generateFiles({ cassandra }))
+      const actions: { retry?: string; undo?: string }[] = JSON.parse(output).steps.flatMap(
+        (step: { actions: object[] }) => step.actions,
+      )
+      expect(actions.find(({ retry }) => retry?.includes('streaming'))).toMatchObject({
+        retry: expect.stringContaining('stop the new node as the undo of this step says'),
+        undo: expect.stringMatching(pattern),
+      })
+    },
+  )
 
   test('a lower MTU needs a repair if the fault outlasted the hints', async () => {
     expect(await run('plan change-mtu --to 1340')).toMatch(/for more than 3 hours.*nodetool repair/s)

@@ -139,7 +139,7 @@ ${schema}`),
 
   test('warns that a restart loses data that is in no volume', () => {
     expect(planText(load(''), 'rolling-restart')).toMatch(/^✗ A precondition .* persistent volume/ms)
-    expect(planText(state, 'rolling-restart')).toMatch(/^✓ After/m)
+    expect(planText(state, 'rolling-restart')).toMatch(/^✓ Requests keep working/m)
   })
 
   test('adds and removes only the last pod', () => {

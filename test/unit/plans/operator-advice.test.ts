@@ -61,7 +61,8 @@ describe('a plan for dead nodes', () => {
     expect(text).toContain('Do not stop or restart another node until step 2 has replaced node a1.')
     expect(text).not.toContain('tolerates the same failures')
     expect(getStep(text, 'from the seed lists')).not.toMatch(/tolerate|succeed in each/)
-    expect(text).toMatch(/After this plan, .*tolerate 1 node/)
+    expect(text).toContain('✓ After this plan, all nodes are up.')
+    expect(getStep(text, 'Start an empty node')).toMatch(/After .*tolerate 1 node/)
     expect(text).toContain('Every node except a1 is up (UN).')
   })
 
