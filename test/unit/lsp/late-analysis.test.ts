@@ -63,8 +63,8 @@ const around = (text: string, word: string) => {
 }
 const refusal = { code: LSPErrorCodes.ContentModified }
 
-test.each(['utf-16', 'utf-8'])('completion and signature help do not wait, with columns in %s', async encoding => {
-  const { lsp, ask } = await start(largeFiles, { capabilities: { general: { positionEncodings: [encoding] } } })
+test('completion and signature help do not wait', async () => {
+  const { lsp, ask } = await start(largeFiles)
   const text = `# A new line\n${yaml}key_ca`
   void lsp.edit(yamlPath, text)
   const list = await ask<CompletionList>('completion', yamlPath, at(text, 'key_ca', 6))

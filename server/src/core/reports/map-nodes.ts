@@ -10,8 +10,8 @@ export const listMapNodes = ({ sites: datacenters }: ClusterMap): readonly Clust
 
 /** Returns a function that gives a node or gateway of the map the name that it has in a headline. */
 export function createHostNamer(map: ClusterMap): (host: string) => string {
-  const shown = new Map(listMapNodes(map).map(({ name, shownName = name }) => [name, shownName]))
+  const nodes = listMapNodes(map).map(({ name }) => name)
   const gateways = map.sites.flatMap(datacenter => datacenter.gateways)
-  const short = new Map([...shortenHostNames(gateways), ...shortenHostNames([...shown.values()])])
-  return host => short.get(shown.get(host) ?? host) ?? host
+  const short = new Map([...shortenHostNames(gateways), ...shortenHostNames(nodes)])
+  return host => short.get(host) ?? host
 }
