@@ -1,7 +1,7 @@
-/** Tests that .gitignore does not hide a file that git tracks. */
+/** Tests that .gitignore hides the files that git ignores, and none that it tracks. */
 import { join, relative } from 'node:path'
 import { expect, test } from 'vitest'
-import { listFiles, relativePath } from '../../../server/src/entry/disk-files.ts'
+import { createIgnoreMatcher, listFiles, relativePath } from '../../../server/src/entry/disk-files.ts'
 import { healthyCluster } from '../../support/fixture.ts'
 import { createTempFolder } from './temp-folder.ts'
 
@@ -17,6 +17,28 @@ test('reads an ignored file only if it is tracked', () => {
   git('add', '--intent-to-add', 'a.md')
   git('add', '--force', '.gitignore', 'prod/hosts')
   expect(listFiles(path).map(file => relative(path, file).replaceAll('\\', '/'))).toEqual(['prod/hosts'])
+})
+
+test.each([
+  ['a deeper file includes a folder again', { '.gitignore': 'build/\n', 'app/.gitignore': '!build/\n' }],
+  ['other patterns still hold in it', { '.gitignore': 'build\nb.cql\n', 'app/.gitignore': '!/build\n' }],
+  ['so do those about its content', { '.gitignore': '**/build/**\nbuild/\n', 'app/.gitignore': '!build/\n!a.cql\n' }],
+  ['no file returns from an ignored folder', { '.gitignore': 'build/\n', 'app/.gitignore': '!a.cql\n' }],
+  ['everything is ignored first', { '.gitignore': '*\n!*/\n!a.cql\n', 'app/build/.gitignore': 'deep/\n' }],
+  ['only the content is ignored', { '.gitignore': 'app/build/*\n!app/build/deep\n' }],
+  ['a pattern has a class or capitals', { '.gitignore': '[[:digit:]].cql\nA.cql\n' }],
+])('reads the same untracked files as git if %s', (_, ignoreFiles) => {
+  const folders = ['', 'build/', 'app/', 'app/build/', 'app/build/deep/', 'app/build/deep/build/']
+  const names = folders.flatMap(folder => ['a.cql', 'b.cql', '1.cql'].map(name => folder + name))
+  const { path, git } = createTempFolder({ ...ignoreFiles, ...Object.fromEntries(names.map(name => [name, ''])) })
+  git('init')
+  const listing = git('-c', 'core.ignoreCase=false', 'ls-files', '--others', '--exclude-per-directory=.gitignore')
+  const expected = listing.split('\n').filter(name => name.endsWith('.cql'))
+
+  const walked = listFiles(path).map(file => relativePath(path, file))
+  expect(walked.toSorted()).toEqual(expected.toSorted())
+  const findIgnoredPart = createIgnoreMatcher(path)
+  expect(names.filter(name => !findIgnoredPart(name)).toSorted()).toEqual(expected.toSorted())
 })
 
 test.each(['2', '4'])('reads only the tracked files of an ignored folder, with version %s of the index', version => {
