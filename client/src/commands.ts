@@ -52,11 +52,9 @@ export function registerCommands(
         ? askForFailure(client, whatIf)
         : simulateFailure(whatIf, argument),
     ),
-    command('foretell.saveReport', whatIf.save),
     command('foretell.showKeyspace', async (argument?: Partial<SimulateParams> | ClusterTreeNode) =>
       showKeyspace(client, reports, toSimulateParams(argument)),
     ),
-    command('foretell.showClusterMap', async () => whatIf.show()),
     command('foretell.analyzeNodetoolOutput', paste.analyze),
     command('foretell.savePastedOutput', paste.save),
     command('foretell.discardPastedOutput', paste.discard),

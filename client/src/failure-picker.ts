@@ -78,7 +78,7 @@ async function answer(
     token,
   )
   if (summaries.length > 0) return summaries.map(toResultRow)
-  const part = text.toLowerCase().replace(/^site:/, 'dc:')
+  const part = text.toLowerCase()
   const similar = suggestTargets(targets.filter(({ id }) => id.toLowerCase().includes(part)))
   return similar.length > 0 ? similar : [{ label: `$(info) ${problem}`, alwaysShow: true }]
 }

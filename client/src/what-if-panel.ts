@@ -33,13 +33,8 @@ export interface WhatIfSelection extends WorkspaceParams {
 }
 
 export interface WhatIfPanel extends vscode.Disposable {
-  /**
-   * Opens the page with the given selection, or with the previous one if it is omitted and was no sketch. With
-   * `isBeside`, the active editor stays in view and keeps the focus.
-   */
-  show(selection?: WhatIfSelection, isBeside?: boolean): void
-  /** Saves the page as a file, whether or not it is open. */
-  save(): Promise<void>
+  /** Opens the page with the given selection. With `isBeside`, the active editor stays in view and keeps the focus. */
+  show(selection: WhatIfSelection, isBeside?: boolean): void
   /** Returns the replication that the user has entered on the page. */
   getReplication(): string | undefined
 }
@@ -102,12 +97,11 @@ export function createWhatIfPanel(
 
   return {
     show(selection, isBeside = false) {
-      if (selection?.sketch !== state.selection.sketch) {
-        state.selection = { lose: [] }
+      if (selection.sketch !== state.selection.sketch) {
         state.answer = undefined
         state.smallestFailure = undefined
       }
-      if (selection) Object.assign(state, { selection, shownMap: undefined })
+      Object.assign(state, { selection, shownMap: undefined })
 
       if (state.panel) {
         const coversEditor = isBeside && state.panel.viewColumn === vscode.window.tabGroups.activeTabGroup.viewColumn
@@ -125,11 +119,6 @@ export function createWhatIfPanel(
       )
       panel.iconPath = vscode.Uri.joinPath(extensionUri, 'docs/images/icon.png')
       attachPanel(panel)
-    },
-    async save() {
-      await refreshPanel(server, state, true)
-      if (state.answer && state.clusters.length > 0) await savePage(extensionUri, state)
-      else void vscode.window.showWarningMessage('There is no simulation to save.')
     },
     getReplication: () => state.selection.replication,
     dispose() {

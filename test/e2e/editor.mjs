@@ -37,7 +37,7 @@ const settings = {
 }
 
 const keybindings = [
-  { key: 'f9', command: 'foretell.showClusterMap' },
+  { key: 'f9', command: 'foretell.simulate', args: { lose: [] } },
   // A comparison that finds nothing shows nothing, but these keys tell whether it has run.
   { key: 'shift+f9', command: 'workbench.action.quickOpen', args: '>compared', when: 'foretell.comparing' },
   { key: 'shift+f9', command: 'workbench.action.quickOpen', args: '>not yet', when: '!foretell.comparing' },
@@ -143,7 +143,7 @@ function driver(page) {
     async runCommand(title) {
       await pick(`>${title}`, title)
     },
-    /** Opens the what-if panel as it was left. The command is not in the palette, so it has a key here. */
+    /** Opens the what-if panel with all nodes up. The key skips the picker of the command. */
     async showMap() {
       await quickInput.waitFor({ state: 'hidden' })
       await page.keyboard.press('F9')

@@ -22,23 +22,6 @@ export function Estimates(): JSX.Element {
   )
 }
 
-/** Display labels for input names. The names are keys of the JSON output, so they cannot be changed there. */
-const inputLabels: Readonly<Record<string, string>> = {
-  'lost nodes': 'down nodes',
-  'hints for each': 'hints per node',
-  'most hints for one node': 'highest hint rate per node',
-  'time hinted': 'time that hints are stored',
-  'share of all reads now': 'share of reads during the outage',
-  'share before': 'share with all nodes up',
-  cap: 'max_hints_size_per_host',
-  threads: 'max_hints_delivery_threads',
-  throttle: 'hinted_handoff_throttle',
-  window: 'max_hint_window',
-  phi: 'phi_convict_threshold',
-}
-const inputNamePattern = new RegExp(Object.keys(inputLabels).join('|'), 'g')
-const relabelFormula = (formula: string): string => formula.replace(inputNamePattern, name => inputLabels[name]!)
-
 function Estimate({ title, told, formula, inputs, limitedBy, assuming, source }: DerivedEstimate): JSX.Element {
   const rows = Object.entries({ ...inputs, 'limited by': limitedBy, assumptions: assuming.join(' '), source })
   return (
@@ -46,13 +29,13 @@ function Estimate({ title, told, formula, inputs, limitedBy, assuming, source }:
       <summary>
         {title}: <b>{told}</b>
       </summary>
-      <p class="formula">{relabelFormula(formula)}</p>
+      <p class="formula">{formula}</p>
       <dl>
         {rows.map(
           ([name, value]) =>
             value && (
               <Fragment key={name}>
-                <dt>{inputLabels[name] ?? name}</dt>
+                <dt>{name}</dt>
                 <dd>
                   <Prose text={value} />
                 </dd>

@@ -309,7 +309,6 @@ export const commandTable = {
       ),
       ...coverageOptions,
       ...workspaceOptions,
-      cluster: value('NAME', 'Has no effect, because diff always compares all clusters'),
     },
     examples: [
       'foretell diff',

@@ -37,8 +37,6 @@ import { requireSafeOutput, writeReport } from './write-report.ts'
 export async function runDiffCommand(argv: readonly string[], host: CliHost): Promise<number> {
   const { values, positionals } = parseCliArguments('diff', argv)
   const { format, verbose, 'fail-on': failOn } = values
-  if (values.cluster !== undefined)
-    host.writeStderr('foretell: Option --cluster is ignored, because diff always compares all clusters.\n')
 
   const { base, report, formatPath, missing, incomplete, listInputIds } = compareDirectoryWithBase(
     values.base,

@@ -60,7 +60,7 @@ export interface Options {
   readonly today?: string
   /**
    * The cluster has never run, so `check` asks whether it will come up, and its helps give only the edit. The other
-   * reports do not change, and `promise` cannot be used.
+   * reports do not change.
    */
   readonly notDeployed?: boolean
   /** The cluster that `notDeployed` is about, if the files have several. */
@@ -74,10 +74,8 @@ export interface Options {
 
 export type { CheckReport, FailureReport, NodesReport, PlanReport, ResilienceReport }
 
-/** The public name of the option `strict` is `promise`. */
-type PublicRequest<R extends CoreResilienceRequest> = Omit<R, 'strict'> & { readonly promise?: R['strict'] }
-export type FailureRequest = PublicRequest<CoreFailureRequest>
-export type ResilienceRequest = PublicRequest<CoreResilienceRequest>
+export type FailureRequest = Omit<CoreFailureRequest, 'strict'>
+export type ResilienceRequest = Omit<CoreResilienceRequest, 'strict'>
 
 export interface SketchOption {
   /**
@@ -146,9 +144,7 @@ export function analyse(files: Iterable<File>, options: Options = {}): Analysis 
   const snapshot = createSnapshot(sources)
   const undeployed = options.notDeployed ? requireUndeployed(snapshot, options.cluster) : undefined
 
-  const selectInput = <R extends ResilienceRequest & SketchOption>(given: R): readonly [Snapshot, R] => {
-    if (undeployed && given.promise) throw new RangeError('Option promise cannot be used with notDeployed.')
-    const request = { ...given, strict: given.promise }
+  const selectInput = <R extends ResilienceRequest & SketchOption>(request: R): readonly [Snapshot, R] => {
     const { sketch } = request
     if (sketch === undefined) return [snapshot, request]
     const sketched = unwrap(sketchCluster({ ...request, sketch, cassandra: options.cassandra }))

@@ -15,8 +15,6 @@ export async function changes({ editor, folder, step, picture, whatIf, verdict, 
     await verdict('warn', 'With fra1 down')
     edit('schema.cql', text => text.replace("'amsterdam': 3, 'frankfurt': 3", "'amsterdam': 3, 'frankfurt': 1"))
     await verdict('fail', 'With fra1 down')
-    await editor.showMap()
-    await verdict('fail', 'With fra1 down')
     await picture('loss-stays')
   })
 

@@ -239,7 +239,8 @@ describe('the statement', () => {
   test('is an option of the library, but not of its gate, and of MCP', async () => {
     const analysis = analyse(toFiles(healthy), { notDeployed: true })
     expect(analysis.check.firstStart).toEqual((await report(healthy)).firstStart)
-    expect(() => analysis.simulate({ lose: ['porto1'], promise: 'gate' })).toThrow('notDeployed')
+    const request = { lose: ['porto1'], failOnOutage: true }
+    expect(analysis.simulate(request).gate).toEqual(analyse(toFiles(healthy)).simulate(request).gate)
     expect(mcpTools[0]!.toArgv({ notDeployed: true })).toContain('--not-deployed')
   })
 })

@@ -137,16 +137,6 @@ test('a contradiction names the shell script that holds the statement', async ()
   expect(check.findings.map(({ headline }) => headline)).toContain('Keyspace mail has another replication in setup.sh')
 })
 
-test('the library takes the strict mode under its public name', () => {
-  const { simulate } = open(
-    state(`${six}\n${rf3}\nauthentication: false`, { 'main.tf': 'resource "aws_instance" "cassandra" {}\n' }),
-  )
-  const results = [{}, { promise: 'other' } as const].map(
-    option => simulate({ lose: ['turku-1'], ...option }).clusters[0]!.result,
-  )
-  expect(results).toEqual(['ok', 'unknown'])
-})
-
 test('stated nodes without racks name the key that would give them one', async () => {
   expect(await run('nodes', state('datacenters: { turku: { nodes: 3 } }'))).toContain('does not state `racks`')
   expect(await run('nodes', state(six))).not.toContain('does not state')

@@ -61,13 +61,6 @@ test.each([
   expect(edits?.map(({ span, newText }) => [getSpanText(span), newText])).toEqual(Array(3).fill([seed, newSeed]))
 })
 
-test('diff accepts --cluster, and says that it is ignored', async () => {
-  const files = ['old', 'new'].map(folder => [`${folder}/cassandra.yaml`, 'cluster_name: prod\n'] as const)
-  const { status, errorOutput } = await runCommand(['diff', '--base', 'old', 'new', '--cluster', 'prod'], files)
-  expect(status).toBe(0)
-  expect(errorOutput).toContain('Option --cluster is ignored')
-})
-
 test.each([
   ['concurrent_reads: &count 32\nconcurrent_writes: *count', '32', '64', ['concurrent_reads', 'concurrent_writes']],
   ['saved_caches_directory: null', 'null', '"null"', ['saved_caches_directory']],

@@ -205,15 +205,9 @@ describe('a refusal', () => {
     )
   })
 
-  test("of the library's promises leaves its other answers", () => {
+  test('leaves the simulations of the library as they are', () => {
     const analysis = open(writeSmallDraft(), { notDeployed: true })
-    expect(() => analysis.simulate({ lose: ['db1'], promise: 'gate' })).toThrow(
-      'Option promise cannot be used with notDeployed.',
-    )
     expect(analysis.simulate({ lose: ['db1'] }).clusters[0]!.result).toBe('ok')
-    expect(
-      open(writeSmallDraft(), {}).simulate({ lose: ['db1'], promise: 'gate', allUp: true }).clusters[0]!.result,
-    ).toBe('ok')
   })
 })
 

@@ -49,7 +49,7 @@ describe('extension manifest', () => {
     const hidden = contributes.menus.commandPalette.flatMap(({ command, when }: { command: string; when: string }) =>
       when === 'false' ? [command] : [],
     )
-    const names = 'showClusterMap saveReport showKeyspace planRollingRestart replaceNode decommissionNode openLesson'
+    const names = 'showKeyspace planRollingRestart replaceNode decommissionNode openLesson'
     expect(hidden).toEqual(expect.arrayContaining(names.split(' ').map(name => `foretell.${name}`)))
   })
 

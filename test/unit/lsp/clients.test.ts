@@ -189,7 +189,7 @@ describe('server commands for editors without the extension', () => {
       expect((await execute(lsp, 'explainRule', argument))!.problem).toBe(
         'Unknown rule. Run `foretell rules` to list all rules.',
       )
-    expect(await execute(lsp, 'showClusterMap')).toBeNull()
+    expect(await execute(lsp, 'compareWithBranch')).toBeNull()
     expect((await execute(lsp, 'simulate', 'rack r1'))!.markdown, 'nothing is lost').toContain('With all nodes up')
   })
   test('show their result as a document, or as a message if the editor cannot open documents', async () => {

@@ -82,7 +82,7 @@ test('the panel shows a failover only at the levels at which the driver has one'
 })
 
 describe('several clusters', () => {
-  test.each(['fra', 'dc:fra', 'site:fra'])('start with one line each for %s', async target => {
+  test.each(['fra', 'dc:fra'])('start with one line each for %s', async target => {
     expect((await runText(estate, `simulate --lose ${target}`)).split('\n').slice(0, 4)).toEqual([
       'FAIL  core   shipments fails for clients in ams',
       'FAIL  cache  only the clients in fra fail, because their datacenter is down',

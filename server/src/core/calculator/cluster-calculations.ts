@@ -220,8 +220,6 @@ export const repairCalculation = defineCalculation(
 
     if (intervalS === undefined) return { values: { cycleS: cycle ?? null }, steps, assumptions: defaults.assumptions }
     const { verdict, maxWaitSeconds, marginSeconds } = computeRepairMargin(intervalS, gcGraceS, cycle)
-    // Programs read this text in the JSON output, so it stays as it was released.
-    const marginText = `holds if a cycle takes at most ${marginSeconds} s`
     steps.push({
       label: 'gc_grace_seconds',
       text: {
@@ -235,7 +233,7 @@ export const repairCalculation = defineCalculation(
       values: {
         cycleS: cycle ?? null,
         longestUnrepairedS: maxWaitSeconds,
-        verdict: verdict === 'within margin' ? marginText : verdict,
+        verdict,
         marginS: marginSeconds,
       },
       steps,

@@ -265,7 +265,7 @@ function resolveTargets(
   const getKnownTargets = lazy(() => listKnownTargets(selected))
   const targets: string[] = []
   for (const text of lose) {
-    const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:').replace(/^site:/, 'dc:'), clusters)
+    const name = resolveNodeAlias(text.replace(/^host:/, 'gateway:'), clusters)
     const target = resolveFailureTarget(name, getKnownTargets, createRealTargetTest(selected))
     if (!target.ok && !isMeshTarget(text)) return target
     if (target.ok) targets.push(target.value)

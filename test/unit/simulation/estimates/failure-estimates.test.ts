@@ -158,14 +158,14 @@ test('an estimate includes its formula and inputs', () => {
   expect(simulateOutage({ workload: writes }, twoHours).failure.numbers[1]).toMatchObject({
     title: 'Hint delivery after an outage of 2 hours',
     told: 'at least 2 hours',
-    formula: '⌈lost nodes ÷ threads⌉ × hints for each ÷ (throttle ÷ other nodes)',
-    inputs: { 'lost nodes': '3', threads: '2', 'hints for each': '780 MB', throttle: '1 MiB/s', 'other nodes': '5' },
+    formula: '⌈down nodes ÷ max_hints_delivery_threads⌉ × hints per node ÷ (hinted_handoff_throttle ÷ other nodes)',
+    inputs: { 'down nodes': '3', max_hints_delivery_threads: '2', 'hints per node': '780 MB', hinted_handoff_throttle: '1 MiB/s', 'other nodes': '5' },
   })
   expect(simulateOutage({}, { lose: ['node:db2'] }).failure.numbers).toMatchObject([
     {
       nodes: ['db1', 'db3'],
       told: 'about 50 %',
-      inputs: { 'share of all reads now': '100 %', 'share before': '67 %' },
+      inputs: { 'share of reads during the outage': '100 %', 'share with all nodes up': '67 %' },
     },
   ])
 })

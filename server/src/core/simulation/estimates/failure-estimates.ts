@@ -173,10 +173,10 @@ function estimateExtraLoad({
     ...(isMean && { isMean }),
     ...createEstimate(growth, 'share', 'about'),
     limitedBy: 'the remaining replicas',
-    formula: 'share of all reads now ÷ share before − 1',
+    formula: 'share of reads during the outage ÷ share with all nodes up − 1',
     inputs: {
-      'share of all reads now': formatEstimateAmount(shareBefore * (1 + growth), 'share'),
-      'share before': formatEstimateAmount(shareBefore, 'share'),
+      'share of reads during the outage': formatEstimateAmount(shareBefore * (1 + growth), 'share'),
+      'share with all nodes up': formatEstimateAmount(shareBefore, 'share'),
     },
     source: formulaSources.reads,
     assuming,

@@ -39,12 +39,12 @@ function estimateStoredHints({
     title: `Hints stored on each node in ${datacenter} after ${formatDuration(outageSeconds * 1000)}`,
     ...createEstimate(backlog.bytes, 'B', 'about'),
     limitedBy: isCapped ? 'max_hints_size_per_host' : 'the write rate',
-    formula: `lost nodes × ${isCapped ? 'min(hints for each × time hinted, cap)' : 'hints for each × time hinted'}`,
+    formula: `down nodes × ${isCapped ? 'min(hints per node × time that hints are stored, max_hints_size_per_host)' : 'hints per node × time that hints are stored'}`,
     inputs: {
-      'lost nodes': String(targetRates.length),
-      'hints for each': formatEstimateAmount(perSecond / targetRates.length, 'B/s'),
-      'time hinted': formatEstimateAmount(backlog.hintedSeconds, 's'),
-      ...(isCapped ? { cap: formatBytes(settings.sizePerHost) } : {}),
+      'down nodes': String(targetRates.length),
+      'hints per node': formatEstimateAmount(perSecond / targetRates.length, 'B/s'),
+      'time that hints are stored': formatEstimateAmount(backlog.hintedSeconds, 's'),
+      ...(isCapped ? { max_hints_size_per_host: formatBytes(settings.sizePerHost) } : {}),
     },
     source: formulaSources.storedHints,
   }
@@ -63,13 +63,13 @@ function estimateDelivery(forecast: HintForecast): HintEstimate {
     title: `Hint delivery after an outage of ${formatDuration(outageSeconds * 1000)}`,
     ...createEstimate(backlog.deliverySeconds, 's', 'atLeast'),
     limitedBy: describeHintDeliveryLimit(forecast),
-    formula: `⌈lost nodes ÷ threads⌉ × hints for each ÷ (${isThrottled ? 'throttle ÷ other nodes' : '512 KiB ÷ round trip'})`,
+    formula: `⌈down nodes ÷ max_hints_delivery_threads⌉ × hints per node ÷ (${isThrottled ? 'hinted_handoff_throttle ÷ other nodes' : '512 KiB ÷ round trip'})`,
     inputs: {
-      'lost nodes': String(targetRates.length),
-      threads: String(settings.threads),
-      'hints for each': unique([minBytes, formatEstimateAmount(backlog.bytesPerTarget, 'B')]).join(' to '),
+      'down nodes': String(targetRates.length),
+      max_hints_delivery_threads: String(settings.threads),
+      'hints per node': unique([minBytes, formatEstimateAmount(backlog.bytesPerTarget, 'B')]).join(' to '),
       ...(isThrottled
-        ? { throttle: `${formatBytes(settings.throttle)}/s`, 'other nodes': String(endpoints - 1) }
+        ? { hinted_handoff_throttle: `${formatBytes(settings.throttle)}/s`, 'other nodes': String(endpoints - 1) }
         : { 'round trip': formatDuration(roundTripMillis) }),
     },
     source: formulaSources.deliveredHints,
@@ -85,17 +85,17 @@ function estimateHintCutoff({
     return {
       ...createEstimate(backlog.hintedSeconds, 's', 'about'),
       limitedBy: 'max_hint_window',
-      formula: 'window + phi × ln(10) × 1 s',
-      inputs: { window: formatDuration(settings.window * 1000), phi: String(settings.phiConvictThreshold) },
+      formula: 'max_hint_window + phi_convict_threshold × ln(10) × 1 s',
+      inputs: { max_hint_window: formatDuration(settings.window * 1000), phi_convict_threshold: String(settings.phiConvictThreshold) },
       source,
     }
   return {
     ...createEstimate(backlog.capReachedSeconds, 's', 'about'),
     limitedBy: 'max_hints_size_per_host',
-    formula: 'cap ÷ most hints for one node',
+    formula: 'max_hints_size_per_host ÷ highest hint rate per node',
     inputs: {
-      cap: formatBytes(settings.sizePerHost),
-      'most hints for one node': formatEstimateAmount(Math.max(...targetRates), 'B/s'),
+      max_hints_size_per_host: formatBytes(settings.sizePerHost),
+      'highest hint rate per node': formatEstimateAmount(Math.max(...targetRates), 'B/s'),
     },
     source,
   }

@@ -8,7 +8,9 @@ import { getSpanText } from '../../source/span.ts'
 import { removeWireGuardWhitespace } from './line-parser.ts'
 import type { ParsedWireGuard, WireGuardPeer } from './syntax-tree.ts'
 
-const base64Alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
+// Browsers and Node.js both have these functions, but the core is compiled without the types of either.
+declare function atob(base64: string): string
+declare function btoa(bytes: string): string
 
 /**
  * Returns the base64 public key for a file's PrivateKey, or undefined if the file has no known private key. Memoized
@@ -60,7 +62,7 @@ export function derivePublicKey(privateKey: string): string | undefined {
   let u = Point.Fp.div(Point.Fp.add(1n, y), Point.Fp.sub(1n, y))
   const key = new Uint8Array(32)
   for (let i = 0; i < 32; i++, u >>= 8n) key[i] = Number(u & 255n)
-  return encodeKey(key)
+  return btoa(String.fromCharCode(...key))
 }
 
 /** Checks the five bits that `wg genkey` fixes in every private key. One in 16 public keys has them too. */
@@ -124,25 +126,6 @@ export function abbreviatePublicKey(publicKey: string): string {
 }
 
 function decodeKey(text: string): Uint8Array | undefined {
-  if (text.length !== 44) return undefined
-  const bytes = new Uint8Array(33)
-  for (let i = 0; i < 44; i += 4) {
-    let group = 0
-    for (let j = 0; j < 4; j++) {
-      const digit = text[i + j] === '=' ? 0 : base64Alphabet.indexOf(text[i + j]!)
-      if (digit < 0) return undefined
-      group = group * 64 + digit
-    }
-    for (let j = 0; j < 3; j++) bytes[(i / 4) * 3 + j] = (group >> (16 - 8 * j)) & 255
-  }
-  return bytes.slice(0, 32)
-}
-
-function encodeKey(bytes: Uint8Array): string {
-  let text = ''
-  for (let i = 0; i < 33; i += 3) {
-    const group = ((bytes[i] ?? 0) << 16) | ((bytes[i + 1] ?? 0) << 8) | (bytes[i + 2] ?? 0)
-    for (let j = 0; j < 4; j++) text += base64Alphabet[(group >> (18 - 6 * j)) & 63]
-  }
-  return `${text.slice(0, 43)}=`
+  if (!/^[A-Za-z\d+/]{43}=$/.test(text)) return undefined
+  return Uint8Array.from(atob(text), character => character.charCodeAt(0))
 }
