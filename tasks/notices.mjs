@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { bundles } from './bundles.mjs'
 import { root } from './load-sources.mjs'
 
-const notice = /^(?:licen[cs]e|notice|copying|thirdpartynotices)(?:\.(?:md|txt))?$/i
+const notice = /^(?:licen[cs]e(?:-mit)?|notice|copying|thirdpartynotices)(?:\.(?:md|txt))?$/i
 
 /** Credits for data in the bundles that does not come from an npm package. */
 const dataNotices = [

@@ -4,7 +4,6 @@ import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { groupBy } from '../../server/src/core/collections/group-by.ts'
 import { formatList, pluralize } from '../../server/src/core/format/text-format.ts'
-import { formatClusterName } from '../../server/src/core/model/cluster/cluster-name.ts'
 import type { ClusterSummary } from '../../server/src/core/reports/cluster-summaries.ts'
 import type { ProductionLayout } from '../../server/src/core/reports/production-layouts.ts'
 import type { WorkspaceParams } from '../../server/src/lsp/custom-requests.ts'
@@ -28,7 +27,7 @@ const maxSuggestions = 50
 const icons: Readonly<Record<string, string>> = { FAIL: 'error', WARN: 'warning', OK: 'pass' }
 
 const toResultRow = ({ cluster, lose, status, text, clients }: ClusterSummary): Row => ({
-  label: `$(${icons[status] ?? 'question'}) ${status}  ${formatClusterName(cluster)}`,
+  label: `$(${icons[status] ?? 'question'}) ${status}  ${cluster}`,
   description: clients.length > 0 ? formatList(clients, 4) : '',
   detail: text,
   alwaysShow: true,
@@ -39,7 +38,7 @@ function suggestTargets(targets: readonly FailureTargetItem[]): readonly Row[] {
   const groups = [...groupBy(targets, ({ id }) => id).values()].slice(0, maxSuggestions)
   return groups.map(group => {
     const { id, name, kind } = group[0]!
-    const clusters = formatList(group.map(({ cluster }) => formatClusterName(cluster)))
+    const clusters = formatList(group.map(({ cluster }) => cluster))
     return { label: name, description: `${kind} of ${clusters}`, alwaysShow: true, types: id }
   })
 }
@@ -55,7 +54,7 @@ function listFirstRows(targets: readonly FailureTargetItem[]): readonly Row[] {
     ...suggestTargets(clusters.flatMap(({ own }) => own.filter(({ kind }) => kind === 'datacenter'))),
     separate('Open a map'),
     ...clusters.map(({ cluster, size }) => ({
-      label: formatClusterName(cluster),
+      label: cluster,
       description: size > 0 ? pluralize(size, 'node') : '',
       opens: { cluster, lose: [] },
     })),

@@ -3,7 +3,6 @@
  * from that procedure. This file does not use the editor's API.
  */
 import { editPlanName } from '../../server/src/core/format/plan-link.ts'
-import { formatClusterName } from '../../server/src/core/model/cluster/cluster-name.ts'
 import type { PlanParams, PlanQuestion, PlanResponse } from './server-requests.ts'
 
 export const back = Symbol('back')
@@ -142,7 +141,7 @@ const buildClusterPrompt = (clusters: readonly string[]): Prompt => ({
   question: {
     id: 'cluster',
     prompt: 'Select the cluster',
-    choices: clusters.map(value => ({ value, label: formatClusterName(value) })),
+    choices: clusters.map(value => ({ value, label: value })),
   },
 })
 

@@ -2,7 +2,6 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
-import { formatClusterName } from '../../server/src/core/model/cluster/cluster-name.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import { requestClusterTree, requestRulePage, requestSimulation, type SimulateParams } from './server-requests.ts'
 
@@ -18,7 +17,7 @@ export async function showKeyspace(
     const picked = await vscode.window.showQuickPick(
       keyspaces.map(({ name, detail, cluster }) => ({
         label: `$(database) ${name}`,
-        description: formatClusterName(cluster),
+        description: cluster,
         detail,
         keyspace: name,
         cluster,

@@ -122,7 +122,7 @@ function createAnswerItem() {
   return {
     show(status: UndeployedStatus | undefined, expires: number | undefined) {
       if (status?.state !== 'holds' || expires === undefined) return item.hide()
-      item.text = `${status.title ? `Cluster ${status.title}` : 'This cluster'} has never run $(close)`
+      item.text = `${status.cluster ? `Cluster ${status.cluster}` : 'This cluster'} has never run $(close)`
       item.tooltip = `Until ${new Date(expires).toLocaleDateString()}, Foretell leaves out the steps that protect its data. Click once it has started.`
       item.show()
     },

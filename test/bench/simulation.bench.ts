@@ -66,7 +66,7 @@ async function compareControls(): Promise<number> {
   const measure = async (changes: readonly Partial<WhatIfQuestion>[]): Promise<number> => {
     const start = performance.now()
     for (const change of changes) {
-      const question = { cluster: 'stated', lose: ['node:dc1-1'], ...change }
+      const question = { cluster: 'foretell.yaml', lose: ['node:dc1-1'], ...change }
       if (change.values) await editor.request('foretell/clusterMaps', question)
       const { problem } = await editor.request<WhatIfResponse>('foretell/whatIf', question)
       if (problem) throw new Error(problem)

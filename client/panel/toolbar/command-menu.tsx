@@ -2,7 +2,6 @@
 
 import { Fragment, type JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { formatClusterName } from '../../../server/src/core/model/cluster/cluster-name.ts'
 import type { ClusterMap } from '../../../server/src/core/reports/cluster-map.ts'
 import { changeDatacenter, changeFactor } from '../change-values.ts'
 import type { MessageFromWhatIfPage } from '../messages.ts'
@@ -11,7 +10,7 @@ import { Icon } from '../parts/icons.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { type PanelView, useView } from '../view.ts'
 
-export const nameCluster = ({ title, cluster }: ClusterMap): string => title ?? formatClusterName(cluster)
+export const nameCluster = ({ title, cluster }: ClusterMap): string => title ?? cluster
 
 /** A label, what it sends, and whether it applies. */
 type Command = readonly [string, MessageFromWhatIfPage, boolean]

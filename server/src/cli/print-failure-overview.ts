@@ -7,7 +7,6 @@ import { groupBy } from '../core/collections/group-by.ts'
 import { escapeHtml, renderHtmlText } from '../core/format/escape.ts'
 import { code, joinSentences } from '../core/format/message-template.ts'
 import { capitalize, formatList, pluralize } from '../core/format/text-format.ts'
-import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
 import type { ClusterMap } from '../core/reports/cluster-map.ts'
 import { listStepParagraphs, type ReportStep } from '../core/reports/document.ts'
 import type { FailureOverview, FailureOverviewLine, FailureOverviewRow } from '../core/reports/failure-overview.ts'
@@ -69,7 +68,7 @@ function printOverview({ name, isMesh, baseline, rows, notSimulated }: FailureOv
     pluralize(length, noun),
   )
   return [
-    `<h2>${isMesh ? 'Mesh' : 'Cluster'} ${escapeHtml(formatClusterName(name))}</h2>`,
+    `<h2>${isMesh ? 'Mesh' : 'Cluster'} ${escapeHtml(name)}</h2>`,
     ...baseline.filter(({ status }) => status === 'NOTE').map(printLine),
     problems.length > 0
       ? `<p>These problems exist already. Any failure below can make them worse.</p>${problems.map(printLine).join('')}`

@@ -3,7 +3,6 @@
 import { unique } from '../core/collections/lists.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { pluralize } from '../core/format/text-format.ts'
-import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
 import {
   buildReplicaReport,
   type KeyspaceReplicas,
@@ -56,7 +55,7 @@ function printReplicaReport(report: ReplicaReport, host: CliHost): string {
 
 function printKeyspace(placement: KeyspaceReplicas, { paint, width }: TerminalLayout): readonly string[] {
   const header = [
-    `${paint.bold(`Keyspace ${escapeControlCharacters(placement.keyspace)}`)} ${paint.faint(`in cluster ${escapeControlCharacters(formatClusterName(placement.cluster))}`)}`,
+    `${paint.bold(`Keyspace ${escapeControlCharacters(placement.keyspace)}`)} ${paint.faint(`in cluster ${escapeControlCharacters(placement.cluster)}`)}`,
     ...(placement.unknown ?? []).flatMap(({ fact, why: reason }) =>
       formatLabeledLines('Unknown', `${fact}: ${reason}`, { width, labelWidth: 10, paint: paint.faint }),
     ),

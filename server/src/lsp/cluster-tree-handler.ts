@@ -12,7 +12,6 @@ import { joinSentences } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import type { Client } from '../core/model/client/client.ts'
 import type { Cluster, Datacenter, Keyspace } from '../core/model/cluster/cluster.ts'
-import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
 import { listSimulatedClusters } from '../core/model/cluster/complete-cluster.ts'
 import type { StandaloneMesh } from '../core/model/mesh/standalone-meshes.ts'
 import type { Node } from '../core/model/node/node.ts'
@@ -174,7 +173,7 @@ function* buildClusterItem(
   const isPasted = listSavedOutputPaths([declared]).some(path => baseName(path) === pastedFileName)
   return {
     kind: 'cluster',
-    name: formatClusterName(cluster),
+    name: cluster,
     detail: `${isPasted ? 'pasted · ' : ''}${countDown(nodes, context)}${describeVersion(declared)} · ${countNodes(nodes)}`,
     ...(isPasted && { isPasted }),
     cluster,

@@ -7,7 +7,6 @@ import { ok } from '../core/control-flow/result.ts'
 import { editPlanName } from '../core/format/plan-link.ts'
 import type { Surface } from '../core/format/text.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
-import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
 import { allProcedures } from '../core/plans/all-procedures.ts'
 import { listCandidateProcedures } from '../core/plans/candidate-procedures.ts'
 import { generatePlan } from '../core/plans/generate-plan.ts'
@@ -89,9 +88,7 @@ export function findEditPlan(input: PlanInput, params: PlanParams): PlanOutcome 
 const askForCluster = (plans: readonly PrintablePlan[]): NonNullable<PlanResponse['question']> => ({
   id: 'cluster',
   prompt: 'Your edit changes several clusters. Select one',
-  choices: plans.flatMap(({ cluster }) =>
-    cluster === '' ? [] : { value: cluster, label: formatClusterName(cluster) },
-  ),
+  choices: plans.flatMap(({ cluster }) => (cluster === '' ? [] : { value: cluster, label: cluster })),
 })
 
 function findOnlyProcedure({ plans: [plan], report }: EditAnswer): Pick<PlanParams, 'procedure' | 'request'> {

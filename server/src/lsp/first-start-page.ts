@@ -5,7 +5,6 @@ import { escapeControlCharacters } from '../core/format/escape.ts'
 import { msg } from '../core/format/message-template.ts'
 import { firstStartPlanName } from '../core/format/plan-link.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
-import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
 import { describeFirstStart } from '../core/new-cluster/first-start.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import type { PlanLine } from '../core/plans/plan-page.ts'
@@ -46,7 +45,7 @@ export function buildFirstStartPage(
 
   const { coverage } = snapshot
   const page: PlanView = {
-    title: `Cluster ${formatClusterName(cluster.name)}: first start`,
+    title: `Cluster ${cluster.name}: first start`,
     name: 'First start',
     isProcedure: true,
     summary: [

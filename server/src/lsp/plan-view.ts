@@ -2,7 +2,6 @@
 
 import { getKnownValues, listPlanFields } from '../core/editor/plan-fields.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
-import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
 import { isSimulated } from '../core/plans/plan.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage, type PlanStepPage } from '../core/plans/plan-page.ts'
@@ -43,7 +42,7 @@ export function describePlan(
 
   // A simulation also rests on the files that the edit leaves alone.
   const coverage = answer && !isSimulated(plan) ? answer.report.touched : (answer?.report ?? snapshot).coverage
-  const place = snapshot.clusters.length > 1 && plan.cluster !== '' ? ` (${formatClusterName(plan.cluster)})` : ''
+  const place = snapshot.clusters.length > 1 && plan.cluster !== '' ? ` (${plan.cluster})` : ''
   const isEarlier = found.named && params.since !== undefined && params.since !== starts?.head
   return {
     markdown: renderPlanMarkdown(page) + renderCoverageMarkdown(coverage, plan.surface),

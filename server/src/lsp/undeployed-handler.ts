@@ -6,7 +6,6 @@
 import * as z from 'zod/mini'
 import { memoizeWithKey } from '../core/cache/memoize.ts'
 import { unique } from '../core/collections/lists.ts'
-import { formatClusterName } from '../core/model/cluster/cluster-name.ts'
 import {
   findUndeployedScope,
   isDisproved,
@@ -60,7 +59,7 @@ export function describeStatement(
   return (
     scope && {
       state: 'holds',
-      ...(name !== undefined && { cluster: name, title: formatClusterName(name) }),
+      ...(name !== undefined && { cluster: name }),
       ...(readiness && { readiness }),
     }
   )

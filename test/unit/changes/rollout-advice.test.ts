@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { getFindings } from '../../support/check.ts'
-import { runCommand } from '../cli/run-command.ts'
 import { reviewFixture } from './review-fixture.ts'
 
 const patchAll = (settings: string) => `#- */*/cassandra.yaml (patch)\n${settings}\n`

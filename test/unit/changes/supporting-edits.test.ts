@@ -116,7 +116,7 @@ test('an unknown cluster name is not shown as the default, but baselines keep th
   const files = inFolder('.', { ...ansible, ...withUnknownName, 'group_vars/all.yml': 'tokens: many\n' }).map(
     ([path, text]) => [path.slice(2), text] as const,
   )
-  expect((await runCommand(['nodes'], files)).output).toContain('Cluster (unnamed)')
+  expect((await runCommand(['nodes'], files)).output).toContain('Cluster unnamed')
   expect((await runCommand(['check', '--format', 'json'], files)).output).toContain(
     'setting:Test Cluster/db1/num_tokens',
   )

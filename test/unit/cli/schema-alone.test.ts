@@ -169,7 +169,7 @@ describe('the sketch of a replication map', () => {
 
   test('beside a container, the panel opens the sketch', () => {
     const maps = buildClusterMaps(load({ ...healthy, ...container() }))
-    expect(maps.map(({ cluster }) => cluster)).toEqual(['sketch', 'Test Cluster'])
+    expect(maps.map(({ cluster }) => cluster)).toEqual(['unnamed', 'Test Cluster'])
   })
 
   test('a script that a container runs belongs to it', () => {

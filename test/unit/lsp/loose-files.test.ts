@@ -44,7 +44,7 @@ test('an untitled buffer has a warning, a status and a map, until it is closed',
 test('saving a trial names the folder to open, which an untitled buffer does not have', async () => {
   const session = await start({}, { folders: [] })
   const save = (document: string) =>
-    session.request<StateFactsResponse>('foretell/stateFacts', { cluster: 'sketch', subject: 'values', document })
+    session.request<StateFactsResponse>('foretell/stateFacts', { cluster: 'unnamed', subject: 'values', document })
   await session.open('file:///home/ada/my%20db/schema.cql', schema)
   await session.open('untitled:Untitled-1', schema, 'cql')
 

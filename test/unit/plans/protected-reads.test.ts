@@ -86,7 +86,7 @@ test.each(share(pairs))('the reads of $name are safe or protected for $plan', as
   expect(shown).not.toEqual([])
   expect(shown.filter(level => !isCovered(level))).toEqual([])
   expect(plan).toContain('ALTER KEYSPACE shop')
-  expect(plan.replace('Cluster (unnamed)', '')).not.toContain('(unnamed)')
+  expect(plan).not.toContain('(unnamed)')
   if (!protectedLevels) return
   expect(plan).not.toContain('Clients read keyspace')
   // At RF 2, a quorum cannot spare the node that a read at LOCAL_ONE could.

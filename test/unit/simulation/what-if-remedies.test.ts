@@ -81,7 +81,7 @@ test('a map has the name of its cluster as its title', () => {
 })
 
 test('a title has no name that Foretell made up, and only the part of a path that differs', () => {
-  const names = ['sketch (oslo)', 'stated', 'name-unknown', 'shop (k8s/live/db)', 'shop (k8s/test/db)', 'logs (old)']
+  const names = ['unnamed (oslo)', 'foretell.yaml', 'unnamed', 'shop (k8s/live/db)', 'shop (k8s/test/db)', 'logs (old)']
   expect(names.map(name => chooseClusterTitle(name, names))).toEqual([
     undefined,
     undefined,

@@ -5,7 +5,6 @@ import { code, joinSentences, msg } from '../format/message-template.ts'
 import { formatCleanup, formatRebuild, formatRepair } from '../format/nodetool-phrases.ts'
 import { formatList } from '../format/text-format.ts'
 import { type Cluster, type Keyspace, unnamedDatacenter } from '../model/cluster/cluster.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { isClusterComplete } from '../model/cluster/knowledge.ts'
 import { listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
 import { getReplicationFactors } from '../model/keyspace/replication-factors.ts'
@@ -114,7 +113,7 @@ function createFailure(
     reason: `${problem}${assertion.keyspace ? '' : ` for keyspace ${code(name)}`}`,
     outage: `because ${problem}`,
     effect: joinSentences(
-      msg`${isObserved ? 'saved output shows that ' : ''}keyspace ${code(name)}${cluster!.isOnlyCluster ? '' : ` of cluster ${formatClusterName(cluster!.name)}`} has data in ${outside}.`,
+      msg`${isObserved ? 'saved output shows that ' : ''}keyspace ${code(name)}${cluster!.isOnlyCluster ? '' : ` of cluster ${cluster!.name}`} has data in ${outside}.`,
       isExpanded && '`replication_factor` applies to every datacenter.',
       scope.slice(0, -1),
     ),

@@ -10,7 +10,6 @@ import { listResilienceChanges } from '../changes/resilience-changes.ts'
 import { listSettingChanges } from '../changes/setting-changes.ts'
 import { listSkippedBootstraps } from '../changes/skipped-bootstraps.ts'
 import type { Task } from '../control-flow/task.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { type RecognizedProcedure, recognizeProcedures } from '../plans/recognize-procedures.ts'
 import { copySavedOutput, copyUnreadableFiles, listFindingsHiddenByAlignment } from '../workspace/align-revisions.ts'
 import { compareRevisions, compareSnapshots, type RevisionComparison } from '../workspace/compare-revisions.ts'
@@ -75,7 +74,7 @@ function* reviewAlignedRevisions(before: Snapshot, after: Snapshot, today: strin
   })
 
   for (const cluster of clusters) {
-    yield `comparing the failure tolerance of ${formatClusterName(cluster.after.name)}`
+    yield `comparing the failure tolerance of ${cluster.after.name}`
     listResilienceChanges(cluster)
   }
 

@@ -9,7 +9,6 @@ import { escapeMarkdownText, formatBold } from '../format/escape.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { pluralize } from '../format/text-format.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { completeKeyspace, needsAssumedNodes } from '../model/cluster/complete-cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { toFilePlace } from '../reports/broken-tunnels.ts'
@@ -264,10 +263,7 @@ function getOccurrenceHover(snapshot: Snapshot, occurrence: NameOccurrence): Lay
     // Looking for a remedy runs the rules, which the hover of a healthy keyspace should not wait for.
     return {
       span,
-      markdown: joinSentences(
-        markdown,
-        isShared && `This is for cluster ${formatBold(formatClusterName(keyspace.cluster!.name))}.`,
-      ),
+      markdown: joinSentences(markdown, isShared && `This is for cluster ${formatBold(keyspace.cluster!.name)}.`),
       ...rest,
       links,
       explainsQuorum: true,

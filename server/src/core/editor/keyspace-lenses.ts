@@ -7,7 +7,6 @@ import type { Task } from '../control-flow/task.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { hasKnownNodes } from '../model/cluster/cluster.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { completeKeyspace, listSimulatedClusters } from '../model/cluster/complete-cluster.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { summarizeKeyspace } from '../reports/keyspace/keyspace-lens.ts'
@@ -84,7 +83,7 @@ function createLenses(
 
 function formatTitle(snapshot: Snapshot, keyspace: Keyspace, base: Snapshot | undefined): string {
   const { cluster, nameSpan } = keyspace
-  const prefix = snapshot.reportingClusters.has(nameSpan.file) ? `${formatClusterName(cluster!.name)}: ` : ''
+  const prefix = snapshot.reportingClusters.has(nameSpan.file) ? `${cluster!.name}: ` : ''
   const answer = answerForKeyspace(snapshot, keyspace)
   const before = base && findBeforeEdit(base, keyspace)
   return answer ? prefix + summarizeKeyspace(answer, before && answerForKeyspace(base, before)) : ''

@@ -1,5 +1,4 @@
 /** Workspace symbols: search by name for clusters, datacenters, racks, nodes, and what schemas define. */
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { redactMessage } from '../source/redact-secrets.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { type IndexedName, listDefinedNames } from './cql/names/name-index.ts'
@@ -10,9 +9,9 @@ export function getWorkspaceSymbols(snapshot: Snapshot, query: string): readonly
   const symbols: WorkspaceSymbol[] = []
   for (const cluster of snapshot.clusters) {
     const first = cluster.nodes[0]
-    if (first) symbols.push({ name: formatClusterName(cluster.name), kind: 'cluster', container: '', span: first.span })
+    if (first) symbols.push({ name: cluster.name, kind: 'cluster', container: '', span: first.span })
     for (const { name, racks, span } of cluster.datacenters) {
-      symbols.push({ name, kind: 'datacenter', container: formatClusterName(cluster.name), span })
+      symbols.push({ name, kind: 'datacenter', container: cluster.name, span })
       for (const rack of racks) {
         const rackFact = rack.nodes[0]?.location.rack
         symbols.push({
@@ -23,11 +22,10 @@ export function getWorkspaceSymbols(snapshot: Snapshot, query: string): readonly
         })
       }
     }
-    for (const { name, span } of cluster.nodes)
-      symbols.push({ name, kind: 'node', container: formatClusterName(cluster.name), span })
+    for (const { name, span } of cluster.nodes) symbols.push({ name, kind: 'node', container: cluster.name, span })
   }
   for (const { name, nameSpan, cluster } of snapshot.keyspaces)
-    symbols.push({ name, kind: 'keyspace', container: formatClusterName(cluster?.name ?? ''), span: nameSpan })
+    symbols.push({ name, kind: 'keyspace', container: cluster?.name ?? '', span: nameSpan })
 
   // `shop.orders` finds the table `orders` of that keyspace.
   const matches = ({ name, container }: WorkspaceSymbol) =>

@@ -10,7 +10,7 @@ import type { Model } from '../model/build-model.ts'
 import { type Cluster, hasKnownNodes, hasShownNodes, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { defaultClusterName, toStoredClusterName } from '../model/cluster/cluster-name.ts'
 import { isSeedlessExcerpt } from '../model/cluster/merge-by-name.ts'
-import { nameClusters } from '../model/cluster/name-clusters.ts'
+import { nameAfterSettings } from '../model/cluster/name-clusters.ts'
 import type { ClaimedLocationEntity, Entity, FileEntity, HostEntity } from '../model/entity.ts'
 import type { MeshHost } from '../model/mesh/mesh.ts'
 import { indexNodesByFile, type Node } from '../model/node/node.ts'
@@ -129,7 +129,9 @@ function listFormerResolvers(
   const names =
     unmounted.length === 0
       ? []
-      : nameClusters([...clusters.map(({ nodes }) => nodes), ...unmounted.map(node => [node])]).map(toStoredClusterName)
+      : nameAfterSettings([...clusters.map(({ nodes }) => nodes), ...unmounted.map(node => [node])]).map(
+          toStoredClusterName,
+        )
 
   const cluster = (own: Cluster): string =>
     names[clusters.findIndex(({ name }) => name === own.name)] ?? provider.cluster(own)

@@ -122,7 +122,7 @@ export function* buildModel(
   const provisional = yield* mapInSteps(parts, 'finding the clusters', part =>
     joinScripts(buildProvisionalPart(part, getOverride, caches, baseMembers), { getOverride, baseScripts }),
   )
-  const names = nameClusters(provisional.flatMap(({ groups }) => groups))
+  const names = nameClusters(provisional)
 
   yield 'finding the clients'
   const deployments = parts.flatMap(part => part.deployments)

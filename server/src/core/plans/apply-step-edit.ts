@@ -6,7 +6,6 @@
 import { keepBest } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { type Cluster, hasKnownNodes } from '../model/cluster/cluster.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { computeLineEdits } from '../source/line-diff.ts'
 import { isRendered } from '../source/rendered-file.ts'
 import { baseName, dirName } from '../source/source-file.ts'
@@ -39,7 +38,7 @@ export function applyStepEdit(
   const { written, unwritten } = writeToSources(before, contents, hosts, versions.size > 0)
   const files = listFileChanges(before.snapshot, written)
   let snapshot = files.length === 0 ? before.snapshot : before.snapshot.withTexts(written)
-  const problem = `the files would no longer describe cluster ${formatClusterName(before.cluster.name)}.`
+  const problem = `the files would no longer describe cluster ${before.cluster.name}.`
   if (!before.overrides || (unwritten.size === 0 && versions.size === 0)) {
     const cluster = findSameCluster(before, snapshot)
     return cluster ? ok({ files, pendingEdits: [], after: { ...before, snapshot, cluster } }) : err(problem)

@@ -9,7 +9,6 @@ import type { FilledValues } from '../format/fill-values.ts'
 import { code, joinSentences } from '../format/message-template.ts'
 import { renderOn } from '../format/text.ts'
 import { formatList } from '../format/text-format.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { fillEdit } from './edit-description.ts'
 import {
   findRecoveryStep,
@@ -79,7 +78,7 @@ export function buildPlanPage(plan: PrintablePlan, { isVerbose = false, values =
     title:
       plan.cluster === ''
         ? plan.title
-        : `Cluster ${formatClusterName(plan.cluster)}: ${plan.title.charAt(0).toLowerCase()}${plan.title.slice(1)}`,
+        : `Cluster ${plan.cluster}: ${plan.title.charAt(0).toLowerCase()}${plan.title.slice(1)}`,
     summary: summarizePlan(plan, edits),
     outline: describeOutline(plan),
     rationale: plan.isRationaleBackground && !isVerbose ? '' : plan.rationale,

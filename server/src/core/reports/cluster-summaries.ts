@@ -4,7 +4,6 @@ import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { assumedKeyspaceName } from '../simulation/scenario/scenario.ts'
 import {
   type Assessment,
@@ -114,7 +113,7 @@ export function summarizeMesh({ mesh, says, lost, faults }: MeshFailureReport): 
 }
 
 export function buildSummaryBlock(summaries: readonly ClusterSummary[]): ReportBlock {
-  const names = summaries.map(({ cluster }) => formatClusterName(cluster))
+  const names = summaries.map(({ cluster }) => cluster)
   const width = names.reduce((max, { length }) => Math.max(max, length), 0)
   return {
     kind: 'statuses',

@@ -2,7 +2,6 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { formatList } from '../format/text-format.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
 import { knownValue } from '../source/fact.ts'
 import { trimChars } from '../strings/trim.ts'
@@ -18,9 +17,9 @@ export function mergeEqualAnswers(answers: readonly ClusterAnswer[]): readonly R
 
   return [...groups.values()].flatMap(([first, ...others]): readonly ReportBlock[] => {
     if (others.length === 0) return first!.blocks
-    const names = others.map(({ scenario }) => formatClusterName(scenario.cluster.name))
+    const names = others.map(({ scenario }) => scenario.cluster.name)
     const subject = names.length === 1 ? `Cluster ${names[0]} has` : `Clusters ${formatList(names, names.length)} have`
-    const text = `${subject} the same results as ${formatClusterName(first!.scenario.cluster.name)}. Add \`--verbose\` to see each.`
+    const text = `${subject} the same results as ${first!.scenario.cluster.name}. Add \`--verbose\` to see each.`
     return [...first!.blocks, { kind: 'paragraph', text }]
   })
 }

@@ -2,7 +2,6 @@
 
 import { unique } from '../collections/lists.ts'
 import { msg } from '../format/message-template.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { ScenarioOptions } from '../simulation/scenario/scenario.ts'
 import { type GateInput, listGateObstacles } from '../simulation/verdict/outage-gate.ts'
 import { hasDoubtfulNetwork } from '../simulation/verdict/overruled-tunnels.ts'
@@ -51,11 +50,11 @@ export function buildOutageGate(
 
   // If several clusters have assumed nodes, one reason names them all.
   const completed = inputs.map(({ subject }) => subject.scenario).filter(({ cluster }) => cluster.hasAssumedNodes)
-  const names = completed.map(({ cluster }) => formatClusterName(cluster.name))
+  const names = completed.map(({ cluster }) => cluster.name)
   const reasons = [
     ...(inputs.length === 0 ? ['No cluster was found.'] : []),
     ...checked.flatMap(({ input, obstacles }) => {
-      const prefix = inputs.length > 1 ? `Cluster ${formatClusterName(input.subject.scenario.cluster.name)}: ` : ''
+      const prefix = inputs.length > 1 ? `Cluster ${input.subject.scenario.cluster.name}: ` : ''
       const own = obstacles
         .filter(({ kind }) => kind !== 'assumed-nodes' || completed.length < 2)
         // The declaration covers the assumed clients too.

@@ -5,7 +5,6 @@
 
 import { groupBy } from '../collections/group-by.ts'
 import { capitalize, formatList, pluralize } from '../format/text-format.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import type { OmittedFile } from '../model/set-aside-files.ts'
 import { describeSavedSource, describeUnpairedNodes } from '../simulation/scenario/saved-state.ts'
 import { dirName } from '../source/source-file.ts'
@@ -87,7 +86,7 @@ const listInputs = ({ inputs }: NodesReport, state: ReportedInput['state']): rea
 function listFurtherInputs(report: NodesReport): readonly string[] {
   const shown = new Set(report.clusters.flatMap(({ nodes }) => nodes.flatMap(({ files }) => files)))
   const further = listInputs(report, 'used').filter(({ file }) => !shown.has(file))
-  return [...groupBy(further, ({ clusters = [] }) => formatList(clusters.map(formatClusterName)) || 'WireGuard')].map(
+  return [...groupBy(further, ({ clusters = [] }) => formatList(clusters) || 'WireGuard')].map(
     ([user, inputs]) => `${user}: ${inputs.map(formatInput).join(', ')}`,
   )
 }
@@ -136,7 +135,7 @@ function buildClusterBlocks(cluster: ReportedCluster, verbose: boolean): readonl
   return [
     {
       kind: 'table',
-      heading: `Cluster ${formatClusterName(cluster.cluster)} (Cassandra ${release.line}${release.stated ? '' : ' assumed'}): ${size}`,
+      heading: `Cluster ${cluster.cluster} (Cassandra ${release.line}${release.stated ? '' : ' assumed'}): ${size}`,
       columns,
       rows,
       notes: [

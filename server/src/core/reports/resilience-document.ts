@@ -5,7 +5,6 @@ import { sumBy } from '../collections/lists.ts'
 import { joinSentences, msg } from '../format/message-template.ts'
 import { renderText } from '../format/text.ts'
 import { isForDevelopment } from '../model/assembly/assumed-production.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../model/cluster/single-node.ts'
 import { listDependencies } from '../simulation/requests/dependencies.ts'
 import { getClusterAnalysisInput } from '../simulation/scenario/cluster-projection.ts'
@@ -102,7 +101,7 @@ const describeNotices = ({ notices, schemaNotice, cluster }: Scenario): string =
 
 const describeSingleNode = ({ scenario: { cluster } }: ResilienceTextReportData): ReportBlock => ({
   kind: 'paragraph',
-  text: `Cluster ${formatClusterName(cluster.name)} is one node for development, which tolerates no failure.`,
+  text: `Cluster ${cluster.name} is one node for development, which tolerates no failure.`,
 })
 
 function buildClusterBlocks(

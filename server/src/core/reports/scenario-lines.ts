@@ -5,13 +5,8 @@ import { nameCommand } from '../format/commands.ts'
 import { joinSentences } from '../format/message-template.ts'
 import { bySurface, renderOn, type Surface, text } from '../format/text.ts'
 import { capitalize } from '../format/text-format.ts'
-import { type Cluster, isSketch } from '../model/cluster/cluster.ts'
-import {
-  formatClusterName,
-  schemaClusterName,
-  statedClusterName,
-  unknownClusterName,
-} from '../model/cluster/cluster-name.ts'
+import type { Cluster } from '../model/cluster/cluster.ts'
+import { statedClusterName, unnamedClusterName } from '../model/cluster/cluster-name.ts'
 import type { MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
 import type { Doubt } from '../simulation/verdict/doubts.ts'
@@ -32,15 +27,14 @@ export function sortLargestClusterFirst<T>(pages: readonly T[], getScenario: (pa
 
 const unnamedTitles = new Map([
   [statedClusterName, 'The cluster in foretell.yaml'],
-  [schemaClusterName, 'The unnamed cluster'],
-  [unknownClusterName, 'The unnamed cluster'],
+  [unnamedClusterName, 'The unnamed cluster'],
 ])
 
 /** Formats a title such as `Cluster orders (Cassandra 5.0)`. */
 export function describeCluster(cluster: Cluster): string {
   const { name, version } = cluster
-  const title = unnamedTitles.get(name) ?? `Cluster ${formatClusterName(name)}`
-  return `${isSketch(cluster) ? `Cluster ${name}` : title} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
+  const title = unnamedTitles.get(name) ?? `Cluster ${name}`
+  return `${title} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
 }
 
 /** The `snapshot` field of the JSON reports. */
@@ -123,7 +117,7 @@ export function buildFooterBlocks(
   const asked = hasGate ? [] : answers
   const counts = asked.flatMap(({ scenario: { cluster }, assumptions }) => {
     const count = !assumptions.some(({ kind }) => kind === 'nodes') && countAssumedNodes(cluster)
-    return count && answers.length > 1 ? `In cluster ${formatClusterName(cluster.name)}, ${count}` : count || []
+    return count && answers.length > 1 ? `In cluster ${cluster.name}, ${count}` : count || []
   })
 
   const requests = block || describeReplacement(answers) ? [] : asked.map(({ missing }) => missing)

@@ -15,7 +15,6 @@ import { isAboutExcerpt } from '../findings/faults.ts'
 import type { RawFinding } from '../findings/finding.ts'
 import { locateMissingSetting } from '../findings/missing-setting.ts'
 import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
-import { formatClusterName } from '../model/cluster/cluster-name.ts'
 import { type Entity, fileEntity } from '../model/entity.ts'
 import type { FileSubject } from '../model/file-subject.ts'
 import { adviseOnRivals, listPossibleKeyspaces } from '../model/keyspace/competing-definitions.ts'
@@ -190,7 +189,7 @@ export const runClusterRules = memoizeGenerator(function* (cluster: Cluster): Ta
   }
   for (const ruleCheck of getChecks('cluster')) {
     findings.push(...runCheck(ruleCheck, context))
-    yield `running ${ruleCheck.rule.id} on ${formatClusterName(cluster.name)}`
+    yield `running ${ruleCheck.rule.id} on ${cluster.name}`
   }
   for (const datacenter of cluster.datacenters) {
     findings.push(...checkDatacenter(datacenter))

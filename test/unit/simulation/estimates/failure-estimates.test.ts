@@ -159,7 +159,13 @@ test('an estimate includes its formula and inputs', () => {
     title: 'Hint delivery after an outage of 2 hours',
     told: 'at least 2 hours',
     formula: '⌈down nodes ÷ max_hints_delivery_threads⌉ × hints per node ÷ (hinted_handoff_throttle ÷ other nodes)',
-    inputs: { 'down nodes': '3', max_hints_delivery_threads: '2', 'hints per node': '780 MB', hinted_handoff_throttle: '1 MiB/s', 'other nodes': '5' },
+    inputs: {
+      'down nodes': '3',
+      max_hints_delivery_threads: '2',
+      'hints per node': '780 MB',
+      hinted_handoff_throttle: '1 MiB/s',
+      'other nodes': '5',
+    },
   })
   expect(simulateOutage({}, { lose: ['node:db2'] }).failure.numbers).toMatchObject([
     {

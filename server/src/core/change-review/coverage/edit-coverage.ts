@@ -14,7 +14,6 @@ import { unique } from '../../collections/lists.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { code } from '../../format/message-template.ts'
 import { hasShownNodes } from '../../model/cluster/cluster.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import {
   allAspects,
@@ -161,7 +160,7 @@ function listRemovedClusters({ aligned, comparison, added }: RevisionReview): re
     .filter(cluster => hasShownNodes(cluster) && !comparison.clusters.some(({ before }) => before === cluster))
     .map(({ name, nodes }) => ({
       file: getOriginPath(nodes[0]!.span),
-      reason: `Cluster ${formatClusterName(name)} has no nodes after this edit. If the cluster is running, make sure that you mean to remove it.`,
+      reason: `Cluster ${name} has no nodes after this edit. If the cluster is running, make sure that you mean to remove it.`,
       affects: allAspects,
     }))
     .filter(({ file }) => !reportedFiles.has(file))

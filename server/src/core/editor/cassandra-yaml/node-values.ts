@@ -17,7 +17,6 @@ import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatList, pluralize } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { getResolvedSeedMap } from '../../model/cluster/seed-map.ts'
 import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
@@ -157,7 +156,7 @@ function describeOtherNodeValues(query: SettingQuery, cluster: Cluster): string 
     else groups.set(text, [node.name])
   }
   const sorted = [...groups].sort((a, b) => b[1].length - a[1].length)
-  const subject = `${pluralize(otherNodes.length, 'other node')} in cluster ${escapeMarkdownText(formatClusterName(cluster.name))}`
+  const subject = `${pluralize(otherNodes.length, 'other node')} in cluster ${escapeMarkdownText(cluster.name)}`
   if (sorted.length > 4) return `The ${subject} use ${sorted.length} different values.`
   if (sorted.length > 1) {
     const values = sorted.map(([text, names]) => `${formatBold(text)} (${escapeMarkdownText(formatList(names))})`)

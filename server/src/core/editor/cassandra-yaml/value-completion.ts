@@ -10,7 +10,6 @@ import { findClassSchema, getSettingsCatalog, type ResolvedSettingSchema } from 
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { knownValue } from '../../source/fact.ts'
@@ -155,7 +154,7 @@ function suggestWorkspaceNames(snapshot: Snapshot, path: string, key: string): r
     case 'ignore_dcs':
       return findCandidateClusters(snapshot, path).flatMap(cluster =>
         cluster.datacenters.map(({ name }, rank) =>
-          suggest(name, 'name', rank, `datacenter in cluster ${formatClusterName(cluster.name)}`),
+          suggest(name, 'name', rank, `datacenter in cluster ${cluster.name}`),
         ),
       )
     case 'cluster_name': {

@@ -4,7 +4,6 @@ import { isConsistencyLevel, isSerialLevel } from '../../analysis/requests/consi
 import { pluralize } from '../../format/text-format.ts'
 import { driverLevels } from '../../model/client-config/driver-settings.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedClientConfig } from '../../syntax/client-config.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -41,10 +40,7 @@ export function getClientCompletions(
     case 'preferredremotedcs':
       return completeInClusters(cluster =>
         cluster.datacenters.map(({ name, nodes }) =>
-          createItem(
-            name,
-            `Datacenter of cluster ${formatClusterName(cluster.name)}, ${pluralize(nodes.length, 'node')}`,
-          ),
+          createItem(name, `Datacenter of cluster ${cluster.name}, ${pluralize(nodes.length, 'node')}`),
         ),
       )
     case 'keyspacename':
@@ -52,9 +48,7 @@ export function getClientCompletions(
       return completeInClusters(cluster =>
         cluster.keyspaces
           .filter(({ isSystem }) => !isSystem)
-          .map(({ name }) =>
-            createItem(name, `Keyspace of cluster ${formatClusterName(cluster.name)}`, quoteKeyspace(name, replace)),
-          ),
+          .map(({ name }) => createItem(name, `Keyspace of cluster ${cluster.name}`, quoteKeyspace(name, replace))),
       )
     case 'consistency':
     case 'serialconsistency':

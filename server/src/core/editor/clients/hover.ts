@@ -10,7 +10,6 @@ import { type Client, describeClient, type ExecutionProfile } from '../../model/
 import { canFailOver, hasUnknownFailover, listLocalDatacenters } from '../../model/client/client-routing.ts'
 import { listProfileKeyspaces, showsKeyspace } from '../../model/client/client-workloads.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { completeKeyspace } from '../../model/cluster/complete-cluster.ts'
 import { isDevelopmentCluster } from '../../model/cluster/single-node.ts'
 import type { QuorumHover } from '../../reports/keyspace/keyspace-hover.ts'
@@ -98,7 +97,7 @@ function renderDetails(
   if (!keyspace) return { notes: `The files do not show the replication of keyspace ${formatBold(name)}.` }
   if (datacenters.length === 0)
     return {
-      notes: `Its local datacenter is unknown, or is not in cluster ${formatBold(formatClusterName(cluster.name))}.`,
+      notes: `Its local datacenter is unknown, or is not in cluster ${formatBold(cluster.name)}.`,
     }
 
   const answer = answerForKeyspace(snapshot, keyspace, ({ scenario, expected, selection }) => {

@@ -9,7 +9,6 @@ import { runToCompletion } from '../../control-flow/task.ts'
 import { formatBold, renderMarkdownText } from '../../format/escape.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { isSingleNodeWithoutGoal } from '../../model/cluster/single-node.ts'
 import { toRequestOperation } from '../../model/keyspace/query-operation.ts'
 import { describeNeeds } from '../../reports/keyspace/explain-quorum.ts'
@@ -97,7 +96,7 @@ export function describeStatement(snapshot: Snapshot, statement: DescribedStatem
     const assumption = needs !== '' && levels.length === 0 && 'The level is assumed.'
     return { markdown: joinSentences(summary, needs, assumption), ...origin }
   }
-  const place = snapshot.clusters.length > 1 && `This is for cluster ${formatBold(formatClusterName(cluster.name))}.`
+  const place = snapshot.clusters.length > 1 && `This is for cluster ${formatBold(cluster.name)}.`
   const [needs, ...rest] = renderAssessment(prepareStatement(snapshot, cluster, statement, levels))
   return {
     markdown: [joinSentences(summary, needs, place), ...rest].filter(Boolean).join('\n\n'),

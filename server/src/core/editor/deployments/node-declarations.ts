@@ -8,7 +8,6 @@ import { addToGroup } from '../../collections/group-by.ts'
 import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { describeNodeLocation } from '../../reports/failure-target-list.ts'
 import { resolveOrigin } from '../../source/rendered-file.ts'
@@ -74,7 +73,7 @@ export function getNodeDeclarationHover({ clusters }: Snapshot, path: string, of
     )
     return {
       span,
-      markdown: `${pluralize(nodes.length, 'node')} in cluster ${formatBold(formatClusterName(cluster.name))}\n\n${lines.join('\n')}`,
+      markdown: `${pluralize(nodes.length, 'node')} in cluster ${formatBold(cluster.name)}\n\n${lines.join('\n')}`,
     }
   }
   return undefined

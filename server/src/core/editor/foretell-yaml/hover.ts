@@ -10,7 +10,6 @@ import { renderOn } from '../../format/text.ts'
 import { capitalize, pluralize } from '../../format/text-format.ts'
 import { findRuleById } from '../../help/rule-page.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { canSimulate } from '../../model/cluster/complete-cluster.ts'
 import { parseAssertion, type ValidAssertion } from '../../project-config/assertion.ts'
 import { getProjectConfig } from '../../project-config/foretell-yaml.ts'
@@ -122,7 +121,7 @@ function describeAssertion(
   const results = clusters.flatMap(cluster => {
     const result = describeClusterResult(cluster, assertion, snapshot)
     if (result === undefined) return []
-    return clusters.length === 1 ? result : `Cluster ${formatBold(formatClusterName(cluster.name))} · ${result}`
+    return clusters.length === 1 ? result : `Cluster ${formatBold(cluster.name)} · ${result}`
   })
   return results.length > 0 ? results.join('\n\n') : undefined
 }

@@ -7,7 +7,6 @@ import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { pluralize } from '../../format/text-format.ts'
 import type { Cluster, Datacenter, Rack } from '../../model/cluster/cluster.ts'
 import { formatDatacenterSize, getDatacenterSize } from '../../model/cluster/cluster-extent.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { needsAssumedNodes } from '../../model/cluster/complete-cluster.ts'
 import { isClusterComplete } from '../../model/cluster/knowledge.ts'
 import { getResolvedSeedMap, getSeedNodes } from '../../model/cluster/seed-map.ts'
@@ -30,7 +29,7 @@ export function renderEntityHover({ entity }: NameOccurrence): string | undefine
       if (entity.expectedKind !== 'datacenter' || !entity.cluster) return undefined
       if (getDatacenterSize(entity.cluster, entity.name).nodes > 0)
         return `${formatDatacenterHeading(entity.cluster, entity.name)}. The files show none of them.`
-      return `The files of cluster ${formatBold(formatClusterName(entity.cluster.name))} define no datacenter ${formatBold(entity.name)}.`
+      return `The files of cluster ${formatBold(entity.cluster.name)} define no datacenter ${formatBold(entity.name)}.`
     case 'node':
       return renderNodeHover(entity)
     case 'keyspace':
@@ -41,7 +40,7 @@ export function renderEntityHover({ entity }: NameOccurrence): string | undefine
 
 function renderAddressHover({ cluster, text }: AddressEntity): string | undefined {
   const node = cluster.nodes.find(candidate => candidate.knownAddresses.includes(text))
-  return node ? `${formatNodeHeading(node)} in cluster ${formatBold(formatClusterName(cluster.name))}` : undefined
+  return node ? `${formatNodeHeading(node)} in cluster ${formatBold(cluster.name)}` : undefined
 }
 
 /** Renders a declared node with the settings that result from its declaration. */
@@ -64,7 +63,7 @@ function renderRackHover({ name, datacenter, nodes }: Rack): string {
 
 function formatDatacenterHeading(cluster: Cluster, name: string): string {
   const size = getDatacenterSize(cluster, name)
-  return `Datacenter ${formatBold(name)} in cluster ${formatBold(formatClusterName(cluster.name))}: ${formatDatacenterSize(size)}${needsAssumedNodes(cluster) ? ' (assumed)' : ''}`
+  return `Datacenter ${formatBold(name)} in cluster ${formatBold(cluster.name)}: ${formatDatacenterSize(size)}${needsAssumedNodes(cluster) ? ' (assumed)' : ''}`
 }
 
 export function renderDatacenterHover({ name, cluster, nodes, racks }: Datacenter): string {

@@ -4,7 +4,6 @@ import { escapeMarkdownText, formatBold } from '../../format/escape.ts'
 import { formatTruncatedList, pluralize } from '../../format/text-format.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
 import type { ObservedNode } from '../../model/observed/observed.ts'
@@ -58,7 +57,7 @@ function renderNode(cluster: Cluster, node: Node, observed: ObservedNode): strin
   ].filter(fact => fact !== undefined)
   const othersDown = savedState.down.filter(other => other !== node).map(({ name }) => name)
   return [
-    `${formatNodeHeading(node)} in cluster ${formatBold(formatClusterName(cluster.name))}`,
+    `${formatNodeHeading(node)} in cluster ${formatBold(cluster.name)}`,
     describeState(observed, savedState.down.includes(node)),
     facts.map(escapeMarkdownText).join(' · '),
     othersDown.length > 0 && `Other nodes that are down: ${escapeMarkdownText(formatTruncatedList(othersDown, 6))}`,

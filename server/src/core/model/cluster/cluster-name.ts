@@ -1,35 +1,38 @@
-/** Distinguishes custom cluster names from the default name, which unrelated clusters share. */
+/** The names of clusters whose files give none: the default name of Cassandra, and those that Foretell makes up. */
+import type { ProjectConfig } from '../../project-config/project-config.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 
 export const defaultClusterName = 'Test Cluster'
-/** The identifier of a cluster whose `cluster_name` is not known, in JSON and for `--cluster`. */
-export const unknownClusterName = 'name-unknown'
 
-/** The identifiers of a cluster of which the files have only a schema, and of one that only foretell.yaml describes. */
-export const schemaClusterName = 'sketch'
-export const statedClusterName = 'stated'
+/** The name of a cluster whose `cluster_name` is not known, or of which the files have only a schema. */
+export const unnamedClusterName = 'unnamed'
 
-/** What people read for the names that Foretell gives. */
-const shownNames = [
-  [unknownClusterName, 'unnamed'],
-  [schemaClusterName, 'unnamed'],
-  [statedClusterName, 'in foretell.yaml'],
-] as const
+/** The name of a cluster that only foretell.yaml describes. */
+export const statedClusterName = 'foretell.yaml'
 
-const isUnknownName = (name: string): boolean =>
-  name === unknownClusterName || name.startsWith(`${unknownClusterName} (`)
+/** A stored foretell.yaml may call such a cluster by its `former` name. */
+const placeholders = {
+  unknown: { name: unnamedClusterName, former: 'name-unknown' },
+  schema: { name: unnamedClusterName, former: 'sketch' },
+  stated: { name: statedClusterName, former: 'stated' },
+} as const
 
-/**
- * Returns a cluster's name as people read it after the word "cluster" or in a list: `orders`, `(unnamed)`, or
- * `(unnamed, staging)` if a folder or node tells it from others.
- */
-export function formatClusterName(name: string): string {
-  for (const [identifier, shown] of shownNames) {
-    if (name === identifier) return `(${shown})`
-    if (name.startsWith(`${identifier} (`)) return name.replace(`${identifier} (`, `(${shown}, `)
-  }
-  return name
+/** What baselines and suppressions have in place of a name. They have no name for a cluster without nodes. */
+const storedStems = new Map<string, string>([
+  [placeholders.unknown.name, defaultClusterName],
+  [placeholders.unknown.former, defaultClusterName],
+  [placeholders.stated.name, placeholders.stated.former],
+])
+
+/** The stem of `orders (staging)` is `orders`. */
+const getStem = (name: string): string => name.split(' (', 1)[0]!
+
+/** Names a cluster whose files give no name. It keeps a former name that foretell.yaml has, so those entries apply. */
+export function choosePlaceholderName(kind: keyof typeof placeholders, { clusters, nodes }: ProjectConfig): string {
+  const { name, former } = placeholders[kind]
+  const used = [...clusters.keys(), ...[...nodes.values()].flatMap(({ cluster }) => cluster ?? [])]
+  return used.some(other => getStem(other) === former) ? former : name
 }
 
 /**
@@ -37,7 +40,7 @@ export function formatClusterName(name: string): string {
  * folders that differ stay: `orders (overlays/staging/db)` becomes `orders (staging)`.
  */
 export function chooseClusterTitle(name: string, all: readonly string[]): string | undefined {
-  if (formatClusterName(name) !== name) return undefined
+  if ([unnamedClusterName, statedClusterName].includes(getStem(name))) return undefined
 
   const split = (text: string) => {
     const open = text.endsWith(')') ? text.indexOf(' (') : -1
@@ -50,9 +53,10 @@ export function chooseClusterTitle(name: string, all: readonly string[]): string
   return own.length > 0 && folders.length > 1 ? `${stem} (${own.join('/')})` : name
 }
 
-/** Returns a cluster's name in baselines and suppressions, which store an unknown name as the default one. */
+/** Returns a cluster's name in baselines and suppressions, whose spelling must not change. */
 export function toStoredClusterName(name: string): string {
-  return isUnknownName(name) ? name.replace(unknownClusterName, defaultClusterName) : name
+  const stem = getStem(name)
+  return (storedStems.get(stem) ?? stem) + name.slice(stem.length)
 }
 
 /** Returns the node's cluster name, or undefined if the name is the default or unknown. */

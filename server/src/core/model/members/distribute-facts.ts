@@ -8,7 +8,7 @@ import { detectEnvironment, isStageWord, listOtherEnvironments } from '../../sou
 import { baseName } from '../../source/source-file.ts'
 import { findNearMiss } from '../../strings/closest-name.ts'
 import { detectClusterEnvironment } from '../cluster/cluster-environment.ts'
-import { statedClusterName } from '../cluster/cluster-name.ts'
+import { choosePlaceholderName } from '../cluster/cluster-name.ts'
 import { nameClusters } from '../cluster/name-clusters.ts'
 import { isSetupForDevelopers } from '../cluster/single-node.ts'
 import { getNodeDatacenter, type Node } from '../node/node.ts'
@@ -56,7 +56,7 @@ export function distributeStatedFacts<C extends Shown>(
 
   const entries = listMemberEntries(config, clusters)
   const topLevel = summarizeTopLevel(config, entries)
-  const names = nameClusters(clusters.map(({ nodes }) => nodes))
+  const names = nameClusters([{ groups: clusters.map(({ nodes }) => nodes), config }])
   const candidates = clusters.map((cluster, i) => ({
     cluster,
     name: names[i]!,
@@ -80,7 +80,7 @@ export function distributeStatedFacts<C extends Shown>(
     ...withoutFiles
       .filter(name => !candidates.some(candidate => candidate.isReal && candidate.name === name))
       .map(name => ({ facts: select(name, name, heirs.includes(name)) })),
-    ...(isTopLevelLeft ? [{ facts: select(statedClusterName, undefined, true) }] : []),
+    ...(isTopLevelLeft ? [{ facts: select(choosePlaceholderName('stated', config), undefined, true) }] : []),
   ]
 }
 
@@ -147,7 +147,7 @@ function chooseTopLevelTakers(
 
 /** Checks whether a cluster without files is the one that the top level describes. */
 function inheritsTopLevel(name: string, config: ProjectConfig): boolean {
-  if (name === statedClusterName) return true
+  if (name === choosePlaceholderName('stated', config)) return true
   if (isOtherEnvironment(name, [], config.file?.path)) return false
 
   // One that counts a datacenter again is a second cluster, unless its name says that it is the main one.

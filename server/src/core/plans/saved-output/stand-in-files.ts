@@ -7,7 +7,7 @@ import { unique } from '../../collections/lists.ts'
 import { normalizeIpAddress } from '../../ip/ip-network.ts'
 import { getRingReplication } from '../../model/client/workload.ts'
 import type { Cluster, Keyspace } from '../../model/cluster/cluster.ts'
-import { unknownClusterName } from '../../model/cluster/cluster-name.ts'
+import { unnamedClusterName } from '../../model/cluster/cluster-name.ts'
 import type { Node } from '../../model/node/node.ts'
 import { isOnlyObserved } from '../../model/observed/cluster-membership.ts'
 import { hasSameMap } from '../../model/observed/differences.ts'
@@ -64,7 +64,7 @@ const copiedSettings = [
 /** The snitch is replaced by one that reads the location from a file, unless it needs no file. */
 function formatCassandraYaml(node: Node, { nodes, version }: Cluster, seeds: readonly string[]): string {
   const stated = [node.version, version].find(candidate => candidate.stated)
-  const clusterName = nodes.map(other => knownValue(other.clusterName)).find(Boolean) ?? unknownClusterName
+  const clusterName = nodes.map(other => knownValue(other.clusterName)).find(Boolean) ?? unnamedClusterName
   const [tokens, tokenCount] = [knownValue(node.tokens), knownValue(node.tokenCount)]
   const outputs = nodes.find(other => other.runningSettings?.length)?.runningSettings ?? []
   const copied = copiedSettings.flatMap(

@@ -9,7 +9,6 @@ import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { capitalize, formatAlternatives, formatList } from '../../format/text-format.ts'
-import { formatClusterName } from '../../model/cluster/cluster-name.ts'
 import { addDownNodes } from '../../simulation/assessment/down-node-impact.ts'
 import { getSimulatedCluster, listRequestChanges } from '../../simulation/assessment/simulated-failure.ts'
 import { formatReplication } from '../../simulation/scenario/replication-option.ts'
@@ -89,7 +88,7 @@ function describeRequirement(group: readonly Shortage[], { namesClusters }: Shor
     ? msg`${count.needed} of ${replicas} [replica|replicas]`
     : msg`${count.needed} [replica|replicas]`
   const conditions = [
-    namesClusters && `in cluster ${formatClusterName(subject.scenario.cluster.name)}`,
+    namesClusters && `in cluster ${subject.scenario.cluster.name}`,
     !hasClients && `for a client in ${nameCandidates(unique(group.map(other => other.request.client)))}`,
     isAssumed && `if the replication is ${formatReplication(replication)}`,
   ].filter(text => text !== false)

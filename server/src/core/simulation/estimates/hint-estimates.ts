@@ -34,12 +34,13 @@ function estimateStoredHints({
 }: HintForecast): HintEstimate {
   const isCapped = backlog.capReachedSeconds !== undefined
   const perSecond = sum(targetRates)
+  const perNode = 'hints per node × time that hints are stored'
   return {
     what: 'hintsStored',
     title: `Hints stored on each node in ${datacenter} after ${formatDuration(outageSeconds * 1000)}`,
     ...createEstimate(backlog.bytes, 'B', 'about'),
     limitedBy: isCapped ? 'max_hints_size_per_host' : 'the write rate',
-    formula: `down nodes × ${isCapped ? 'min(hints per node × time that hints are stored, max_hints_size_per_host)' : 'hints per node × time that hints are stored'}`,
+    formula: `down nodes × ${isCapped ? `min(${perNode}, max_hints_size_per_host)` : perNode}`,
     inputs: {
       'down nodes': String(targetRates.length),
       'hints per node': formatEstimateAmount(perSecond / targetRates.length, 'B/s'),
@@ -86,7 +87,10 @@ function estimateHintCutoff({
       ...createEstimate(backlog.hintedSeconds, 's', 'about'),
       limitedBy: 'max_hint_window',
       formula: 'max_hint_window + phi_convict_threshold × ln(10) × 1 s',
-      inputs: { max_hint_window: formatDuration(settings.window * 1000), phi_convict_threshold: String(settings.phiConvictThreshold) },
+      inputs: {
+        max_hint_window: formatDuration(settings.window * 1000),
+        phi_convict_threshold: String(settings.phiConvictThreshold),
+      },
       source,
     }
   return {
