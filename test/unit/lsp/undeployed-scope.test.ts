@@ -42,7 +42,6 @@ test.each<[string, Flaw, readonly string[]]>([
   expect((await lsp.answer('prod')).undeployed).toEqual({
     state: 'holds',
     cluster: 'prod',
-    title: 'prod',
     readiness: 'ready',
   })
   expect(await lsp.compare()).toEqual(faulty)
@@ -75,7 +74,7 @@ test.each<[string, Files, object]>([
   [
     'a cluster without nodes',
     { 'schema.cql': createKeyspace('shop') },
-    { state: 'holds', cluster: expect.any(String), title: expect.any(String) },
+    { state: 'holds', cluster: expect.any(String) },
   ],
   ['a tunnel without a cluster', { 'wg0.conf': '[Interface]\nListenPort = 51820\n' }, { state: 'holds' }],
 ])('the answer holds for %s', async (_, files, status) => {
