@@ -30,7 +30,7 @@ test.each([
   )
   expect(plan).toContain(`${factors}};`)
   expect(plan).toContain('must have at least 3 nodes. Check with `nodetool status`')
-  expect(plan).not.toMatch(/It has \d|Not met|Risk|oslo-\d/)
+  expect(plan).not.toMatch(/It has \d|Not met|Risk|dc\d-\d/)
 })
 
 test('one host does not limit the RF of a new strategy', async () => {

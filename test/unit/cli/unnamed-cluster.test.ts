@@ -36,7 +36,7 @@ test.each(kinds)(
   'an entry of foretell.yaml applies under $name and $former',
   async ({ name, former, shown, stated }) => {
     for (const key of [name, former]) {
-      const entry = `clusters: { ${key}: { assertions: [shop survives any 3 nodes at QUORUM] } }\n`
+      const entry = `clusters: { ${key}: { assertions: [shop at QUORUM survives any 3 nodes] } }\n`
       const workspace = { ...shown, 'foretell.yaml': stated + entry }
       expect(await runJson(workspace, 'resilience')).toMatchObject({ clusters: [{ cluster: key }] })
       const { output } = await run(workspace, 'check')
