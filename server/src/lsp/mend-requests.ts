@@ -34,5 +34,4 @@ export type Readiness = 'ready' | 'needs-endpoints'
 
 /** `has-run` means that the files or the pasted output now disprove the statement, so the client must forget it. */
 export type UndeployedStatus =
-  | { readonly state: 'holds'; readonly cluster?: string; readonly readiness?: Readiness }
-  | { readonly state: 'has-run' }
+  { readonly state: 'holds'; readonly cluster?: string; readonly readiness?: Readiness } | { readonly state: 'has-run' }
