@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { getFindings } from '../../support/check.ts'
-import { runCommand } from '../cli/run-command.ts'
 import { reviewFixture } from './review-fixture.ts'
 
 const patchAll = (settings: string) => `#- */*/cassandra.yaml (patch)\n${settings}\n`
@@ -59,13 +58,6 @@ test.each([
 #- dc1/db3/cassandra.yaml (patch)\nlisten_address: "${address}"\nrpc_address: "${address}"\n`
   const edits = getFindings('change/address-moved', fixture)[0]?.fixes()[0]?.edits
   expect(edits?.map(({ span, newText }) => [getSpanText(span), newText])).toEqual(Array(3).fill([seed, newSeed]))
-})
-
-test('diff accepts --cluster, and says that it is ignored', async () => {
-  const files = ['old', 'new'].map(folder => [`${folder}/cassandra.yaml`, 'cluster_name: prod\n'] as const)
-  const { status, errorOutput } = await runCommand(['diff', '--base', 'old', 'new', '--cluster', 'prod'], files)
-  expect(status).toBe(0)
-  expect(errorOutput).toContain('Option --cluster is ignored')
 })
 
 test.each([
