@@ -101,6 +101,11 @@ test('lists a node without a rack under its datacenter, and one without a datace
     '  node db2 · datacenter unknown · 10.20.1.2',
   ])
 })
+test('answers a request without parameters, as the extension sends it', async () => {
+  const expected = await requestTree(createTwoDcFiles())
+  expect((await lsp.request<ClusterTreeResponse>(clusterTreeRequest)).clusters).toEqual(expected)
+})
+
 test('gives no verdict on a keyspace with an unknown strategy, and omits system keyspaces', async () => {
   const files = {
     ...createTwoDcFiles(),

@@ -54,7 +54,7 @@ export interface LspSession {
   edit(path: string, text: string): Promise<WorkspaceStatus>
   close(path: string): Promise<WorkspaceStatus>
   /** Sends a request to the server and returns the response. */
-  request<A>(method: string, params: object): Promise<A>
+  request<A>(method: string, params?: object): Promise<A>
   end(): Promise<void>
 }
 
@@ -233,7 +233,7 @@ export async function startLspSession(
       return notify('textDocument/didChange', { textDocument: { uri: uri(path), version }, contentChanges: [{ text }] })
     },
     close: path => notify('textDocument/didClose', { textDocument: { uri: uri(path) } }),
-    request: (method, params) => client.sendRequest(method, params),
+    request: (method, params) => (params ? client.sendRequest(method, params) : client.sendRequest(method)),
     end: async () => {
       await client.sendRequest('shutdown')
       client.dispose()
