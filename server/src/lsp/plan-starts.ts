@@ -65,7 +65,9 @@ export function findPlanStarts(session: LanguageServerSession): PlanStarts {
     return base && createHistory(base, { open, isRead, listCommits }, 'editor')
   }
 
-  const resolve = (name: string) => (folder ? host.resolveRevision?.(folder, name)?.commit : undefined)
+  // Right after a commit, HEAD in the repository is no longer the base.
+  const resolve = (name: string) =>
+    folder && name !== base!.name ? host.resolveRevision?.(folder, name)?.commit : head
   return { base, head, getHistory, open, resolve }
 }
 

@@ -165,6 +165,15 @@ describe('after a commit', () => {
     expect(changed.page!.steps[0]!.key).not.toBe(tab.first.page!.steps[0]!.key)
   })
 
+  test('a tab keeps its start if it asks before the comparison has seen the commit or the new server', async () => {
+    editor = await startPlanSession(files)
+    const tab = await editor.openTab(raise)
+    await tab.applyStep(1)
+    await editor.commit(tab.refresh)
+    await editor.reload(tab.refresh)
+    expect((await tab.refresh()).page!.summary.at(-1)!.text).toBe('This plan starts at commit 1111111.')
+  })
+
   test('a tab keeps its steps if the commit has another procedure too', async () => {
     editor = await startPlanSession(files)
     const tab = await editor.openTab(raise)

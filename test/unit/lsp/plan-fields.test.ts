@@ -34,7 +34,7 @@ describe.each([true, false])('with Git: %s', hasGit => {
     expect([otherKey, '= 172.20.1.41:51820'].map(editor.countFilesWith)).toEqual([6, 6])
 
     await tab.applyStep(2)
-    if (hasGit) await editor.commit().then(editor.reload)
+    if (hasGit) await editor.commit().then(() => editor.reload())
     await tab.fill(keyField, publicKey)
     await tab.fill(endpointField, '172.20.1.14')
     const texts = [publicKey, '= 172.20.1.14:51820', otherKey, '172.20.1.41', '${']

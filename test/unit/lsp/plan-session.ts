@@ -118,14 +118,17 @@ export async function startPlanSession(files: Files, { hasGit = true } = {}) {
     end,
     countFilesWith: (text: string) => Object.values(read()).filter(own => own.includes(text)).length,
     replace: (path: string, from: string | RegExp, to: string) => type(path, read()[path]!.replace(from, to)),
-    async commit() {
+    /** The comparison notices a commit only after a moment, in which a tab may ask. */
+    async commit(beforeComparison?: () => Promise<unknown>) {
       commits.push(read())
+      await beforeComparison?.()
       await compare()
     },
-    /** Starts a new server, as a reload of the window does. */
-    async reload() {
+    /** Starts a new server, as a reload of the window does. A restored tab may ask before the comparison. */
+    async reload(beforeComparison?: () => Promise<unknown>) {
       await end()
       lsp = await startLspSession(read(), { host, initializationOptions: { clientCommands: true } })
+      await beforeComparison?.()
       await compare()
     },
     /** Lists the quick fixes at the end of the first occurrence of a text. */
