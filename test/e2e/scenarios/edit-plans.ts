@@ -72,6 +72,10 @@ async function typeTooHighFactor(stage: Stage): Promise<void> {
     const entries = editor.page.locator('.action-widget .monaco-list-row', { hasText: 'Plan:' })
     assert.deepEqual(await entries.allInnerTexts(), ['Plan: Show the steps for this edit…'])
 
+    // VS Code drops the commands of an open menu when the diagnostics arrive again.
+    await editor.page.keyboard.press('Escape')
+    await entries.waitFor({ state: 'hidden' })
+    await editor.openQuickFix('Show the steps')
     await editor.page.keyboard.press('Enter')
     await plan.getByRole('heading', { name: /from 3 to 5/ }).waitFor()
     await plan.locator('.summary .fails', { hasText: 'It has 3' }).first().waitFor()

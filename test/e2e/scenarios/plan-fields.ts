@@ -98,7 +98,7 @@ async function keepPrivateKeyInItsFile(stage: Stage): Promise<void> {
   await step('the page has no field for the private key, and names its file', async () => {
     await plans.start()
     await plans.planNewNode()
-    assert.equal(await plan.getByLabel('Private key').count(), 0)
+    assert.equal(await plan.getByRole('textbox', { name: 'Private key' }).count(), 0)
     await plan.locator('.fields p', { hasText: ownFile }).waitFor()
     await plans.enter(endpointField, '172.20.1.14', 'The edits of this plan')
     await plans.pictureAtBothWidths('page')

@@ -113,9 +113,11 @@ export function usePlans({ editor, folder, picture, status, whatIf: plan }: Stag
 
     async pictureAtBothWidths(name: string): Promise<void> {
       await picture(name)
+      const frame = (await (await plan.locator('main').elementHandle())!.ownerFrame())!
+      const width = await frame.evaluate<number>('innerWidth')
       await page.setViewportSize({ ...viewport, width: 820 })
-      await page.waitForFunction("document.querySelector('.statusbar').getBoundingClientRect().right <= innerWidth")
-      await plan.locator('main').click({ position: { x: 1, y: 1 } })
+      await frame.waitForFunction(`innerWidth < ${width}`)
+      await frame.evaluate('new Promise(requestAnimationFrame)')
       await picture(`${name}-narrow`)
       await page.setViewportSize(viewport)
     },

@@ -10,6 +10,8 @@ function write(folder: string): void {
 }
 
 async function answerNeverRun({ editor, status }: Stage): Promise<void> {
+  await status('6 nodes')
+  await editor.waitForComparison()
   await editor.page.locator('.statusbar-item', { hasText: '6 nodes' }).click()
   await editor.quickInput.locator('.monaco-list-row', { hasText: 'This cluster has never run…' }).click()
   await editor.page.locator('.monaco-dialog-box').getByRole('button', { name: 'It Has Never Run' }).click()
