@@ -38,6 +38,16 @@ test('RF 2 spares no node', () => {
   `)
 })
 
+test.each(['replication', 'NetworkTopologyStrategy'])('the hover of %s has the math of each factor', word => {
+  const snapshot = open('2x3', "'dc1': 3, 'dc2': 2")
+  const { text } = snapshot.parsed.get('schema.cql')!.file
+  const hover = (offset: number) => getHover(snapshot, 'schema.cql', offset, { known: 'model' })!.markdown
+
+  const shown = hover(text.indexOf(word) + 1)
+  expect(shown).toContain('⌊3/2⌋ + 1 = 2')
+  expect(shown).toContain('⌊2/2⌋ + 1 = 2')
+})
+
 test('the datacenter with fewer replicas comes first', () => {
   expect(show(open('2x3', "'dc1': 3, 'dc2': 2", 'LOCAL_QUORUM'))).toMatchInlineSnapshot(`
     "LOCAL_QUORUM fails with one node down in dc2

@@ -55,17 +55,25 @@ test('a schema says how many nodes there are, so nothing is asked', async () => 
   expect(await listLayouts()).toBeUndefined()
 })
 
-test('without a layout, neither the map nor the tree fails because of RF 1', async () => {
+test('without a layout, the map has the seeds and RF 3, and the tree says that these are assumed', async () => {
   lsp = await startLspSession({ 'cassandra.yaml': yaml })
   const { clusters } = await lsp.request<ClusterMapsResponse>(clusterMapsRequest, {})
-  const nodes = listMapNodes(clusters[0]!)
-  expect(nodes).toHaveLength(3)
+  const names = listMapNodes(clusters[0]!).map(({ name }) => name)
+  expect(names.toSorted()).toEqual(['10.4.1.1', '10.4.1.2', '10.4.2.1'])
 
-  const lose = [`node:${nodes[0]!.name}`]
-  const { markdown } = await lsp.request<WhatIfResponse>(whatIfRequest, { cluster: 'harbor', lose })
-  expect(markdown).toContain('RF east: 3')
-  expect(markdown).not.toContain('FAIL')
+  for (const name of names) {
+    const { markdown } = await lsp.request<WhatIfResponse>(whatIfRequest, { cluster: 'harbor', lose: [`node:${name}`] })
+    expect(markdown).toContain('the keyspace has RF 3')
+    expect(markdown).not.toContain('FAIL')
+  }
 
   const tree = await lsp.request<ClusterTreeResponse>(clusterTreeRequest, {})
-  expect(tree.clusters[0]!.children[0]).toMatchObject({ result: 'unknown' })
+  expect(tree.clusters[0]!.children[0]).toMatchObject({ result: 'ok', detail: expect.stringContaining('RF 3') })
+})
+
+test('the lens of a long file is on its first line', async () => {
+  lsp = await startLspSession({ 'cassandra.yaml': '# A comment\n'.repeat(190) + yaml })
+  const textDocument = { uri: lsp.uri('cassandra.yaml') }
+  const lenses = await lsp.request<CodeLens[]>('textDocument/codeLens', { textDocument })
+  expect(lenses.map(({ range }) => range.start.line)).toEqual([0])
 })

@@ -169,7 +169,7 @@ describe('the banner with nothing down', () => {
     })
     const answer = ask(snapshot, {})
     expect(answer.result).toBe('ok')
-    expect(read(answer)[0]).toBe('UNKNOWN Losing a node may break logins')
+    expect(read(answer)[0]).toBe('UNKNOWN Replicas suffice if a node is lost, but logins may fail')
     expect(answer.remarks).toMatchObject([{ kind: 'question', title: 'No file shows how system_auth is replicated' }])
   })
 
