@@ -297,9 +297,9 @@ describe('one host without a schema', () => {
     return open({ 'cassandra.yaml': yaml }).simulate({ lose: ['node:10.7.0.1'], failOnOutage: true })
   }
 
-  test('does not fail because of an assumed RF 1, if its seeds show further nodes', () => {
+  test('survives with the assumed RF 3 if its seeds show further nodes, but the gate stays closed', () => {
     expect(loseHost('10.7.0.1,10.7.0.2,10.7.1.1')).toMatchObject({
-      clusters: [{ result: 'unknown' }],
+      clusters: [{ result: 'ok' }],
       gate: { passed: false },
     })
   })

@@ -73,7 +73,7 @@ export function usePlans({ editor, folder, picture, status, whatIf: plan }: Stag
 
     /** With `expected`, waits until the field says so. */
     async enter(label: string, value: string, expected?: string): Promise<void> {
-      await plan.getByLabel(label).fill(value)
+      await plan.getByRole('textbox', { name: label }).fill(value)
       await page.keyboard.press('Enter')
       if (expected) await plan.locator('.fields > div', { hasText: label }).getByText(expected).waitFor()
     },
