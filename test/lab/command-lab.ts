@@ -89,7 +89,10 @@ async function undoCommands(lab: CommandLab, actions: readonly PrintedAction[]):
 async function runGetter({ cluster }: TypedCluster, node: string, verify: string): Promise<string> {
   const [, command] = /^`nodetool ([^`]+)` shows the change\./.exec(verify)!
   const output = await runNodetoolOn(cluster, node, command!.split(' '))
-  return output.replace(/^.* DEBUG .*/gm, '').replace(/\s+/g, ' ').trim()
+  return output
+    .replace(/^.* DEBUG .*/gm, '')
+    .replace(/\s+/g, ' ')
+    .trim()
 }
 
 /** A node shows a limit of 0 in words, or as the largest long. */
@@ -148,7 +151,10 @@ async function runSettings(version: string, observe: ExperimentReporter): Promis
     .flatMap(name => findCommandForEdit(series, name) ?? [])
     .flatMap(({ set, off }) => (off === undefined ? set : [set, off]))
   const missing = commands.filter(name => !printed.some(run => run.replace(/ \d+$/, '') === `nodetool ${name}`))
-  observe(`all ${commands.length} commands that a plan can print have run, ${printed.length} times`, missing.join() || undefined)
+  observe(
+    `all ${commands.length} commands that a plan can print have run, ${printed.length} times`,
+    missing.join() || undefined,
+  )
 }
 
 /** Each node must show its seeds, without itself. */

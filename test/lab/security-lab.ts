@@ -89,8 +89,6 @@ const listErrands = ({ client }: SecurityLab): readonly Errand[] => [
   [/^Deploy the application with your edit of [^,]+\.$/, client.deploy],
   [/^In a firewall, reject new connections .* of node (db\d)\./, ([node]) => client.setFirewall(node!, false)],
   [/^Open the client port of node (db\d) /, ([node]) => client.setFirewall(node!, true)],
-  // The lab runs the statement, and no migration.
-  [/^Create \S+\.cql\b/, () => {}],
 ]
 
 interface SecurityEdit {

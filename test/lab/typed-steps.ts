@@ -9,7 +9,14 @@ import type { PlanReport } from '../../server/src/cli/print-json.ts'
 import type { PlanStepAction } from '../../server/src/core/plans/procedure.ts'
 import { notUnderstood, parseAction, splitNames } from './plan-actions.ts'
 import { waitForRing } from './plan-cluster.ts'
-import { deployTyped, listNodeNames, type Settings, type TypedCluster, typeSettings } from './typed-repository.ts'
+import {
+  deployTyped,
+  listNodeNames,
+  type Settings,
+  saveFiles,
+  type TypedCluster,
+  typeSettings,
+} from './typed-repository.ts'
 
 export type PrintedStep = PlanReport['steps'][number]
 export type PrintedAction = PrintedStep['actions'][number]
@@ -35,13 +42,22 @@ async function runErrands(errands: readonly Errand[] = [], text = ''): Promise<b
 export async function followStep(reader: Reader, { edits, actions }: PrintedStep): Promise<void> {
   const deferred: Deployment[] = []
   for (const { where, changes } of edits) {
-    if (await runErrands(reader.errands, where)) continue
+    if (saveMigration(reader, where, changes) || (await runErrands(reader.errands, where))) continue
     const deployment = changes.length > 0 ? makeEdit(reader, where, changes) : parseDeployment(reader, where)
     if (deployment.waitsForStop) deferred.push(deployment)
     else deployTyped(reader, deployment.nodes, deployment.exceptions)
   }
 
   await takeActions(reader, actions, deferred)
+}
+
+/** Returns whether the edit is a new migration. Later plans read the replication from it. */
+function saveMigration({ folder }: Reader, where: string, lines: readonly string[]): boolean {
+  const path = /^Create (\S+\.cql):$/.exec(where)?.[1]
+  if (path === undefined) return false
+
+  saveFiles(folder, [{ path, text: `${lines.join('\n')}\n` }])
+  return true
 }
 
 export async function takeActions(
