@@ -150,7 +150,7 @@ function createEnableSteps(mode: InternodeEncryption, state: PlanClusterState): 
   return [
     isNarrowing ? acceptUnencryptedStep : createKeystoreStep(state, fallsBack),
     createConnectStep(mode, fallsBack),
-    ...(mode === 'all' ? [requireTlsStep] : []),
+    ...(mode === 'all' ? [createRequireTlsStep(state)] : []),
   ]
 }
 
@@ -202,16 +202,28 @@ const createConnectStep = (mode: InternodeEncryption, fallsBack: boolean): PlanS
     ],
   )
 
-const requireTlsStep = createOptionsStep(
-  {
-    title: 'Require TLS',
-    verify: describeListenerCheck('encrypted'),
-    outOfOrder: 'Any node that still connects without TLS will be cut off.',
-  },
-  // A node that connects with TLS requires it unless `optional` is true (EncryptionOptions.applyConfig).
-  node => (connectsWithTls(node) ? isOptional(node) === true : isOptional(node) !== false),
-  (node, state) => [['optional', getFinalOptional(state, node, section, typed => hasReachedMode(typed, 'all'))]],
+const getLastOptional = (node: Node, state: PlanClusterState) =>
+  getFinalOptional(state, node, section, typed => hasReachedMode(typed, 'all'))
+
+/** Without `optional`, the listener takes both kinds of connections. The handshake then rejects an unencrypted one. */
+const defaultOptionalCheck = joinSentences(
+  'In system.log, the new "successfully connected" lines must show "encryption = encrypted" for all peers.',
+  'A node without `optional: false` logs "optionally encrypted", but rejects unencrypted peers.',
 )
+
+const createRequireTlsStep = (start: PlanClusterState): PlanStep =>
+  createOptionsStep(
+    {
+      title: 'Require TLS',
+      verify: start.cluster.nodes.some(node => getLastOptional(node, start) === undefined)
+        ? defaultOptionalCheck
+        : describeListenerCheck('encrypted'),
+      outOfOrder: 'Any node that still connects without TLS will be cut off.',
+    },
+    // A node that connects with TLS requires it unless `optional` is true (InboundConnectionInitiator).
+    node => (connectsWithTls(node) ? isOptional(node) === true : isOptional(node) !== false),
+    (node, state) => [['optional', getLastOptional(node, state)]],
+  )
 
 const createDisableSteps = (nodes: readonly Node[]): readonly PlanStep[] => [
   acceptUnencryptedStep,
