@@ -1,4 +1,4 @@
-/** The page that shows a plan as a checklist, with only the current step expanded. It draws what the extension sends. */
+/** The page that shows a plan as a checklist, with the current step expanded. It draws what the extension sends. */
 
 import { type JSX, render } from 'preact'
 import type { PlanView } from '../../server/src/lsp/plan-requests.ts'

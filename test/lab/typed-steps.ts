@@ -88,7 +88,7 @@ interface Deployment {
 }
 
 const deploymentSentence =
-  /^Deploy your files(?: to (db\d(?:(?:, | and )db\d)*))?(?:, but (.+?)| as they are, .+?)?\.( Do that for each node only when it has stopped\.)?$/
+  /^Deploy your files(?: to (db\d(?:(?:, | and )db\d)*))?(?:, but (.+?)| as they are, .+?)?\.( Do that for each node only after it stops\.)?$/
 
 /** "As they are" is followed by the values that the user's files have anyway. */
 function parseDeployment(reader: Reader, sentence: string): Deployment {

@@ -86,7 +86,7 @@ test('only a directory that is left has its files moved', async () => {
   repository.replace(yamls, '  - /var/lib/cassandra/data\n', '')
   const { output } = await repository.foretell('plan')
   expect(output).toMatch(
-    /only when it has stopped[\s\S]*stop cassandra[\s\S]*rsync .* \/var\/lib\/cassandra\/data\/ \/mnt\/more/,
+    /only after it stops[\s\S]*stop cassandra[\s\S]*rsync .* \/var\/lib\/cassandra\/data\/ \/mnt\/more/,
   )
 })
 

@@ -1,3 +1,5 @@
+/** The edits of a step as the terminal and the editor show them. */
+
 import { type FilledValues, fillValues } from '../format/fill-values.ts'
 
 /** An edit of a step as the operator reads it. Files or nodes with the same edit share one description. */

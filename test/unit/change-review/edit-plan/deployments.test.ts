@@ -102,7 +102,7 @@ test('a playbook runs for a host while it is stopped, or else host by host', asy
   expectInOrder(await askForPlan(repository), /If the playbook restarts .*--limit/, /setcompactionthroughput/)
 
   repository.replace(/cassandra\.yaml\.j2/, /$/, 'memtable_flush_writers: 4\n')
-  expectInOrder(await askForPlan(repository), /^Deploy your files\. Do that for each node only when it has stopped/)
+  expectInOrder(await askForPlan(repository), /^Deploy your files\. Do that for each node only after it stops/)
 })
 
 const statefulSet = `apiVersion: apps/v1

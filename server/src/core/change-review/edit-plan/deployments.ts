@@ -153,7 +153,7 @@ function describeTiming({ edit, steps, index }: StepContext): string | undefined
   const usesAnsible = edit.cluster?.before.nodes.some(node => getNodePlatform(node) === 'ansible')
   const hasWork = applies.map(getOwnAction).some(action => action.kind === 'restart' && action.work !== undefined)
   if (hasWork || (usesAnsible && listRestartedNodes(step.actions).length > 0))
-    return 'Do that for each node only when it has stopped.'
+    return 'Do that for each node only after it stops.'
 
   const isFirst =
     steps.findIndex((_, other) =>
