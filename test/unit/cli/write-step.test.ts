@@ -34,6 +34,20 @@ test('a new datacenter is written to its end, past the step that removes its mar
   expect((await repository.foretell(...command)).output).toContain('No step has edits left')
 })
 
+test('an assertion that a written step fails does not stop the plan halfway', async () => {
+  const repository = await commitNewCluster('east:5', '--network', 'none')
+  repository.replace(/foretell\.yaml/, /$/, 'assertions:\n  - every keyspace survives any 1 rack\n')
+  repository.commit()
+
+  const command = 'plan change-factor --keyspace app --dc east --to 5 --write'.split(' ')
+  for (const step of [1, 2]) {
+    const { output } = await repository.foretell(...command)
+    expect(output).toMatch(/✗ .*Assertion "every keyspace\s+survives any 1 rack" failed/s)
+    expect(output).toContain(`Wrote the edits of step ${step} `)
+    repository.commit()
+  }
+})
+
 test('a new tunnel file is private, and its filled-in key is neither shown nor asked to be committed', async () => {
   const repository = await commitNewCluster('east:3')
   await repository.foretell(...addNode)

@@ -28,6 +28,8 @@ export interface PrintablePlan {
     /** For each step that has edits. */
     readonly states: readonly (StepEditState | undefined)[]
     readonly lines: readonly PlanSummaryLine[]
+    /** What keeps the next step from being written. A failed assertion does not, or a plan would stop halfway. */
+    readonly obstacles?: readonly PlanSummaryLine[]
     /** The ids of the findings that those lines cover. */
     readonly namedFindings?: ReadonlySet<string>
     /** Those lines say which failures the end state no longer tolerates. */

@@ -56,8 +56,9 @@ export function assemblePlan(
 
   const errors = [...findings.open, ...(named ? [] : findings.avoided)]
   const losses = steps.length > 0 ? findLosses(input, steps, surface) : noLosses
+  const stepless = describeUnplaced(unplaced, chain, options)
   const problems = [
-    ...describeUnplaced(unplaced, chain, options),
+    ...stepless,
     ...losses.lines,
     ...describeFindings(
       errors.filter(finding => !losses.covered.includes(finding)),
@@ -85,6 +86,13 @@ export function assemblePlan(
     lines: [
       ...problems,
       ...[...describeHolds(steps), ...(named ? [] : describeEnd(steps, states)), ...notes, ...conditions].map(toDo),
+    ],
+    obstacles: [
+      ...stepless,
+      ...describeFindings(
+        errors.filter(error => !isFailedAssertion(error)),
+        surface,
+      ),
     ],
     namedFindings: new Set(findings.open.map(({ id }) => id)),
     namesLosses: losses.lines.length > 0,

@@ -20,8 +20,8 @@ export function draftNextStep(
   snapshot: Snapshot,
   cluster?: string,
 ): Result<NextStep> {
-  const { lines = [], states = [] } = plan.progress ?? {}
-  const problem = lines.find(({ kind }) => kind === 'bad')
+  const { lines = [], obstacles = lines, states = [] } = plan.progress ?? {}
+  const problem = obstacles.find(({ kind }) => kind === 'bad')
   if (problem) return err(problem.text)
 
   const isDone = (index: number) => states[index] === 'made' || states[index] === 'overtaken'
