@@ -166,7 +166,7 @@ describe('a new host', () => {
 
   test('outside the tunnel network needs a route', () => {
     const { text } = review(formatMesh([...hosts, { ...web, address: '10.30.0.7' }]))
-    expect(text).toContain('`ip route replace 10.30.0.7/32 dev wg0` on hosts db1, db2, db3 and db4')
+    expect(text).toContain('`ip route replace 10.30.0.7 dev wg0` on hosts db1, db2, db3 and db4')
   })
 })
 

@@ -24,14 +24,13 @@ const replacing = withOption('-Dcassandra.replace_address=10.20.1.9')
 
 describe('the list before the first start', () => {
   const heading = 'Your files cannot show the following, so make sure of it before the first start:'
-  const order = 'Start the nodes one at a time, in this order: db1, db2, db3.\n'
 
   test('is wrapped with a hanging indent in a terminal', async () => {
     const { output } = await run('check --not-deployed', writeSmallDraft(), { columns: 60 })
     expect(output).toContain(
       '\n  - The data directories are empty. Some packages start\n    Cassandra when they are installed.\n',
     )
-    expect(output.endsWith(order)).toBe(true)
+    expect(output).toContain('\n  2. Start the nodes one at a time, in this order: db1, db2,\n     db3. After')
   })
 
   test('ends the Markdown report, and is in the JSON', async () => {

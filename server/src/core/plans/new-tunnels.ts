@@ -174,6 +174,8 @@ function buildInterfaceSection({ file, addresses }: MeshInterface, reference: No
     .trimEnd()}\n`
 }
 
+export const everyExistingHost = 'each existing host'
+
 /**
  * Builds the commands that generate the keys and load the files on every host, without interrupting existing tunnels.
  */
@@ -190,7 +192,7 @@ export function buildTunnelCommands({ cluster }: PlanClusterState, tunnels: NewT
       kind: 'do',
       instruction: `Deploy the WireGuard files to /etc/wireguard, with mode 0600. ${describeDropIns(iface, tunnels.areNodes)}`,
     },
-    ...buildTunnelSyncActions(peers, peers.length === others.length ? 'each existing host' : formatHosts(peers)),
+    ...buildTunnelSyncActions(peers, peers.length === others.length ? everyExistingHost : formatHosts(peers)),
     ...hosts.flatMap(({ address }) => listRouteActions(peers, address)),
     buildEnableAction(iface, hosts),
   ]

@@ -13,7 +13,7 @@ import type { MeshInterface, MeshPeer } from '../model/mesh/mesh.ts'
 import { isRoutedDynamically, listInterfaceRoutes, routesAllowedIps } from '../model/mesh/mesh-routes.ts'
 import { describeReload, findPrivateKeyFile, findReloadCommand, formatRoute } from '../rules/shared/tunnel-reload.ts'
 import { knownValue } from '../source/fact.ts'
-import { buildEnableAction, buildKeyAction } from './new-tunnels.ts'
+import { buildEnableAction, buildKeyAction, everyExistingHost } from './new-tunnels.ts'
 import type { PlanStepAction } from './procedure.ts'
 import {
   buildTunnelSyncActions,
@@ -55,7 +55,7 @@ export function listTunnelSteps(changes: readonly MeshChange[]): readonly Tunnel
     ...describeDepartures(select('removed')).map(say),
     ...unique(select('moved').map(({ name }) => `Make sure that ${name} can be reached at its new endpoint.`)).map(say),
     ...listKeySteps(select('added')),
-    ...listDeploymentSteps(edits),
+    ...listDeploymentSteps(edits, { hasNewHosts: select('added').length > 0 }),
     ...select('rekeyed').map(describeSwitch).map(say),
     ...listArrivalSteps(select('added')),
   ]
@@ -132,7 +132,7 @@ function listArrivalSteps(hosts: readonly HostChange[]): readonly TunnelStep[] {
 export const findNewMtu = ({ change, interfaces }: TunnelEdit): number | undefined =>
   change.option === 'MTU' ? getMtu(interfaces.after) : undefined
 
-function listDeploymentSteps(edits: readonly TunnelEdit[]): readonly TunnelStep[] {
+function listDeploymentSteps(edits: readonly TunnelEdit[], { hasNewHosts = false } = {}): readonly TunnelStep[] {
   const restarted = new Set(edits.filter(needsTunnelRestart).map(({ interfaces }) => interfaces.after))
   const byMethod = groupBy(edits, edit => {
     const iface = edit.interfaces.after
@@ -163,7 +163,9 @@ function listDeploymentSteps(edits: readonly TunnelEdit[]): readonly TunnelStep[
       ]
 
     const text = joinSentences(deploy, tool ? 'Apply the same change with `wg set`.' : describeReload(interfaces))
-    return [{ text, actions: buildTunnelSyncActions(interfaces, formatHosts(interfaces)) }, ...listRouteSteps(own)]
+    const isEveryHost = hasNewHosts && reachOnlyEachOther(unique(own.map(edit => edit.interfaces.before)))
+    const on = isEveryHost ? everyExistingHost : formatHosts(interfaces)
+    return [{ text, actions: buildTunnelSyncActions(interfaces, on) }, ...listRouteSteps(own)]
   })
 
   const changesSecret = edits.some(({ change }) => change.option === 'PresharedKey')
@@ -171,6 +173,10 @@ function listDeploymentSteps(edits: readonly TunnelEdit[]): readonly TunnelStep[
     ? [...steps, say('Update both ends of a tunnel together, because they need the same preshared key.')]
     : steps
 }
+
+const reachOnlyEachOther = (interfaces: readonly MeshInterface[]): boolean =>
+  interfaces.length > 1 &&
+  interfaces.every(({ peers }) => peers.every(({ remote }) => remote && interfaces.includes(remote)))
 
 /** Checks whether an edit only lets more traffic through, so that it can come before the nodes that need it. */
 export function addsRoutes({ change: { option }, peer }: TunnelEdit): boolean {

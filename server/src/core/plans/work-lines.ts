@@ -43,10 +43,11 @@ interface DiffLine {
 
 /** `restartStep` is the number of an earlier step that says how to check a restarted node. */
 export function buildWorkLines(
-  { actions, after }: PrintableStep,
+  step: PrintableStep,
   edits: readonly EditDescription[],
   restartStep: number | undefined,
 ): readonly PlanLine[] {
+  const [actions, after] = [joinRestarts(step.actions), step.after]
   const health = restartStep === undefined ? restartCheck : `Check each restart as in step ${restartStep}.`
   const followUps = actions.map((action, index) => buildFollowUpLines(action, actions[index + 1], health))
   const actionLines = actions.map((action, index) => [
@@ -67,6 +68,25 @@ export function buildWorkLines(
     ...editLines,
     ...actionLines.slice(position).flat(),
   ]
+}
+
+type Restart = Extract<PlanStepAction, { kind: 'restart' }>
+
+/** Restarts that follow each other and differ only in their nodes, as those of two datacenters, are printed as one. */
+function joinRestarts(actions: readonly PlanStepAction[]): readonly PlanStepAction[] {
+  const identify = ({ batches: _, method, ...rest }: Restart) =>
+    JSON.stringify([rest, method?.map(({ command }) => command)])
+
+  const joined: PlanStepAction[] = []
+  for (const action of actions) {
+    const last = joined.at(-1)
+    if (last?.kind === 'restart' && action.kind === 'restart' && identify(last) === identify(action)) {
+      // The method says whether a batch has several nodes.
+      const model = action.batches.some(({ length }) => length > 1) ? action : last
+      joined[joined.length - 1] = { ...model, batches: [...last.batches, ...action.batches] }
+    } else joined.push(action)
+  }
+  return joined
 }
 
 const maxListedChanges = 40
@@ -148,7 +168,7 @@ function buildFollowUpLines(
 }
 
 export function buildUndoLines({ actions }: PrintableStep, edits: readonly EditDescription[]): readonly PlanLine[] {
-  const undo = listUndoActions(actions)
+  const undo = listUndoActions(joinRestarts(actions))
   const lines = undo.flatMap((action, index): readonly PlanLine[] => [
     ...(action.kind === 'cql' && index === 0 ? [{ label: 'Undo', kind: 'text', text: 'In cqlsh:' } as const] : []),
     ...buildActionLines(action, undo[index - 1]).map((line): PlanLine => ({ ...line, label: 'Undo' })),

@@ -104,3 +104,15 @@ test('a new address with a new key is no change of address, even beside a harmle
   expect([plan.status, plan.text]).toEqual([1, expect.stringContaining('no replace option')])
   expect(plan.work.join()).not.toMatch(/wg syncconf|wg-quick/)
 })
+
+test('a restart has an action for each datacenter, which the text prints as one', async () => {
+  const repository = await commitNewCluster('east:3,west:3', '--network', 'none')
+  repository.replace(yamls, /$/, 'memtable_flush_writers: 4\n')
+
+  const [step] = JSON.parse((await repository.foretell('plan', '--format', 'json')).output).steps
+  const restarts = step.actions.flatMap(({ restart }: { restart?: string[][] }) => restart?.flat().join() ?? [])
+  expect(restarts).toEqual(['db1,db2,db3', 'db4,db5,db6'])
+  expect((await repository.foretell('plan')).output.match(/^ +Restart +Nodes.*/gm)).toEqual([
+    expect.stringMatching(/db3, then db4/),
+  ])
+})

@@ -8,9 +8,10 @@ import { unique } from '../../collections/lists.ts'
 import { ok } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Surface } from '../../format/text.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { restartCheck } from '../../plans/action-wording.ts'
 import { schemaAgreementPrecondition, stableRingPrecondition } from '../../plans/cluster-checks.ts'
-import { isPod } from '../../plans/deployed/platform.ts'
+import { isContainer, isPod } from '../../plans/deployed/platform.ts'
 import { generatePlan } from '../../plans/generate-plan.ts'
 import { formatNodes } from '../../plans/name-lists.ts'
 import type { PrintableStep } from '../../plans/plan.ts'
@@ -145,6 +146,10 @@ function planRestart(
   const added = hasPods ? edit.cluster!.added.filter(isPod).map(({ name }) => name) : []
   const listNodes = ({ cluster }: PlanClusterState) =>
     cluster.nodes.filter(({ name }) => byNode.has(name) || added.includes(name))
+  const getWork = ({ name }: Node): string => describeWork(byNode.get(name) ?? [])
+
+  // The commands for containers name each of them, so they would be printed again for each datacenter.
+  const getGroup = (node: Node): string => `${isContainer(node) || getNodeDatacenter(node)} ${getWork(node)}`
 
   const step: PlanStep = {
     title: formatTitle(edit, applies),
@@ -160,7 +165,8 @@ function planRestart(
       ]
     },
     actions: state =>
-      [...groupBy(listNodes(state), ({ name }) => describeWork(byNode.get(name) ?? []))].flatMap(([work, nodes]) => {
+      [...groupBy(listNodes(state), node => getGroup(node)).values()].flatMap(nodes => {
+        const work = getWork(nodes[0]!)
         const undo = 'Restore the previous files, move the data back, and restart in the same way.'
         const details = { ...(work !== '' && { instruction: work, undo }), ...describeOneWay(applies) }
         const retry = describeFailedStart(state, nodes[0]!.name, { movesFiles: work !== '' })

@@ -47,7 +47,8 @@ export function findPrivateKeyFile({ file, interfaceName }: MeshInterface): stri
 export function formatRoute({ file, interfaceName }: MeshInterface, destination: string): string | undefined {
   const table = knownValue(file.interface.table) ?? 'auto'
   if (table === 'off') return undefined
-  return `${destination} dev ${quoteShellWord(interfaceName)}${table === 'auto' ? '' : ` table ${quoteShellWord(table)}`}`
+  const target = destination.replace(destination.includes(':') ? /\/128$/ : /\/32$/, '')
+  return `${target} dev ${quoteShellWord(interfaceName)}${table === 'auto' ? '' : ` table ${quoteShellWord(table)}`}`
 }
 
 /** For advice that leads to a hook, and for interfaces whose files are unknown. */
