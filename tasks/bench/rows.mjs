@@ -9,9 +9,6 @@ export const rows = {
   hover: ['Hover', 'yaml-language-server'],
   completion: ['Completion', 'yaml-language-server'],
   coldStart: ['Cold start on 1,000 nodes with full-size files (CPU time)', 'parsing the files with `yaml`'],
-  firstAt5000: ['First pass over 5,000 nodes without comments (CPU time)', '1,000 nodes'],
-  changeAt5000: ['Editing a setting with 5,000 nodes loaded', '1,000 nodes'],
-  changeAt10000: ['Editing a setting with 10,000 nodes loaded', '1,000 nodes'],
   diff: ['`foretell diff` of one edit in 1,000 nodes (CPU time)', 'two runs of `foretell check`'],
   placement: ['Replica placement for 1,000 nodes × 16 tokens', "Cassandra's implementation"],
 }

@@ -334,15 +334,6 @@ async function costBySize() {
   return bySize
 }
 
-function besideThousand(bySize) {
-  const ratio = (nodes, name) => ratioOf(bySize.get(nodes).map((one, i) => [one[name], bySize.get(1000)[i][name]]))
-  return {
-    firstAt5000: ratio(5000, 'first'),
-    changeAt5000: ratio(5000, 'setting'),
-    changeAt10000: ratio(10_000, 'setting'),
-  }
-}
-
 /** Each part returns its rows. */
 export const tableParts = {
   async baselines() {
@@ -356,7 +347,7 @@ export const tableParts = {
       return `| ${what} | ${all.map(shown).join(' | ')} | ${exponentOf(all).toFixed(2)} |`
     })
     const idle = `| Memory with 5,000 nodes after 150 idle seconds | ${shown(await idleMemory(workspaceOf(5000, true)))} MB |`
-    return [...ratioRows(besideThousand(bySize)), ...costs, idle]
+    return [...costs, idle]
   },
   'large-files': hostileRows,
 }

@@ -70,13 +70,12 @@ test('in docs/getting-started.md, the assertion fails, and the cluster ends with
 describe('docs/first-start.md', () => {
   const page = readFileSync('docs/first-start.md', 'utf8')
 
-  test('shows the copy, the error of the first start, its fix and the order of the start', () => {
+  test('shows the copy, the error of the first start and its fix', () => {
     const transcripts = splitPage(page).filter(part => part.startsWith('```console'))
     expect(transcripts).toEqual([
       expect.stringMatching(/^error identity\/unfinished-copy[\s\S]*exit status 1/m),
       expect.stringMatching(/^error replication\/system-keyspace[\s\S]*exit status 1/m),
       expect.stringMatching(/Finish the files of db6[\s\S]*^1 warning remains\.\n\n…\n```/m),
-      expect.stringMatching(/^Your files cannot show[\s\S]*in this order: .*\n```/m),
     ])
   })
 
@@ -104,7 +103,7 @@ describe('docs/first-start.md', () => {
 
     const result = await runCommand(['check', '--not-deployed', '--fix', '--fail-on', 'warning'], files)
     expect(result).toMatchObject({ status: 0, files })
-    expect(result.output + result.errorOutput).toContain(page.match(/^Start the nodes .*/m)![0])
+    expect(result.output + result.errorOutput).toContain(page.match(/in this order: .*/)![0])
   })
 })
 
