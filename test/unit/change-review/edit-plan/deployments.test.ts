@@ -96,6 +96,20 @@ test('a host of an inventory that its template makes a seed joins first', async 
   expect(plan.report.summary.filter(({ kind }) => kind === 'bad')).toEqual([])
 })
 
+test('a new node that only its own file makes a seed gets no check mark, because no step deploys that list', async () => {
+  const repository = await createCluster('east:4')
+  copyHost(repository, { from: 'db2', name: 'db5', address: '10.1.0.15' })
+  repository.replace(/db5\/cassandra\.yaml/, /(?<=seeds: ")/, '10.1.0.15,')
+  const plan = await askForPlan(repository)
+  expectInOrder(plan, /but with `seeds: 10\.1\.0\.11,10\.1\.0\.12`/)
+  expect(plan.text).toMatch(/^No step deploys your seeds of node db5\./)
+
+  repository.replace(/db[1-4]\/cassandra\.yaml/, /(?<=seeds: ")/, '10.1.0.15,')
+  const withAllLists = await askForPlan(repository)
+  expectInOrder(withAllLists, /Bootstrap node db5/, /reloadseeds/)
+  expect(hasCheckMark(withAllLists), withAllLists.text).toBe(true)
+})
+
 test('a playbook runs for a host while it is stopped, or else host by host', async () => {
   const repository = commitSample('ansible-mesh')
   repository.replace(/cassandra\.yaml\.j2/, /$/, 'compaction_throughput: 128MiB/s\n')

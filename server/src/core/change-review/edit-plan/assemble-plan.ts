@@ -18,7 +18,7 @@ import { getClientResilienceRows } from '../../plans/step-tolerance.ts'
 import type { ChangeReport } from '../change-report.ts'
 import type { Chain } from './chain-procedures.ts'
 import { addDeployments } from './deployments.ts'
-import { type Edit, hasNoEffect, type TypedDifference } from './differences.ts'
+import { type Difference, type Edit, hasNoEffect, type TypedDifference } from './differences.ts'
 import { describeFindings, type EditFindings } from './edit-findings.ts'
 import { describeLosses, type EditLosses, isFailedAssertion, noLosses } from './edit-losses.ts'
 import { formatEdits } from './edit-names.ts'
@@ -56,7 +56,7 @@ export function assemblePlan(
 
   const errors = [...findings.open, ...(named ? [] : findings.avoided)]
   const losses = steps.length > 0 ? findLosses(input, steps, surface) : noLosses
-  const stepless = describeUnplaced(unplaced, chain, options)
+  const stepless = [...describeUnplaced(unplaced, chain, options), ...describeOwnSeeds(steps)]
   const problems = [
     ...stepless,
     ...losses.lines,
@@ -179,6 +179,17 @@ function describeUnplaced(
     kind: 'bad',
     text: joinSentences(`No step deploys your edit of ${formatEdits(group)}.`, why),
   }))
+}
+
+/** A node joins without being its own seed. Only an edit of the other nodes' seeds has a step that restores its list. */
+function describeOwnSeeds(steps: readonly OrderedStep[]): readonly PlanSummaryLine[] {
+  const isSeeds = ({ change }: Difference): boolean => change.key === 'seed_provider'
+  if (steps.some(({ applies }) => applies.some(isSeeds))) return []
+
+  const additions = unique(steps.flatMap(({ origin }) => (origin?.part.plan.name === 'add-node' ? origin.part : [])))
+  const names = additions.flatMap(({ gaps }) => gaps.at(-1)!.filter(isSeeds)).map(({ unit }) => unit.name)
+  const text = msg`No step deploys your seeds of [node|nodes] ${names}. Give [it|them] the seeds of the other nodes.`
+  return names.length > 0 ? [{ kind: 'bad', text }] : []
 }
 
 function describeWholeEdit({ report: { touched, review }, isFirst }: PlanInput): readonly PlanSummaryLine[] {
