@@ -100,8 +100,8 @@ test('a peer of the only known host can be lost by name or address, and opens no
   expect(await print('simulate --lose db2', routed)).toMatch(/^UNKNOWN .* Other nodes may need db2/)
 })
 
-test('one host without a schema gets no FAIL for the RF 1 that is assumed from it', async () => {
+test('one host without a schema is completed to RF 3, and its answer says so', async () => {
   const output = await print('resilience', keep('#- cluster: 2x3', /db1/))
-  expect(output).toContain('UNKNOWN If')
+  expect(output).toMatch(/is simulated with 4 nodes\. OK .* assumed that: .* the keyspace has RF dc1: 3/)
   expect(output).not.toContain('FAIL')
 })
