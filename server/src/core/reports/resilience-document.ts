@@ -115,7 +115,10 @@ function buildClusterBlocks(
   const { cluster } = scenario
   const { size, assumptions, now, warning, lines, caveat, notes } = text
   return [
-    { kind: 'title', text: `${describeCluster(cluster)} ${cluster.hasAssumedNodes ? 'is simulated with' : 'has'} ${size}.` },
+    {
+      kind: 'title',
+      text: `${describeCluster(cluster)} ${cluster.hasAssumedNodes ? 'is simulated with' : 'has'} ${size}.`,
+    },
     ...text.faultWarnings.flatMap(buildWarningBlocks),
     ...(now ? [buildScorecardBlock([now])] : []),
     ...buildWarningBlocks(warning),

@@ -207,7 +207,7 @@ const getLastOptional = (node: Node, state: PlanClusterState) =>
 
 /** Without `optional`, the listener takes both kinds of connections. The handshake then rejects an unencrypted one. */
 const defaultOptionalCheck = joinSentences(
-  'In system.log, the new "successfully connected" lines must show "encryption = encrypted" for all peers.',
+  'In system.log, the latest "successfully connected" lines must show "encryption = encrypted".',
   'A node without `optional: false` logs "optionally encrypted", but rejects unencrypted peers.',
 )
 
