@@ -102,7 +102,7 @@ export function reportWorkspace(
 
   const name = escapeControlCharacters(formatPath(above)) || 'the working directory'
   host.writeStderr(
-    `foretell: The workspace is all of ${name}. To keep a folder apart, give it its own foretell.yaml.\n`,
+    `foretell: All of ${name} is the workspace. To keep a folder apart, give it its own foretell.yaml.\n`,
   )
 }
 

@@ -31,7 +31,7 @@ describe.each([
     const { foretellIn } = commitFiles({ ...estate, ...config })
     const { output } = await foretellIn('prod/hosts', 'simulate', '--lose', 'orders3')
 
-    expect(output).toMatch(/^foretell: The workspace is all of \.\.\/\.\.\. .* its own foretell\.yaml\.\nFAIL /)
+    expect(output).toMatch(/^foretell: All of \.\.\/\.\. is the workspace\. .* its own foretell\.yaml\.\nFAIL /)
     expect((await foretellIn('.', 'simulate', '--lose', 'orders3')).output).not.toContain('The workspace')
   })
 
