@@ -90,6 +90,46 @@ test('only a directory that is left has its files moved', async () => {
   )
 })
 
+test.each([
+  ['data_file_directories', 'data', (path: string) => `[${path}]`],
+  ['commitlog_directory', 'commitlog', (path: string) => path],
+])('a container that mounts its %s at another path only restarts', async (key, folder, format) => {
+  const write = (path: string) =>
+    [
+      {
+        path: 'compose.yaml',
+        text: `services:
+  db:
+    image: cassandra:5.0
+    volumes: ['./cassandra.yaml:/etc/cassandra/cassandra.yaml', './${folder}:${path}']
+`,
+      },
+      { path: 'cassandra.yaml', text: `${files.find(file => yamls.test(file.path))!.text}` },
+    ].map(file => ({
+      ...file,
+      text: file.text.replace(new RegExp(`^${key}:.*\\n(?:  - .*\\n)*`, 'm'), `${key}: ${format(path)}\n`),
+    }))
+  const repository = commitFiles(write(`/var/lib/cassandra/${folder}`))
+  for (const { path, text } of write('/srv/moved')) repository.write(path, text)
+
+  const { changes, plan } = await ask(repository)
+  expect(changes).toContainEqual(expect.objectContaining({ key, action: 'restart' }))
+  expect(JSON.stringify(plan.report.steps)).not.toMatch(/rsync|Move /)
+})
+
+test('`diff` offers the plan for a procedure, and not for a command', async () => {
+  const repository = commitFiles(files)
+  set('compaction_throughput: 128MiB/s')(repository)
+  expect((await repository.foretell('diff')).output).not.toContain('foretell plan')
+
+  repository.replace(
+    yamls,
+    /$/,
+    'client_encryption_options: { enabled: true, optional: true, keystore: /srv/node.p12, keystore_password: tangerine }\n',
+  )
+  expect((await repository.foretell('diff')).output).toContain('foretell plan')
+})
+
 test('a node that restarts anyway gets no command, and the others do', async () => {
   const repository = commitFiles(files)
   set('compaction_throughput: 128MiB/s')(repository)

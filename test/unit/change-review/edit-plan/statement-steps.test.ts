@@ -52,6 +52,21 @@ test('a query waits for the index of a table that has rows', async () => {
   expect(fresh.work.join()).not.toContain('Wait until')
 })
 
+test('a query waits for the index of a table that the same edit alters', async () => {
+  const index = 'CREATE INDEX by_name ON shop.items (name);\n'
+  const plan = await edit({ 'db/V2__index.cql': add + index, 'app/items.py': select('note', 'name = ?') })
+  expectInOrder(plan, /^Run db\/V2/, /^Wait until every node has built/, release)
+})
+
+test('one DROP among other statements asks for a backup, and cannot be undone', async () => {
+  const other = 'CREATE TABLE shop.tags (id int PRIMARY KEY);\n'
+  const { report } = await edit({ 'db/V2__both.cql': other + drop, 'app/items.py': select('name') })
+  expect(report.steps.at(-1)).toMatchObject({
+    irreversible: true,
+    holds: [{ says: expect.stringContaining('backup') }],
+  })
+})
+
 test('a shorter gc_grace_seconds asks for its repair first', async () => {
   const { report } = await edit({ 'db/V2__grace.cql': 'ALTER TABLE shop.items WITH gc_grace_seconds = 86400;\n' })
   expect(report.steps[0]!.holds).toMatchObject([{ says: expect.stringContaining('nodetool repair -full shop items') }])
