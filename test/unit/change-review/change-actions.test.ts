@@ -114,7 +114,7 @@ test.each([
 
   const { changes, plan } = await ask(repository)
   expect(changes).toContainEqual(expect.objectContaining({ key, action: 'restart' }))
-  expect(JSON.stringify(plan.report.steps)).not.toMatch(/rsync|Move /)
+  expect(plan.report.findings.map(({ rule }) => rule)).not.toContain('change/directory-moved')
 })
 
 test('`diff` offers the plan for a procedure, and not for a command', async () => {

@@ -54,7 +54,15 @@ test('logins get the credentials of the client between the first node and the ot
     /^Deploy your files to db2 and db3/,
   )
   expect(plan.text).toMatch(/Your files end before step \d/)
+  expect(JSON.stringify(plan.report.steps.flatMap(({ holds }) => holds))).toContain('Every node is up')
   expect(plan.report.coverage.notAnalyzed).toEqual([])
+})
+
+test('the files of a new host have no exception for an edit of another host', async () => {
+  const repository = await createCluster('east:4')
+  copyHost(repository, { from: 'db2', name: 'db5', address: '10.1.0.15' })
+  repository.replace(/db1\/cassandra\.yaml/, /$/, 'memtable_flush_writers: 4\n')
+  expectInOrder(await askForPlan(repository), /^Deploy your files to db5\.$/, /cleanup/, /^restart db1$/)
 })
 
 test('a new datacenter is rebuilt, and its nodes do not bootstrap one by one', async () => {
