@@ -61,7 +61,7 @@ test('logins get the credentials of the client between the first node and the ot
 test('the files of a new host have no exception for an edit of another host', async () => {
   const repository = await createCluster('east:4')
   copyHost(repository, { from: 'db2', name: 'db5', address: '10.1.0.15' })
-  repository.replace(/db1\/cassandra\.yaml/, /$/, 'memtable_flush_writers: 4\n')
+  repository.replace(/db1\/cassandra\.yaml/, '/var/lib/cassandra/data', '/mnt/data')
   expectInOrder(await askForPlan(repository), /^Deploy your files to db5\.$/, /cleanup/, /^restart db1$/)
 })
 
