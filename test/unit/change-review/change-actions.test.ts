@@ -180,3 +180,15 @@ test('a restart that no node can take back is the point of no return', async () 
   expect((await askForPlan(repository)).report.steps).toMatchObject([{ irreversible: true }])
   expect((await repository.foretell('diff')).output).toMatch(/This\s+cannot\s+be\s+undone/)
 })
+
+test('a file that Git ignores has its own note, and is not counted among the unedited ones', async () => {
+  const terraform = 'resource "aws_instance" "cassandra" {\n  count = 3\n}\n'
+  const repository = commitFiles([...files, { path: 'infra/main.tf', text: terraform }])
+  set('compaction_throughput: 128MiB/s')(repository)
+  expect((await repository.foretell('diff')).output).toContain('As before, 1 unedited file was not fully analyzed.')
+
+  repository.options.ignoredPath = 'infra/main.tf'
+  const { output } = await repository.foretell('diff')
+  expect(output).toContain('cannot tell whether infra/main.tf was edited')
+  expect(output).not.toContain('As before')
+})

@@ -72,6 +72,7 @@ export function commitFiles(initial: readonly SourceFile[]) {
             before,
             after,
             missing: [],
+            ignored: [...files.keys()].filter(path => path === options.ignoredPath),
             isBesideHead: () => options.isBesideHead === true,
           })
         },

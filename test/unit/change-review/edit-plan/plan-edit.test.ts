@@ -161,3 +161,25 @@ test('each of two edited clusters gets its plan, unless one is selected', async 
   expect(new Set(clusters)).toEqual(new Set(['billing', 'search']))
   expect((await askForPlan(repository, '--cluster', 'billing')).work.join()).not.toContain('ALTER')
 })
+
+test('a new node of a ring with one token each gets a token, and keeps one that is typed', async () => {
+  const repository = await commitNewCluster('east:3', '--network', 'none')
+  for (const [index, path] of repository.list(yamls).entries())
+    repository.write(
+      path,
+      repository
+        .read(path)
+        .replace(/^allocate_tokens.*\n/m, '')
+        .replace(/^num_tokens:.*/m, `num_tokens: 1\ninitial_token: ${BigInt(index) << 61n}`),
+    )
+  repository.commit()
+
+  const named = await askForPlan(repository, 'add-node', '--new', 'db4=10.1.0.14,rack1')
+  expect(JSON.stringify(named.report.steps)).toContain(`initial_token: ${-3n << 61n}`)
+
+  copyHost(repository, { from: 'db1', name: 'db4', address: '10.1.0.14' })
+  repository.replace(/db4\/cassandra\.yaml/, 'initial_token: 0', 'initial_token: 77')
+  const typed = await askForPlan(repository)
+  expectInOrder(typed, /^Deploy your files to db4\.$/, /cleanup/)
+  expect(JSON.stringify(typed.report.steps)).not.toContain(`${-3n << 61n}`)
+})
