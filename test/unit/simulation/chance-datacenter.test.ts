@@ -15,6 +15,7 @@ async function ask(setting: string, ...words: string[]): Promise<string> {
 }
 `,
   )
+  repository.replace(/foretell\.yaml/, /$/, 'assertions: [every keyspace survives any 1 datacenter]\n')
   const { output } = await repository.foretell(...words)
   return output.replace(/\s+/g, ' ')
 }
@@ -26,4 +27,10 @@ test.each(['simulate --lose west', 'resilience'])('`%s` doubts it until the clie
 
 test('the loss of one node does not depend on the choice', async () => {
   expect(await ask('', 'simulate', '--lose', 'db2')).toMatch(/^OK /)
+})
+
+test('an assertion about the loss of a datacenter cannot be checked', async () => {
+  const undecided = 'any 1 datacenter" cannot be checked'
+  expect(await ask('', 'check', '--format', 'concise')).toContain(undecided)
+  expect(await ask('local-datacenter = east', 'check', '--format', 'concise')).not.toContain(undecided)
 })
