@@ -14,7 +14,7 @@ import { unique } from '../core/collections/lists.ts'
 import type { QuickFix } from '../core/editor/editor-types.ts'
 import { getSuppressionActions } from '../core/editor/hide-findings.ts'
 import { getQuickFixes, nameFindings } from '../core/editor/quick-fix.ts'
-import { getRemedyActions } from '../core/editor/remedy-actions.ts'
+import { getRemedyActions, type PlanAction } from '../core/editor/remedy-actions.ts'
 import type { FindingAtOccurrence } from '../core/findings/finding.ts'
 import { collectSafeFixEdits } from '../core/findings/safe-fixes.ts'
 import type { Span } from '../core/source/span.ts'
@@ -47,80 +47,94 @@ export function getCodeActions(
   request: LspRequestContext,
   range: Span,
   context: CodeActionContext,
-  { canExplain, canCreateFiles, canRenameFiles }: CodeActionSupport,
+  support: CodeActionSupport,
 ): CodeAction[] {
-  const { listFindings, snapshot, toUri, toDiagnostic, isEditable } = request
   const isRequested = (kind: string) =>
     !context.only || context.only.some(only => only === '' || kind === only || kind.startsWith(`${only}.`))
 
-  const findings = listFindings()
-  // A finding on one value says more about the cursor than one on the whole statement.
-  const getLength = ({ span }: FindingAtOccurrence) => span.end - span.start
-  const findingsInRange = listFindingsInRange(findings, range).toSorted((a, b) => getLength(a) - getLength(b))
-
-  const actions: CodeAction[] = []
-  const addAction = (action: CodeAction | undefined) => {
-    if (action) actions.push(action)
-  }
-
-  if (isRequested(CodeActionKind.QuickFix)) {
-    const diagnosticByRule = new Map<string, Diagnostic>()
-    for (const finding of findingsInRange) diagnosticByRule.set(finding.rule, toDiagnostic(finding))
-    const getDiagnostics = (rule: string | undefined) => {
-      const diagnostic = rule === undefined ? undefined : diagnosticByRule.get(rule)
-      return diagnostic ? [diagnostic] : []
-    }
-
-    const editPlans = canExplain ? offerEditPlan(request, range, context) : []
-    actions.push(...editPlans)
-    if (canRenameFiles) actions.push(...findingsInRange.flatMap(finding => toRename(finding, request)))
-    // Any other plan would take the edited line for deployed.
-    const remedies = getRemedyActions(snapshot, findingsInRange).filter(
-      remedy => editPlans.length === 0 || 'edits' in remedy,
-    )
-    // A remedy says what it gives up, so it replaces a fix that makes the same edits.
-    const isRemedy = (fix: QuickFix) => remedies.some(remedy => 'edits' in remedy && haveSameResult(remedy, fix))
-    const first = remedies.filter(remedy => 'plan' in remedy && remedy.isDeployed)
-    const fixes = getQuickFixes(findingsInRange).filter(other => !isRemedy(other))
-    // The plan of a finding stands beside its fixes.
-    const order = unique([...fixes, ...remedies].map(({ rule }) => rule))
-    const others = [...fixes, ...remedies].sort((a, b) => order.indexOf(a.rule) - order.indexOf(b.rule))
-
-    for (const fix of unique([...first, ...others])) {
-      const { title, rule } = fix
-      if ('edits' in fix) addAction(toCodeAction(fix, getDiagnostics(rule), toUri))
-      else {
-        const command = toLspCommand(title, request.bindCommand({ name: 'foretell.openPlan', arguments: [fix.plan] }))
-        actions.push({ title, kind: CodeActionKind.QuickFix, diagnostics: getDiagnostics(rule), command })
-      }
-    }
-
-    const offered = others.filter(fix => 'edits' in fix)
-    for (const fix of listReverts(request, range, offered)) addAction(toCodeAction(fix, context.diagnostics, toUri))
-
-    if (canExplain) actions.push(...offerUndeployedAnswer(request, range, context))
-
-    // VS Code lists the actions that name a diagnostic first, so these two name none.
-    const rules = [...diagnosticByRule.keys()]
-    if (canExplain && rules.length > 0) {
-      const title = `Explain ${nameFindings(rules)}`
-      const command = { title, command: 'foretell.explainRule', arguments: rules }
-      actions.push({ title, kind: CodeActionKind.QuickFix, command })
-    }
-    actions.push(...listSuppressions(request, findingsInRange, canCreateFiles))
-  }
-
-  if (isRequested(fixAllKind) && context.only) addAction(createFixAllAction(findings, request))
-  if (isRequested(mendActionKind)) actions.push(...listMendActions(request, context))
-
-  return actions.filter(({ edit }) => Object.keys(edit?.changes ?? {}).every(isEditable))
+  const fixAll = isRequested(fixAllKind) && context.only ? createFixAllAction(request) : undefined
+  return [
+    ...(isRequested(CodeActionKind.QuickFix) ? listQuickFixActions(request, range, context, support) : []),
+    ...(fixAll ? [fixAll] : []),
+    ...(isRequested(mendActionKind) ? listMendActions(request, context) : []),
+  ].filter(({ edit }) => Object.keys(edit?.changes ?? {}).every(request.isEditable))
 }
 
-function createFixAllAction(
+function listQuickFixActions(
+  request: LspRequestContext,
+  range: Span,
+  context: CodeActionContext,
+  { canExplain, canCreateFiles, canRenameFiles }: CodeActionSupport,
+): readonly CodeAction[] {
+  // A finding on one value says more about the cursor than one on the whole statement.
+  const getLength = ({ span }: FindingAtOccurrence) => span.end - span.start
+  const findings = listFindingsInRange(request.listFindings(), range).toSorted((a, b) => getLength(a) - getLength(b))
+  const diagnostics = new Map(findings.map(finding => [finding.rule, [request.toDiagnostic(finding)]]))
+
+  const isRefused = findings.some(({ effect }) => effect === 'refuses')
+  const editPlans = canExplain && !isRefused ? offerEditPlan(request, range, context) : []
+  const fixes = listFixes(request, findings, editPlans.length > 0)
+  const mending = [
+    ...(canRenameFiles ? findings.flatMap(finding => toRename(finding, request)) : []),
+    ...fixes.flatMap(fix => toFixAction(fix, diagnostics.get(fix.rule ?? '') ?? [], request) ?? []),
+  ]
+
+  // The steps come before any fix that takes the edit back, unless that mends a mistake such as a typo.
+  const mistakes = findings.filter(({ severity }) => severity === 'error' || severity === 'warning')
+  const leading =
+    editPlans.length > 0 && getQuickFixes(mistakes).length > 0
+      ? [...mending, ...editPlans]
+      : [...editPlans.map(plan => ({ ...plan, isPreferred: true })), ...mending]
+
+  const offered = fixes.filter(fix => 'edits' in fix)
+  const reverts = listReverts(request, range, offered)
+  return [
+    ...leading,
+    ...reverts.flatMap(fix => toCodeAction(fix, context.diagnostics, request.toUri) ?? []),
+    ...(canExplain ? [...offerUndeployedAnswer(request, range, context), ...offerHelp([...diagnostics.keys()])] : []),
+    ...listSuppressions(request, findings, canCreateFiles),
+  ]
+}
+
+/** VS Code lists the actions that name a diagnostic first, so this one and the suppressions name none. */
+function offerHelp(rules: readonly string[]): readonly CodeAction[] {
+  if (rules.length === 0) return []
+  const title = `Explain ${nameFindings(rules)}`
+  const command = { title, command: 'foretell.explainRule', arguments: [...rules] }
+  return [{ title, kind: CodeActionKind.QuickFix, command }]
+}
+
+/** Lists the fixes and the remedies of the findings, in the order in which they are offered. */
+function listFixes(
+  { snapshot }: LspRequestContext,
   findings: readonly FindingAtOccurrence[],
-  { toUri }: LspRequestContext,
+  hasEditPlan: boolean,
+): readonly (QuickFix | PlanAction)[] {
+  // Any other plan would take the edited line for deployed.
+  const remedies = getRemedyActions(snapshot, findings).filter(remedy => !hasEditPlan || 'edits' in remedy)
+  // A remedy says what it gives up, so it replaces a fix that makes the same edits.
+  const isRemedy = (fix: QuickFix) => remedies.some(remedy => 'edits' in remedy && haveSameResult(remedy, fix))
+  const first = remedies.filter(remedy => 'plan' in remedy && remedy.isDeployed)
+  const fixes = getQuickFixes(findings).filter(other => !isRemedy(other))
+
+  // The plan of a finding stands beside its fixes.
+  const order = unique([...fixes, ...remedies].map(({ rule }) => rule))
+  const others = [...fixes, ...remedies].sort((a, b) => order.indexOf(a.rule) - order.indexOf(b.rule))
+  return unique([...first, ...others])
+}
+
+function toFixAction(
+  fix: QuickFix | PlanAction,
+  diagnostics: Diagnostic[],
+  { toUri, bindCommand }: LspRequestContext,
 ): CodeAction | undefined {
-  const edits = collectSafeFixEdits(findings)
+  if ('edits' in fix) return toCodeAction(fix, diagnostics, toUri)
+  const command = toLspCommand(fix.title, bindCommand({ name: 'foretell.openPlan', arguments: [fix.plan] }))
+  return { title: fix.title, kind: CodeActionKind.QuickFix, diagnostics, command }
+}
+
+function createFixAllAction({ listFindings, toUri }: LspRequestContext): CodeAction | undefined {
+  const edits = collectSafeFixEdits(listFindings())
   const edit = edits.length > 0 ? toWorkspaceEdit(edits, toUri) : undefined
   return edit && { title: 'Apply all safe fixes (Foretell)', kind: fixAllKind, edit }
 }
@@ -136,7 +150,6 @@ function listMendActions(
   return [{ title, kind: mendActionKind, command: { title, command: mendCommand } }]
 }
 
-/** The steps come before any fix that takes the edit back. */
 function offerEditPlan(
   { findEditPlan, bindCommand }: LspRequestContext,
   range: Span,
@@ -147,7 +160,7 @@ function offerEditPlan(
 
   const title = 'Plan: Show the steps for this edit…'
   const command = toLspCommand(title, bindCommand({ name: 'foretell.openPlan', arguments: [plan] }))
-  return [{ title, kind: CodeActionKind.QuickFix, isPreferred: true, diagnostics, command }]
+  return [{ title, kind: CodeActionKind.QuickFix, diagnostics, command }]
 }
 
 /** An error of the comparison holds only for a cluster that has run. */

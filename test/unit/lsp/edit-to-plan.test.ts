@@ -50,6 +50,31 @@ describe('an edited line', () => {
     expect([page!.steps, page!.summary[0]!.text]).toEqual([[], expect.stringContaining('fra-db1 will not start')])
   })
 
+  test('with a typo that stops its node has the fix first, and no steps', async () => {
+    editor = await startPlanSession(files)
+    await editor.replace(yaml, 'FileSnitch', 'FileSnich')
+    const expectFixAlone = async () => {
+      const [first] = await editor.listQuickFixes(yaml, 'FileSni')
+      expect(first!.title).toContain('with GossipingPropertyFileSnitch')
+      expect(await listPlanFixes(yaml, 'FileSni')).toEqual([])
+    }
+
+    await expectFixAlone()
+    expect((await editor.compare()).lenses.filter(({ plan }) => plan)).toEqual([])
+    await expectFixAlone()
+  })
+
+  test('with any other mistake has its fix before the steps', async () => {
+    editor = await startPlanSession(files)
+    const tunnel = 'hosts/fra-db1/wg0.conf'
+    await editor.replace(tunnel, '10.8.2.1/32', '10.8.2.11/32')
+    await editor.compare()
+
+    const fixes = await editor.listQuickFixes(tunnel, '10.8.2.11')
+    expect(fixes[0]).toMatchObject({ title: 'Set AllowedIPs to 10.8.2.1/32', isPreferred: true })
+    expect(await listPlanFixes(tunnel, '10.8.2.11')).toEqual([expect.not.objectContaining({ isPreferred: true })])
+  })
+
   test('leads to the plan of its own cluster, and the list of plans asks which one', async () => {
     const inFolder = (name: string, subnet: string) =>
       Object.entries(files).flatMap(([path, text]) =>

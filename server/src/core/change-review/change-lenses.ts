@@ -45,9 +45,15 @@ export function buildChangeLenses(
       lenses.filter(({ span }) => hasFileText(edited, span.file)),
       ({ span }) => getLineKey(span),
     )
+  // A line that is rejected never takes effect.
+  const refusedLines = new Set(
+    report.added.flatMap(({ effect, occurrences }) =>
+      effect === 'refuses' ? occurrences.map(({ span }) => getLineKey(span)) : [],
+    ),
+  )
   const [ofFindings, ofActions] = [
     groupByLine(listFindingLenses(groups, edited)),
-    groupByLine(listActionLenses(report)),
+    groupByLine(listActionLenses(report).filter(({ span }) => !refusedLines.has(getLineKey(span)))),
   ]
 
   return unique([...ofFindings.keys(), ...ofActions.keys()]).map(line => {
