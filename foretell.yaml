@@ -1,4 +1,4 @@
-# Each sample and fixture is a workspace of its own, and the code only quotes configuration.
+# Each sample, fixture and generated folder is a workspace of its own, and the code only quotes configuration.
 exclude:
   - samples/*
   - test/conformance/*
@@ -6,7 +6,10 @@ exclude:
   - test/scenarios/cases/*/*
   - test/support/fixtures/*/*
   - test/unit/deployments/cases/*/*
-  - .cache/*
+  - .cache/bench/*
+  - .cache/corpus/*
+  - .cache/e2e/workspaces/*
+  - .cache/lab/*/*
   - "**/*.ts"
   - client
   - docs

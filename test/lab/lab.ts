@@ -217,7 +217,7 @@ async function runLab(version: string, parts: readonly string[]): Promise<number
     const pools: KeyPools = new Map(
       keyspaces.map(({ name, replication }) => [name, groupKeysByReplicaSet(replication)]),
     )
-    const driver = parts.includes('--driver') ? await startDriverLab(cluster, `${workspaces}/clients`) : undefined
+    const driver = parts.includes('--driver') ? await startDriverLab(cluster, workspaces) : undefined
     for (const name of failureSteps) {
       const prediction =
         name === failureSteps[2] && parts.includes('--snapshot')

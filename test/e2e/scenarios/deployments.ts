@@ -44,7 +44,11 @@ async function applyFix(stage: Stage, fix: { path: string; position: string; tit
   return readFileSync(join(stage.folder, fix.path), 'utf8')
 }
 
-async function checkKeyboardSimulation({ editor, step, whatIf, picture }: Stage, node: string): Promise<void> {
+async function checkKeyboardSimulation(
+  { editor, step, whatIf, picture }: Stage,
+  node: string,
+  label = node,
+): Promise<void> {
   const { page, quickInput } = editor
   await step('a failure is simulated with the keyboard alone', async () => {
     await page.keyboard.press('F1')
@@ -61,7 +65,7 @@ async function checkKeyboardSimulation({ editor, step, whatIf, picture }: Stage,
     await pressUntil('ArrowDown', `.rack:has([data-host="${node}"]) :focus`)
     await pressUntil('ArrowRight', `[data-host="${node}"]:focus`)
     await page.keyboard.press('Space')
-    await whatIf.locator('.verdict', { hasText: `With ${node} down` }).waitFor()
+    await whatIf.locator('.verdict', { hasText: `With ${label} down` }).waitFor()
     await picture('keyboard')
   })
 }
@@ -102,7 +106,7 @@ export async function k8ssandraWorkspace(stage: Stage): Promise<void> {
     const saved = await applyFix(stage, { path, position: '11:12', title: 'Rename to concurrent_reads', problem })
     assert.match(saved, /^ {8}concurrent_reads: 64$/m)
   })
-  await checkKeyboardSimulation(stage, 'shop-london-r2-sts-0')
+  await checkKeyboardSimulation(stage, 'shop-london-r2-sts-0', 'london-r2-sts-0')
 }
 
 /** Runs in a folder with the files of `writeCompose` and `writeK8ssandra`. */
