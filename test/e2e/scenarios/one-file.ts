@@ -119,7 +119,7 @@ export async function helpInView({ editor, step, picture, status, folder, whatIf
       const hover = await findWholeHover(page, help)
       if (path.endsWith('.properties')) {
         await hover.getByText(/^Details/).click()
-        await whatIf.getByText('nodetool decommission').first().waitFor()
+        await whatIf.getByText('only if you decommission it').first().waitFor()
         await picture('details')
       }
       await runCommand('View: Close All Editors')
