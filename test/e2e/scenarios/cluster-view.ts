@@ -113,7 +113,7 @@ export async function clusterView({ editor, folder, step, picture, status, whatI
   await step('the context menu plans the replacement of the down node', async () => {
     await selectInContextMenu(page, 'node db2', 'Replace Dead Node')
     await editor.quickInput.locator('.monaco-list-row', { hasText: 'Keep the address' }).click()
-    await plan.getByRole('heading', { name: /replace.*db2/ }).waitFor()
+    await plan.getByRole('heading', { name: /replace.*db2/, level: 1 }).waitFor()
     await picture('replace')
   })
   // This comes last, because the new file may redraw the view under an open menu.
