@@ -92,8 +92,8 @@ export async function withoutFolder({ editor, step, picture, status, whatIf, ver
 /** For a copy of samples/two-datacenters. */
 const mistakes = [
   ['amsterdam/db3/cassandra-rackdc.properties', 'dc=amsterdam', 'dc=amstredam', 'Did you mean amsterdam?'],
-  ['amsterdam/db3/cassandra.yaml', 'GossipingPropertyFileSnitch', 'SimpleSnitch', 'Set endpoint_snitch'],
-  ['schema.cql', /(?<=shop .*)'amsterdam': 3/, "'amsterdam': 2", 'Raise the RF'],
+  ['amsterdam/db3/cassandra.yaml', 'GossipingPropertyFileSnitch', 'SimpleSnitch', 'On new nodes only'],
+  ['schema.cql', /(?<=shop .*)'amsterdam': 3/, "'amsterdam': 2", 'Restore RF 3'],
   ['amsterdam/db3/wg0.conf', /MTU = \d+/, 'MTU = 1500', 'Help:'],
 ] as const
 
