@@ -2,7 +2,16 @@
 import { expect, test } from 'vitest'
 import { createKey } from '../../../support/file-editor.ts'
 import { commitNewCluster } from '../../cli/memory-repository.ts'
-import { askForPlan, copyHost, dropHost, expectInOrder, hasCheckMark, setReplication, yamls } from './typed-edits.ts'
+import {
+  askForPlan,
+  copyHost,
+  dropHost,
+  encryptNodes,
+  expectInOrder,
+  hasCheckMark,
+  setReplication,
+  yamls,
+} from './typed-edits.ts'
 
 test('a copied host joins before the RF that needs it, and both come before the restart', async () => {
   const repository = await commitNewCluster('east:3,west:3')
@@ -79,6 +88,28 @@ test('a setting that needs more than a restart takes the check mark from a highe
   expectInOrder(plan, /'east': 4/, /repair/)
   expect(plan.text).toContain('No step deploys your edit of `storage_port`')
   expect(hasCheckMark(plan)).toBe(false)
+})
+
+test('a refused upgrade fails the plan with its reason, also beside a procedure that has steps', async () => {
+  const repository = await commitNewCluster('east:6')
+  repository.replace(/foretell\.yaml/, /cassandra: .*/, 'cassandra: 3.11.19')
+  repository.commit()
+  repository.replace(/foretell\.yaml/, /cassandra: .*/, 'cassandra: 5.0.9')
+  setReplication(repository, "'east': 4")
+
+  const plan = await askForPlan(repository)
+  expectInOrder(plan, /'east': 4/, /repair/)
+  expect(plan.text).toMatch(/No step deploys your edit of the Cassandra version\..* Upgrade to 4\.1 first/)
+  expect([plan.status, hasCheckMark(plan)]).toEqual([1, false])
+})
+
+test('the keystores of a refused encryption get no restart of their own', async () => {
+  const repository = await commitNewCluster('east:3', '--cassandra', '3.11')
+  encryptNodes(repository)
+
+  const plan = await askForPlan(repository)
+  expect(plan.text).toMatch(/No step deploys your edit of .*keystore.* Before 4\.0/)
+  expect([plan.status, plan.work]).toEqual([1, []])
 })
 
 test('a keyspace that gains a datacenter is rebuilt there, and one that loses it gets no check mark', async () => {
