@@ -181,7 +181,7 @@ function describeUnplaced(
   }))
 }
 
-/** A node joins without being its own seed. Only an edit of the other nodes' seeds has a step that restores its list. */
+/** A node joins without being its own seed. Only an edit of the others' seeds has a step that restores its list. */
 function describeOwnSeeds(steps: readonly OrderedStep[]): readonly PlanSummaryLine[] {
   const isSeeds = ({ change }: Difference): boolean => change.key === 'seed_provider'
   if (steps.some(({ applies }) => applies.some(isSeeds))) return []
