@@ -30,6 +30,8 @@ export function createLanguageServerController(
     }),
     onStatus(status => {
       setPaletteContext(status)
+      // The view then stays, so that it does not come and go with a checkout.
+      if (hasRecognizedFiles(status)) void vscode.commands.executeCommand('setContext', 'foretell.recognized', true)
       changed.fire({ kind: 'ready', status })
     }),
     client.onDidChangeState(({ newState }) => {
@@ -42,7 +44,6 @@ export function createLanguageServerController(
     changed.fire({ kind: 'starting' })
     try {
       await client.start()
-      await vscode.commands.executeCommand('setContext', 'foretell.started', true)
     } catch (error) {
       startPromise = undefined
       changed.fire({ kind: 'failed' })
@@ -81,6 +82,10 @@ export function createLanguageServerController(
     },
   }
 }
+
+/** A mere word such as Cassandra starts the server, which may then find nothing. */
+export const hasRecognizedFiles = ({ files, nodes, keyspaces, coverage }: WorkspaceStatus): boolean =>
+  files + nodes + keyspaces > 0 || !coverage.complete
 
 /** The Command Palette offers only the commands that have something to work on. */
 function setPaletteContext({ files, nodes, keyspaces }: WorkspaceStatus): void {

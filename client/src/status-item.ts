@@ -4,20 +4,18 @@
  */
 import * as vscode from 'vscode'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
-import type { LanguageServerController, LanguageServerState } from './server-lifecycle.ts'
+import { hasRecognizedFiles, type LanguageServerController, type LanguageServerState } from './server-lifecycle.ts'
 import type { WorkspaceStatus } from './server-requests.ts'
 
 export function createStatusItem(server: LanguageServerController): vscode.Disposable {
   const item = vscode.window.createStatusBarItem('foretell.status', vscode.StatusBarAlignment.Left, 0)
   item.name = 'Foretell'
   item.command = 'foretell.menu'
+  let hasFiles = false
   const subscription = server.onDidChangeState(state => {
-    const isHidden =
-      state.kind === 'idle' || (state.kind === 'ready' && state.status.files === 0 && state.status.coverage.complete)
-    if (isHidden) {
-      item.hide()
-      return
-    }
+    if (state.kind === 'ready') hasFiles = hasRecognizedFiles(state.status)
+    if (!hasFiles && state.kind !== 'failed') return item.hide()
+
     const { text, tooltip, label } = describeServerState(state)
     item.text = text
     item.tooltip = tooltip
