@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
+import { applyEdit } from './apply-edit.ts'
 import { toVsCodeRange } from './cluster-tree.ts'
 import type { ChangeLensItem } from './server-requests.ts'
 
@@ -16,28 +17,15 @@ const toMainCommand = ({ title, rule, plan }: ChangeLensItem): vscode.Command =>
 export function createChangeLensProvider(client: BaseLanguageClient) {
   const changed = new vscode.EventEmitter<void>()
   let lines: readonly ChangeLensItem[] = []
-  /** The versions of the open documents when the comparison was requested. An edit is valid only for that version. */
-  let versions: ReadonlyMap<string, number> = new Map()
 
   const hasUri = (document: vscode.TextDocument, uri: string) =>
     vscode.Uri.parse(uri).toString() === document.uri.toString()
-  const isUnchanged = ({ uri, version }: vscode.TextDocument) => version === (versions.get(uri.toString()) ?? 1)
   const getLines = (document: vscode.TextDocument) => lines.filter(({ uri }) => hasUri(document, uri))
   const toCommand = (fix: LineFix) => ({ title: fix.title, command: applyFixCommand, arguments: [fix] })
 
-  const applyFix = async (fix: LineFix) => {
-    const editedUris = Object.keys(fix.edit.changes ?? {})
-    const openDocuments = vscode.workspace.textDocuments.filter(document =>
-      editedUris.some(uri => hasUri(document, uri)),
-    )
-    const isOffered = lines.some(({ fixes }) => fixes.some(offered => JSON.stringify(offered) === JSON.stringify(fix)))
-    if (isOffered && openDocuments.every(isUnchanged))
-      await vscode.workspace.applyEdit(await client.protocol2CodeConverter.asWorkspaceEdit(fix.edit))
-  }
-
   const disposables = vscode.Disposable.from(
     changed,
-    vscode.commands.registerCommand(applyFixCommand, applyFix),
+    vscode.commands.registerCommand(applyFixCommand, ({ edit }: LineFix) => applyEdit(client, edit)),
     vscode.languages.registerCodeLensProvider('*', {
       onDidChangeCodeLenses: changed.event,
       provideCodeLenses: document =>
@@ -51,9 +39,8 @@ export function createChangeLensProvider(client: BaseLanguageClient) {
   )
 
   return {
-    show(newLines: readonly ChangeLensItem[], documentVersions: ReadonlyMap<string, number>) {
+    show(newLines: readonly ChangeLensItem[]) {
       lines = newLines
-      versions = documentVersions
       changed.fire()
     },
     dispose: () => disposables.dispose(),

@@ -40,7 +40,6 @@ export function createBranchComparison(
   const changed = new vscode.EventEmitter<void>()
   const headWatcher = createHeadWatcher(() => scheduler.refresh('base'))
   let [hasFiles, isComparing] = [false, false]
-  let versions: ReadonlyMap<string, number> = new Map()
   let previous = JSON.stringify([{}, ''])
 
   const scheduler: ComparisonScheduler = createComparisonScheduler({
@@ -49,14 +48,13 @@ export function createBranchComparison(
       vscode.workspace.isTrusted &&
       vscode.workspace.getConfiguration('foretell').get('compareWithHead', true),
     async request(params) {
-      versions = new Map(vscode.workspace.textDocuments.map(({ uri, version }) => [uri.toString(), version]))
       const response = await requestComparison(client, params)
       if (response.gitFolders) headWatcher.watch(response.gitFolders)
       return response
     },
     async show(base, response) {
       isComparing = base.base !== undefined
-      await views.show(base, response, versions)
+      await views.show(base, response)
       const current = JSON.stringify([base, response.markdown])
       if (current !== previous) changed.fire()
       previous = current
@@ -144,13 +142,13 @@ function createComparisonViews(client: BaseLanguageClient) {
     createComparisonStatusItem(),
   ]
   return {
-    async show({ base }: ComparisonBase, response: CompareResponse, versions: ReadonlyMap<string, number>) {
+    async show({ base }: ComparisonBase, response: CompareResponse) {
       const { asUri, asDiagnostics } = client.protocol2CodeConverter
       const diagnostics = await Promise.all(response.files.map(file => asDiagnostics([...file.diagnostics])))
       collection.clear()
       collection.set(response.files.map(({ uri }, index) => [asUri(uri), diagnostics[index]] as const))
       tree.show(base ?? '', response)
-      lenses.show(response.lenses, versions)
+      lenses.show(response.lenses)
       statusItem.show(base, response)
       await vscode.commands.executeCommand('setContext', 'foretell.comparing', base !== undefined)
     },

@@ -8,10 +8,12 @@
 import * as vscode from 'vscode'
 import type { BaseLanguageClient, LanguageClientOptions } from 'vscode-languageclient'
 import { documentNamesGlob } from '../../server/src/lsp/file-globs.ts'
+import { previewMiddleware } from './apply-edit.ts'
 import { registerFileRequestHandlers } from './client-files.ts'
 import { createClusterTree } from './cluster-tree.ts'
 import { registerCommands } from './commands.ts'
 import { createBranchComparison } from './comparison.ts'
+import { sendDirtyState, updateDirtyState } from './dirty-state.ts'
 import { padHoverTables } from './hover-tables.ts'
 import { showClusterIfJustWritten } from './new-cluster.ts'
 import { createPastedOutput, pasteScheme } from './nodetool-output.ts'
@@ -45,6 +47,11 @@ export const languageClientOptions: LanguageClientOptions = {
   documentSelector,
   initializationOptions: { clientCommands: true, clientFiles: true, registerDocuments: true, rulePageScheme },
   middleware: {
+    ...previewMiddleware,
+    async didOpen(document, next) {
+      await next(document)
+      if (activeClient) await sendDirtyState(activeClient, document)
+    },
     async didChange(event, next) {
       if (sentChanges.has(event)) return
       sentChanges.add(event)
@@ -110,6 +117,7 @@ export function activateExtension(context: vscode.ExtensionContext, client: Base
     plans,
     registerFileRequestHandlers(client),
     sendSingleYamlFiles(client),
+    vscode.workspace.onDidChangeTextDocument(({ document }) => updateDirtyState(client, document)),
     registerRuleDocuments(server),
     whatIf,
     paste,

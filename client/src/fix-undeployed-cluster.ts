@@ -2,6 +2,7 @@
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
+import { applyEdit } from './apply-edit.ts'
 import { requestMending } from './server-requests.ts'
 import type { UndeployedAnswer } from './undeployed-answer.ts'
 
@@ -20,18 +21,9 @@ export async function fixUndeployedCluster(client: BaseLanguageClient, answer: U
   // VS Code would save a refactoring and close its files, after which Undo takes back only the edit of the open one.
   const edit = await client.protocol2CodeConverter.asWorkspaceEdit(preview.edit)
   const documents = await Promise.all(edit.entries().map(([uri]) => vscode.workspace.openTextDocument(uri)))
-  const texts = documents.map(document => document.getText())
   const diff = await showDiff(edit, documents)
   const isAccepted = await askToApply(summary).finally(diff.close)
-  if (!isAccepted) return
-
-  // The edit is for the files as they were shown, and other programs can change them while the question is open.
-  const current = await Promise.all(documents.map(({ uri }) => vscode.workspace.openTextDocument(uri)))
-  const isStale = current.some((document, index) => document.getText() !== texts[index])
-  if (isStale || !(await vscode.workspace.applyEdit(edit)))
-    void vscode.window.showWarningMessage(
-      'Nothing was fixed, because the files have changed or cannot be edited. Run the command again.',
-    )
+  if (isAccepted) await applyEdit(client, preview.edit)
 }
 
 /** A dialog would cover the diff, and a notification would disappear while the user reads it. */

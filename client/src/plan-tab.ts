@@ -1,10 +1,10 @@
 /** One tab of a plan. It follows the files, writes the values of its fields, and previews the edits of its steps. */
 
 import * as vscode from 'vscode'
-import type { WorkspaceEdit as LspWorkspaceEdit } from 'vscode-languageclient'
 import type { PlanField, PlanParams } from '../../server/src/lsp/plan-requests.ts'
 import { listTasks } from '../plan/checklist.ts'
 import type { FieldRefusal, MessageFromPlanPage, MessageToPlanPage, ShownPlan } from '../plan/messages.ts'
+import { applyEdit } from './apply-edit.ts'
 import type { PlanStore, StoredPlan } from './plan-store.ts'
 import type { LanguageServerController } from './server-lifecycle.ts'
 import { requestFillValue, requestPlan } from './server-requests.ts'
@@ -178,8 +178,7 @@ async function writeValue(tab: Tab, { placeholder, host, key }: PlanField, input
   const params = { field, value: input, isPublic, plan: getParams(plan), ...(document && { document }) }
   const { value, edit, ...refusal } = await requestFillValue(client, params)
   if (value === undefined) return refusal
-  if (edit && !(await vscode.workspace.applyEdit(await client.protocol2CodeConverter.asWorkspaceEdit(edit))))
-    return { ...refusal, problem: 'The files could not be edited.' }
+  if (edit && !(await applyEdit(client, edit))) return { ...refusal, problem: 'The files could not be edited.' }
 
   // The page must know the value even if it cannot be planned again.
   const files = edit ? Object.keys(edit.changes ?? {}).length : (field.files ?? 0)
@@ -206,11 +205,10 @@ async function preview(tab: Tab, step: number): Promise<void> {
 
   report('Review the edits in the Refactor Preview panel, and select Apply.')
   const before = getPlan(tab).values
-  const edit = await client.protocol2CodeConverter.asWorkspaceEdit(next.edit)
-  requirePreview(edit, `Step ${step}: ${next.title}`, next.edit)
-  if (!(await vscode.workspace.applyEdit(edit, { isRefactoring: true }))) return report('The edits were not applied.')
+  if (!(await applyEdit(client, next.edit))) return report('The edits were not applied.')
   if (!tab.store.get(tab.id)) return
 
+  const edit = await client.protocol2CodeConverter.asWorkspaceEdit(next.edit)
   for (const [uri] of edit.entries()) tab.edited.add(uri.toString())
   const edits = listTasks(shown).flatMap(({ id, label }) => (label === 'Edit' ? id : []))
   setTicks(tab, edits, true)
@@ -224,19 +222,4 @@ async function preview(tab: Tab, step: number): Promise<void> {
       await enqueue(tab, () => writeValue(tab, field, value, true))
   }
   report('The edits were applied to the workspace. Deploy them as this step describes.')
-}
-
-/**
- * Makes the editor preview an edit. It does so if any part needs confirmation, and leaves those parts unselected. The
- * deletion of a file that does not exist takes that role, because the preview has no row for it. The real edits stay
- * selected, so that the user does not have to select the same edit for every node.
- */
-function requirePreview(edit: vscode.WorkspaceEdit, label: string, { documentChanges = [] }: LspWorkspaceEdit): void {
-  const [uri] = documentChanges.flatMap(change => {
-    if ('textDocument' in change) return change.textDocument.uri
-    return 'uri' in change ? change.uri : []
-  })
-  if (uri === undefined) return
-  const missingFile = vscode.Uri.parse(`${uri}.foretell-preview`)
-  edit.deleteFile(missingFile, { ignoreIfNotExists: true }, { label, needsConfirmation: true })
 }

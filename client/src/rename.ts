@@ -18,15 +18,22 @@ export async function renameWithConfirmation(
     newName,
     clientConfirms: true,
   }
-  const edit = await client.sendRequest<WorkspaceEdit | null>('textDocument/rename', params, token)
-  if (!edit) return undefined
 
-  const [annotation] = Object.values(edit.changeAnnotations ?? {})
-  if (annotation?.description) {
-    const options = { modal: true, detail: annotation.description }
-    const answer = await vscode.window.showWarningMessage(`Rename ${annotation.label}?`, options, 'Rename')
+  // Files may change while the question is open, so the edit is computed again after it.
+  for (let accepted: string | undefined; ; ) {
+    const edit = await client.sendRequest<WorkspaceEdit | null>('textDocument/rename', params, token)
+    if (!edit) return undefined
+
+    const { label, description } = Object.values(edit.changeAnnotations ?? {})[0] ?? {}
+    if (!description || description === accepted) return client.protocol2CodeConverter.asWorkspaceEdit(edit, token)
+
+    const answer = await vscode.window.showWarningMessage(
+      `Rename ${label}?`,
+      { modal: true, detail: description },
+      'Rename',
+    )
     // Without any edit, VS Code would say "No result".
     if (!answer) return new vscode.WorkspaceEdit()
+    accepted = description
   }
-  return client.protocol2CodeConverter.asWorkspaceEdit(edit, token)
 }

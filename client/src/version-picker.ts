@@ -6,6 +6,7 @@ import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'
 import { allVersionSeries, previewSeries } from '../../server/src/core/catalog/versions/version-series.ts'
 import { pluralize } from '../../server/src/core/format/text-format.ts'
+import { applyEdit } from './apply-edit.ts'
 import type { MarkdownReportViewer } from './report-documents.ts'
 import { type MigrateResponse, requestVersionMigration } from './server-requests.ts'
 
@@ -61,9 +62,10 @@ export async function migrateToVersion(client: BaseLanguageClient, reports: Mark
 
   // Request the migration again, because a file may have changed while the prompt was open.
   const { edit, problem, markdown } = preview.edit ? await requestVersionMigration(client, version) : preview
-  const changes = edit && (await client.protocol2CodeConverter.asWorkspaceEdit(edit))
-  const finalEdit = changes && action === reviewAction ? requireConfirmation(changes, version) : changes
-  const applied = problem === undefined && (!finalEdit || (await vscode.workspace.applyEdit(finalEdit)))
+  const review = action === reviewAction && {
+    annotation: { label: `For Cassandra ${version}`, needsConfirmation: true },
+  }
+  const applied = problem === undefined && (!edit || (await applyEdit(client, { ...edit, ...review })))
   if (!applied) {
     void vscode.window.showWarningMessage(
       problem ?? 'The edits could not be applied, so the Cassandra version was not changed.',
@@ -103,13 +105,4 @@ async function promptForAction({
     ...(edit ? [applyAction, reviewAction] : [setVersionAction]),
     detailsAction,
   )
-}
-
-/** Copies an edit and marks it as needing confirmation, so that the editor previews each change before applying it. */
-function requireConfirmation(changes: vscode.WorkspaceEdit, version: string): vscode.WorkspaceEdit {
-  const markedEdit = new vscode.WorkspaceEdit()
-  const metadata = { needsConfirmation: true, label: `For Cassandra ${version}` }
-  for (const [uri, edits] of changes.entries())
-    for (const { range, newText } of edits) markedEdit.replace(uri, range, newText, metadata)
-  return markedEdit
 }

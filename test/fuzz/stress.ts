@@ -80,6 +80,8 @@ function editDocument(context: StressContext, path: string): void {
   if (context.openDocuments.has(path))
     send(context, 'textDocument/didChange', { textDocument, contentChanges: [{ text }] })
   else send(context, 'textDocument/didOpen', { textDocument: { ...textDocument, languageId: 'plaintext', text } })
+  // Without unsaved edits, the document would go with its file.
+  send(context, 'foretell/dirtyState', { uri: textDocument.uri, isDirty: true })
   context.openDocuments.set(path, text)
 }
 

@@ -36,12 +36,16 @@ export function createTrackingLookup(root: string | undefined): (path: string) =
 }
 
 /** In a linked worktree and in a submodule, `.git` is a file that names the folder. */
-function findGitFolder(root: string): string {
+export function findGitFolder(root: string): string {
   const path = join(root, '.git')
   if (getEntryKind(path) !== 'file') return path
-  const folder = resolve(root, readBytes(path).toString().slice('gitdir: '.length).trim())
-  // A path such as \\server\share would make Windows connect to that server.
-  return folder.startsWith('\\\\') && parse(folder).root !== parse(root).root ? path : folder
+  return resolveNearby(root, readBytes(path).toString().slice('gitdir: '.length).trim()) ?? path
+}
+
+/** Returns undefined for a path such as \\server\share, which would make Windows connect to that server. */
+export function resolveNearby(folder: string, path: string): string | undefined {
+  const resolved = resolve(folder, path)
+  return resolved.startsWith('\\\\') && parse(resolved).root !== parse(folder).root ? undefined : resolved
 }
 
 function readIndex(indexPath: string): ReadonlyMap<string, Tracking> {

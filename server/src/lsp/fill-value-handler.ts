@@ -2,12 +2,13 @@
 
 import { fillField } from '../core/editor/fill-field.ts'
 import { firstStartPlanName } from '../core/format/plan-link.ts'
+import { toWorkspaceEdit } from './compute-edit.ts'
 import type { PlanInput } from './find-plan.ts'
 import { findPlan } from './plan-handler.ts'
 import { parseFillParams } from './plan-params.ts'
 import type { FillValueResponse } from './plan-requests.ts'
 import { findStaleProblem } from './stale-files.ts'
-import { toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
+import type { UriResolver } from './to-lsp.ts'
 
 export const failedFillResponse = { problem: 'The value was not written. See the Foretell log for details.' }
 

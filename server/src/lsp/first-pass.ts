@@ -98,17 +98,19 @@ export async function publishEarlyFindings(session: LanguageServerSession): Prom
 
 /** These files stay apart from the workspace, because the list of its files may not include them. */
 function readOnce(
-  { host, roots }: LanguageServerSession,
+  session: LanguageServerSession,
   { diskFiles }: FirstPass,
   path: string,
 ): Promise<SourceFile | undefined> {
-  const read = async () => {
-    const uri = pathToUri(roots, path)
-    const contents = uri === undefined ? undefined : await host.readFile(uri, findRootUri(roots, uri)!)
-    return contents && { path, ...contents }
-  }
-  if (!diskFiles.has(path)) diskFiles.set(path, read())
+  if (!diskFiles.has(path)) diskFiles.set(path, readPath(session, path))
   return diskFiles.get(path)!
+}
+
+/** Reads a file without adding it to the workspace. */
+export async function readPath({ host, roots }: LanguageServerSession, path: string): Promise<SourceFile | undefined> {
+  const uri = pathToUri(roots, path)
+  const contents = uri === undefined ? undefined : await host.readFile(uri, findRootUri(roots, uri)!)
+  return contents && { path, ...contents }
 }
 
 export const getSnapshotOfFile = memoize((file: SourceFile): Snapshot => takeEarlySnapshot([file]))

@@ -8,11 +8,11 @@ import { describeMending, describeRefusal, summarizeMending } from '../core/work
 import { type FixedFileChange, mendCluster } from '../core/workspace/mending/mend-cluster.ts'
 import { selectMendingScope } from '../core/workspace/mending/mending-scope.ts'
 import { buildLastGoodAnalysis, getAnalysis, getFilesSnapshot } from './analysis.ts'
+import { toWorkspaceEdit } from './compute-edit.ts'
 import { findJsonStringProperty } from './from-lsp.ts'
 import type { MendResponse } from './mend-requests.ts'
 import type { LspRequestRunner } from './request-runner.ts'
 import type { LanguageServerSession } from './session-state.ts'
-import { toWorkspaceEdit } from './to-lsp.ts'
 
 const failedResponse: MendResponse = { problem: 'Nothing was fixed. See the Foretell log for details.', lines: [] }
 const changedResponse: MendResponse = { problem: 'The files have changed meanwhile. Run the command again.', lines: [] }
@@ -108,12 +108,12 @@ export async function runMendCommand(
   const question = 'Has this cluster never run? These fixes can harm nodes that have data.'
   if ((await ask([question, ...lines].join('\n'), [confirmation, 'Cancel'])) !== confirmation) return preview
 
-  // Only what the user has seen is applied.
+  // Only what the user has seen is applied. Another file may show by now that the cluster has run.
   const { edit } = await runMendRequest(runner, argument, token)
   if (!edit || JSON.stringify(edit) !== JSON.stringify(preview.edit)) {
     inform(changedResponse.problem!)
     return changedResponse
   }
-  const { applied } = await connection.workspace.applyEdit({ label: 'Fix the cluster', edit })
+  const applied = await runner.applyEdit(edit, 'Fix the cluster')
   return applied ? preview : { ...preview, problem: 'The editor did not apply the changes.' }
 }

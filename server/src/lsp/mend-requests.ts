@@ -1,7 +1,7 @@
 /** The requests about a cluster that has never run. */
 
-import type { WorkspaceEdit } from 'vscode-languageserver'
 import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
+import type { ComputedEdit } from './compute-edit.ts'
 
 export const mendRequest = 'foretell/fixUndeployed'
 /** Takes `MendParams`, and changes nothing. */
@@ -22,7 +22,7 @@ export interface MendResponse {
   readonly lines: readonly string[]
   /** What a diff of the edit does not show: a caution, and the findings that remain. */
   readonly summary?: string
-  readonly edit?: WorkspaceEdit
+  readonly edit?: ComputedEdit
 }
 
 export interface StatementResponse extends Pick<MendResponse, 'problem' | 'clusters'> {

@@ -1,12 +1,14 @@
 /** The file edits of a plan's steps, as workspace edits for the files as they are now. */
 
-import type { CreateFile, DeleteFile, TextDocumentEdit, WorkspaceEdit } from 'vscode-languageserver'
+import type { CreateFile, DeleteFile, TextDocumentEdit } from 'vscode-languageserver'
 import { listBegunFiles } from '../core/change-review/edit-plan/begun-files.ts'
 import { draftNextStep } from '../core/change-review/edit-plan/next-step.ts'
 import { type FilledValues, fillValues } from '../core/format/fill-values.ts'
 import type { PlannedFileChange, PlannedStep, PrintablePlan } from '../core/plans/plan.ts'
 import { replaceChangedLines } from '../core/source/text-edit.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
+import type { ComputedEdit } from './compute-edit.ts'
+import { listChecksums } from './compute-edit.ts'
 import type { FoundPlan } from './find-plan.ts'
 import type { PlanResponse } from './plan-requests.ts'
 import { toLspRange, type UriResolver } from './to-lsp.ts'
@@ -63,14 +65,14 @@ export function findNextEdit({ plan, named }: FoundPlan, target: EditTarget): Pi
   }
 
   const files = step.files.every(isPending) ? step.files : draftAgain()
-  const edit = files && toPlanEdit(files, target)
+  const edit = files && toPlanEdit(files, target, `Step ${index + 1}: ${step.title}`)
   return edit
     ? { next: { number: index + 1, title: step.title, files: files.length, edit } }
     : { noEdit: changedFilesProblem }
 }
 
 /** Returns undefined if a file has no URI. */
-function toPlanEdit(files: readonly PlannedFileChange[], target: EditTarget): WorkspaceEdit | undefined {
+function toPlanEdit(files: readonly PlannedFileChange[], target: EditTarget, label: string): ComputedEdit | undefined {
   const { snapshot, toUri, values } = target
   const documentChanges: (CreateFile | DeleteFile | TextDocumentEdit)[] = []
   const start = { line: 0, character: 0 }
@@ -96,5 +98,7 @@ function toPlanEdit(files: readonly PlannedFileChange[], target: EditTarget): Wo
         { textDocument, edits: [{ range: { start, end: start }, newText: filled }] },
       )
   }
-  return { documentChanges }
+
+  const existing = files.flatMap(({ path }) => snapshot.parsed.get(path)?.file ?? [])
+  return { documentChanges, checksums: listChecksums(existing, toUri), annotation: { label, needsConfirmation: true } }
 }

@@ -1,6 +1,5 @@
 /** The requests for plans, and for the values that a plan's page asks for. */
 
-import type { WorkspaceEdit } from 'vscode-languageserver'
 import type { EnteredValue, Refusal } from '../core/editor/fill-field.ts'
 import type { PlanField, PlanFields } from '../core/editor/plan-fields.ts'
 import type { PlanToOpen } from '../core/editor/remedy-actions.ts'
@@ -9,7 +8,7 @@ import type { PlanPage, PlanStepPage } from '../core/plans/plan-page.ts'
 import type { PlanQuestion } from '../core/plans/plan-questions.ts'
 import type { PlanRequest } from '../core/plans/procedure.ts'
 import type { Coverage } from '../core/source/not-analyzed.ts'
-import type { WorkspaceParams } from './custom-requests.ts'
+import type { ComputedEdit, WorkspaceParams } from './custom-requests.ts'
 
 export const planRequest = 'foretell/plan'
 export const fillValueRequest = 'foretell/fillValue'
@@ -71,7 +70,7 @@ export interface PlanResponse {
     readonly number: number
     readonly title: string
     readonly files: number
-    readonly edit: WorkspaceEdit
+    readonly edit: ComputedEdit
   }
   /** Says why there is no `next`. */
   readonly noEdit?: string
@@ -106,5 +105,5 @@ export interface FillValueParams extends EnteredValue, WorkspaceParams {
 /** The request does not apply the edit, which is missing if no file has a place for the value yet. */
 export interface FillValueResponse extends Partial<Refusal> {
   readonly value?: string
-  readonly edit?: WorkspaceEdit
+  readonly edit?: ComputedEdit
 }

@@ -4,27 +4,26 @@
  */
 
 import {
-  type ChangeAnnotation,
-  type ClientCapabilities,
   type Connection,
   type FileRename,
   LSPErrorCodes,
-  MessageType,
   type RenameParams,
   ResponseError,
-  ShowMessageNotification,
   type WorkspaceEdit,
 } from 'vscode-languageserver'
 import type { Task } from '../core/control-flow/task.ts'
 import { type FileMove, getFileMoveEdits } from '../core/editor/rename/moved-files.ts'
-import { computeRename, prepareRename, type RenameResult } from '../core/editor/rename/rename.ts'
+import { computeRename, prepareRename } from '../core/editor/rename/rename.ts'
 import { getAnalysis, getFilesSnapshot, isCurrent } from './analysis.ts'
+import type { ComputedEdit } from './compute-edit.ts'
+import { toWorkspaceEdit } from './compute-edit.ts'
 import { viewDocument } from './loose-files.ts'
 import { findLspRequestContext } from './request-context.ts'
 import type { LspRequestRunner } from './request-runner.ts'
+import { showWarning } from './send-edit.ts'
 import type { LanguageServerSession } from './session-state.ts'
 import { findStaleProblem } from './stale-files.ts'
-import { toLspRange, toWorkspaceEdit, type UriResolver } from './to-lsp.ts'
+import { toLspRange } from './to-lsp.ts'
 import { uriToPath, type WorkspaceRoot } from './uri-paths.ts'
 
 export interface ConfirmedRenameParams extends RenameParams {
@@ -34,13 +33,21 @@ export interface ConfirmedRenameParams extends RenameParams {
 
 export function registerRenameHandlers(
   connection: Connection,
-  { withDocument, withSession, getCapabilities, withProgress }: LspRequestRunner,
+  { withDocument, withSession, withProgress, confirmEdit }: LspRequestRunner,
 ): void {
+  const send = async (computed: ComputedEdit | undefined): Promise<WorkspaceEdit | null> => {
+    const edit = computed && (await confirmEdit(computed))
+    if (edit?.ok === false) throw createRequestFailedError(edit.error)
+    return edit?.value ?? null
+  }
+
   connection.workspace.onWillRenameFiles(({ files }) =>
-    withSession<WorkspaceEdit | null>('moving files', null, session => {
-      const edits = getFileMoveEdits(getFilesSnapshot(session), toFileMoves(session.roots, files))
-      return edits.length === 0 ? null : (toWorkspaceEdit(edits, session.main.toUri) ?? null)
-    }),
+    send(
+      withSession('moving files', undefined, session => {
+        const edits = getFileMoveEdits(getFilesSnapshot(session), toFileMoves(session.roots, files))
+        return edits.length === 0 ? undefined : toWorkspaceEdit(edits, session.main.toUri)
+      }),
+    ),
   )
   connection.onPrepareRename(params =>
     withDocument('rename', params, null, ({ snapshot, path, offset }) => {
@@ -50,15 +57,13 @@ export function registerRenameHandlers(
       return { range: toLspRange(target.value.span), placeholder: target.value.name }
     }),
   )
-  connection.onRenameRequest((params, token) => {
+  connection.onRenameRequest(async (params, token) => {
     const offset = withDocument('rename', params, 0, context => context.offset)
     // Send the warning as a message too: previews that group edits by file do not show it, and many editors have no
     // preview.
-    const warn = (message: string) =>
-      void connection.sendNotification(ShowMessageNotification.type, { type: MessageType.Warning, message })
     const handler = (session: LanguageServerSession) =>
-      handleRename(session, params, offset, { capabilities: getCapabilities(), warn })
-    return withProgress<WorkspaceEdit | null>('rename', null, { params, token, handler })
+      handleRename(session, params, offset, message => showWarning(connection, message))
+    return send(await withProgress('rename', undefined, { params, token, handler }))
   })
 }
 
@@ -66,35 +71,27 @@ function* handleRename(
   session: LanguageServerSession,
   { textDocument, newName, clientConfirms }: ConfirmedRenameParams,
   offset: number,
-  {
-    capabilities,
-    warn,
-  }: { readonly capabilities: ClientCapabilities | undefined; readonly warn: (message: string) => void },
-): Task<WorkspaceEdit | null> {
+  warn: (message: string) => void,
+): Task<ComputedEdit | undefined> {
   const context = findLspRequestContext(session, textDocument.uri)
-  if (!context) return null
+  if (!context) return undefined
   const problem = findStaleProblem(getAnalysis(viewDocument(session, textDocument.uri)))
   if (problem) throw createRequestFailedError(problem)
   const { snapshot, file, toUri } = context
   const result = yield* computeRename(snapshot, file.path, offset, newName)
   if (!result) throw createRequestFailedError('There is nothing to rename at this position.')
   if (!result.ok) throw createRequestFailedError(result.error)
-  const renaming = result.value
+
   // If the user has typed in the meantime, the spans are outdated.
   if (!isCurrent(viewDocument(session, textDocument.uri), snapshot))
     throw new ResponseError(LSPErrorCodes.ContentModified, 'The files changed during the rename. Try again.')
 
-  if (clientConfirms === true) return toAnnotatedEdit(renaming, toUri, false) ?? null
-  if (renaming.warning !== undefined) warn(renaming.warning)
+  const { edits, title, warning, kind } = result.value
+  if (warning !== undefined && clientConfirms !== true) warn(warning)
 
   // Confirming file by file would let the user rename a keyspace in only some statements.
-  const needsConfirmation = renaming.warning !== undefined && renaming.kind !== 'keyspace'
-  const { documentChanges, changeAnnotationSupport } = capabilities?.workspace?.workspaceEdit ?? {}
-  const supportsPreview = documentChanges && changeAnnotationSupport
-  return (
-    (supportsPreview ? toAnnotatedEdit(renaming, toUri, needsConfirmation) : toWorkspaceEdit(renaming.edits, toUri)) ??
-    null
-  )
+  const needsConfirmation = warning !== undefined && kind !== 'keyspace' && clientConfirms !== true
+  return toWorkspaceEdit(edits, toUri, { label: title, needsConfirmation, ...(warning && { description: warning }) })
 }
 
 function toFileMoves(roots: readonly WorkspaceRoot[], files: readonly FileRename[]): readonly FileMove[] {
@@ -106,24 +103,4 @@ function toFileMoves(roots: readonly WorkspaceRoot[], files: readonly FileRename
 
 function createRequestFailedError(reason: string): ResponseError<void> {
   return new ResponseError(LSPErrorCodes.RequestFailed, reason)
-}
-
-/** Builds an edit with a change annotation, which has the warning. */
-function toAnnotatedEdit(
-  { edits, title, warning }: RenameResult,
-  toUri: UriResolver,
-  needsConfirmation: boolean,
-): WorkspaceEdit | undefined {
-  const changesByUri = toWorkspaceEdit(edits, toUri)?.changes
-  if (!changesByUri) return undefined
-  const annotation: ChangeAnnotation = {
-    label: title,
-    needsConfirmation,
-    ...(warning === undefined ? {} : { description: warning }),
-  }
-  const documentChanges = Object.entries(changesByUri).map(([uri, changes]) => ({
-    textDocument: { uri, version: null },
-    edits: changes.map(change => ({ ...change, annotationId: 'rename' })),
-  }))
-  return { documentChanges, changeAnnotations: { rename: annotation } }
 }

@@ -42,6 +42,8 @@ export interface LspSession {
   /** Every `publishDiagnostics` notification in order, as `path: rule ids`. */
   readonly log: string[]
   readonly errors: string[]
+  /** The messages that the server has shown to the user. */
+  readonly messages: string[]
   /** Every request from the server to the client, in order. */
   readonly serverRequests: { readonly method: string; readonly params: unknown }[]
   /** The in-memory file system. Changing it does not notify the server. */
@@ -69,6 +71,8 @@ export interface LspSessionOptions {
   readonly today?: string
   /** Sent instead of workspace folders, as older clients do. */
   readonly rootUri?: string
+  /** The URI that all paths start from, for a host that reads a real folder. */
+  readonly baseUri?: string
   /** Overrides for parts of the server's host. */
   readonly host?: Partial<LanguageServerHost>
   /** Makes the client fail registration requests, although it announces support for them. */
@@ -80,8 +84,6 @@ export interface LspSessionOptions {
   /** Does not wait for the first pass. */
   readonly returnsAtOnce?: boolean
 }
-
-const rootUri = 'file:///workspace'
 
 const withCurrentForms = (given: ClientCapabilities['textDocument']): ClientCapabilities['textDocument'] => ({
   documentSymbol: { hierarchicalDocumentSymbolSupport: true, symbolKind: { valueSet: Object.values(SymbolKind) } },
@@ -97,6 +99,7 @@ export async function startLspSession(
   options: LspSessionOptions = {},
 ): Promise<LspSession> {
   const disk = new Map(Object.entries(files))
+  const rootUri = options.baseUri ?? 'file:///workspace'
   const uri = (path: string) =>
     path.includes('://') || /^(?:untitled|git):/.test(path)
       ? path
@@ -150,6 +153,8 @@ export async function startLspSession(
   client.onNotification('window/logMessage', ({ type, message }: { type: number; message: string }) => {
     if (type === 1) errors.push(message)
   })
+  const messages: string[] = []
+  client.onNotification('window/showMessage', ({ message }: { message: string }) => void messages.push(message))
   const serverRequests: { method: string; params: unknown }[] = []
   const handleRequest = (method: string, handler: (params: unknown) => unknown) =>
     client.onRequest(method, (params: unknown) => {
@@ -217,6 +222,7 @@ export async function startLspSession(
     published,
     log,
     errors,
+    messages,
     serverRequests,
     disk,
     uri,

@@ -40,7 +40,7 @@ test('an oversized MTU is marked, and every fault has its own fix', async () => 
   const { answer, fixes } = await askMap(files, files)
   expect(answer!.banner.status).toBe('AT RISK')
   expect(answer!.faults).toMatchObject([{ hosts: ['graz1'] }, { hosts: ['porto2'] }])
-  expect(answer!.faults!.map(({ id }) => fixes![id]!.files[0]!.uri)).toEqual(
+  expect(answer!.faults!.map(({ id }) => Object.keys(fixes![id]!.changes!)[0])).toEqual(
     ['graz1/cassandra.yaml', 'porto2/wg0.conf'].map(path => lsp.uri(path)),
   )
 })

@@ -93,5 +93,5 @@ test('the server applies the edit for an editor without the extension', async ()
     command: 'foretell.migrateToRelease',
     arguments: ['5.0'],
   })
-  expect(applied).toEqual([result.edit])
+  expect(applied).toEqual([{ changes: result.edit!.changes }])
 })

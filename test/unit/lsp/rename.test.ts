@@ -36,7 +36,7 @@ test('warns about running nodes and asks for confirmation if the client supports
   expect(documentChanges).toHaveLength(4)
   expect(messages).toEqual(['Nodes that already have data will not start with a different datacenter name.'])
   expect(changeAnnotations).toEqual({
-    rename: {
+    foretell: {
       label: 'datacenter dc1 → east',
       needsConfirmation: true,
       description: 'Nodes that already have data will not start with a different datacenter name.',
@@ -59,7 +59,7 @@ test.each([
   const { changeAnnotations } = await rename(lsp, 'shop', 'store', params)
   const description = expect.stringContaining('Cassandra cannot rename a live keyspace')
   expect(changeAnnotations).toEqual({
-    rename: { label: 'keyspace shop → store', needsConfirmation: false, description },
+    foretell: { label: 'keyspace shop → store', needsConfirmation: false, description },
   })
   expect(messages).toEqual(Array(messageCount).fill(description))
   await lsp.end()

@@ -31,9 +31,11 @@ test.each([
     { uri: `${root}/${to}`, type: FileChangeType.Created },
   ]
   for (const change of isReversed ? changes.toReversed() : changes)
-    await session.runAndWait(() =>
-      session.client.sendNotification('workspace/didChangeWatchedFiles', { changes: [change] }),
-    )
+    await session.client.sendNotification('workspace/didChangeWatchedFiles', { changes: [change] })
+
+  // An event that changes nothing causes no analysis. This request waits until both are handled.
+  await session.request('foretell/initialConfig', {})
+  await session.runAndWait(() => session.client.sendNotification('workspace/didChangeConfiguration', { settings: {} }))
   const reported = [...session.published].flatMap(([uri, diagnostics]) => (diagnostics.length > 0 ? uri : []))
   expect(reported).toEqual([decodeURIComponent(onDisk)])
 })

@@ -135,6 +135,8 @@ export interface QuickFix {
   readonly rule?: string
   /** Whether this is the action that most operators want. The editor's auto-fix command applies it. */
   readonly preferred: boolean
+  /** As for a rule's fix. Without it, the action counts as not safe. */
+  readonly safe?: boolean
   /** The span of the finding. */
   readonly span: Span
   readonly purpose: 'fix' | 'suppress' | 'refactor'

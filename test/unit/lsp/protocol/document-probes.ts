@@ -119,7 +119,11 @@ export const documentProbes: Probes = {
   'textDocument/codeAction': async lsp => (await requestActions(lsp)).length > 0,
   'codeAction/resolve': async lsp => {
     const action = (await requestActions(lsp)).find(({ data }) => data !== undefined)!
-    return !action.edit && (await lsp.request<CodeAction>('codeAction/resolve', action)).edit !== undefined
+    // An edit is given only for the text that it was computed for.
+    const path = await openWithOldName(lsp)
+    const { edit } = await lsp.request<CodeAction>('codeAction/resolve', action)
+    await lsp.close(path)
+    return !action.edit && edit !== undefined
   },
   'source.fixAll': async lsp => (await requestActions(lsp, ['source.fixAll'])).length === 1,
   'textDocument/codeLens': async lsp => (await requestLenses(lsp)).length > 0,
@@ -219,10 +223,15 @@ export const documentProbes: Probes = {
   },
 }
 
-/** Requests the code actions for a file that has a deprecated setting name. */
-async function requestActions(lsp: LspSession, only?: readonly string[]): Promise<CodeAction[]> {
+async function openWithOldName(lsp: LspSession): Promise<string> {
   const path = pathByFormat['cassandra.yaml']
   await lsp.open(path, `${lsp.disk.get(path)}max_hint_window_in_ms: 10800000\n`)
+  return path
+}
+
+/** Requests the code actions for a file that has a deprecated setting name. */
+async function requestActions(lsp: LspSession, only?: readonly string[]): Promise<CodeAction[]> {
+  const path = await openWithOldName(lsp)
   const actions = await lsp.request<CodeAction[]>('textDocument/codeAction', {
     ...selectAll(lsp, path),
     context: { diagnostics: [], ...(only ? { only } : {}) },

@@ -3,8 +3,9 @@
  * keep applying to it, and paths are changed to the files' new locations.
  */
 import type { Node } from '../../model/node/node.ts'
-import { dirName, isInFolder } from '../../source/source-file.ts'
+import { dirName, isInFolder, type SourceFile } from '../../source/source-file.ts'
 import type { TextEdit } from '../../source/text-edit.ts'
+import { parseFile } from '../../syntax/file-kind.ts'
 import type { ParsedForetellYaml } from '../../syntax/parsed-file.ts'
 import type { YamlNode, YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -15,6 +16,19 @@ import { getNameOccurrences } from '../occurrences/occurrences.ts'
 export interface FileMove {
   readonly from: string
   readonly to: string
+}
+
+/**
+ * Checks without an analysis whether moving a file or folder can need an edit. `configs` are the foretell.yaml files
+ * that apply to it, and `files` those that move.
+ */
+export function mayEditOnMove(configs: readonly SourceFile[], moved: string, files: readonly SourceFile[]): boolean {
+  const toNewPath = (path: string): string => (isInFolder(path, moved) ? `${moved}~${path.slice(moved.length)}` : path)
+  const isNamedIn = (config: SourceFile): boolean => {
+    const parsed = parseFile(config)
+    return parsed.kind === 'foretell-yaml' && updatePaths(parsed, toNewPath).length > 0
+  }
+  return configs.some(isNamedIn) || files.some(file => parseFile(file).kind !== 'unrecognised')
 }
 
 /** Returns edits to the files as they are before the move, or none if no file of the workspace moves. */
