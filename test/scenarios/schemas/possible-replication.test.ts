@@ -154,3 +154,11 @@ test('renaming unnumbered scripts changes no verdict', async () => {
     { seed: 1, numRuns: 60 },
   )
 })
+
+test('the question which script took effect gets no conditions of an edit', () => {
+  const scripts = { 'db/V1__fair.cql': create("'dc1': 2, 'dc2': 2"), 'db/V2_raise.cql': alter(both) }
+  const [finding] = listFindings({ ...nodes, ...scripts }, 'failure/lost-with-one-node')
+  expect(finding!.help).toBe(
+    'To show whether db/V2_raise.cql took effect, add the output of `nodetool describecluster`',
+  )
+})

@@ -111,3 +111,22 @@ test('a failure in one datacenter is not blamed on a doubt about the other', asy
   expect(output).toContain('FAIL Now, with all nodes up, LOCAL_QUORUM on keyspace shop fails')
   expect(output).toContain('Node west-3 may be outside the ring')
 })
+
+test('a warning that merely stands on the name of a datacenter withholds no advice', async () => {
+  const manifest = `apiVersion: k8ssandra.io/v1alpha1
+kind: K8ssandraCluster
+metadata: { name: parcels }
+spec:
+  cassandra:
+    serverVersion: 4.1.5
+    datacenters:
+      - { metadata: { name: oslo }, size: 3 }
+      - { metadata: { name: porto }, size: 3 }
+`
+  const schema =
+    "CREATE KEYSPACE parcels WITH replication = {'class': 'NetworkTopologyStrategy', 'oslo': 2, 'porto': 3};"
+  const output = await print('check', new Map(Object.entries({ 'cluster.yaml': manifest, 'schema.cql': schema })))
+  expect(output).toContain('warning security/internode-plaintext')
+  expect(output).toContain('warning failure/lost-with-one-node')
+  expect(output).not.toContain('First fix')
+})
