@@ -125,6 +125,7 @@ const restricted = { 'security.workspace.trust.enabled': true }
  */
 const scenarios = {
   'unrelated-project': { write: fixtures.writeUnrelatedProject, run: deployments.unrelatedProject },
+  'mere-name': { write: fixtures.writeUnrelatedProject, run: deployments.mereName },
   'deployment-compose': { write: fixtures.writeCompose, run: deployments.composeWorkspace },
   'deployment-k8ssandra': { write: fixtures.writeK8ssandra, settings: inLight, run: deployments.k8ssandraWorkspace },
   'deployment-ansible': { write: fixtures.writeAnsible, run: deployments.ansibleWorkspace },
@@ -191,6 +192,7 @@ const scenarios = {
   dependencies: { ...(await loadSources('test/e2e/scenarios/dependencies.ts')) },
   'lost-site': { ...(await loadSources('test/e2e/scenarios/lost-site.ts')) },
   'committed-files': { ...(await loadSources('test/e2e/scenarios/committed-files.ts')) },
+  'file-walk': { ...(await loadSources('test/e2e/scenarios/file-walk.ts')) },
   'new-cluster': { ...(await loadSources('test/e2e/scenarios/new-cluster.ts')) },
   'first-look-dark': firstLookIn('dark'),
   'first-look-light': { ...firstLookIn('light'), settings: inLight },

@@ -75,6 +75,12 @@ export async function run({ editor, folder, step, status, picture, verdict, what
     await editor.openQuickFix('Finish the files of far1')
     await picture('quick-fix')
     await page.keyboard.press('Enter')
+
+    // It edits the host's other files too, and is not safe for a deployed one.
+    await page.locator('.bulk-edit-panel .monaco-list-row', { hasText: 'wg0.conf' }).first().waitFor()
+    await picture('preview')
+    await page.locator('.bulk-edit-panel .monaco-button', { hasText: 'Apply' }).click()
+    await editor.runCommand('Problems: Focus on Problems View')
     await waitForProblem('Host far1 still has the PrivateKey of por1')
     await editor.saveAll()
   })

@@ -3,11 +3,17 @@ import assert from 'node:assert/strict'
 import { execFileSync } from 'node:child_process'
 import { readFileSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { waitUntil } from '../wait-until.ts'
 import { findIcon } from './cluster-view.ts'
 import { unrelatedFiles, writeK8ssandra } from './deployment-workspaces.ts'
 import type { Stage } from './stage-types.ts'
 
 const statusItemSelector = '.statusbar-item[id^="foretell."]'
+
+const countServers = (extensions: string) =>
+  execFileSync('ps', ['-A', '-ww', '-o', 'args='], { encoding: 'utf8' })
+    .split('\n')
+    .filter(line => line.includes(extensions) && line.includes('server.cjs')).length
 
 const findProblem = ({ editor }: Stage, text: string) =>
   editor.page.locator('.markers-panel-container .monaco-list-row', { hasText: text }).first()
@@ -189,10 +195,6 @@ export async function ansibleWorkspace(stage: Stage): Promise<void> {
 /** Runs in the folder of `writeUnrelatedProject`. It must be the first scenario, because it counts all servers. */
 export async function unrelatedProject({ editor, folder, step, status, picture }: Stage): Promise<void> {
   const { page, openFile, runCommand, extensions } = editor
-  const countServers = () =>
-    execFileSync('ps', ['-A', '-ww', '-o', 'args='], { encoding: 'utf8' })
-      .split('\n')
-      .filter(line => line.includes(extensions) && line.includes('server.cjs')).length
   await step('an unrelated project shows nothing and starts no server', async () => {
     // The absence proves nothing until the extension is active.
     await runCommand('Developer: Show Running Extensions')
@@ -203,7 +205,7 @@ export async function unrelatedProject({ editor, folder, step, status, picture }
     assert.equal(await page.locator(statusItemSelector).count(), 0)
     assert.equal(await page.locator('.activitybar').getByRole('tab', { name: 'Foretell' }).count(), 0)
     assert.equal(await page.locator('.codelens-decoration, .squiggly-error, .notification-toast').count(), 0)
-    assert.equal(countServers(), 0)
+    assert.equal(countServers(extensions), 0)
   })
   await step('the server starts when a folder with a manifest appears', async () => {
     // The folder arrives in one piece, so the editor reports only the folder.
@@ -212,6 +214,24 @@ export async function unrelatedProject({ editor, folder, step, status, picture }
     await status('3 nodes')
     await status('HEAD')
     assert.equal(await page.locator(statusItemSelector).count(), 2)
-    assert.equal(countServers(), 1)
+    assert.equal(countServers(extensions), 1)
+  })
+}
+
+export async function mereName({ editor, folder, step, status }: Stage): Promise<void> {
+  const { page, openFile, runCommand, extensions } = editor
+  await step('a person named Cassandra starts the server, which shows nothing', async () => {
+    const earlier = countServers(extensions)
+    writeFileSync(join(folder, 'people.yaml'), 'name: Cassandra Jones\n')
+    await openFile('people.yaml')
+    await waitUntil('the server', () => countServers(extensions) > earlier)
+    await runCommand('View: Close All Editors')
+    for (const path of Object.keys(unrelatedFiles)) await openFile(path)
+    assert.equal((await page.locator(statusItemSelector).count()) + (await findIcon(page).count()), 0)
+  })
+  await step('the icon and the status come with the first manifest', async () => {
+    writeK8ssandra(folder)
+    await status('3 nodes')
+    await findIcon(page).waitFor()
   })
 }
