@@ -26,15 +26,9 @@ test.each([
 })
 
 test.each([
-  [true, []],
-  [
-    false,
-    [
-      ['1200', false],
-      ['1200', false],
-    ],
-  ],
-])('two hosts take the MTU of a third, unless one has IPv6: %s', (hasIpv6, written) => {
+  [true, [['1420', false]]],
+  [false, ['1420', '1200', '1200'].map(mtu => [mtu, false])],
+])('a lone host gets the MTU of its peers first, and they take its own only without IPv6: %s', (hasIpv6, written) => {
   const mesh = exampleMesh(3, { 1: host(1, '1200', false), 2: host(2, '1420', hasIpv6) })
   expect(readAdvice('mtu/differs', mesh)).toEqual([hasIpv6, written])
 })
