@@ -15,7 +15,7 @@ import { knownValue } from '../source/fact.ts'
 import { formatNames, formatNodes } from './name-lists.ts'
 import { nodetoolCommands, quoteCqlName } from './operator-commands.ts'
 import type { PlanRequest, PlanStepAction } from './procedure.ts'
-import { findKeyspace, findRfByDatacenter, getRfIn } from './replication-edits.ts'
+import { findKeyspace, findRfByDatacenter, isMappedTo } from './replication-edits.ts'
 import { describeStreamingRetry } from './stop-joining-node.ts'
 import { describeRebuildRetry } from './streamed-ranges.ts'
 
@@ -80,7 +80,7 @@ export function describeRebuildCheck(
   const target = cluster.datacenters.find(datacenter => datacenter.nodes.some(({ name }) => name === nodes[0]))?.name
   const [table] = cluster.keyspaces
     .filter(keyspace => !keyspace.isSystem && (keyspaces.length === 0 || keyspaces.includes(keyspace.name)))
-    .filter(keyspace => getRfIn(keyspace, target ?? '') > 0)
+    .filter(keyspace => isMappedTo(keyspace, target ?? ''))
     .flatMap(({ name, tables }) => tables.map(table => `${quoteCqlName(name)}.${quoteCqlName(table.name.value)}`))
   return joinSentences(
     `The Load of each rebuilt node in ${code(nodetoolCommands.status)} has grown by its share of the data.`,

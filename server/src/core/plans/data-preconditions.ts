@@ -1,8 +1,9 @@
 /** Preconditions that the procedures which move data have in common. */
 
 import { isSince } from '../catalog/cassandra-version.ts'
+import { listUnknownKeyspaces } from '../changes/unknown-replication.ts'
 import { mentionPlan } from '../format/commands.ts'
-import { joinSentences, msg } from '../format/message-template.ts'
+import { code, joinSentences, msg } from '../format/message-template.ts'
 import { joinTexts, text, type Wording } from '../format/text.ts'
 import { getRingReplication } from '../model/client/workload.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -64,11 +65,20 @@ export function checkRemainingNodes(
   const remedy = areDead
     ? text`${adviseOnLostNodes(cluster, leaving).fallback}.`
     : text`Lower the RF first with ${mentionPlan('change-factor')}.`
+  const unknown = listUnknownKeyspaces(cluster.keyspaces).map(code)
+
   return cluster.datacenters.flatMap(({ name, nodes }): readonly PlanPrecondition<Wording>[] => {
     const remaining = nodes.filter(node => !leaving.includes(node)).length
     if (remaining === nodes.length || remaining === 0) return []
-    const maxRf = Math.max(0, ...cluster.keyspaces.map(keyspace => getRfIn(keyspace, name)))
+    const maxRf = Math.max(0, ...cluster.keyspaces.flatMap(keyspace => getRfIn(keyspace, name) ?? []))
     const isMet = remaining >= maxRf
+    if (isMet && unknown.length > 0)
+      return [
+        {
+          description: msg`Datacenter ${name} will keep ${remaining} [node|nodes]. Make sure that the RF of [keyspace|keyspaces] ${unknown} is not higher there.`,
+        },
+      ]
+
     const description = joinTexts(
       isMet
         ? msg`Datacenter ${name} will keep ${remaining} [node|nodes], enough for the highest RF there (${maxRf}).`

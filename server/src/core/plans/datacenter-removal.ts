@@ -16,7 +16,13 @@ import { draftNodeRemoval, listRetireActions } from './leaving-steps.ts'
 import { getClientStatsCommand, nodetoolCommands } from './operator-commands.ts'
 import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from './procedure.ts'
 import { removeConfiguredDatacenterLinks, writeWorkloadClients } from './project-config-edits.ts'
-import { findKeyspace, findRfByDatacenter, getRfIn, writeReplicationMigration } from './replication-edits.ts'
+import {
+  findKeyspace,
+  findRfByDatacenter,
+  getRfIn,
+  isMappedTo,
+  writeReplicationMigration,
+} from './replication-edits.ts'
 import {
   buildAlterAction,
   buildAlterActions,
@@ -37,13 +43,13 @@ export interface DatacenterRemoval {
 }
 
 export const listReplicatedKeyspaces = ({ keyspaces }: Cluster, datacenter: string): readonly Keyspace[] =>
-  keyspaces.filter(keyspace => getRfIn(keyspace, datacenter) > 0)
+  keyspaces.filter(keyspace => isMappedTo(keyspace, datacenter))
 
 const listRemainingDatacenters = ({ start, datacenter }: DatacenterRemoval) =>
   start.cluster.datacenters.filter(({ name }) => name !== datacenter)
 
 const hasLastingAuthReplica = ({ start: { cluster }, datacenter }: DatacenterRemoval) =>
-  keepsAuthReplica(cluster) && getRfIn(findKeyspace(cluster, authKeyspaceName), datacenter) > 0
+  keepsAuthReplica(cluster) && isMappedTo(findKeyspace(cluster, authKeyspaceName), datacenter)
 
 export const checkAllKeyspacesKnown = ({ datacenter }: DatacenterRemoval): PlanPrecondition =>
   checkKeyspacesKnown(`that replicates to datacenter ${datacenter}, including system keyspaces`)
@@ -155,7 +161,7 @@ export function createDropReplicasStep(removal: DatacenterRemoval): PlanStep {
       [
         ...[...computeFactors(cluster, listReplicatedKeyspaces(start.cluster, datacenter))].map(([name, factors]) => {
           // The undo keeps a copy that an earlier step has made, because only that copy has the latest writes.
-          const before = new Map([...factors, [datacenter, getRfIn(findKeyspace(start.cluster, name), datacenter)]])
+          const before = new Map([...factors, [datacenter, getRfIn(findKeyspace(start.cluster, name), datacenter)!]])
           return buildAlterAction(cluster, name, factors, before)
         }),
         ...buildAlterActions(systemFactors, start.cluster),

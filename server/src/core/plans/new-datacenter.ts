@@ -1,5 +1,6 @@
 /** Validates the request for a new datacenter, and decides which keyspaces it gets and where it streams them from. */
 
+import { listUnknownKeyspaces, listUnsettledKeyspaces, refuseUnknownKeyspaces } from '../changes/unknown-replication.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { mentionPlan } from '../format/commands.ts'
 import { code } from '../format/message-template.ts'
@@ -17,7 +18,7 @@ import { type NewNode, validateNodeCopyable } from './new-node-files.ts'
 import { createValueError, type PlanError } from './plan-error.ts'
 import type { OptionChoice, PlanAnswers, PlanClusterState, PlanRequest } from './procedure.ts'
 import { listSimpleKeyspaces, spreadFactors, validateDatacentersKnown } from './procedures/change-strategy.ts'
-import { findKeyspace, findRfByDatacenter, getRfIn } from './replication-edits.ts'
+import { findKeyspace, findRfByDatacenter, isMappedTo } from './replication-edits.ts'
 import type { FactorsByKeyspace } from './replication-steps.ts'
 
 export interface NewDatacenter {
@@ -53,6 +54,14 @@ export function resolveNewDatacenter(request: PlanRequest, state: PlanClusterSta
   const newHosts = hosts.filter(({ name }) => !existing.includes(name))
   const problem = validateHosts(state, { ...request, hosts: newHosts }, reference)
   if (problem !== undefined) return err(problem)
+
+  // A keyspace that `--keyspace` leaves out is left out on purpose.
+  const needed = cluster.keyspaces.filter(({ isSystem }) => isSystem || request.keyspace === undefined)
+  const refusal = refuseUnknownKeyspaces([
+    ...listUnknownKeyspaces(needed),
+    ...(state.typed ? listUnsettledKeyspaces(state.typed.change) : []),
+  ])
+  if (refusal !== undefined) return err(refusal)
 
   const simple = new Map(listSimpleKeyspaces(cluster))
   if (request.ignoresAssumptions && !findKeyspace(cluster, authKeyspaceName)) simple.delete(authKeyspaceName)
@@ -110,7 +119,7 @@ function parseRfs(
 function listSources(cluster: Cluster, excluded: string): readonly Datacenter[] {
   const joining = findJoiningNodes(cluster).datacenters
   const countKeyspaces = ({ name }: Datacenter) =>
-    cluster.keyspaces.filter(keyspace => getRfIn(keyspace, name) > 0).length
+    cluster.keyspaces.filter(keyspace => isMappedTo(keyspace, name)).length
   return cluster.datacenters
     .filter(({ name, nodes }) => name !== excluded && nodes.length > 0 && !joining.has(name))
     .toSorted((a, b) => countKeyspaces(b) - countKeyspaces(a))
@@ -130,7 +139,7 @@ function validateHosts(
   const hasData =
     listDatacenterNodes(cluster, datacenter).length > 0 &&
     !findJoiningNodes(cluster).datacenters.has(datacenter) &&
-    cluster.keyspaces.some(keyspace => getRfIn(keyspace, datacenter) > 0)
+    cluster.keyspaces.some(keyspace => isMappedTo(keyspace, datacenter))
   if (hasData)
     return joinTexts(
       `Datacenter ${datacenter} already has data, and its new nodes must stream it.`,
@@ -175,6 +184,6 @@ export function listKeyspaceChoices(cluster: Cluster, { dc = '' }: PlanAnswers):
     .filter(keyspace => mayStoreIn(keyspace, dc))
     .map(keyspace => ({
       value: keyspace.name,
-      isSelected: simple.has(keyspace.name) || sources.every(({ name }) => getRfIn(keyspace, name) > 0),
+      isSelected: simple.has(keyspace.name) || sources.every(({ name }) => isMappedTo(keyspace, name)),
     }))
 }

@@ -27,8 +27,15 @@ export function findRfByDatacenter(keyspace: Keyspace | undefined): RfByDatacent
   return new Map([...factors].map(([name, { total }]) => [name, total]))
 }
 
-export const getRfIn = (keyspace: Keyspace | undefined, datacenter: string): number =>
-  findRfByDatacenter(keyspace)?.get(datacenter) ?? 0
+/** Only a known map shows that a datacenter has no replicas. Any other replication gives undefined, and never 0. */
+export function getRfIn(keyspace: Keyspace | undefined, datacenter: string): number | undefined {
+  const factors = findRfByDatacenter(keyspace)
+  return factors && (factors.get(datacenter) ?? 0)
+}
+
+/** Checks whether a known map has replicas in the datacenter. False does not mean that there are none. */
+export const isMappedTo = (keyspace: Keyspace | undefined, datacenter: string): boolean =>
+  Boolean(getRfIn(keyspace, datacenter))
 
 /** Checks whether the keyspace has `replication_factor`, which covers only the datacenters that existed when it ran. */
 export const isAutoExpanded = ({ replication }: Keyspace): boolean =>

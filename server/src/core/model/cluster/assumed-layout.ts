@@ -6,12 +6,18 @@
 import { memoize } from '../../cache/memoize.ts'
 import { unique } from '../../collections/lists.ts'
 import type { MapReplicas } from '../keyspace/map-replicas.ts'
+import type { Node } from '../node/node.ts'
+import { findTokenAllocationRf } from '../node/token-allocation-rf.ts'
 import { type Cluster, hasKnownNodes, unnamedDatacenter } from './cluster.ts'
 import { canSimulate, completeCluster, growCluster, nameAssumedNodes, needsAssumedNodes } from './complete-cluster.ts'
 import { listMistakenSeeds, listSeedsWithoutFiles } from './unknown-seeds.ts'
 
 /** The RF that is assumed without a schema. */
 export const assumedFactor = 3
+
+/** A lower RF that the nodes allocate their tokens for is a sign of the real one. */
+export const getAssumedFactor = (nodes: readonly Node[]): number =>
+  Math.min(assumedFactor, ...nodes.flatMap(node => findTokenAllocationRf(node) || []))
 
 /** Checks whether nodes are missing for the assumed RF, and no keyspace says how many. */
 export const lacksLayout = (cluster: Cluster): boolean =>

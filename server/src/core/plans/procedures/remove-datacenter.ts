@@ -35,7 +35,7 @@ import { createValueError, type PlanError } from '../plan-error.ts'
 import type { PlanClusterState, PlanOutline, PlanRequest, PlanStep, Procedure } from '../procedure.ts'
 import { createDatacenterOption, successorOption } from '../procedure-options.ts'
 import { withRestrictedReads } from '../read-restrictions.ts'
-import { findKeyspace, findRfByDatacenter, getRfIn } from '../replication-edits.ts'
+import { findKeyspace, findRfByDatacenter, getRfIn, isMappedTo } from '../replication-edits.ts'
 import {
   buildAlterActions,
   draftReplication,
@@ -82,14 +82,14 @@ function resolveRemoval(
   if (!names.includes(datacenter)) return err(formatUnknownName('datacenter', datacenter, names))
 
   const affected = cluster.keyspaces.filter(
-    keyspace => getRfIn(keyspace, datacenter) > 0 || findAbandonedData(keyspace)?.factors.has(datacenter),
+    keyspace => isMappedTo(keyspace, datacenter) || findAbandonedData(keyspace)?.factors.has(datacenter),
   )
   const refusal = !isDead && refuseAbandonedKeyspaces(affected)
   if (refusal) return err(refusal)
 
   const joining = findJoiningNodes(cluster).datacenters
   const countShared = (name: string) =>
-    listReplicatedKeyspaces(cluster, datacenter).filter(keyspace => getRfIn(keyspace, name) > 0).length
+    listReplicatedKeyspaces(cluster, datacenter).filter(keyspace => isMappedTo(keyspace, name)).length
   const countBarred = (name: string) =>
     listReplicatedKeyspaces(cluster, datacenter).filter(keyspace => !mayStoreIn(keyspace, name)).length
   const [successor] = names
@@ -169,14 +169,14 @@ function chooseCopiedFactors({ start: { cluster }, datacenter, successor }: Data
   const joining = findJoiningNodes(cluster).datacenters
   const entries = listReplicatedKeyspaces(cluster, datacenter).flatMap(keyspace => {
     const isElsewhere = cluster.datacenters.some(
-      ({ name }) => name !== datacenter && !joining.has(name) && getRfIn(keyspace, name) > 0,
+      ({ name }) => name !== datacenter && !joining.has(name) && isMappedTo(keyspace, name),
     )
     const clientsMove = listWorkloadConfigs(cluster).some(
       ({ keyspace: name, clients }) =>
         name === keyspace.name && clients.length > 0 && clients.every(client => client === datacenter),
     )
-    if (getRfIn(keyspace, successor) > 0 || (isElsewhere && !clientsMove)) return []
-    const rf = Math.min(getRfIn(keyspace, datacenter), listDatacenterNodes(cluster, successor).length)
+    if (isMappedTo(keyspace, successor) || (isElsewhere && !clientsMove)) return []
+    const rf = Math.min(getRfIn(keyspace, datacenter)!, listDatacenterNodes(cluster, successor).length)
     return [[keyspace.name as string, new Map([...findRfByDatacenter(keyspace)!, [successor, rf]])] as const]
   })
   return new Map(entries)
@@ -205,7 +205,7 @@ function listCopySteps(removal: DatacenterRemoval): readonly PlanStep[] {
     edit: state =>
       draftReplication(
         state,
-        new Map([...factors].filter(([name]) => getRfIn(findKeyspace(state.cluster, name), successor) === 0)),
+        new Map([...factors].filter(([name]) => !isMappedTo(findKeyspace(state.cluster, name), successor))),
       ),
     actions: ({ cluster }) => [
       ...buildAlterActions(factors, start.cluster),

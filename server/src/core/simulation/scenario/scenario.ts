@@ -12,7 +12,7 @@ import { unique } from '../../collections/lists.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import { describeAssumedPlaces, listAssumedClientSettings } from '../../model/client/assumed-settings.ts'
 import { findUnnamedKeyspace } from '../../model/client/name-keyspace.ts'
-import { assumedFactor } from '../../model/cluster/assumed-layout.ts'
+import { getAssumedFactor } from '../../model/cluster/assumed-layout.ts'
 import { type Cluster, type Datacenter, hasKnownNodes, type Keyspace } from '../../model/cluster/cluster.ts'
 import { copyCluster } from '../../model/cluster/copy-cluster.ts'
 import { isClusterComplete } from '../../model/cluster/knowledge.ts'
@@ -273,7 +273,7 @@ function chooseReplications(
   const hasSchema = userKeyspaces.some(keyspace => listReadings({ ...keyspace, cluster }, cluster).length > 0)
   const isWhole = isClusterComplete(original) || isSingleNodeCluster(original)
   const replication = replicateInEachDatacenter(cluster, ({ nodes }) =>
-    isWhole ? Math.min(assumedFactor, nodes.length) : assumedFactor,
+    Math.min(getAssumedFactor(nodes), isWhole ? nodes.length : Infinity),
   )
   const names = hasSchema ? [] : listAssumedKeyspaceNames(original)
   const derived = hasSchema ? undefined : deriveReplication(original)
