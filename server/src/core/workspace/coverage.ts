@@ -10,7 +10,7 @@
 import { memoize } from '../cache/memoize.ts'
 import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import type { Deployment } from '../deployments/deployment.ts'
-import { hasHosts, listDeploymentPaths, listHostPaths } from '../deployments/deployment-paths.ts'
+import { hasHosts, listDeploymentPaths, listHostPaths, listScriptTemplates } from '../deployments/deployment-paths.ts'
 import type { Model } from '../model/build-model.ts'
 import { listClientGaps } from '../model/client/client-gaps.ts'
 import { listClustersWithNodes } from '../model/cluster/cluster.ts'
@@ -76,10 +76,13 @@ export function computeCoverage(
   const tokenFiles = new Set(model.configs.all.flatMap(listReferencedPaths))
   const isTokenFile = ({ kind, file }: ParsedFile) => kind === 'saved-output' && tokenFiles.has(file.path)
   const deployable = files.filter(({ file: { path } }) => model.getPurpose(path) !== 'vendored' && !isFixture(path))
+  const templates = listScriptTemplates(model.deployments)
+  const isReadAsIs = (parsed: ParsedFile) =>
+    !baselines.has(parsed.file.path) && !templates.has(parsed.file.path) && !isTokenFile(parsed)
 
   const entries = [
     ...(options.unreadPaths ?? []).map(({ path, reason }) => describeUnreadFile(path, reason)),
-    ...files.filter(parsed => !baselines.has(parsed.file.path) && !isTokenFile(parsed)).flatMap(getFileGaps),
+    ...files.filter(isReadAsIs).flatMap(getFileGaps),
     // A statement in source code is often only a fragment, which the program completes.
     ...model.renderedFiles.filter(({ file }) => !getEmbedding(file)).flatMap(getFileGaps),
     ...deployable.flatMap(parsed => listUnreadForms(parsed, files)),

@@ -16,7 +16,7 @@ import { hasShownNodes } from '../cluster/cluster.ts'
 import { getNameStem } from '../joins/cluster-names.ts'
 import { bypassesContainer, mayRunLocally } from '../joins/development-container.ts'
 import { findKeyspaceCreators } from '../joins/keyspace-creators.ts'
-import { isOperatorScript, isScriptBuiltFor } from '../joins/overlay-files.ts'
+import { isOperatorScript, isRenderedFor, isScriptBuiltFor } from '../joins/overlay-files.ts'
 import {
   createTargetFinder,
   isNamedAfterKeyspace,
@@ -107,7 +107,7 @@ export function createSchemaMatcher(
   }
 
   const follow: SchemaMatcher['follow'] = (schema, placed) => {
-    const isTied = clusters.some(({ nodes }) => isOperatorScript(schema, nodes))
+    const isTied = clusters.some(({ nodes }) => isOperatorScript(schema, nodes) || isRenderedFor(schema, nodes))
 
     if (isTied || listStatedClusters(schema, clusters).length > 0) return match(schema)
     if (clusters.length < 2) return followsBypassing(schema, listScripts(placed)) ? new Map() : match(schema)
@@ -171,7 +171,7 @@ const listStatedClusters = (schema: ParsedCql, clusters: Clusters): Clusters =>
 function matchStated(schema: ParsedCql, clusters: Clusters, hasNoRival: (schema: ParsedCql) => boolean): Match {
   const stated = listStatedClusters(schema, clusters)
   if (stated.length > 0 || clusters.length < 2) return toMatch(stated, () => 'stated')
-  const operated = clusters.filter(({ nodes }) => isOperatorScript(schema, nodes))
+  const operated = clusters.filter(({ nodes }) => isOperatorScript(schema, nodes) || isRenderedFor(schema, nodes))
   const built = clusters.filter(({ nodes }) => isScriptBuiltFor(schema, nodes) && hasNoRival(schema))
   const fitting = narrow(built, filterClustersByDatacenters(schema, built))
   return toMatch(operated.length > 0 ? operated : fitting, () => 'run')

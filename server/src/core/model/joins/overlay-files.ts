@@ -1,7 +1,7 @@
-/** Joins what a Kustomize base or an operator declares to the clusters that are built from it. */
+/** Joins what a Kustomize base, an operator or a role declares to the clusters that are built from it. */
 
 import { memoize } from '../../cache/memoize.ts'
-import { listOriginFiles } from '../../source/rendered-file.ts'
+import { isRendered, listOriginFiles } from '../../source/rendered-file.ts'
 import type { ParsedCql } from '../../syntax/cql/syntax-tree.ts'
 import type { Node } from '../node/node.ts'
 
@@ -20,3 +20,15 @@ export const isScriptBuiltFor = ({ file }: ParsedCql, nodes: readonly Node[]): b
 /** Checks for the CQL with which the operator of these nodes sets up their system keyspaces. */
 export const isOperatorScript = ({ file }: ParsedCql, nodes: readonly Node[]): boolean =>
   collectPaths(nodes).operatorScripts.has(file.path)
+
+/** Checks for a script that Ansible renders for one of these nodes. */
+export function isRenderedFor({ file }: ParsedCql, nodes: readonly Node[]): boolean {
+  const recipients = isRendered(file) ? file.recipients : undefined
+  return (
+    recipients !== undefined &&
+    nodes.some(
+      ({ deployment, deployed }) =>
+        deployment?.scope === recipients.inventory && recipients.hosts.includes(deployed!.name),
+    )
+  )
+}

@@ -99,7 +99,7 @@ export function findAnsibleCassandraVersion({ lookup }: JinjaEvaluationContext):
   return undefined
 }
 
-function copyFile(source: SourceFile, { path, declaration }: FileLocation): RenderedFile {
+export function copyFile(source: SourceFile, { path, declaration }: FileLocation): RenderedFile {
   const output = createRenderedFileBuilder()
   output.appendVerbatim(createSpan(source, 0, source.text.length))
   return output.build(path, declaration)
