@@ -7,6 +7,7 @@ import { lazy } from '../../cache/memoize.ts'
 import type { RevisionChange } from '../../changes/change.ts'
 import { matchInterfaces, matchStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
 import type { ModelComparison } from '../../changes/comparison.ts'
+import { listEdits } from '../../changes/comparison.ts'
 import { listHostChanges } from '../../changes/host-changes.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { listTunnelEdits } from '../../changes/tunnel-edits.ts'
@@ -23,7 +24,7 @@ import {
   notAnalyzedAt,
   withAspects,
 } from '../../source/not-analyzed.ts'
-import { getOriginPath } from '../../source/rendered-file.ts'
+import { getOriginPath, isRendered } from '../../source/rendered-file.ts'
 import { dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
@@ -33,9 +34,10 @@ import { listClientEditGaps } from './client-edits.ts'
 import { listNewDeletions } from './code-edits.ts'
 import { listComparedEdits } from './compared-edits.ts'
 import { describeEdits } from './describe-edits.ts'
-import { createExplainedOffsets, type ExplainedOffsets } from './explained-offsets.ts'
+import { createExplainedOffsets, type ExplainedOffsets, revisionSides } from './explained-offsets.ts'
 import type { FileEdit } from './file-edits.ts'
 import { isHarmlessEdit } from './harmless-edits.ts'
+import type { OutlineEdit } from './outline.ts'
 import { createRenderedEditTest } from './rendered-edits.ts'
 import { listSupportingEdits } from './supporting-edits.ts'
 import { isUnrelatedEdit, isVariablesFile, mentions } from './unrelated-edits.ts'
@@ -221,12 +223,26 @@ function collectExplainedOffsets(
   const isInNewRevision = ({ file }: Span) => review.aligned.after.findFile(file.path)?.file.text === file.text
   for (const span of listExplainingSpans(added)) explained.addStart(isInNewRevision(span) ? 'after' : 'before', span)
   for (const span of listExplainingSpans(fixed)) explained.addStart('before', span)
-  for (const edit of comparedEdits) explained.addEdit(edit)
+  for (const edit of [...comparedEdits, ...listRenderedSchemaEdits(comparison)]) explained.addEdit(edit)
   for (const edit of embeddedEdits) if (explained.explains(edit)) explained.addEdit(edit)
   const upgraded = new Set(changes.flatMap(({ kind, nodes }) => (kind === 'version' ? nodes : [])))
   for (const { after } of comparison.clusters.flatMap(({ nodes }) => nodes))
     if (upgraded.has(after) && after.deployed?.version) explained.addStart('after', after.deployed.version.span)
   return explained
+}
+
+/** A compared value of a script that Ansible renders explains the variables that it is made of. */
+function listRenderedSchemaEdits(comparison: ModelComparison): readonly OutlineEdit[] {
+  const toEdit = (side: 'before' | 'after', span: Span | undefined): OutlineEdit | [] =>
+    span ? { path: [], [side]: { key: '', content: '', span } } : []
+
+  return listEdits(comparison)
+    .flatMap(({ schemaChanges }) => schemaChanges)
+    .filter(({ span: { file } }) => isRendered(file) && file.recipients)
+    .flatMap(change => {
+      if (change.action === 'created') return toEdit('after', change.operation.span)
+      return change.action === 'changed' ? revisionSides.flatMap(side => toEdit(side, change[side]?.span)) : []
+    })
 }
 
 /** Advice that happens to be on an edited line says nothing about the effect of the edit. */

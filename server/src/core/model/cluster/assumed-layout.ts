@@ -12,7 +12,7 @@ import { type Cluster, hasKnownNodes, unnamedDatacenter } from './cluster.ts'
 import { canSimulate, completeCluster, growCluster, nameAssumedNodes, needsAssumedNodes } from './complete-cluster.ts'
 import { listMistakenSeeds, listSeedsWithoutFiles } from './unknown-seeds.ts'
 
-/** The RF that is assumed without a schema. */
+/** The RF that is usually assumed without a schema. */
 export const assumedFactor = 3
 
 /** A lower RF that the nodes allocate their tokens for is a sign of the real one. */
@@ -30,8 +30,8 @@ export const lacksLayout = (cluster: Cluster): boolean =>
 export const completeLayout: (cluster: Cluster) => Cluster = memoize(cluster => {
   if (!lacksLayout(cluster)) return nameSeeds(cluster, completeCluster(cluster))
 
-  const names = cluster.datacenters.length > 0 ? cluster.datacenters.map(({ name }) => name) : [unnamedDatacenter]
-  return growLayout(cluster, new Map(names.map(name => [name, assumedFactor])))
+  const places = cluster.datacenters.length > 0 ? cluster.datacenters : [{ ...cluster, name: unnamedDatacenter }]
+  return growLayout(cluster, new Map(places.map(({ name, nodes }) => [name, getAssumedFactor(nodes)])))
 })
 
 /** `sizes` are those of a replication that is being tried. */
