@@ -162,7 +162,7 @@ test('a migration without a step holds back itself and the later ones of its his
     }),
   )
   expect(plan.work).toEqual(['Run the migration', expect.stringMatching(/^Run cql\/V2__early/)])
-  expect(plan.text).toContain('Do not run cql/V3__raise.cql and cql/V4__late.cql until')
+  expect(plan.text).toContain('Hold back cql/V3__raise.cql and cql/V4__late.cql until')
 })
 
 test.each([

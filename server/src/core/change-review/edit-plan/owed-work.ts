@@ -54,14 +54,14 @@ export function withholdMigrations(
     3,
   )
   const release = steps.slice(start).some(({ step }) => step.purpose === 'clients')
-    ? ', or deploy the application,'
+    ? ', and the release of the application,'
     : ''
 
   const context = { findings: added, comparison: edit.comparison, surface }
   return {
     steps: [...steps.slice(0, start), ...(free.length > 0 ? [createStatementStep(free, [], context)] : [])],
     unplaced,
-    notes: [`Do not run ${waiting}${release} until every edit of the schema has a step.`],
+    notes: [`Hold back ${waiting}${release} until every edit of the schema has a step.`],
   }
 }
 
