@@ -8,6 +8,7 @@ import { code, joinSentences, msg } from '../format/message-template.ts'
 import type { Keyspace } from '../model/cluster/cluster.ts'
 import { describeRivals } from '../model/keyspace/competing-definitions.ts'
 import { containsPlaceholder } from '../source/placeholder.ts'
+import { isDeploymentDefault } from '../source/rendered-file.ts'
 import { hasKnownReplication } from './changed-factors.ts'
 import type { ChangedCluster, ClusterEdit } from './comparison.ts'
 import type { SchemaChange } from './schema/schema-change.ts'
@@ -20,12 +21,13 @@ export const withoutProcedure = 'It moves replicas, and none of the procedures l
 export const listUnknownKeyspaces = (keyspaces: readonly Keyspace[]): readonly Keyspace[] =>
   keyspaces.filter(keyspace => !keyspace.isObserved && !hasKnownReplication(keyspace))
 
-/** A CREATE whose script drops the keyspace first moves no replicas either. */
+/** Leaves out an operator's own statements, and a CREATE whose script drops the keyspace first. */
 export const editsReplication = (change: SchemaChange): boolean =>
   change.action === 'changed' &&
   change.operation.objectKind === 'keyspace' &&
   change.attribute.name === 'replication' &&
   !change.isNewObject &&
+  !isDeploymentDefault(change.operation.span) &&
   (change.operation.verb !== 'create' || change.skippedBecause !== undefined)
 
 /** Lists the existing keyspaces whose replication is unknown before the edit, or is edited to an unknown one. */
