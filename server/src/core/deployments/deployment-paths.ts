@@ -43,11 +43,3 @@ export function listSyntaxErrors(deployments: readonly Deployment[]): readonly U
 
 export const listHostPaths = ({ nodes, meshHosts = [] }: Deployment): readonly string[] =>
   [...nodes, ...meshHosts].map(({ span }) => span.file.path)
-
-/** Lists the templates that Ansible renders into CQL scripts. Only the rendered scripts count. */
-export const listScriptTemplates = (deployments: readonly Deployment[]): ReadonlySet<string> =>
-  new Set(
-    deployments.flatMap(({ kind, schemas }) =>
-      kind === 'ansible' ? schemas.map(file => listOriginFiles(file)[0]!.path) : [],
-    ),
-  )

@@ -10,7 +10,7 @@
 import { memoize } from '../cache/memoize.ts'
 import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import type { Deployment } from '../deployments/deployment.ts'
-import { hasHosts, listDeploymentPaths, listHostPaths, listScriptTemplates } from '../deployments/deployment-paths.ts'
+import { hasHosts, listDeploymentPaths, listHostPaths } from '../deployments/deployment-paths.ts'
 import type { Model } from '../model/build-model.ts'
 import { listClientGaps } from '../model/client/client-gaps.ts'
 import { listClustersWithNodes } from '../model/cluster/cluster.ts'
@@ -45,7 +45,7 @@ import {
   notAnalyzedAt,
   withAspects,
 } from '../source/not-analyzed.ts'
-import { getEmbedding, listOriginFiles } from '../source/rendered-file.ts'
+import { getEmbedding, listOriginFiles, listScriptTemplates } from '../source/rendered-file.ts'
 import { baseName } from '../source/source-file.ts'
 import { createSpan } from '../source/span.ts'
 import { listHiddenStatements } from '../syntax/cql/hidden-statements.ts'
@@ -76,7 +76,7 @@ export function computeCoverage(
   const tokenFiles = new Set(model.configs.all.flatMap(listReferencedPaths))
   const isTokenFile = ({ kind, file }: ParsedFile) => kind === 'saved-output' && tokenFiles.has(file.path)
   const deployable = files.filter(({ file: { path } }) => model.getPurpose(path) !== 'vendored' && !isFixture(path))
-  const templates = listScriptTemplates(model.deployments)
+  const templates = listScriptTemplates(model.deployments.flatMap(({ schemas }) => schemas))
   const isReadAsIs = (parsed: ParsedFile) =>
     !baselines.has(parsed.file.path) && !templates.has(parsed.file.path) && !isTokenFile(parsed)
 

@@ -18,8 +18,8 @@ import { createPlainStep, type OrderedStep } from './ordered-step.ts'
 import { createStatementStep, listScripts, type Script, selectConflicts } from './statement-steps.ts'
 
 /**
- * Takes back the steps that would run an edit which has no step. A migration runs as a whole, and after all earlier ones
- * of its history. The release waits too, because it may need them, or run them when it starts.
+ * Takes back the steps that would run an edit which has no step. A migration runs as a whole, and after all earlier
+ * ones of its history. The release waits too, because it may need them, or run them when it starts.
  */
 export function withholdMigrations(
   ordered: OrderedEdit,

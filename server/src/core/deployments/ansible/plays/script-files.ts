@@ -6,16 +6,17 @@ import { unique } from '../../../collections/lists.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { isSecretName, redactLine } from '../../../source/redact-secrets.ts'
 import { listOriginFiles, type RenderedFile } from '../../../source/rendered-file.ts'
-import { baseName } from '../../../source/source-file.ts'
+import { baseName, dirName, joinPath } from '../../../source/source-file.ts'
 import { getSpanText } from '../../../source/span.ts'
 import { copyFile } from './file-sources.ts'
 import { type FileSplice, spliceFile } from './host-file.ts'
 import type { AnsibleDestinationFile } from './target-file.ts'
 
-/** Tasks often write different templates to one temporary file, so the name has the template too. */
+/** Tasks often write different templates to one temporary file, so a name of its own follows that of the template. */
 export function matchScript(dest: string, sourcePath: string): AnsibleDestinationFile | undefined {
-  const name = [dest, stripTemplateSuffix(sourcePath)].map(baseName).find(other => other.endsWith('.cql'))
-  return name === undefined ? undefined : { kind: 'cql', name: `${baseName(sourcePath)}/${name}` }
+  const source = baseName(stripTemplateSuffix(sourcePath))
+  const name = [baseName(dest), source].find(other => other.endsWith('.cql'))
+  return name === undefined ? undefined : { kind: 'cql', name: name === source ? name : `${source}/${name}` }
 }
 
 /** Returns the text of the template, in which every variable is unknown. */
@@ -58,6 +59,12 @@ function expectsSecret(statement: string): boolean {
   return ['x', "'x"].some(value => !redactLine(line + value).endsWith('x'))
 }
 
+interface WrittenScript {
+  readonly host: string
+  readonly name: string
+  readonly file: RenderedFile
+}
+
 /** Beyond this, a template differs for each host, and no single text stands for a cluster. */
 const maxVariants = 8
 
@@ -66,11 +73,14 @@ const maxVariants = 8
  * controller, is for all nodes.
  */
 export function listScripts(
-  written: readonly { readonly host: string; readonly name: string; readonly file: RenderedFile }[],
+  written: readonly WrittenScript[],
   inventory: string,
   nodes: readonly string[],
 ): readonly RenderedFile[] {
-  return [...groupBy(written, ({ name }) => name)].flatMap(([name, copies]) => {
+  // The templates of one folder stay together, because they may be a history of migrations.
+  const getPath = ({ name, file }: WrittenScript) => joinPath(dirName(listOriginFiles(file)[0]!.path), name)
+
+  return [...groupBy(written, getPath)].flatMap(([name, copies]) => {
     const variants = [...groupBy(copies, ({ file }) => file.text).values()]
     const isRendered = variants.length <= maxVariants
 
