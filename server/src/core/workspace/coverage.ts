@@ -45,7 +45,7 @@ import {
   notAnalyzedAt,
   withAspects,
 } from '../source/not-analyzed.ts'
-import { getEmbedding, listOriginFiles } from '../source/rendered-file.ts'
+import { getEmbedding, listOriginFiles, listScriptTemplates } from '../source/rendered-file.ts'
 import { baseName } from '../source/source-file.ts'
 import { createSpan } from '../source/span.ts'
 import { listHiddenStatements } from '../syntax/cql/hidden-statements.ts'
@@ -76,10 +76,13 @@ export function computeCoverage(
   const tokenFiles = new Set(model.configs.all.flatMap(listReferencedPaths))
   const isTokenFile = ({ kind, file }: ParsedFile) => kind === 'saved-output' && tokenFiles.has(file.path)
   const deployable = files.filter(({ file: { path } }) => model.getPurpose(path) !== 'vendored' && !isFixture(path))
+  const templates = listScriptTemplates(model.deployments.flatMap(({ schemas }) => schemas))
+  const isReadAsIs = (parsed: ParsedFile) =>
+    !baselines.has(parsed.file.path) && !templates.has(parsed.file.path) && !isTokenFile(parsed)
 
   const entries = [
     ...(options.unreadPaths ?? []).map(({ path, reason }) => describeUnreadFile(path, reason)),
-    ...files.filter(parsed => !baselines.has(parsed.file.path) && !isTokenFile(parsed)).flatMap(getFileGaps),
+    ...files.filter(isReadAsIs).flatMap(getFileGaps),
     // A statement in source code is often only a fragment, which the program completes.
     ...model.renderedFiles.filter(({ file }) => !getEmbedding(file)).flatMap(getFileGaps),
     ...deployable.flatMap(parsed => listUnreadForms(parsed, files)),
