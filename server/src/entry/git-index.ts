@@ -36,7 +36,7 @@ export function createTrackingLookup(root: string | undefined): (path: string) =
 }
 
 /** In a linked worktree and in a submodule, `.git` is a file that names the folder. */
-function findGitFolder(root: string): string {
+export function findGitFolder(root: string): string {
   const path = join(root, '.git')
   if (getEntryKind(path) !== 'file') return path
   const folder = resolve(root, readBytes(path).toString().slice('gitdir: '.length).trim())

@@ -7,11 +7,14 @@ import { unique } from '../collections/lists.ts'
 import type { NotAnalyzed } from '../source/not-analyzed.ts'
 import { baseName, dirName, type SourceFile } from '../source/source-file.ts'
 import { substringBefore } from '../strings/trim.ts'
+import { isPipedOrPasted } from '../syntax/content-detection.ts'
 import { commandErrorReason, findCommandError } from '../syntax/saved-output/command-errors.ts'
 import { getOutputSearchLength, isSavedOutputCandidate, mentionsSavedOutput } from '../syntax/saved-output/detection.ts'
 import { recognizeSavedOutput } from '../syntax/saved-output/recognize.ts'
-import { listMemberListPaths, listsMembers } from './named-captures.ts'
+import { isCaptureFile, listMemberListPaths, listsMembers } from './named-captures.ts'
+import { warnsBeside } from './present-output.ts'
 import type { Snapshot } from './snapshot.ts'
+import type { WorkspaceOptions } from './workspace-options.ts'
 
 interface CaptureSearch {
   /** The files that the search came across, whether it read them or not. */
@@ -68,6 +71,25 @@ export function listUnreadCaptures(snapshot: Snapshot, search: CaptureSearch): r
         (mayReplaceCapture ? explainFailedCapture(file, isSibling, isNamedLikeCapture) : undefined))
     return reason ? { file: path, reason, affects: ['membership'] } : []
   })
+}
+
+/** Reads the output that Git ignores, if it shows trouble that a named file among `files` would otherwise hide. */
+export function readIgnoredNeighbors(
+  files: readonly SourceFile[],
+  { seenPaths, skippedPaths, namedPaths, read }: CaptureSearch,
+  options: WorkspaceOptions,
+): readonly SourceFile[] {
+  const named = files.filter(file => namedPaths.has(file.path) && !isPipedOrPasted(file.path) && isCaptureFile(file))
+  if (named.length === 0) return []
+
+  const known = new Set(files.map(({ path }) => path))
+  return unique(seenPaths)
+    .filter(path => (skippedPaths.has(path) || skippedPaths.has(dirName(path))) && !known.has(path))
+    .flatMap(path => (isSavedOutputCandidate(path) && read(path)) || [])
+    .filter(file => {
+      const parsed = recognizeSavedOutput(file)
+      return parsed !== undefined && named.some(each => warnsBeside(parsed, each, options))
+    })
 }
 
 /** `2026-05-01/status-old.txt` and `2026-05-02/status.txt` have the same folder and name. */

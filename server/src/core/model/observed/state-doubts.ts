@@ -61,12 +61,14 @@ export function findUnansweredView(node: ObservedNode | undefined): NodeView | u
   )
 }
 
-/** A joining node starts its native transport only after the bootstrap. */
+/** In one file, the last `nodetool info` counts. A joining node starts its transport only after the bootstrap. */
 export function findStoppedTransport({ views, mode }: ObservedNode): Span | undefined {
-  const { isGossipActive, isNativeTransportActive } =
-    views.findLast(({ output }) => output.kind === 'info')?.record ?? {}
-  const isOff = isNativeTransportActive?.value === false && isGossipActive?.value !== false && mode !== 'joining'
-  return isOff ? isNativeTransportActive.span : undefined
+  const infos = views.filter(({ output }) => output.kind === 'info')
+  const lastByFile = new Map(infos.map(({ output, record }) => [output.span.file, record]))
+  const stopped = [...lastByFile.values()].find(
+    record => record.isNativeTransportActive?.value === false && record.isGossipActive?.value !== false,
+  )
+  return mode === 'joining' ? undefined : stopped?.isNativeTransportActive!.span
 }
 
 /** A node that joins and cannot be reached is shown as `?J`, for as long as it stays in the ring. */
