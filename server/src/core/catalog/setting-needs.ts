@@ -33,6 +33,8 @@ export function getJavaOptionNeed(option: string): SettingNeed {
   return findRow(javaOptionNeeds, name) ?? (name.startsWith('-Dcassandra.') ? unknownPropertyNeed : {})
 }
 
+export const isListedJavaOption = (option: string): boolean => Object.hasOwn(javaOptionNeeds, option)
+
 export const findLiveCommand = (series: VersionSeries, name: string): LiveCommand | undefined =>
   createSeriesLookup(getSettingNeed(name).commands ?? {})(series)
 

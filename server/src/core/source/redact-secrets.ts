@@ -241,6 +241,13 @@ function findMatchEnd(pattern: RegExp, text: string, offset: number): number | u
   return pattern.test(text) ? pattern.lastIndex : undefined
 }
 
+/** Booleans, small numbers with a unit, addresses, references to variables, and the names of Cassandra's classes. */
+const harmlessValuePattern =
+  /^["']?(?:true|false|yes|no|\d{1,5}[a-z]{0,3}|\d{1,3}(?:\.\d{1,3}){1,3}|\$\{?\w{1,80}\}?|[a-z]{1,40}(?:Snitch|Strategy)|[|>]-?)?["']?$/i
+
+/** Checks whether the form of a value shows that it is no secret, whatever its name. */
+export const isHarmlessValue = (value: string): boolean => harmlessValuePattern.test(value)
+
 /** Checks whether a named value is or contains a secret. In both cases the value must not be shown. */
 export function isSecretValue(name: string, value: string): boolean {
   const line = `${name}=${value}`

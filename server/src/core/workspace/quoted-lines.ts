@@ -9,7 +9,13 @@
 import { memoize } from '../cache/memoize.ts'
 import { redactConfigLine } from '../project-config/config-secrets.ts'
 import { getLineStarts, getLineText } from '../source/line-index.ts'
-import { maskSecret, redactLine, redactLineInContext, redactSetting } from '../source/redact-secrets.ts'
+import {
+  isHarmlessValue,
+  maskSecret,
+  redactLine,
+  redactLineInContext,
+  redactSetting,
+} from '../source/redact-secrets.ts'
 import type { SourceFile } from '../source/source-file.ts'
 import { getSpanText } from '../source/span.ts'
 import { mayDeclareNodes } from '../syntax/deployment-candidates.ts'
@@ -47,12 +53,8 @@ const classifyFile = memoize(
 
 const isProjectConfig = ({ path }: SourceFile): boolean => detectFileKindByName(path) === 'foretell-yaml'
 
-/** Booleans, small numbers with a unit, addresses, references to variables, and the names of Cassandra's classes. */
-const harmlessValuePattern =
-  /^["']?(?:true|false|yes|no|\d{1,5}[a-z]{0,3}|\d{1,3}(?:\.\d{1,3}){1,3}|\$\{?\w{1,80}\}?|[a-z]{1,40}(?:Snitch|Strategy)|[|>]-?)?["']?$/i
-
 function isHarmless(key: string, value: string): boolean {
-  return harmlessValuePattern.test(value) || (key === 'name' && /^["']?[A-Z][A-Z\d_]*["']?$/.test(value))
+  return isHarmlessValue(value) || (key === 'name' && /^["']?[A-Z][A-Z\d_]*["']?$/.test(value))
 }
 
 /**
