@@ -23,6 +23,7 @@ import { listMapDatacenters } from '../model/keyspace/map-replicas.ts'
 import {
   describeHiddenStatement,
   describeUnreadStatement,
+  listAccordTables,
   listUnplacedStatements,
   listViewsInCode,
 } from '../model/keyspace/script-gaps.ts'
@@ -89,6 +90,7 @@ export function computeCoverage(
     ...listNetworkConfigGaps(model, deployable),
     ...model.unassignedOutputs,
     ...model.keyspaces.flatMap(listCompetingScripts),
+    ...model.keyspaces.flatMap(listAccordTables),
     ...listUnreadScripts(model, files),
     ...listUnplacedStatements(listClustersWithNodes(model)),
     ...model.clusters.flatMap(listUnreadRepairJobs),

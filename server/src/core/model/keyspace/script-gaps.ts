@@ -1,4 +1,4 @@
-/** Lists the statements that are not analyzed, because they are hidden or their keyspace is unknown. */
+/** Lists the statements that are not analyzed, such as those that are hidden or whose keyspace is unknown. */
 
 import { memoize } from '../../cache/memoize.ts'
 import { defaultGcGraceSeconds } from '../../catalog/cql-replication.ts'
@@ -11,7 +11,7 @@ import type { Span } from '../../source/span.ts'
 import { createSpan, getSpanText } from '../../source/span.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import type { Cluster } from '../cluster/cluster.ts'
+import type { Cluster, Keyspace } from '../cluster/cluster.ts'
 import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
 import { getKeyspaceSchema } from './keyspace-schema.ts'
 import { isNumberedScript } from './schema-scripts.ts'
@@ -103,6 +103,15 @@ export function listUnplacedStatements(clusters: readonly Cluster[]): readonly N
     })
   })
 }
+
+/** Accord takes over the ordinary requests of such a table, and rejects levels such as LOCAL_QUORUM. */
+export const listAccordTables = ({ name, tables }: Keyspace): readonly NotAnalyzed[] =>
+  tables.flatMap(table => {
+    const mode = table.options.get('transactional_mode')
+    if (!mode || mode.value.toLowerCase() === 'off') return []
+    const reason = `Table ${name}.${table.name.value} uses Accord transactions (transactional_mode), which Foretell does not simulate.`
+    return { ...notAnalyzedAt(mode.span, reason, ['clients']), keyspaces: [name] }
+  })
 
 /** Tables in source code are not simulated, but a view there would change a verdict. */
 export const listViewsInCode = (file: SourceFile, getPurpose: PurposeLookup): readonly NotAnalyzed[] =>
