@@ -31,7 +31,7 @@ describe.each([
     const { foretellIn } = commitFiles({ ...estate, ...config })
     const { output } = await foretellIn('prod/hosts', 'simulate', '--lose', 'orders3')
 
-    expect(output).toMatch(/^foretell: All of \.\.\/\.\. is the workspace\. .* its own foretell\.yaml\.\nFAIL /)
+    expect(output).toMatch(/^foretell: All of \.\.\/\.\. is the workspace\.\nFAIL /)
     expect((await foretellIn('.', 'simulate', '--lose', 'orders3')).output).not.toContain('The workspace')
   })
 
@@ -86,6 +86,13 @@ test('init does not cut a cluster off from its files above', async () => {
 
   expect(await foretellIn('prod/hosts', 'init', '--write')).toMatchObject({ status: 2 })
   expect(await foretellIn('prod', 'init', '--write')).toMatchObject({ status: 0 })
+})
+
+test('only a folder with whole clusters gets the advice to exclude it', async () => {
+  const { foretellIn } = commitFiles({ ...estate, 'foretell.yaml': 'cassandra: "4.1"\n' })
+
+  expect((await foretellIn('prod', 'nodes')).output).toContain('list it under `exclude`')
+  expect((await foretellIn('prod/hosts', 'nodes')).output).not.toContain('exclude')
 })
 
 test('an excluded folder is a workspace of its own, from the folder that the pattern matches', async () => {

@@ -112,6 +112,14 @@ export function hasInputIn(snapshot: Snapshot, requested: readonly string[]): bo
   return [...paths, ...listOwners(snapshot).flatMap(listPaths)].some(path => isRequested(path, requested))
 }
 
+/** Checks whether the paths have a cluster or a mesh, and all the files of each one that they have a part of. */
+export function holdsWholeClusters(snapshot: Snapshot, requested: readonly string[]): boolean {
+  const configPaths = new Set(snapshot.configs.all.map(({ file }) => file?.path))
+  const { selected } = splitOwners(snapshot, { requested, own: new Set() })
+  const isInside = (path: string) => isRequested(path, requested) || configPaths.has(path)
+  return selected.length > 0 && selected.flatMap(listDirectPaths).every(isInside)
+}
+
 /** Returns a view without the other clusters and their files. The snapshots that it tries are narrowed too. */
 export function narrowSnapshot(snapshot: Snapshot, selection: Selection): Snapshot {
   const { foreign } = selection
