@@ -7,8 +7,8 @@ import { addToGroup, groupBy } from '../../collections/group-by.ts'
 import { isLoopback, normalizeIpAddress } from '../../ip/ip-network.ts'
 import { knownValue } from '../../source/fact.ts'
 import { hasOnlyLoopbackSeeds, hasReachableAddress, isLoopbackOnlyNode } from '../node/loopback-seeds.ts'
-import type { Node } from '../node/node.ts'
-import { isNamedAfterDatacenter } from '../node/node-layout.ts'
+import { getNodeDatacenter, type Node } from '../node/node.ts'
+import { dropAgeWords, isNamedAfterDatacenter } from '../node/node-layout.ts'
 import { defaultClusterName, findCustomClusterName } from './cluster-name.ts'
 import { findAnnouncedAddress, findListenName } from './duplicate-endpoints.ts'
 import type { NodeClusteringState } from './merge-by-seeds.ts'
@@ -23,6 +23,7 @@ export function mergeNodesByClusterName(
   mergeSeedlessExcerpts(grouping)
   mergeDefaultSeedSiblings(grouping)
   mergeDatacenters(grouping)
+  mergeLinkedResources(grouping)
   mergeCopiedBroadcasts(grouping)
 }
 
@@ -136,6 +137,33 @@ function mergeDatacenters(grouping: NodeClusteringState): void {
     return isOneDatacenter || isOperatorManaged(node) || isNamedAfterDatacenter(node) ? getKeys(node) : []
   })
   mergeBuckets(grouping, partialBuckets, ['endpoints', 'datacenters', 'services'])
+}
+
+/**
+ * Merges the operators' resources of one name and environment, if one of them says that it joins other datacenters.
+ * That outranks a word such as `legacy` in a path, which a move between operators invites.
+ */
+function mergeLinkedResources(grouping: NodeClusteringState): void {
+  const managed = grouping.nodes.filter(
+    node => isOperatorManaged(node) && findCustomClusterName(node) !== undefined && !node.config.cluster,
+  )
+  const getKey = (node: Node) => `${findCustomClusterName(node)}\n${dropAgeWords(grouping.getPosition(node).variant)}`
+  const isLinked = ({ deployment }: Node) => deployment!.mayHaveOtherNodes || deployment!.otherDatacenters?.length
+
+  // Resources with the same words are merged already. If a datacenter exists twice, the one without them goes first.
+  const countWords = (node: Node) => grouping.getPosition(node).variant.length
+  for (const bucket of groupBy(managed, getKey).values()) {
+    const others = bucket.toSorted((a, b) => countWords(a) - countWords(b))
+    for (const [node] of groupBy(others.filter(isLinked), ({ deployment }) => deployment).values())
+      for (const other of others.filter(each => mayBeLinked(node!, each, grouping)))
+        grouping.groups.merge(node!, other, ['endpoints', 'datacenters', 'services'])
+  }
+}
+
+function mayBeLinked(node: Node, other: Node, { getPosition }: NodeClusteringState): boolean {
+  const { otherDatacenters = [] } = node.deployment!
+  if (otherDatacenters.length > 0) return otherDatacenters.some(name => name === getNodeDatacenter(other))
+  return getPosition(node).cousinKeys.some(key => getPosition(other).cousinKeys.includes(key))
 }
 
 /**
