@@ -30,9 +30,10 @@ function readSample(folder: string | undefined): [string, string][] {
 }
 
 async function runExample(prompt: string, options: string, files: readonly [string, string][]): Promise<string> {
-  const [, standardInput = '', command] = /^\$ (?:echo '(.*)' \| )?foretell (.+)$/.exec(prompt)!
+  const [, echoed = '', command, piped] = /^\$ (?:echo '(.*)' \| )?foretell (.+?)(?: < (\S+))?$/.exec(prompt)!
   const argv = command!.match(/"[^"]*"|\S+/g)!.map(word => word.replaceAll('"', ''))
   const sample = readSample(/ in ([^\s,]+)/.exec(options)?.[1])
+  const standardInput = piped === undefined ? echoed : new Map(sample).get(piped)!
   const { output, errorOutput, status } = await runCommand(argv, [...sample, ...files], { standardInput })
   if (status === 2) throw new Error(`${prompt}\n${errorOutput}`)
   const ranges = /paragraphs? (.+)/.exec(options)?.[1]

@@ -149,7 +149,7 @@ describe('the order of causes', () => {
 describe('a keyspace that fails with all nodes up', () => {
   const keyspaces = { shop: 'dc1=3', leftover: 'dc1=9' }
   const [healthy, outage] = [createCapture('UN UN UN', keyspaces), createCapture('UN DN DN', keyspaces)]
-  const gate = 'simulate --lose 10.1.0.1 --no-auth --fail-on-outage'
+  const gate = 'simulate cluster.txt --lose 10.1.0.1 --no-auth --fail-on-outage'
 
   test('follows what the outage adds, on one line', async () => {
     const lines = (await run('simulate --no-auth', outage)).text.split('FAIL ')
@@ -193,7 +193,7 @@ describe('a keyspace that fails with all nodes up', () => {
 })
 
 describe('what a capture does not show', () => {
-  const gate = 'simulate --lose 10.1.0.1 --no-auth --fail-on-outage'
+  const gate = 'simulate cluster.txt --lose 10.1.0.1 --no-auth --fail-on-outage'
 
   test('the gate asks for `nodetool info`, and passes without it', async () => {
     const info = `ID : ${createRunningNodes(['UN'])[0]!.hostId}\nGossip active : true\nNative Transport active: true\nLoad : 1.5 GiB\nData Center : dc1\nRack : r1\nExceptions : 0\n`

@@ -8,15 +8,15 @@ import { capture, createHosts, edit, kiel, listProblems, open, run, writeFiles }
 const gate = ['simulate', '--lose', 'kiel1', '--fail-on-outage']
 const grown = createHosts('kiel', 1, 7)
 
-describe('a job that saves output into its checkout', () => {
-  function commit(files: Record<string, string>) {
-    const folder = createTempFolder(files)
-    folder.git('init', '--quiet')
-    folder.git('add', '--all')
-    folder.git('-c', 'user.name=Test', '-c', 'user.email=test@example.com', 'commit', '--quiet', '--message=Start')
-    return { ...folder, save: (text: string) => writeFileSync(join(folder.path, 'status.txt'), text) }
-  }
+function commit(files: Record<string, string>) {
+  const folder = createTempFolder(files)
+  folder.git('init', '--quiet')
+  folder.git('add', '--all')
+  folder.git('-c', 'user.name=Test', '-c', 'user.email=test@example.com', 'commit', '--quiet', '--message=Start')
+  return { ...folder, save: (text: string) => writeFileSync(join(folder.path, 'status.txt'), text) }
+}
 
+describe('a job that saves output into its checkout', () => {
   test.each([
     ['a new file', {}],
     ['a modified file', { 'status.txt': capture(kiel) }],
@@ -31,23 +31,23 @@ describe('a job that saves output into its checkout', () => {
 
   test('passes the gate beside an edit that is not deployed yet', async () => {
     const checkout = commit({ ...writeFiles(kiel, { kiel: 5 }), 'status.txt': capture(kiel) })
-    expect((await checkout.foretell(...gate)).status).toBe(1)
+    expect((await checkout.foretell(...gate, 'status.txt')).status).toBe(1)
 
     checkout.save(capture(kiel).replaceAll('1.5 GiB', '1.6 GiB'))
-    expect((await checkout.foretell(...gate)).status).toBe(0)
+    expect((await checkout.foretell(...gate, 'status.txt')).status).toBe(0)
   })
 
   test('does not take other line ends for a new capture', async () => {
     const checkout = commit({ ...writeFiles(kiel, { kiel: 5 }), 'status.txt': capture(kiel) })
     checkout.save(capture(kiel).replaceAll('\n', '\r\n'))
-    expect((await checkout.foretell(...gate)).status).toBe(1)
+    expect((await checkout.foretell(...gate, 'status.txt')).status).toBe(1)
   })
 
   test('gives the committed replication its own time', async () => {
     const [status, description] = capture(kiel).split(/(?=Cluster Information)/) as [string, string]
     const checkout = commit({ ...writeFiles(kiel, { kiel: 5 }), 'cluster.txt': description })
     checkout.save(status)
-    expect((await checkout.foretell(...gate)).output).toContain('cluster.txt does not match your files')
+    expect((await checkout.foretell(...gate, 'status.txt')).output).toContain('cluster.txt does not match your files')
   })
 })
 
@@ -58,7 +58,8 @@ describe('a named capture', () => {
   test.each(['check .', 'check', 'nodes', 'resilience', 'plan rolling-restart', gate.join(' ')])(
     'replaces found output in %s',
     async command => {
-      const { status, output } = await run(`${command} ../base/capture.txt`, stale, outside)
+      const capturePath = join(createTempFolder(outside).path, 'capture.txt')
+      const { status, output } = await commit(stale).foretell(...command.split(' '), capturePath)
       expect(status).toBe(0)
       expect(output).not.toMatch(/does not match|already down|nodes-down/)
     },

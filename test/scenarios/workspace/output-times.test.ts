@@ -1,7 +1,7 @@
 /** Tests which saved output counts as the present, and what it replaces. */
 import { utimesSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { analyse } from '../../../server/src/library/analyse.ts'
 import { createRunningNodes, formatDescribeCluster, formatStatus } from '../../support/saved-outputs.ts'
 import { createTempFolder } from '../../unit/entry/temp-folder.ts'
@@ -11,6 +11,8 @@ const cluster = writeCluster('prod', 'orders', '10.1.0', 3)
 const healthy = formatStatus(prodNodes)
   .replaceAll('  ?  ', '  100.0%  ')
   .replace(/^Note: .*/m, '')
+const withFirstNode = (state: Parameters<typeof createRunningNodes>[0][number]) =>
+  formatStatus(createRunningNodes([state, 'UN', 'UN']))
 const gate = ['--lose', 'orders3', '--no-auth', '--fail-on-outage']
 
 function setAge({ path }: { readonly path: string }, file: string, minutes: number): void {
@@ -20,27 +22,81 @@ function setAge({ path }: { readonly path: string }, file: string, minutes: numb
 
 test.each([
   [0, 0, 'Outage check passed'],
+  [-1, 0, 'Outage check passed'],
   [90, 1, 'saved more than an hour ago'],
   [-90, 1, 'in the future'],
-])('a new file that is %i minutes old gives status %i, in Git and outside', async (minutes, status, words) => {
+])('a named file that is %i minutes old gives status %i, in Git and outside', async (minutes, status, words) => {
   const repository = commitFiles(cluster)
   repository.write('status.txt', healthy)
 
   for (const folder of [repository, createTempFolder({ ...cluster, 'status.txt': healthy })]) {
     setAge(folder, 'status.txt', minutes)
-    const result = await folder.foretell('simulate', ...gate)
+    const result = await folder.foretell('simulate', 'status.txt', ...gate)
     expect(result.status).toBe(status)
     expect(result.output.replace(/\s+/g, ' ')).toContain(words)
   }
 })
 
-test('committed output opens the gate only if it is named', async () => {
-  const { foretell } = commitFiles({ ...cluster, 'status.txt': healthy })
-  const { status, output } = await foretell('simulate', ...gate)
+const squeeze = ({ output }: { readonly output: string }): string => output.replace(/\s+/g, ' ')
 
-  expect(status).toBe(1)
-  expect(output.replace(/\s+/g, ' ')).toMatch(/Git does not see it as new or modified.*\| foretell simulate -/)
-  expect(await foretell('simulate', 'status.txt', ...gate)).toMatchObject({ status: 0 })
+test('a fresh file opens the gate only if it is named, but restart batches take it anyway', async () => {
+  const repository = commitFiles(cluster)
+  repository.write('prod/status.txt', healthy)
+
+  for (const path of [[], ['prod']])
+    expect(squeeze(await repository.foretell('simulate', ...path, ...gate))).toMatch(
+      /check failed.*only if you name it\. Save it again and name it.*\| foretell simulate -/,
+    )
+  expect(squeeze(await repository.foretell('resilience', '--no-auth'))).not.toContain('which nodes are up now')
+})
+
+test('a committed file is refused, even if it is named and saved again with equal text', async () => {
+  const repository = commitFiles({ ...cluster, 'status.txt': healthy })
+  repository.write('status.txt', healthy)
+
+  expect(squeeze(await repository.foretell('simulate', 'status.txt', ...gate))).toMatch(
+    /check failed.*Git shows it as committed and unchanged/,
+  )
+})
+
+test("without Git, a named file must be newer than Git's index, and a checked-out neighbor does not count", async () => {
+  const repository = commitFiles({ ...cluster, 'status.txt': healthy, 'march.txt': withFirstNode('DN') })
+  vi.stubEnv('PATH', repository.path)
+  onTestFinished(() => void vi.unstubAllEnvs())
+
+  expect(squeeze(await repository.foretell('simulate', 'status.txt', ...gate))).toContain("not newer than Git's index")
+  setAge(repository, 'status.txt', -0.1)
+  expect(await repository.foretell('simulate', 'status.txt', ...gate)).toMatchObject({ status: 0 })
+})
+
+test.each([
+  ['DN', 0, 1],
+  ['DN', 11, 1],
+  ['UL', 0, 1],
+  ['UJ', 11, 1],
+  ['UN', 0, 0],
+  ['DN', 13, 0],
+] as const)(
+  'beside a named file of 10 minutes, a node that was %s %i minutes ago gives status %i',
+  async (state, minutes, status) => {
+    const files = { 'views/one.txt': healthy, 'views/two.txt': withFirstNode(state) }
+    const repositories = [commitFiles(cluster), commitFiles({ ...cluster, '.gitignore': 'views/\n' })]
+    for (const repository of repositories)
+      for (const [path, text] of Object.entries(files)) repository.write(path, text)
+
+    for (const folder of [...repositories, createTempFolder({ ...cluster, ...files })]) {
+      setAge(folder, 'views/one.txt', 10)
+      setAge(folder, 'views/two.txt', minutes)
+      expect(await folder.foretell('simulate', 'views/one.txt', ...gate)).toMatchObject({ status })
+    }
+  },
+)
+
+test('a file that was just saved is newer than an old one that is named', async () => {
+  const repository = commitFiles({ ...cluster, 'march.txt': healthy })
+  repository.write('now.txt', withFirstNode('DN'))
+
+  expect(squeeze(await repository.foretell('simulate', 'march.txt', '--lose', 'orders3'))).toMatch(/FAIL.*orders1/)
 })
 
 test('the library passes the gate only on its captures', () => {
@@ -60,8 +116,8 @@ test.each([
   const repository = commitFiles({ ...cluster, 'ops/march.txt': old })
   repository.write('now.txt', healthy)
 
-  for (const path of [[], ['now.txt']])
-    expect(await repository.foretell('simulate', ...path, ...gate)).toMatchObject({ status: 0 })
+  expect(await repository.foretell('simulate', 'now.txt', ...gate)).toMatchObject({ status: 0 })
+  expect((await repository.foretell('simulate', '--lose', 'orders3', '--no-auth')).output).toMatch(/^OK /)
 })
 
 test('a keyspace that only older output has stays, until fresh output lists all keyspaces', async () => {
@@ -86,7 +142,7 @@ test.each([
   repository.write('b.txt', healthy)
   setAge(repository, 'a.txt', minutes)
 
-  expect(await repository.foretell('simulate', ...gate)).toMatchObject({ status })
+  expect(await repository.foretell('simulate', 'b.txt', ...gate)).toMatchObject({ status })
 })
 
 test('two outputs of one moment with different members are a finding, and neither is to be deleted', async () => {

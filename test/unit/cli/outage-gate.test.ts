@@ -8,6 +8,7 @@ import {
   healthy,
   oneDown,
   run,
+  runGate,
   save,
   schema,
   withOwnership,
@@ -94,7 +95,7 @@ describe('--fail-on-outage', () => {
       ([subject, newer]) =>
         [
           `two saved outputs with different ${subject}`,
-          { ...save(healthy), 'newer.txt': newer['cluster.txt'] },
+          { 'cluster.txt': save(healthy)['cluster.txt'] + newer['cluster.txt'] },
           '10.1.0.1',
           'not fully analyzed',
         ] as const,
@@ -116,7 +117,7 @@ describe('--fail-on-outage', () => {
   ]
 
   test.each(cases)('%s', async (_, files, options, reason) => {
-    const { status, output } = await run(files, `simulate --fail-on-outage --format json --lose ${options}`)
+    const { status, output } = await runGate(files, `--format json --lose ${options}`)
     const { gate }: FailureReport = JSON.parse(output)
     if (reason === undefined) expect(gate!.reasons).toEqual([])
     else expect(gate!.reasons.join('\n')).toContain(reason)

@@ -121,6 +121,10 @@ export async function runCommand(
 
 /** Runs a command and returns a terminal transcript: the command line, its output and any nonzero exit status. */
 export async function captureTranscript(command: string, files: Iterable<readonly [string, string]>): Promise<string> {
-  const { output, errorOutput, status } = await runCommand(command.split(' '), files)
+  // As in a shell, a command may end in `< FILE` and a comment.
+  const [words = '', piped = ''] = command.split(' # ')[0]!.split(' < ')
+  const byPath = new Map(files)
+  const standardInput = byPath.get(piped) ?? ''
+  const { output, errorOutput, status } = await runCommand(words.split(' '), byPath, { standardInput })
   return `$ foretell ${command}\n${output}${errorOutput}${status === 0 ? '' : `(exit status ${status})\n`}`
 }

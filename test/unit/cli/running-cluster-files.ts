@@ -15,6 +15,11 @@ export type Files = Readonly<Record<string, string>>
 
 export const run = (files: Files, command: string) =>
   runCommand(command.split(' '), Object.entries(files), { columns: 400 })
+/** The gate takes only a file that is named, so this names the first one with the states of nodes. */
+export function runGate(files: Files, options: string) {
+  const named = Object.keys(files).filter(path => /^[UD][NJLM] |Up +Normal|Schema versions/m.test(files[path]!))
+  return run(files, ['simulate', ...named.slice(0, 1), '--fail-on-outage', options].join(' '))
+}
 export const runJson = async <T>(files: Files, command: string): Promise<T> =>
   JSON.parse((await run(files, `${command} --format json`)).output)
 

@@ -13,13 +13,13 @@ import {
   healthy,
   listNodes,
   oneDown,
-  run,
+  runGate,
   runJson,
   save,
   withState,
 } from './running-cluster-files.ts'
 
-const gate = (files: Files, target: string) => run(files, `simulate --lose ${target} --fail-on-outage --no-auth`)
+const gate = (files: Files, target: string) => runGate(files, `--lose ${target} --no-auth`)
 const readdress = (nodes: readonly RunningNode[], toAddress: (number: number) => string) =>
   nodes.map((node, i) => ({ ...node, address: toAddress(i + 1) }))
 const describeCluster = (nodes: readonly RunningNode[], counts = '', name = 'orders') =>

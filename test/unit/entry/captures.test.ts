@@ -44,13 +44,17 @@ describe('a named capture', () => {
   })
 
   test.each<[string, Files]>([
-    ['a down node', { 'a.txt': save(oneDown)['cluster.txt'] }],
     ['another replication', { 'a.txt': formatDescribeCluster(healthy, { shop: 'dc1=1' }) }],
     ['a failed capture', { 'a.txt': "nodetool: Failed to connect to '127.0.0.1:7199'\n" }],
     ['an empty capture', { 'cluster-1.txt': capture, 'cluster-2.txt': '' }],
     ['the same addresses', { 'staging/a.txt': formatStatus(createRunningNodes(['UN', 'DN'], 1, 'b')) }],
   ])('is not failed by other output with %s', async (_, files) => {
     expect(await simulate({ 'cluster.txt': capture, ...files }, 'cluster.txt')).toMatchObject({ status: 0 })
+  })
+
+  test('does not hide a node that a file of the same moment shows as down', async () => {
+    const files = { 'cluster.txt': capture, 'a.txt': save(oneDown)['cluster.txt'] }
+    expect(await simulate(files, 'cluster.txt')).toMatchObject({ status: 1 })
   })
 
   test('is not completed by older output', async () => {

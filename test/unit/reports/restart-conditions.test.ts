@@ -44,7 +44,7 @@ test.each([
 ])('with node $down down and RF $authRf for roles', async ({ down, offered, authRf, mayFail }) => {
   const run = (command: string) => runCommand(command.split(' '), [['status.txt', createOutput(down, authRf)]])
   const { output } = await run('resilience')
-  const gate = await run(`simulate --lose ${toAddress(offered)} --fail-on-outage`)
+  const gate = await run(`simulate status.txt --lose ${toAddress(offered)} --fail-on-outage`)
 
   const restarts = output.slice(output.indexOf('Rolling restart')).replace(/\s+/g, ' ')
   expect(restarts).toContain(down === undefined ? toAddress(offered) : `can restart ${toAddress(offered)}`)

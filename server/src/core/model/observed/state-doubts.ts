@@ -68,7 +68,7 @@ export function findStoppedTransport({ views, mode }: ObservedNode): Span | unde
   const stopped = [...lastByFile.values()].find(
     record => record.isNativeTransportActive?.value === false && record.isGossipActive?.value !== false,
   )
-  return mode === 'joining' ? undefined : stopped?.isNativeTransportActive!.span
+  return mode === 'joining' ? undefined : stopped?.isNativeTransportActive?.span
 }
 
 /** A node that joins and cannot be reached is shown as `?J`, for as long as it stays in the ring. */
