@@ -92,8 +92,8 @@ describe.each(['tests', 'docs', 'examples'])('an ALTER in %s', folder => {
     expect(await simulate(2, 3, other)).toMatch(/^FAIL/)
   })
 
-  test('casts doubt if it removes one', async () => {
-    expect(await simulate(3, 2, nodes)).toMatch(/^UNKNOWN/)
+  test('removes no replica', async () => {
+    expect(await simulate(3, 2, nodes)).toMatch(/^OK/)
   })
 
   test('counts if a script runs it', async () => {

@@ -9,6 +9,8 @@ export type Assumption =
   | { readonly kind: 'fixture' }
   /** A script that nothing runs, although a deployment runs others. */
   | { readonly kind: 'unrun-script' }
+  /** A copy or an example that no cluster gets. */
+  | { readonly kind: 'side-script' }
   | { readonly kind: 'lesson' }
   /** A script for Cassandra, although something points to this database too. */
   | { readonly kind: 'shared-script'; readonly program: string }

@@ -8,14 +8,18 @@
 
 import { memoize } from '../cache/memoize.ts'
 import { unique } from '../collections/lists.ts'
+import { hasText } from '../source/file-interner.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../source/source-file.ts'
 import { isSpringConfigName, listSpringImports } from './client-config.ts'
+import { hasCqlExtension, isDocumentation, listCqlshInputs, listPathWords } from './cql/script-mentions.ts'
 import { hasComposeStructure } from './deployment-candidates.ts'
 import { isDockerfileName } from './image-script.ts'
 
 /** Lists the workspace paths that a file may refer to. */
 export const listNamedPaths: (file: SourceFile) => readonly string[] = memoize(file => {
-  const relativePaths = listNames(file).filter(name => /^[\w.@][^{}$*|<>:\\]*$/.test(name))
+  const relativePaths = [...listNames(file), ...listRunScripts(file)].filter(name =>
+    /^[\w.@][^{}$*|<>:\\]*$/.test(name),
+  )
   return unique(relativePaths.map(name => joinPath(dirName(file.path), name))).filter(path => path !== '')
 })
 
@@ -51,6 +55,16 @@ function listNames(file: SourceFile): readonly string[] {
   if (!/\.ya?ml$/i.test(name) || name === 'cassandra.yaml') return []
   if (/^kind: (?:Application|HelmRelease)\b/m.test(file.text)) return listHelmValuesNames(file)
   return hasComposeStructure(file.text) ? listComposeNames(file.text) : listAnsibleNames(file)
+}
+
+/** Lists the scripts that a file gives to cqlsh. A command may run in any folder above that file. */
+function listRunScripts(file: SourceFile): readonly string[] {
+  const inputs = isDocumentation(file.path) || !hasText(file, 'cqlsh') ? [] : listCqlshInputs(file)
+  if (inputs.length === 0) return []
+  const names = listPathWords(file)
+    .filter(word => hasCqlExtension(word) && inputs.includes(baseName(word)))
+    .map(word => (word.startsWith('*/') ? word.slice(2) : word))
+  return file.path.split('/').flatMap((_, depth) => names.map(name => '../'.repeat(depth) + name))
 }
 
 const kustomizeKeyPattern =

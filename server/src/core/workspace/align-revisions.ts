@@ -96,9 +96,20 @@ export function copyScriptBases(source: Snapshot, target: Snapshot): Snapshot {
   const newScripts = new Set(target.keyspaces.flatMap(keyspace => listNewAlterScripts(keyspace, source, target)))
   const wholePaths = new Set(listShortenedYamls(source, target))
   const baseMembers = findBaseMembers(source.clusters, target.clusters)
-  return weakened.length + newScripts.size + wholePaths.size === 0 && !baseMembers
+  const baseUses = listChangedUses(source, target)
+  return weakened.length + baseUses.size + newScripts.size + wholePaths.size === 0 && !baseMembers
     ? target
-    : target.withBaseScripts({ baseScripts: new Map(weakened), baseMembers, newScripts, wholePaths })
+    : target.withBaseScripts({ baseScripts: new Map(weakened), baseUses, baseMembers, newScripts, wholePaths })
+}
+
+/** Returns the scripts that count in only one revision, each with whether that is the base. */
+function listChangedUses(base: Snapshot, target: Snapshot): ReadonlyMap<string, boolean> {
+  const listOnlyUnusedIn = (revision: Snapshot, other: Snapshot) =>
+    [...revision.unusedScripts].filter(path => other.parsed.get(path)?.kind === 'cql' && !other.unusedScripts.has(path))
+  return new Map([
+    ...listOnlyUnusedIn(target, base).map(path => [path, true] as const),
+    ...listOnlyUnusedIn(base, target).map(path => [path, false] as const),
+  ])
 }
 
 /** Lists the excerpts that lack a required setting which they had in the base, also under another path. */

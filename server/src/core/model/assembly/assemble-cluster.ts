@@ -28,6 +28,7 @@ export interface ClusterAssemblyInput
   extends Pick<Cluster, 'environment' | 'unplacedClients' | 'mayHaveOtherClients' | 'stated'> {
   /** The only other nodes are for developers. */
   readonly isBesideContainer?: boolean
+  readonly assumedSchemas?: readonly ParsedCql[]
   /** The keyspaces that scripts create in other clusters. */
   readonly elsewhere?: readonly string[]
   readonly name: string

@@ -19,6 +19,8 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
       return `Only tests use ${file}, so it may be wrong on purpose.`
     case 'unrun-script':
       return `Foretell assumes that someone runs ${file}, although the deployment runs only other scripts.`
+    case 'side-script':
+      return `Foretell found nothing that runs ${file}, and applies it to no cluster.`
     case 'lesson':
       return `Foretell assumes that ${file} is run as a whole, although it reads like a lesson to paste.`
     case 'shared-script':
@@ -56,6 +58,7 @@ export function describeAssumption(assumption: Assumption, file = 'this file'): 
 export const conditionsByAssumption: { readonly [K in Assumption['kind']]: string } = {
   fixture: 'in a test resource',
   'unrun-script': 'if the script is run',
+  'side-script': 'if the script is run',
   lesson: 'if the script is run',
   'shared-script': 'if it is for Cassandra',
   'script-cluster': 'if it is for this cluster',

@@ -86,6 +86,7 @@ export function createFileJoins(model: Model, files: readonly ParsedFile[], opti
     if (getEmbedding(file) === 'notes') return undecided('notes')
     const reader = getReaderBases().get(file.path) ?? certain
     if (!isUsable(reader)) return reader
+    if (model.unusedScripts.has(file.path)) return likely({ kind: 'side-script' })
     if (isFixture(file.path)) return likely({ kind: 'fixture' })
     if (isUninstalled(model, file)) return likely({ kind: 'uninstalled-template' })
     const parsed = getByPath().get(file.path)

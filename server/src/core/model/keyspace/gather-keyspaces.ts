@@ -7,7 +7,6 @@ import { groupBy } from '../../collections/group-by.ts'
 import { type Fact, known, unknown } from '../../source/fact.ts'
 import { redactWireGuardKeysInName } from '../../source/redact-secrets.ts'
 import { getEmbedding } from '../../source/rendered-file.ts'
-import { isInFolder } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import { isInternalKeyspace } from '../../syntax/cql/schema-dump.ts'
 import type {
@@ -32,7 +31,7 @@ import { findPreemptedCreation, resolveCompetingDefinitions } from './competing-
 import { isDescribed } from './described-statements.ts'
 import { gatherKeyspaceContents, listEffectiveStatements, noContents } from './keyspace-contents.ts'
 import { getKeyspaceRelatedSettings } from './keyspace-settings.ts'
-import { compareScriptPaths, getSequence } from './migration-name.ts'
+import { compareScriptPaths } from './migration-name.ts'
 import { groupIntoHistories, type KeyspaceStep, listPossibleReplications } from './possible-replication.ts'
 import { classifySchemaScript, hasResetName, isNumberedScript } from './schema-scripts.ts'
 import { findToolRun, type SelectedKeyspaces } from './scripted-operations.ts'
@@ -126,9 +125,7 @@ export function gatherKeyspaces(
     const draft = replaySteps(name, groupIntoHistories(own).flat(), context)
     if (!draft) return []
     const others = stray.filter(step => mayAlter(step, draft.name))
-    const all = markSamples([...own, ...others], selected).sort((a, b) =>
-      compareScriptPaths(a.script.file.path, b.script.file.path),
-    )
+    const all = [...own, ...others].sort((a, b) => compareScriptPaths(a.script.file.path, b.script.file.path))
     const replay = (some: readonly KeyspaceStep[]) => findAcceptedMap(replaySteps(name, some, context), some)
     const possible =
       all.length > 1 || all[0]!.isOptional ? listPossibleReplications(groupIntoHistories(all), cluster, replay) : []
@@ -144,18 +141,6 @@ function omitDescribed(steps: readonly KeyspaceStep[], cluster: Cluster | undefi
 }
 
 const getStepName = ({ statement }: KeyspaceStep): string => statement.name!.text
-
-function markSamples(steps: readonly KeyspaceStep[], selected: SelectedKeyspaces): KeyspaceStep[] {
-  const creations = steps.filter(({ statement }) => statement.kind === 'create-keyspace')
-  return steps.map(step => {
-    const folder = selected.get(getSequence(step.script.file.path))?.sampleFolder
-    const isSample =
-      folder !== undefined &&
-      step.statement.kind === 'alter-keyspace' &&
-      creations.some(({ script }) => !isInFolder(script.file.path, folder))
-    return isSample ? { ...step, isOptional: true, isSample } : step
-  })
-}
 
 function listSteps(script: ParsedCql, selected: SelectedKeyspaces): readonly KeyspaceStep[] {
   return listEffectiveStatements(script).flatMap(statement => {

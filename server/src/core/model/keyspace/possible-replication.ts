@@ -30,8 +30,6 @@ export interface KeyspaceStep {
   readonly script: ParsedCql
   /** The statement may not have run, or may be about another keyspace. */
   readonly isOptional: boolean
-  /** It is an ALTER among tests or docs that nothing runs, for a keyspace that is created elsewhere. */
-  readonly isSample?: true
 }
 
 /** Statements whose order is known. */
@@ -70,18 +68,10 @@ export function listPossibleReplications(
   const replayHistory: Replay = steps => replay(steps.some(isCreation) ? steps : [...creation, ...steps])
   const endings = histories.flatMap(history => listEndings(history, replayHistory))
   const last = endings.filter(ending => !endings.some(other => runsAfter(other, ending, cluster)))
-  const maps = omitStrongerSamples(cluster ? selectObserved(last, cluster, replayHistory) : last).map(({ map }) => map)
+  const maps = (cluster ? selectObserved(last, cluster, replayHistory) : last).map(({ map }) => map)
   return [...groupBy(maps, ({ statement }) => normalizeReplication(statement)).values()]
     .map(([map]) => map!)
     .sort(compareStrength)
-}
-
-/** Someone may have run a sample by hand. That can cast doubt on the replicas of a keyspace, but adds none. */
-function omitStrongerSamples(endings: readonly Ending[]): readonly Ending[] {
-  const real = endings.flatMap(({ step, map }) => (step.isSample ? [] : [listFactors(map.replication)]))
-  const isWeaker = (factors: readonly number[]): boolean =>
-    real.every(other => Math.min(...factors) <= Math.min(...other) && sumBy(factors, Number) < sumBy(other, Number))
-  return endings.filter(({ step, map }) => !step.isSample || isWeaker(listFactors(map.replication)))
 }
 
 /** A history ends with its last certain statement that sets the replication, or with an optional one after that. */

@@ -29,8 +29,6 @@ export type SelectedKeyspaces = ReadonlyMap<
     readonly basis?: Basis
     readonly name?: string
     readonly run?: ToolRun
-    /** Set if nothing runs the scripts, and they are in a folder such as `tests` or `docs`. */
-    readonly sampleFolder?: string
   }
 >
 

@@ -35,9 +35,13 @@ const minBundleLength = 500_000
 export function classifySourcePath(path: string): 'vendored' | 'test-setup' | 'generated' | 'example' | undefined {
   if (isVendored(path)) return 'vendored'
   if (isInTestFolder(path) || testNamePatterns.some(pattern => pattern.test(baseName(path)))) return 'test-setup'
-  if (listLayoutFolders(path).some(folder => outputFolderPattern.test(folder))) return 'generated'
+  if (listLayoutFolders(path).some(isOutputFolder)) return 'generated'
   return isExample(path) ? 'example' : undefined
 }
+
+/** `build` alone often holds the scripts that build a project. Gradle writes its output below it. */
+const isOutputFolder = (folder: string, i: number, folders: readonly string[]): boolean =>
+  outputFolderPattern.test(folder) || (folders[i - 1] === 'build' && ['resources', 'classes'].includes(folder))
 
 /** Checks for a line such as `CMD python ab_tests.py`, which shows that the program is no test or example. */
 export function startsUnlikelyProgram(dockerfile: string): boolean {

@@ -1,0 +1,32 @@
+/** Applies `.git/info/exclude` to CQL scripts, so that a private scratch file is not taken for a cluster's schema. */
+import { dirname, join } from 'node:path'
+import { memoizeByText } from '../core/cache/lru-cache.ts'
+import { decodeFileText, readBytes } from './file-text.ts'
+import { findGitFolder } from './git-index.ts'
+import { type IgnoreFile, isIgnored, parseIgnoreFile } from './ignore-file.ts'
+import { findRepositoryRoot, getEntryKind, toForwardSlashes } from './workspace-boundary.ts'
+
+const getMatcher = memoizeByText(100_000, text => parseIgnoreFile('', text).getMatcher(0))
+
+/** Takes an absolute path. As in git, the .gitignore files above it take precedence. */
+export function isExcludedScript(path: string, ignoreFiles: readonly IgnoreFile[]): boolean {
+  const root = /\.(?:cql|cqlsh|ddl|sql)$/i.test(path) ? findRepositoryRoot(dirname(path)) : undefined
+  const text = root === undefined ? undefined : readExcludeFile(root)
+  if (text === undefined) return false
+
+  // The walk enters the folders that this file lists, so the matcher must check those too.
+  const excludeFile = { prefix: toForwardSlashes(join(root!, '/')), getMatcher: () => getMatcher(text) }
+  return isIgnored(toForwardSlashes(path), false, [excludeFile, ...ignoreFiles])
+}
+
+/** A linked worktree has its folder in `worktrees`, and shares the file of the main one. */
+function readExcludeFile(root: string): string | undefined {
+  try {
+    const folder = findGitFolder(root)
+    const isLinked = getEntryKind(join(folder, 'commondir')) === 'file'
+    const path = join(isLinked ? dirname(dirname(folder)) : folder, 'info', 'exclude')
+    return getEntryKind(path) === 'file' ? decodeFileText(readBytes(path)).text : undefined
+  } catch {
+    return undefined
+  }
+}
