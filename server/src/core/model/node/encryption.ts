@@ -23,6 +23,9 @@ export const getInternodeEncryption: (node: Node) => Fact<InternodeEncryption> =
   return { kind: 'unknown', reason: 'internode_encryption is not `none`, `dc`, `rack` or `all`' }
 })
 
+/** The nearest kind of connection that each mode encrypts, counted from 0 for a connection within a rack. */
+export const firstEncryptedLink = { all: 0, rack: 1, dc: 2, none: 3 } as const
+
 export type ClientEncryption = 'off' | 'optional' | 'on'
 
 /** Returns whether TLS is off, optional or required for clients. */

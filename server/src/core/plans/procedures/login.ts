@@ -13,11 +13,11 @@ import { findUser } from '../../model/client/client.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { Node } from '../../model/node/node.ts'
-import { getClassSetting } from '../../model/node/setting.ts'
+import { getClassSetting, getRawNodeSetting, getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import { stableRingPrecondition } from '../cluster-checks.ts'
 import { checkOthers, formatCqlshCommand } from '../cqlsh-command.ts'
-import { createPlanFileDrafts, draftSettingEdit, validateNodesEditable } from '../file-drafts.ts'
+import { createPlanFileDrafts, draftSettingEdit, type PlanFileDrafts, validateNodesEditable } from '../file-drafts.ts'
 import { nodetoolCommands, quoteCqlName } from '../operator-commands.ts'
 import type {
   FileTextByPath,
@@ -32,9 +32,27 @@ import { buildAlterStatement, findRfByDatacenter, writeReplicationMigration } fr
 import { listRepairSteps } from '../replication-steps.ts'
 import { buildConfigRestartActions, createRollingStep } from '../rolling-restart.ts'
 import { listNodeOutagePreconditions } from '../step-outage.ts'
+import { findTypedNode } from '../typed-edit.ts'
 
 const hasAuthenticator = (node: Node) => knownValue(getClassSetting(node, 'authenticator')) !== 'AllowAllAuthenticator'
 const hasAuthorizer = (node: Node) => knownValue(getClassSetting(node, 'authorizer')) !== 'AllowAllAuthorizer'
+
+const accessSettings = {
+  authenticator: { isEnabled: hasAuthenticator, usualClass: 'PasswordAuthenticator' },
+  authorizer: { isEnabled: hasAuthorizer, usualClass: 'CassandraAuthorizer' },
+}
+type AccessSetting = keyof typeof accessSettings
+
+/** Enables the setting on those nodes that lack it, with the class and the parameters that the user has typed. */
+function draftAccess(drafts: PlanFileDrafts, state: PlanClusterState, key: AccessSetting, nodes = state.cluster.nodes) {
+  const { isEnabled, usualClass } = accessSettings[key]
+  for (const node of nodes.filter(other => !isEnabled(other))) {
+    const typed = findTypedNode(state, node.name)
+    const value = typed && isEnabled(typed) ? knownValue(getSetting(typed, key)) : undefined
+    const text = value && (knownValue(getRawNodeSetting(typed!, key)) ?? JSON.stringify(value))
+    draftSettingEdit(drafts, [node], [key], text || usualClass)
+  }
+}
 
 export const enableAuthProcedure: Procedure = {
   name: 'login',
@@ -166,9 +184,7 @@ function buildAlterAuthAction(cluster: Cluster): PlanStepAction {
  * prepare the rest of the cluster.
  */
 interface FirstNodeChange extends Pick<PlanStep, 'title' | 'outOfOrder'> {
-  readonly isEnabled: (node: Node) => boolean
-  readonly key: string
-  readonly value: string
+  readonly key: AccessSetting
   /** What the clients need before the node accepts them. */
   readonly missing: string
   readonly listSetupActions: (node: Node, state: PlanClusterState) => readonly PlanStepAction[]
@@ -189,7 +205,8 @@ const buildUnblockAction = (node: Node): PlanStepAction => ({
   undo: describeBlock(node),
 })
 
-function createFirstNodeStep({ isEnabled, key, value, missing, listSetupActions, ...step }: FirstNodeChange): PlanStep {
+function createFirstNodeStep({ key, missing, listSetupActions, ...step }: FirstNodeChange): PlanStep {
+  const { isEnabled } = accessSettings[key]
   const getFirstNode = ({ cluster }: PlanClusterState) => findFirstNode(cluster, isEnabled)
   return {
     ...step,
@@ -197,7 +214,7 @@ function createFirstNodeStep({ isEnabled, key, value, missing, listSetupActions,
     preconditions: state => listNodeOutagePreconditions(state, getFirstNode(state)),
     edit(state) {
       const drafts = createPlanFileDrafts(state)
-      if (!state.cluster.nodes.some(isEnabled)) draftSettingEdit(drafts, [getFirstNode(state)], [key], value)
+      if (!state.cluster.nodes.some(isEnabled)) draftAccess(drafts, state, key, [getFirstNode(state)])
       return drafts.contents
     },
     actions: state => [
@@ -237,9 +254,7 @@ function describeClientRoles(state: PlanClusterState): string {
 
 const createRolesStep = createFirstNodeStep({
   title: 'Enable authentication on one node, and create the roles there',
-  isEnabled: hasAuthenticator,
   key: 'authenticator',
-  value: 'PasswordAuthenticator',
   missing: 'roles and credentials',
   listSetupActions: (node, state) => [
     {
@@ -263,9 +278,7 @@ const createRolesStep = createFirstNodeStep({
 
 const grantPermissionsStep = createFirstNodeStep({
   title: 'Enable authorization on one node, and grant the permissions there',
-  isEnabled: hasAuthorizer,
   key: 'authorizer',
-  value: 'CassandraAuthorizer',
   missing: 'permissions',
   listSetupActions(node, state) {
     const [role] = listClientRoles(state)
@@ -314,13 +327,7 @@ const enableAuthenticationStep = createRollingStep({
       'The clients must log no authentication errors.',
     ),
   outOfOrder: 'Until every node requires authentication, some nodes will accept a client that other nodes reject.',
-  write: (drafts, { cluster }) =>
-    draftSettingEdit(
-      drafts,
-      cluster.nodes.filter(node => !hasAuthenticator(node)),
-      ['authenticator'],
-      'PasswordAuthenticator',
-    ),
+  write: (drafts, state) => draftAccess(drafts, state, 'authenticator'),
 })
 
 /** Only a node with authorization lists the permissions. */
@@ -333,11 +340,5 @@ const enableAuthorizationStep = createRollingStep({
   title: 'Enable authorization on every node',
   verify: 'The clients must log no "Unauthorized" errors.',
   outOfOrder: 'If a role has no permissions, all of its requests will be rejected.',
-  write: (drafts, { cluster }) =>
-    draftSettingEdit(
-      drafts,
-      cluster.nodes.filter(node => !hasAuthorizer(node)),
-      ['authorizer'],
-      'CassandraAuthorizer',
-    ),
+  write: (drafts, state) => draftAccess(drafts, state, 'authorizer'),
 })

@@ -1,8 +1,10 @@
+import { isCertainlyBefore } from '../../catalog/cassandra-version.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { nameRulePage } from '../../format/commands.ts'
 import { joinParagraphs, joinSentences, numberedList } from '../../format/message-template.ts'
 import { text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { getInternodeEncryption } from '../../model/node/encryption.ts'
+import { firstEncryptedLink, getInternodeEncryption } from '../../model/node/encryption.ts'
 import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
 import { getBooleanSetting } from '../../model/node/setting.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -21,13 +23,13 @@ export default defineRule({
   rationale: joinParagraphs(
     'The two nodes cannot exchange messages, because the node that requires TLS rejects unencrypted connections.',
     missingPathSymptoms,
-    'A node requires TLS if it has `internode_encryption: all` without `optional: true` in server_encryption_options.',
+    'Without `optional: true` in server_encryption_options, a node requires TLS from every peer to which it connects with TLS.',
   ),
   remedy: joinParagraphs(
     'Use the same internode_encryption on all nodes.',
     'To enable TLS on a running cluster (Cassandra 4.0 or later), do a rolling restart after each step:',
     numberedList(
-      'Give every node its keystore, and keep `internode_encryption: none`.',
+      'Give every node its keystore and `optional: true`, and keep its internode_encryption.',
       'Set the new internode_encryption value and `optional: true` in server_encryption_options.',
       'Remove `optional: true`.',
     ),
@@ -68,15 +70,15 @@ server_encryption_options:
   keystore_password: none
 `,
   *check(cluster) {
-    const tlsOnlyNodes = cluster.nodes.filter(acceptsOnlyTls)
-    const conflicts = findConflicts(cluster.nodes, tlsOnlyNodes)
+    const conflicts = findConflicts(cluster.nodes)
+    const tlsOnlyNodes = cluster.nodes.filter(node => conflicts.some(conflict => rejects(node, conflict.node)))
 
     // Report the smaller group: the nodes that send plaintext, or the nodes that reject it.
     if (conflicts.length <= tlsOnlyNodes.length)
       for (const { node, receiver } of conflicts)
         yield {
           span: findFactSpan(getInternodeEncryption(node)) ?? node.span,
-          headline: text`Node ${node} sends unencrypted traffic to [node|nodes] ${withFirst(receiver, tlsOnlyNodes)}, which [accepts|accept] only TLS`,
+          headline: text`Node ${node} sends unencrypted traffic to [node|nodes] ${tlsOnlyNodes.filter(other => rejects(other, node))}, which [accepts|accept] only TLS`,
           ...effectAndRemedy,
           related: [
             {
@@ -89,7 +91,7 @@ server_encryption_options:
         }
     else
       for (const node of tlsOnlyNodes) {
-        const senders = conflicts.flatMap(conflict => (conflict.node === node ? [] : conflict.node))
+        const senders = conflicts.flatMap(conflict => (rejects(node, conflict.node) ? conflict.node : []))
         const [first] = senders
         yield {
           span: findFactSpan(getInternodeEncryption(node)) ?? node.span,
@@ -122,58 +124,50 @@ const effectAndRemedy = {
   help: text`Align the nodes with the steps in ${nameRulePage('security/internode-encryption-differs')}`,
 }
 
-const withFirst = (first: Node, nodes: readonly Node[]): readonly Node[] => [
-  first,
-  ...nodes.filter(node => node !== first),
-]
-
 interface EncryptionConflict {
   readonly node: Node
   /** A node that accepts only TLS and receives plaintext from `node`. */
   readonly receiver: Node
 }
 
-function findConflicts(nodes: readonly Node[], tlsOnlyNodes: readonly Node[]): readonly EncryptionConflict[] {
-  if (tlsOnlyNodes.length === 0) return []
-  const byDatacenter = groupFirstTwo(tlsOnlyNodes, getNodeDatacenter)
-  const byRack = groupFirstTwo(tlsOnlyNodes, findRackKey)
-  /** The TLS-only nodes that a node sends plaintext to, by its internode_encryption mode. */
-  const receiversByMode: { readonly [mode: string]: (node: Node) => readonly Node[] | undefined } = {
-    none: () => tlsOnlyNodes.slice(0, 2),
-    dc: node => byDatacenter.get(getNodeDatacenter(node)),
-    rack: node => byRack.get(findRackKey(node)),
-  }
+function findConflicts(nodes: readonly Node[]): readonly EncryptionConflict[] {
+  // Nodes of one rack with one mode reject the same peers.
+  const alike = groupBy(
+    nodes.filter(requiresTls),
+    node => `${getMode(node)} ${getNodeDatacenter(node)} ${getRack(node)}`,
+  )
+  const receivers = [...alike.values()].map(([first]) => first!)
   return nodes.flatMap(node => {
-    const receiver = receiversByMode[knownValue(getInternodeEncryption(node)) ?? 'all']?.(node)?.find(
-      tlsNode => tlsNode !== node,
-    )
+    const receiver = receivers.find(other => rejects(other, node))
     return receiver ? [{ node, receiver }] : []
   })
 }
 
-/** Checks for mode `all` without `optional`. The `optional` setting does not exist before 4.0. */
-function acceptsOnlyTls(node: Node): boolean {
-  if (knownValue(getInternodeEncryption(node)) !== 'all') return false
+const getMode = (node: Node) => knownValue(getInternodeEncryption(node))
+const getRack = (node: Node) => knownValue(node.location.rack)
+
+/** Before 4.0, `optional` does not exist, and only mode `all` closes the port without TLS. */
+function requiresTls(node: Node): boolean {
+  const mode = getMode(node) ?? 'none'
+  if (mode === 'none' || (mode !== 'all' && isCertainlyBefore(node.version, '4.0'))) return false
   return knownValue(getBooleanSetting(node, 'server_encryption_options.optional', false)) === false
 }
 
-function findRackKey(node: Node): string | undefined {
-  const datacenter = getNodeDatacenter(node)
-  const rack = knownValue(node.location.rack)
-  return datacenter === undefined || rack === undefined ? undefined : `${datacenter}/${rack}`
+/** Checks that the sender connects without TLS, and that the receiver requires it, wherever the two may be. */
+function rejects(receiver: Node, sender: Node): boolean {
+  const [required, sent] = [
+    firstEncryptedLink[getMode(receiver) ?? 'none'],
+    firstEncryptedLink[getMode(sender) ?? 'all'],
+  ]
+  if (required >= sent || !requiresTls(receiver)) return false
+  return listPossibleLinks(receiver, sender).every(link => link >= required && link < sent)
 }
 
-function groupFirstTwo<K>(
-  nodes: readonly Node[],
-  getKey: (node: Node) => K | undefined,
-): ReadonlyMap<K | undefined, readonly Node[]> {
-  const groups = new Map<K | undefined, Node[]>()
-  for (const node of nodes) {
-    const key = getKey(node)
-    if (key === undefined) continue
-    const group = groups.get(key)
-    if (!group) groups.set(key, [node])
-    else if (group.length < 2) group.push(node)
-  }
-  return groups
+function listPossibleLinks(one: Node, other: Node): readonly number[] {
+  const datacenters = [one, other].map(getNodeDatacenter)
+  if (datacenters.includes(undefined)) return [0, 1, 2]
+  if (datacenters[0] !== datacenters[1]) return [2]
+
+  const racks = [one, other].map(getRack)
+  return racks.includes(undefined) ? [0, 1] : [Number(racks[0] !== racks[1])]
 }
