@@ -81,7 +81,8 @@ test.each([
 test('only a directory that is left has its files moved', async () => {
   const repository = commitFiles(files)
   repository.replace(yamls, 'cassandra/data\n', 'cassandra/data\n  - /mnt/more\n')
-  expect((await repository.foretell('plan')).output).not.toContain('rsync')
+  expect((await askForPlan(repository)).work.join()).not.toContain('rsync')
+  expect((await repository.foretell('plan')).output).not.toContain('only after it stops')
 
   repository.replace(yamls, '  - /var/lib/cassandra/data\n', '')
   const { output } = await repository.foretell('plan')

@@ -36,7 +36,7 @@ describe('the undo of ALTER KEYSPACE', () => {
       '--keyspace shop --to 5',
     )
     expect(getUndo(text, 'dc1 to 5')).toContain(
-      `Finish the repair first.\n${' '.repeat(13)}${alter('shop', "'dc1': 4")}`,
+      `nodetool repair -full -pr shop\n${' '.repeat(13)}${alter('shop', "'dc1': 4")}`,
     )
   })
 

@@ -1,7 +1,9 @@
 /** Tests that a plan can be undone and tried again, and that its headline covers what it asks of nodes and clients. */
 import { expect, test } from 'vitest'
+import { describeUndo } from '../../../server/src/core/plans/action-wording.ts'
 import { checkDataSafety } from '../../../server/src/core/plans/data-safety.ts'
 import type { PlanStepAction } from '../../../server/src/core/plans/procedure.ts'
+import { hasIrreversibleAction, restoresFiles } from '../../../server/src/core/plans/step-actions.ts'
 import { buildCluster } from './cluster-sketch.ts'
 import { createClusterState, readSampleFiles, requirePlan } from './plan-fixtures.ts'
 import { planText } from './plan-text.ts'
@@ -18,7 +20,7 @@ test.each([
   expect(checkDataSafety(start, steps).flat()).toEqual([])
   const strip = ({ undo = [], ...action }: PlanStepAction): PlanStepAction => ({
     ...action,
-    undo: typeof undo === 'string' ? undo : undo.filter(({ data }) => data?.kind !== kind),
+    undo: typeof undo === 'string' || restoresFiles(undo) ? undo : undo.filter(({ data }) => data?.kind !== kind),
   })
   const stripped = steps.map(step => ({ ...step, actions: step.actions.map(strip) }))
   expect(checkDataSafety(start, stripped).join()).toContain(risk)
@@ -78,4 +80,18 @@ test('checks in cqlsh have the address of a node and a login', () => {
   const state = buildCluster({ nodes: [3], keyspaces: { shop: [3], system_auth: [3] }, hasAuthentication: true })
   const nodes = '--new n1=10.20.9.1,r1 --new n2=10.20.9.2,r1 --new n3=10.20.9.3,r1'
   expect(planText(state, 'add-datacenter', `--dc dc9 ${nodes}`)).toMatch(/cqlsh 10\.20\.\d+\.\d+ -u USER -e /)
+})
+
+test.each([
+  ['4.0', '4.1', [3, 3], [false, false, true]],
+  ['4.0', '4.1', [3, 0], [false, true, true]],
+  ['4.0', '4.1', [1, 0], [true, true, true]],
+  ['4.1', '5.0', [1, 0], [false, false, false]],
+])('from %s to %s at RF %j, these upgrades cannot be undone: %j', (version, to, shop, expected) => {
+  const start = buildCluster({ nodes: [3, 3], keyspaces: { shop }, version })
+  const upgrades = requirePlan('upgrade', { to }, start).steps.filter(({ title }) => title.startsWith('Upgrade '))
+  expect(upgrades.map(({ actions }) => hasIrreversibleAction(actions))).toEqual(expected)
+
+  for (const { actions } of upgrades)
+    expect(describeUndo(actions[0]!)).toMatch(/one upgraded node at a time.*only restored nodes had is lost/)
 })

@@ -32,10 +32,14 @@ export interface SettingNeed {
    * - `directory`: the node does not find the files that it leaves there.
    */
   readonly kind?: 'first-start' | 'saved' | 'directory'
+  /** What a node does without the line, if its version has no default value. */
+  readonly whenAbsent?: string
   /** The direction that a restart cannot take safely, and a sentence that says why. */
   readonly unsafe?: readonly [Direction, string]
   /** In that direction, the node does not start. */
   readonly stopsNode?: true
+  /** A procedure has a step for that direction, so the opposite edit can be undone. */
+  readonly hasProcedure?: true
   /** What must hold before the restart. */
   readonly before?: readonly [Direction, string]
   /** What to do after the restart. */
@@ -79,7 +83,7 @@ const tlsOptions = (section: string, others: string): Readonly<Record<string, Se
     before: ['any', `The ${others} trust each node's certificate, and have a protocol and a cipher in common with it.`],
   },
   [`${section}.enabled`]: tlsMode,
-  [`${section}.optional`]: { unsafe: ['off', tlsMode.unsafe![1]] },
+  [`${section}.optional`]: { unsafe: ['off', tlsMode.unsafe![1]], hasProcedure: true },
   [`${section}.require_client_auth`]: { unsafe: ['on', tlsMode.unsafe![1]] },
   [`${section}.require_endpoint_verification`]: { unsafe: ['on', tlsMode.unsafe![1]] },
 })
@@ -139,10 +143,12 @@ export const settingNeeds: Readonly<Record<string, SettingNeed>> = {
   dynamic_data_masking_enabled: { unsafe: ['off', 'Masked columns are then returned in the clear.'] },
   max_value_size: { unsafe: ['lower', 'An SSTable with a larger value is then read as corrupt.'] },
   paxos_state_purging: {
+    whenAbsent: 'legacy',
     unsafe: [{ to: 'legacy' }, 'After another mode, lightweight transactions can give wrong results. Use `gc_grace`.'],
     before: [{ to: 'repaired' }, 'Every node runs with `paxos_variant: v2`, and Paxos repairs are scheduled.'],
   },
   paxos_variant: {
+    whenAbsent: 'v1',
     unsafe: [{ to: 'v1' }, 'Clients must first stop committing at ANY or ONE.'],
     before: ['any', 'Every node runs 4.1 or later, and you have run `nodetool repair -full -pr` on each.'],
   },

@@ -3,6 +3,7 @@
 import { code, joinSentences } from '../format/message-template.ts'
 import { formatNames } from './name-lists.ts'
 import type { PlanStepAction } from './procedure.ts'
+import { listOwnUndo } from './step-actions.ts'
 
 /** A node's own `nodetool status` shows it as UN even while it is drained or the other nodes cannot reach it. */
 export const restartCheck: string = joinSentences(
@@ -19,9 +20,9 @@ export function describeVerification({ kind, verify }: PlanStepAction): string |
 }
 
 /** Describes the undo of one action in a paragraph. */
-export function describeUndo({ undo, isIrreversible }: PlanStepAction): string | undefined {
-  const text = typeof undo === 'object' ? joinSentences(...undo.map(describeAction)) : undo
-  if (isIrreversible) return joinSentences('This cannot be undone.', text)
+export function describeUndo(action: PlanStepAction): string | undefined {
+  const text = action.undo === undefined ? undefined : joinSentences(...listOwnUndo(action).map(describeAction))
+  if (action.isIrreversible) return joinSentences('This cannot be undone.', text)
   return text === '' ? 'There is nothing to undo.' : text
 }
 

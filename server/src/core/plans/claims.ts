@@ -37,7 +37,9 @@ export const ofKeyspaces =
 export const ofSystemKeyspaces: Claim = ({ kind, key }) =>
   kind === 'keyspace-added' && replicatedSystemKeyspaces.includes(key)
 
-export const ofVersion: Claim = ({ kind }) => kind === 'version'
+/** The new version may not start without the Java modules that the edit opens. */
+export const ofVersion: Claim = ({ kind, key, side }) =>
+  kind === 'version' || (kind === 'java-option' && side === 'after' && key.startsWith('--add-'))
 
 /** An operator's resource for a datacenter that comes or goes. */
 export const ofResource =
@@ -73,7 +75,12 @@ export const ofLeaving = (nodes: Named): Claim => anyOf(ofHosts(nodes), ofMember
 
 export function ofAddress(own: Node): Claim {
   const isAddress = ofSettings('listen_address', 'broadcast_address', 'rpc_address', 'broadcast_rpc_address')
-  return anyOf(ofHosts([own]), ofMembers, (change, node) => node === own && isAddress(change, node))
+  const startsListening = ({ key, after }: RevisionChange) => key === 'listen_on_broadcast_address' && after === 'true'
+  return anyOf(
+    ofHosts([own]),
+    ofMembers,
+    (change, node) => node === own && (isAddress(change, node) || startsListening(change)),
+  )
 }
 
 /** A new machine starts with all its files. */

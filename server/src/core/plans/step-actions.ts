@@ -1,6 +1,7 @@
 /** Questions about the actions of a step, answered from their typed fields. */
 
-import type { PlanStepAction } from './procedure.ts'
+import { joinSentences } from '../format/message-template.ts'
+import type { PlanStepAction, RestoredFiles } from './procedure.ts'
 
 export const listRestartedNodes = (actions: readonly PlanStepAction[]): readonly string[] =>
   actions.flatMap(action => (action.kind === 'restart' ? action.batches.flat() : (action.restarts ?? [])))
@@ -12,12 +13,23 @@ export const listJoiningNodes = (actions: readonly PlanStepAction[]): readonly s
 export const hasIrreversibleAction = (actions: readonly PlanStepAction[]): boolean =>
   actions.some(({ isIrreversible }) => isIrreversible)
 
+export const restoresFiles = (undo: PlanStepAction['undo']): undo is RestoredFiles =>
+  typeof undo === 'object' && 'after' in undo
+
+export function listOwnUndo({ undo = [] }: PlanStepAction): readonly PlanStepAction[] {
+  if (typeof undo === 'string') return [{ kind: 'do', instruction: undo }]
+  if (!restoresFiles(undo)) return undo
+
+  const { before, files = 'the files as they were before this step', after } = undo
+  return [{ kind: 'do', instruction: joinSentences(before, `Deploy ${files}.`, after) }]
+}
+
 /** Lists the actions that undo a step, in the order in which to take them. Each appears once. */
 export function listUndoActions(actions: readonly PlanStepAction[]): readonly PlanStepAction[] {
   const runs: (readonly PlanStepAction[])[][] = []
-  for (const [index, { kind, undo = [] }] of actions.entries()) {
-    if (kind !== 'cql' || actions[index - 1]?.kind !== 'cql') runs.push([])
-    runs.at(-1)!.push(typeof undo === 'string' ? [{ kind: 'do', instruction: undo }] : undo)
+  for (const [index, action] of actions.entries()) {
+    if (action.kind !== 'cql' || actions[index - 1]?.kind !== 'cql') runs.push([])
+    runs.at(-1)!.push(listOwnUndo(action))
   }
   const all = runs.toReversed().flatMap(mergeStatements)
   return [...new Map(all.map(action => [JSON.stringify(action), action])).values()]

@@ -174,7 +174,7 @@ export function buildUndoLines({ actions }: PrintableStep, edits: readonly EditD
     ...buildActionLines(action, undo[index - 1]).map((line): PlanLine => ({ ...line, label: 'Undo' })),
   ])
   // An undo in prose says itself what to do with the files.
-  const isListed = actions.some(action => typeof action.undo === 'object' && action.undo.length > 0)
+  const isListed = actions.some(action => Array.isArray(action.undo) && action.undo.length > 0)
   if (!isListed || edits.every(({ isDeployment }) => isDeployment) || hasIrreversibleAction(actions)) return lines
   const text = joinSentences(
     edits.some(({ migrationPath }) => migrationPath !== undefined) && 'Update your schema files to match.',

@@ -4,6 +4,7 @@
  */
 
 import type { RevisionChange } from '../../changes/change.ts'
+import { type ChangeAction, isPlainRestart } from '../../changes/change-action.ts'
 import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
@@ -14,7 +15,7 @@ import { formatSourceLocation, getNodePlatform, isContainer, isPod } from '../..
 import type { EditDescription } from '../../plans/edit-description.ts'
 import { formatNames } from '../../plans/name-lists.ts'
 import type { PlannedFileChange, PrintableStep } from '../../plans/plan.ts'
-import { listRestartedNodes } from '../../plans/step-actions.ts'
+import { listRestartedNodes, restoresFiles } from '../../plans/step-actions.ts'
 import { describeEditsOfStep } from '../../plans/step-edits.ts'
 import { formatNotAnalyzedLocation } from '../../reports/coverage-text.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
@@ -61,9 +62,29 @@ export function addDeployments(context: DeploymentContext): readonly PrintableSt
     const loadsFiles =
       typedUnits.some(({ kind }) => kind === 'node') || applies.some(({ unit }) => unit.kind === 'tunnel')
     const checks = loadsFiles ? listUnreadChecks(context) : []
-    return { ...step, shownEdits, preconditions: [...step.preconditions, ...checks] }
+    const actions = nameRestoredFiles(steps, index)
+    return { ...step, shownEdits, actions, preconditions: [...step.preconditions, ...checks] }
   })
 }
+
+/** No revision need have the files of an earlier stage, and those of the base can cut a node off. */
+function nameRestoredFiles(steps: readonly OrderedStep[], index: number): PrintableStep['actions'] {
+  const { step, applies } = steps[index]!
+  const deploysNodes = (other: OrderedStep) =>
+    [...listChanges(other), ...other.applies].some(({ unit }) => unit.kind === 'node')
+  const previous = steps.slice(0, index).findLastIndex(deploysNodes)
+  if (previous < 0) return step.actions
+
+  // That step may have deployed a plain setting early.
+  const early = applies.filter(({ change: { action } }) => mayDeployEarly(action))
+  const exception = early.length > 0 ? `, but without your edit of ${formatEdits(early)}` : ''
+  const files = `the files as they were after step ${previous + 1}${exception}`
+  return step.actions.map(action =>
+    restoresFiles(action.undo) ? { ...action, undo: { ...action.undo, files } } : action,
+  )
+}
+
+const mayDeployEarly = (action: ChangeAction): boolean => action.kind === 'command' || isPlainRestart(action)
 
 const listChanges = ({ origin }: OrderedStep): readonly Difference[] => origin?.part.changes[origin.index] ?? []
 
@@ -181,9 +202,7 @@ function listGaps(unit: Unit, isWhole: boolean, { steps, index, held }: StepCont
   // A plain setting may be deployed early, unless a restart would then load it.
   const restarts = isWhole || listRestartedNodes(step.actions).includes(unit.name)
   const mayWait = ({ change: { action, kind } }: TypedDifference) =>
-    !restarts &&
-    kind !== 'wireguard' &&
-    (action.kind === 'command' || (action.kind === 'restart' && (action.work ?? action.oneWay) === undefined))
+    !restarts && kind !== 'wireguard' && mayDeployEarly(action)
   const isPlanned = (other: TypedDifference) => origin?.part.matched.has(other) || origin?.part.unmatched.has(other)
 
   // A restart that goes node by node has begun with the first of them.
