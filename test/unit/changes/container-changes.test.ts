@@ -162,7 +162,8 @@ describe('cassandra.yaml', () => {
 
   test.each([
     ['internode_encryption: none', 'internode_encryption: all, optional: true', []],
-    ['internode_encryption: none', 'internode_encryption: dc', []],
+    ['internode_encryption: none', 'internode_encryption: dc', ['warning encryption-at-once']],
+    ['internode_encryption: none', 'internode_encryption: dc, optional: true', []],
     ['internode_encryption: none', 'internode_encryption: all', ['warning encryption-at-once']],
     ['internode_encryption: dc', 'internode_encryption: all', ['warning encryption-at-once']],
   ])('internode TLS from %s to %s', (from, to, findings) => {

@@ -26,8 +26,8 @@ describe('a bootstrap in a new datacenter', () => {
 })
 
 test.each([
-  ['none', 'dc', /two steps.* keep `internode_encryption: none`\. Second, set `internode_encryption: dc`\.$/],
-  ['none', 'rack', /two steps.* Second, set `internode_encryption: rack`\.$/],
+  ['none', 'dc', /three steps.* keep `internode_encryption: none`\. Second, set `internode_encryption: dc` and `opt/],
+  ['none', 'rack', /three steps.* `internode_encryption: rack` and `optional: true`\. Third, set `optional: false`\.$/],
   ['none', 'all', /three steps.* `internode_encryption: all` and `optional: true`\. Third, set `optional: false`\.$/],
   ['none, optional: false', 'dc', /First add the keystores, set `optional: true` and keep/],
   [
@@ -35,8 +35,8 @@ test.each([
     'all',
     /It will reject .* without TLS\. The change needs two steps.* First set `internode_encryption: all` and/,
   ],
-  ['all', 'dc', /two steps.* First set `optional: true`\. Second, set `internode_encryption: dc`\.$/],
-  ['all', 'none', /three steps.* Second, set `internode_encryption: none`\. Third/],
+  ['all', 'dc', /three steps.* First set `optional: true` and keep .* Second, set `internode_encryption: dc` and/],
+  ['all', 'none', /three steps.* Second, set `internode_encryption: none` and `optional: true`\. Third/],
 ])('lists the steps from internode_encryption %s to %s', (from, to, steps) => {
   const setMode = (mode: string) =>
     patchAll(

@@ -25,8 +25,11 @@ test('a move keeps the hard links of snapshots', () => {
 })
 
 test('a node that fails after a move does not start on the emptied directory', () => {
-  expect(planDirectories('/mnt/data').actions[0]!.retry).toContain('Move its files back before you start it')
-  expect(planDirectories('/srv/data, /mnt/data').actions[0]!.retry).not.toContain('Move its files back')
+  for (const directories of ['/mnt/data', '/srv/data, /mnt/data']) {
+    const { retry, undo } = planDirectories(directories).actions[0]!
+    expect(retry).toContain('follow the Undo on it')
+    expect(undo).toMatch(/stop Cassandra if it runs.* \/mnt\/data\/ \/srv\/data`\. Then start the node\.$/)
+  }
 })
 
 test('an added directory must be writable, and nothing moves', () => {
