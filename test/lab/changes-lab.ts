@@ -8,8 +8,8 @@
  * `--upgrade` follows the advice for an upgrade from 4.1 to the first version. `--rebuild` runs the rebuilds that
  * `diff` prints. `--old-output` changes a cluster beside its committed output, and is not part of `--small`.
  *
- * Neither are the parts that follow the plans of typed edits. `--commands` and `--directories` need 4.1 or later.
- * `--security` and `--dead-seed` run on the first version.
+ * Neither are the parts that follow the plans of typed edits. `--commands`, `--directories`, `--undo` and
+ * `--tls-stages` need 4.1 or later. `--security` and `--dead-seed` run on the first version.
  */
 import { isSince, parseCassandraVersion } from '../../server/src/core/catalog/cassandra-version.ts'
 import { withNodes } from './cassandra-node.ts'
@@ -23,13 +23,15 @@ import { runPlanLab } from './plan-lab.ts'
 import { runRebuildLab } from './rebuild-lab.ts'
 import { type ExperimentReporter, runRestartLab } from './restart-lab.ts'
 import { runSecurityLab } from './security-lab.ts'
+import { runTlsStagesLab } from './tls-stages-lab.ts'
+import { runUndoLab } from './undo-lab.ts'
 import { runUpgradeLab } from './upgrade-lab.ts'
 
 const args = process.argv.slice(2)
 const versions = args.filter(arg => !arg.startsWith('--'))
 const isSmall = args.includes('--small')
 const skippedOperation = args.find(arg => arg.startsWith('--skip='))?.slice('--skip='.length)
-const typedParts = ['--commands', '--directories', '--security', '--dead-seed']
+const typedParts = ['--commands', '--directories', '--undo', '--tls-stages', '--security', '--dead-seed']
 const allParts = ['--restarts', '--plans', '--data', '--disk', '--old-output', '--upgrade', '--rebuild', ...typedParts]
 const parts = allParts.some(part => args.includes(part)) ? args : allParts
 let [observed, mismatches] = [0, 0]
@@ -54,6 +56,8 @@ for (const version of versions) {
   if (isSmall || !isSince(parseCassandraVersion(version)!.series, '4.1')) continue
   if (parts.includes('--commands')) await runCommandLab(version, observe)
   if (parts.includes('--directories')) await withNodes(() => runDirectoryLab(version, observe))
+  if (parts.includes('--undo')) await withNodes(() => runUndoLab(version, observe))
+  if (parts.includes('--tls-stages')) await withNodes(() => runTlsStagesLab(version, observe))
   if (version !== versions[0]) continue
   if (parts.includes('--security')) await withNodes(() => runSecurityLab(version, observe))
   if (parts.includes('--dead-seed')) await withNodes(() => runDeadSeedLab(version, observe))

@@ -75,7 +75,10 @@ async function undoCommands(lab: CommandLab, actions: readonly PrintedAction[]):
   deployTyped(lab)
 
   const commands = actions.toReversed().flatMap(({ undo = '', on }) => {
-    const match = /^Restore the previous files, and (?:run `([^`]+)`|restart the nodes one at a time)\.$/.exec(undo)
+    const match =
+      /^Deploy the files as they were before this step\. Then (?:run `([^`]+)`|restart the nodes one at a time)\.$/.exec(
+        undo,
+      )
     if (!match) throw notUnderstood('undo', undo)
     return match[1] === undefined ? [] : { run: match[1], on: on! }
   })

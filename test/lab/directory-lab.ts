@@ -25,12 +25,12 @@ const edits = {
 
 const getDirectory = (node: string, disk: string) => join(getTypedFolder('disks'), node, disk, 'data')
 
-const toSettings = (node: string, disks: readonly string[]) => ({
+export const toDiskSettings = (node: string, disks: readonly string[]) => ({
   data_file_directories: disks.map(disk => getDirectory(node, disk)),
 })
 
 /** Lists the data files of keyspace shop, with those of its snapshots. */
-const listDataFiles = (disk: string): readonly string[] =>
+export const listDataFiles = (disk: string): readonly string[] =>
   nodes
     .map(node => join(getDirectory(node, disk), 'shop'))
     .filter(folder => existsSync(folder))
@@ -42,7 +42,7 @@ export async function runDirectoryLab(version: string, observe: ExperimentReport
   const files = createReplicatedFiles(version, { nodes: nodes.length, rf: 2 })
   const typed = await startTypedCluster(
     version,
-    files.map(file => withSettings(file, toSettings(dirname(file.path), ['old']))),
+    files.map(file => withSettings(file, toDiskSettings(dirname(file.path), ['old']))),
   )
   const { cluster, folder } = typed
 
@@ -52,7 +52,7 @@ export async function runDirectoryLab(version: string, observe: ExperimentReport
 
   for (const [name, disks] of Object.entries(edits)) {
     ids.push(...(await insertOrders(cluster, ids.length, rowsPerWrite, 'ALL')))
-    for (const node of nodes) typeSettings(typed, toSettings(node, disks), [node])
+    for (const node of nodes) typeSettings(typed, toDiskSettings(node, disks), [node])
     for (const step of (await askPlan(folder)).steps) await followStep(typed, step)
     commitAll(folder)
 

@@ -57,6 +57,20 @@ export const createReplicatedFiles = (version: string, { nodes, rf }: { nodes: n
     ]),
   )
 
+/** Two nodes in dc1 and one in dc2, each a replica of the table shop.orders. */
+export const createTwoSiteFiles = (version: string) =>
+  listWorkspaceFiles(
+    createWorkspace(
+      version,
+      ['dc1', 'dc1', 'dc2'],
+      [
+        formatKeyspace('CREATE', 'shop', "'dc1': 2, 'dc2': 1"),
+        clientTable,
+        'CREATE TABLE shop.orders (id int PRIMARY KEY);',
+      ],
+    ),
+  )
+
 /** Two nodes in dc1, each a replica of all data. */
 export const createGrowingWorkspace = (version: string): PlanClusterState =>
   createWorkspace(

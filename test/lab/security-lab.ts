@@ -16,6 +16,7 @@ import { driverFile, getRelayAddress, type RunningClient, startClient } from './
 import {
   askPlan,
   getTypedFolder,
+  patience,
   type Settings,
   startTypedCluster,
   type TypedCluster,
@@ -158,9 +159,6 @@ async function encryptClients(lab: SecurityLab): Promise<void> {
   })
   await observeRejection(lab, 'a client without TLS', plainLogin)
 }
-
-/** With long timeouts, a busy machine fails no request. */
-const patience = { read_request_timeout: '20s', write_request_timeout: '20s', request_timeout: '20s' }
 
 export async function runSecurityLab(version: string, observe: ExperimentReporter): Promise<void> {
   const files = createReplicatedFiles(version, { nodes: nodeNumbers.length, rf: 3 }).map(file =>

@@ -22,6 +22,9 @@ export interface TypedCluster {
 /** By dotted name. An undefined value deletes the setting. */
 export type Settings = Readonly<Record<string, unknown>>
 
+/** With long timeouts, a busy machine fails no request. */
+export const patience: Settings = { read_request_timeout: '20s', write_request_timeout: '20s', request_timeout: '20s' }
+
 export const getTypedFolder = (name: string): string => join(process.cwd(), '.cache/lab/typed', name)
 
 /** Commits the files, and starts their nodes. */

@@ -30,6 +30,8 @@ export interface Reader extends TypedCluster {
   readonly errands?: readonly Errand[]
   /** For the text under "Verify". Each one that matches is run. */
   readonly checks?: readonly Errand[]
+  /** Runs whenever a batch of restarted nodes is back in the ring. */
+  readonly afterRestart?: () => Promise<void>
 }
 
 /** Returns whether the text had an errand. */
@@ -42,6 +44,7 @@ async function runErrands(errands: readonly Errand[] = [], text = ''): Promise<b
 export async function followStep(reader: Reader, { edits, actions }: PrintedStep): Promise<void> {
   const deferred: Deployment[] = []
   for (const { where, changes } of edits) {
+    if (where.startsWith('The ALTER below applies ')) continue
     if (saveMigration(reader, where, changes) || (await runErrands(reader.errands, where))) continue
     const deployment = changes.length > 0 ? makeEdit(reader, where, changes) : parseDeployment(reader, where)
     if (deployment.waitsForStop) deferred.push(deployment)
@@ -68,7 +71,7 @@ export async function takeActions(
   for (const action of actions) {
     if ('restart' in action && action.do !== undefined) await restartWithWork(reader, action, deferred)
     else if (!(await runErrands(reader.errands, action.do)))
-      await parseAction(toAction(action))(reader.cluster, async () => {})
+      await parseAction(toAction(action))(reader.cluster, reader.afterRestart ?? (async () => {}))
 
     await waitForRing(reader.cluster)
     await runErrands(reader.checks, action.verify)
@@ -128,7 +131,9 @@ function makeEdit(reader: Reader, where: string, changes: readonly string[]): De
 }
 
 /** The lab's user owns all files, so `sudo` only has to run its command. */
-const sudoStandIn = 'sudo() { "$@"; }'
+export function runWork(command: string): void {
+  execFileSync('bash', ['-c', `sudo() { "$@"; }; ${command}`], { stdio: 'inherit' })
+}
 
 /** The work is a shell command in the sentence between the stop and the start. */
 async function restartWithWork(reader: Reader, { restart, how }: PrintedRestart, deferred: readonly Deployment[]) {
@@ -138,7 +143,7 @@ async function restartWithWork(reader: Reader, { restart, how }: PrintedRestart,
       const work = /`(sudo [^`]+)`/.exec(text)?.[1]
       if (work !== undefined) {
         for (const { nodes, exceptions } of deferred) if (nodes.includes(name)) deployTyped(reader, [name], exceptions)
-        execFileSync('bash', ['-c', `${sudoStandIn}; ${work}`], { stdio: 'inherit' })
+        runWork(work)
       }
 
       for (const part of (command ?? text).split(' && '))
