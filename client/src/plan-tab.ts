@@ -209,7 +209,7 @@ async function preview(tab: Tab, step: number): Promise<void> {
   if (!tab.store.get(tab.id)) return
 
   const edit = await client.protocol2CodeConverter.asWorkspaceEdit(next.edit)
-  for (const [uri] of edit.entries()) tab.edited.add(uri.toString())
+  for (const [uri] of edit?.entries() ?? []) tab.edited.add(uri.toString())
   const edits = listTasks(shown).flatMap(({ id, label }) => (label === 'Edit' ? id : []))
   setTicks(tab, edits, true)
   await enqueue(tab, () => refresh(tab))

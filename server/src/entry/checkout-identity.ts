@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { trimEndChars } from '../core/strings/trim.ts'
 import type { Checkout } from '../lsp/host.ts'
 import { readFileStart } from './file-text.ts'
-import { findGitFolder, resolveNearby } from './git-index.ts'
+import { findCommonGitFolder, resolveNearby } from './git-index.ts'
 import { findRepositoryRoot, getEntryKind } from './workspace-boundary.ts'
 
 export function identifyCheckout(folder: string): Checkout | undefined {
@@ -12,11 +12,8 @@ export function identifyCheckout(folder: string): Checkout | undefined {
     const root = findRepositoryRoot(realpathSync.native(folder))
     if (root === undefined) return undefined
 
-    // The worktrees of a repository share one folder.
-    const own = findGitFolder(root)
-    const common = resolveNearby(own, readGitFile(own, 'commondir').trim()) ?? own
-
     // A copy of a checkout may have no remote, but its log starts with the same entry.
+    const common = findCommonGitFolder(root)
     const [firstEntry = ''] = readGitFile(common, 'logs/HEAD').split('\n', 1)
     const remotes = listRemotes(readGitFile(common, 'config'), root)
     const names = [toRepositoryName(common, root), remotes.get('origin') ?? '', firstEntry].filter(name => name !== '')

@@ -2,7 +2,7 @@
 import { dirname, join } from 'node:path'
 import { memoizeByText } from '../core/cache/lru-cache.ts'
 import { decodeFileText, readBytes } from './file-text.ts'
-import { findGitFolder } from './git-index.ts'
+import { findCommonGitFolder } from './git-index.ts'
 import { type IgnoreFile, isIgnored, parseIgnoreFile } from './ignore-file.ts'
 import { findRepositoryRoot, getEntryKind, toForwardSlashes } from './workspace-boundary.ts'
 
@@ -19,12 +19,11 @@ export function isExcludedScript(path: string, ignoreFiles: readonly IgnoreFile[
   return isIgnored(toForwardSlashes(path), false, [excludeFile, ...ignoreFiles])
 }
 
-/** A linked worktree has its folder in `worktrees`, and shares the file of the main one. */
+export const locateExcludeFile = (root: string): string => join(findCommonGitFolder(root), 'info', 'exclude')
+
 function readExcludeFile(root: string): string | undefined {
   try {
-    const folder = findGitFolder(root)
-    const isLinked = getEntryKind(join(folder, 'commondir')) === 'file'
-    const path = join(isLinked ? dirname(dirname(folder)) : folder, 'info', 'exclude')
+    const path = locateExcludeFile(root)
     return getEntryKind(path) === 'file' ? decodeFileText(readBytes(path)).text : undefined
   } catch {
     return undefined

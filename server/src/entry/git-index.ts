@@ -3,7 +3,7 @@
  * git in an untrusted repository can start programs that the repository configures.
  */
 import { lstatSync } from 'node:fs'
-import { join, parse, relative, resolve } from 'node:path'
+import { dirname, join, parse, relative, resolve } from 'node:path'
 import { LruCache } from '../core/cache/lru-cache.ts'
 import { lazy } from '../core/cache/memoize.ts'
 import { dirName } from '../core/source/source-file.ts'
@@ -40,6 +40,16 @@ export function findGitFolder(root: string): string {
   const path = join(root, '.git')
   if (getEntryKind(path) !== 'file') return path
   return resolveNearby(root, readBytes(path).toString().slice('gitdir: '.length).trim()) ?? path
+}
+
+/** Returns the folder that all worktrees of a repository share. A linked one has its own in `worktrees` there. */
+export function findCommonGitFolder(root: string): string {
+  try {
+    const folder = findGitFolder(root)
+    return getEntryKind(join(folder, 'commondir')) === 'file' ? dirname(dirname(folder)) : folder
+  } catch {
+    return join(root, '.git')
+  }
 }
 
 /** Returns undefined for a path such as \\server\share, which would make Windows connect to that server. */

@@ -49,6 +49,12 @@ describe('an idle server', () => {
     expect(await lsp.idle()).toMatchObject({ keyspaces: 1 })
   })
 
+  test('drops a script that Git now excludes', async () => {
+    const { lsp, write } = await start({ 'scratch.cql': keyspace }, 'git init -q')
+    write('.git/info/exclude', 'scratch.cql\n')
+    expect(await lsp.idle()).toMatchObject({ keyspaces: 1 })
+  })
+
   test('does not analyze again for a file that it does not read', async () => {
     const { lsp, write } = await start()
     write('build.log', 'compiling\n')
