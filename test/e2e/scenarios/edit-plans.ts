@@ -106,7 +106,7 @@ async function continueAfterCommit(stage: Stage): Promise<void> {
     await entry.click()
     await origin.waitFor()
     await plan.getByRole('checkbox', { checked: true }).waitFor()
-    await plan.locator('.command', { hasText: 'nodetool repair' }).waitFor()
+    await plan.locator('.command', { hasText: 'nodetool repair' }).first().waitFor()
     await pictureAtBothWidths('continued')
   })
 
