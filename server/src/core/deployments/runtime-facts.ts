@@ -191,6 +191,8 @@ export interface OperatorFacts {
   /** The `metadata.name` of the resource. */
   readonly name: Located<string>
   readonly namespace: Located<string> | undefined
+  /** The namespace that the resource is applied in, which an overlay may set. */
+  readonly appliedNamespace: string | undefined
   /** The name of the CassandraDatacenter object, which K8ssandra creates for each of its datacenters. */
   readonly objectName: Located<string>
   /** The name of the datacenter in Cassandra. */

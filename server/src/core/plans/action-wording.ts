@@ -1,7 +1,9 @@
 /** The sentences that follow from the type of an action. They are made last, after the plan fits its deployment. */
 
 import { code, joinSentences } from '../format/message-template.ts'
+import { hasExactlyOneNode } from '../model/cluster/single-node.ts'
 import { formatNames } from './name-lists.ts'
+import type { PrintableStep } from './plan.ts'
 import type { PlanStepAction } from './procedure.ts'
 import { listOwnUndo } from './step-actions.ts'
 
@@ -11,12 +13,15 @@ export const restartCheck: string = joinSentences(
   'and `nodetool status` on a node that stayed up shows every node as UN.',
 )
 
+export const describeRestartCheck = ({ after }: PrintableStep): string =>
+  after && hasExactlyOneNode(after.cluster) ? 'Wait until `nodetool statusbinary` prints "running".' : restartCheck
+
 export function describeBatches(batches: readonly (readonly string[])[]): string {
   return `${batches.flat().length === 1 ? 'Node' : 'Nodes'} ${batches.map(formatNames).join(', then ')}.`
 }
 
-export function describeVerification({ kind, verify }: PlanStepAction): string | undefined {
-  return kind === 'restart' ? joinSentences(restartCheck, verify) : verify
+export function describeVerification({ kind, verify }: PlanStepAction, step: PrintableStep): string | undefined {
+  return kind === 'restart' ? joinSentences(describeRestartCheck(step), verify) : verify
 }
 
 /** Describes the undo of one action in a paragraph. */

@@ -15,7 +15,7 @@ import { knownValue } from '../source/fact.ts'
 import { createSpan, getSpanText } from '../source/span.ts'
 import { applyEdits, type TextEdit } from '../source/text-edit.ts'
 import type { PlanFileDrafts } from './file-drafts.ts'
-import type { PlanClusterState } from './procedure.ts'
+import type { PlanClusterState, PlanOutline, PlanStep } from './procedure.ts'
 
 /** Finds a node as the user's files have it, by its name before the edit. A new node has only one name. */
 export function findTypedNode({ typed }: PlanClusterState, name: string): Node | undefined {
@@ -23,6 +23,20 @@ export function findTypedNode({ typed }: PlanClusterState, name: string): Node |
   const node = nodes.find(({ before }) => before.name === name)?.after ?? added.find(other => other.name === name)
   return node?.yaml && node
 }
+
+/** Checks whether the plan is to end in the user's files, and every node there is at some stage. */
+export const endsWithNodes = ({ typed }: PlanClusterState, isAtStage: (node: Node) => boolean): boolean =>
+  typed?.isLastStage === true && typed.change.after.nodes.every(isAtStage)
+
+/** Keeps the first `count` steps. `remainder` says in a sentence what the others would change. */
+export const stopAfter = (
+  count: number,
+  steps: readonly PlanStep[],
+  remainder: string,
+): Pick<PlanOutline, 'steps' | 'unfinished'> => ({
+  steps: steps.slice(0, count),
+  unfinished: `${remainder} The next stage is "${steps[count]!.title}".`,
+})
 
 /** Returns the name that a node had before the edit, which a replacement may change. */
 export const getFormerName = ({ typed }: PlanClusterState, name: string): string =>

@@ -2,7 +2,7 @@
 
 import { joinSentences } from '../format/message-template.ts'
 import { pluralize } from '../format/text-format.ts'
-import { describeBatches, restartCheck } from './action-wording.ts'
+import { describeBatches, describeRestartCheck } from './action-wording.ts'
 import { isManagedByOperator } from './deployed/platform.ts'
 import { type EditChange, type EditDescription, formatEditChange } from './edit-description.ts'
 import { formatNodes } from './name-lists.ts'
@@ -48,7 +48,8 @@ export function buildWorkLines(
   restartStep: number | undefined,
 ): readonly PlanLine[] {
   const [actions, after] = [joinRestarts(step.actions), step.after]
-  const health = restartStep === undefined ? restartCheck : `Check each restart as in step ${restartStep}.`
+  const health =
+    restartStep === undefined ? describeRestartCheck(step) : `Check each restart as in step ${restartStep}.`
   const followUps = actions.map((action, index) => buildFollowUpLines(action, actions[index + 1], health))
   const actionLines = actions.map((action, index) => [
     ...buildActionLines(action, followUps[index - 1]?.length === 0 ? actions[index - 1] : undefined),

@@ -11,6 +11,7 @@ import { code, joinSentences } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { getNodeFilePaths } from '../../model/node/node.ts'
 import { getSetting } from '../../model/node/setting.ts'
+import { describeManualEdits, type SettingLocations } from '../../plans/deployed/manual-edit-descriptions.ts'
 import { formatSourceLocation, getNodePlatform, isContainer, isPod } from '../../plans/deployed/platform.ts'
 import type { EditDescription } from '../../plans/edit-description.ts'
 import { formatNames } from '../../plans/name-lists.ts'
@@ -19,6 +20,9 @@ import { listRestartedNodes, restoresFiles } from '../../plans/step-actions.ts'
 import { describeEditsOfStep } from '../../plans/step-edits.ts'
 import { formatNotAnalyzedLocation } from '../../reports/coverage-text.ts'
 import type { NotAnalyzed } from '../../source/not-analyzed.ts'
+import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
+import { outlineYamlFile } from '../coverage/file-edits.ts'
+import { isVariablesFile } from '../coverage/unrelated-edits.ts'
 import { listBegunFiles } from './begun-files.ts'
 import { type Difference, type Edit, hasNoEffect, type TypedDifference, type Unit, wholeUnit } from './differences.ts'
 import { formatEdits, getPath } from './edit-names.ts'
@@ -250,8 +254,9 @@ function createGapWording(gaps: readonly Difference[], { edit, baseName }: StepC
     const change = tunnelEdit?.change ?? whole
     const values = unique(valuesByTopic.get(topic)!.map(other => (other.tunnelEdit?.change ?? other.change).before))
     const known = values.length <= 2 ? describeValue(change) : undefined
-    if (known !== undefined) return known
-    if (!edit.differences.some(other => other.id === id)) return `with a value for ${code(change.key)}`
+    const typed = edit.differences.find(other => other.id === id)
+    if (known !== undefined) return joinSentences(known, typed && nameVariable(typed))
+    if (!typed) return `with a value for ${code(change.key)}`
 
     const old = edit.cluster?.nodes.find(({ after }) => after === node)?.before
     const fact = old && change.kind === 'setting' ? getSetting(old, change.key) : undefined
@@ -259,6 +264,14 @@ function createGapWording(gaps: readonly Difference[], { edit, baseName }: StepC
     const place = fact?.span && valuesByTopic.get(topic)!.length === 1 ? ` (${formatSourceLocation(fact.span)})` : ''
     return `with ${code(change.key)} as in ${baseName}${place}`
   }
+}
+
+/** Names the variable of Ansible through which the user has edited a setting. */
+function nameVariable({ change: { kind, span, side } }: TypedDifference): string | undefined {
+  const { file, start } = resolveOrigin(span)
+  if (kind !== 'setting' || side === 'before' || !isRendered(span.file) || !isVariablesFile(file.path)) return undefined
+  const variable = outlineYamlFile(file).parts[0]?.children?.parts.findLast(part => part.span.start <= start)
+  return variable && `(variable ${code(variable.key)} in ${formatSourceLocation(span)})`
 }
 
 /** Describes the `before` side of a change. Returns undefined for a value that is secret, unknown or cut short. */
@@ -320,6 +333,8 @@ function describeOwnEdits(
   const isNeeded = ({ path, text }: PlannedFileChange): boolean => {
     const kind = (step.after.snapshot.parsed.get(path) ?? base.parsed.get(path))?.kind
     if (text === read(edited, path)) return false
+    // Nobody was asked to create the file whose only mark this step removes.
+    if (origin.part.matched.size > 0 && !text?.trim() && read(edited, path) === undefined) return false
     // What only marks the progress is not needed for files that are past it.
     if (kind === 'foretell-yaml')
       return (
@@ -340,7 +355,14 @@ function describeOwnEdits(
   const begun = listBegunFiles(step, edited)
   const files = step.files.flatMap(file => begun.find(({ path }) => path === file.path) ?? (isNeeded(file) ? file : []))
   const own = { ...step, files, pendingEdits }
-  return describeEditsOfStep(own, plan.steps[origin.index - 1]?.after ?? plan.start, new Map())
+
+  // A setting stays where the first step found it, such as in a variable.
+  const getStart = (index: number) => plan.steps[index - 1]?.after ?? plan.start
+  const locations: SettingLocations = new Map()
+  if (pendingEdits.length > 0)
+    for (const [index, earlier] of plan.steps.slice(0, origin.index).entries())
+      describeManualEdits(earlier.pendingEdits, getStart(index).cluster, locations)
+  return describeEditsOfStep(own, getStart(origin.index), locations)
 }
 
 /** A restart loads the whole file. */

@@ -41,6 +41,7 @@ export function readOperatorFacts(datacenter: OperatorDatacenter, { object, spec
     kind,
     name,
     namespace: readManifestString(root, 'metadata', 'namespace'),
+    appliedNamespace: object.namespace,
     objectName,
     datacenter: datacenterName.value,
     size,

@@ -62,8 +62,12 @@ export function findKubernetesObject({ span, deployed }: Node): KubernetesObject
     .findLast(({ name, root }) => Math.min(resolveOrigin(name.span).start, resolveOrigin(root.span).start) <= start)
 }
 
+/** An overlay may put an object into another namespace than its manifest has. */
+const findNamespace = (node: Node): string | undefined =>
+  node.deployed?.operator?.appliedNamespace ?? node.deployed?.pod?.namespace ?? findKubernetesObject(node)?.namespace
+
 /** Returns `kubectl` with the namespace of the resource that declares a node. */
-export const formatResourceKubectl = (node: Node): string => formatKubectl(findKubernetesObject(node)?.namespace)
+export const formatResourceKubectl = (node: Node): string => formatKubectl(findNamespace(node))
 
 /** Returns `kubectl` with the context and namespace of a node's pod. K8ssandra can set both for each datacenter. */
 export function formatPodKubectl(node: Node): string {
@@ -72,7 +76,7 @@ export function formatPodKubectl(node: Node): string {
     item => readManifestString(item, 'metadata', 'name')?.value === getDeclaredName(node),
   )
   return formatKubectl(
-    readManifestString(datacenter, 'metadata', 'namespace')?.value ?? object?.namespace,
+    readManifestString(datacenter, 'metadata', 'namespace')?.value ?? findNamespace(node),
     readManifestString(datacenter, 'k8sContext')?.value,
   )
 }

@@ -4,6 +4,7 @@
  */
 
 import { isVersionCertainlySince } from '../../catalog/cassandra-version.ts'
+import { listClientChanges } from '../../changes/client-changes.ts'
 import { err, ok } from '../../control-flow/result.ts'
 import { mentionPlan } from '../../format/commands.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
@@ -18,6 +19,7 @@ import { createValueError } from '../plan-error.ts'
 import type { PlanStep, Procedure } from '../procedure.ts'
 import { createEnumOption } from '../procedure-options.ts'
 import { createRollingStep } from '../rolling-restart.ts'
+import { endsWithNodes, stopAfter } from '../typed-edit.ts'
 
 const section = 'client_encryption_options'
 const getTlsState = (node: Node) => knownValue(getClientEncryption(node))
@@ -43,6 +45,16 @@ export const clientEncryptionProcedure: Procedure = {
           text`If the nodes have not restarted since that edit, use ${mentionPlan('rolling-restart')}.`,
         ),
       )
+
+    const steps = [
+      createAcceptBothStep(to === 'on' ? 'off' : 'on', describeKeystorePlace(state, section)),
+      createSwitchClientsStep(to, state.cluster.nodes),
+      createEnforceStep(to),
+    ]
+    const switchesClients = state.typed?.change.clients
+      .flatMap(listClientChanges)
+      .some(({ option }) => option === 'TLS')
+    const remainder = `After this plan, the nodes still accept clients ${to === 'on' ? 'without' : 'with'} TLS.`
     return ok({
       title: to === 'on' ? 'Enable TLS for clients' : 'Disable TLS for clients',
       isRationaleBackground: true,
@@ -50,11 +62,9 @@ export const clientEncryptionProcedure: Procedure = {
         'The nodes accept connections with and without TLS',
         `until ${to === 'on' ? 'every' : 'no'} client uses TLS.`,
       ),
-      steps: [
-        createAcceptBothStep(to === 'on' ? 'off' : 'on', describeKeystorePlace(state, section)),
-        createSwitchClientsStep(to, state.cluster.nodes),
-        createEnforceStep(to),
-      ],
+      ...(endsWithNodes(state, node => getTlsState(node) === 'optional')
+        ? stopAfter(switchesClients ? 2 : 1, steps, remainder)
+        : { steps }),
     })
   },
 }

@@ -32,7 +32,7 @@ import { buildAlterStatement, findRfByDatacenter, writeReplicationMigration } fr
 import { listRepairSteps } from '../replication-steps.ts'
 import { buildConfigRestartActions, createRollingStep } from '../rolling-restart.ts'
 import { listNodeOutagePreconditions } from '../step-outage.ts'
-import { findTypedNode } from '../typed-edit.ts'
+import { endsWithNodes, findTypedNode, stopAfter } from '../typed-edit.ts'
 
 const hasAuthenticator = (node: Node) => knownValue(getClassSetting(node, 'authenticator')) !== 'AllowAllAuthenticator'
 const hasAuthorizer = (node: Node) => knownValue(getClassSetting(node, 'authorizer')) !== 'AllowAllAuthorizer'
@@ -65,21 +65,29 @@ export const enableAuthProcedure: Procedure = {
     if (problem !== undefined) return err(problem)
     if (state.cluster.nodes.every(node => hasAuthenticator(node) && hasAuthorizer(node)))
       return err('Authentication and authorization are already enabled on every node.')
+
+    const logins = [
+      ...listReplicationSteps(state),
+      ...(state.cluster.nodes.every(hasAuthenticator)
+        ? []
+        : [createRolesStep, configureClientsStep, enableAuthenticationStep]),
+    ]
+    const steps: readonly PlanStep[] = [
+      ...logins,
+      grantPermissionsStep,
+      { ...enableAuthorizationStep, preconditions: before => [checkPermissions(before)] },
+    ]
+    const isOnlyLogin = endsWithNodes(state, node => !hasAuthorizer(node))
     return ok({
-      title: 'Enable authentication and authorization',
+      title: isOnlyLogin ? 'Enable authentication' : 'Enable authentication and authorization',
       isRationaleBackground: true,
       rationale: joinSentences(
         'After a node restarts with authentication enabled, it rejects clients without credentials.',
         'A node without authentication ignores credentials, so clients can start sending them early.',
       ),
-      steps: [
-        ...listReplicationSteps(state),
-        ...(state.cluster.nodes.every(hasAuthenticator)
-          ? []
-          : [createRolesStep, configureClientsStep, enableAuthenticationStep]),
-        grantPermissionsStep,
-        { ...enableAuthorizationStep, preconditions: before => [checkPermissions(before)] },
-      ],
+      ...(isOnlyLogin
+        ? stopAfter(logins.length, steps, 'After this plan, every role can still read and change all data.')
+        : { steps }),
     })
   },
 }

@@ -12,18 +12,24 @@ import {
   latestVersionBySeries,
   previewSeries,
 } from '../../catalog/versions/version-series.ts'
+import type { RevisionChangeKind } from '../../changes/change.ts'
+import { listClusterChanges } from '../../changes/list-changes.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { hasExactlyOneNode } from '../../model/cluster/single-node.ts'
+import type { Node } from '../../model/node/node.ts'
 import { computeVersionMigration } from '../../refactorings/version-migration.ts'
 import {
   describeRollbackLimit,
   findUpgradeRequirements,
   formatCassandraVersion,
   isOlderVersion,
+  type UpgradeRequirements,
 } from '../../rules/shared/upgrade-requirements.ts'
 import type { PlanClusterState, PlanOutline, Procedure } from '../procedure.ts'
-import { createCompletionSteps, createRemainingSteps } from '../upgrade/completion-steps.ts'
+import { findTypedNode } from '../typed-edit.ts'
+import { createCompletion, createPause, createRemainingSteps } from '../upgrade/completion-steps.ts'
 import { createNodeUpgradeSteps } from '../upgrade/node-steps.ts'
 import { createPreparationStep } from '../upgrade/preparation-step.ts'
 
@@ -56,21 +62,40 @@ export const rollingUpgradeProcedure: Procedure = {
     const upgrade = findUpgradeRequirements(cluster, target)
     if (!upgrade) return planRemainingSteps(state, target)
     const getMigration = lazy(() => computeVersionMigration(state.snapshot, target, undefined))
+    const waiting = listWaitingNodes(state, upgrade)
+    const isAlone = hasExactlyOneNode(cluster)
+
+    // The only node has no repairs to pause, and reads its data again after the rollback of a patch.
+    const hasSnapshot = !(isAlone && upgrade.isPatch)
+    const nodeSteps = createNodeUpgradeSteps(state, upgrade, getMigration, { waiting, hasSnapshot })
+    const { steps, ...end } =
+      waiting.length > 0 ? createPause(upgrade, waiting) : createCompletion(state, upgrade, hasSnapshot)
     return ok({
       title: `Upgrade from Cassandra ${formatCassandraVersion(upgrade.from)} to ${formatCassandraVersion(target)}`,
       rationale: joinSentences(
-        'Old and new nodes serve requests together during the upgrade.',
+        !isAlone && 'Old and new nodes serve requests together during the upgrade.',
         describeRollbackLimit(upgrade),
         target !== requested &&
           `${formatCassandraVersion(target)} is the newest ${target.series} release that Foretell knows.`,
       ),
-      steps: [
-        createPreparationStep(upgrade, getMigration),
-        ...createNodeUpgradeSteps(state, upgrade, getMigration),
-        ...createCompletionSteps(state, upgrade),
-      ],
+      steps: [...(hasSnapshot ? [createPreparationStep(upgrade, getMigration)] : []), ...nodeSteps, ...steps],
+      ...end,
     })
   },
+}
+
+const kindsBesideCanary: readonly RevisionChangeKind[] = ['version', 'image', 'setting', 'java-option', 'stated']
+
+/**
+ * Lists the nodes that the user's files leave on the old version, if the plan can end there. It cannot if the edit has
+ * more, such as a statement or a new node, because that must wait for the last node.
+ */
+function listWaitingNodes(state: PlanClusterState, { oldNodes, target }: UpgradeRequirements): readonly Node[] {
+  const { typed } = state
+  if (!typed?.isLastStage || listClusterChanges(typed.change).some(({ kind }) => !kindsBesideCanary.includes(kind)))
+    return []
+  const waiting = oldNodes.filter(node => isOlderVersion((findTypedNode(state, node.name) ?? node).version, target))
+  return waiting.length < oldNodes.length ? waiting : []
 }
 
 function validateUpgrade(target: CassandraVersion, { nodes }: Cluster): string | undefined {
@@ -110,8 +135,8 @@ function resolveVersion(requested: CassandraVersion, { nodes }: Cluster): Cassan
 
 function planRemainingSteps(state: PlanClusterState, target: CassandraVersion): Result<PlanOutline> {
   const version = formatCassandraVersion(target)
-  const steps = createRemainingSteps(state, target)
-  if (steps.length === 0)
+  const remaining = createRemainingSteps(state, target)
+  if (remaining.steps.length === 0)
     return err(
       joinSentences(
         `Every node already runs Cassandra ${version} or later.`,
@@ -121,6 +146,6 @@ function planRemainingSteps(state: PlanClusterState, target: CassandraVersion): 
   return ok({
     title: `Finish the upgrade to Cassandra ${version}`,
     rationale: 'Every node runs the new version, but the files still have temporary settings from the upgrade.',
-    steps,
+    ...remaining,
   })
 }

@@ -2,7 +2,7 @@
 
 import { type CassandraVersion, isSince } from '../../catalog/cassandra-version.ts'
 import { quoteShellWord } from '../../format/escape.ts'
-import { code, joinSentences } from '../../format/message-template.ts'
+import { code, joinSentences, msg } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getStringSetting } from '../../model/node/setting.ts'
@@ -17,41 +17,71 @@ import { knownValue } from '../../source/fact.ts'
 import { pauseRepairsAction, resumeRepairsAction, schemaAgreementPrecondition } from '../cluster-checks.ts'
 import { draftSettingEdit } from '../file-drafts.ts'
 import { getCmsInitializeCommand, nodetoolCommands } from '../operator-commands.ts'
-import type { PlanClusterState, PlanPrecondition, PlanStep, PlanStepAction } from '../procedure.ts'
+import type { PlanClusterState, PlanOutline, PlanPrecondition, PlanStep, PlanStepAction } from '../procedure.ts'
 import { createRollingStep, type RollingChange } from '../rolling-restart.ts'
+import { endsWithNodes, stopAfter } from '../typed-edit.ts'
 import { getBackupTag } from './preparation-step.ts'
 import { draftClusterVersion } from './upgrade-edits.ts'
 
-export function createCompletionSteps(
-  { cluster }: PlanClusterState,
-  upgrade: UpgradeRequirements,
-): readonly PlanStep[] {
+type Stages = Pick<PlanOutline, 'steps' | 'unfinished'>
+
+export function createCompletion(state: PlanClusterState, upgrade: UpgradeRequirements, hasSnapshot: boolean): Stages {
+  const { cluster } = state
   const { target, compatibilityMode, initializesCms } = upgrade
+  if (!hasSnapshot)
+    return { steps: draftClusterVersion(state, target).size > 0 ? [createConfirmationStep(target, false)] : [] }
+
   const hasModes = compatibilityMode !== undefined
+  const modes = hasModes ? selectModeSteps(state, !initializesCms) : { steps: [] }
+  const keepsRollback = hasModes && modes.steps.length === 0 && !initializesCms
   const closesLegacyPort =
     !upgrade.isPatch && (upgrade.legacySslPortKey !== undefined || cluster.nodes.some(isLegacySslPortEnabled))
-  return [
-    createConfirmationStep(target, hasModes && !initializesCms),
+  const steps = [
+    createConfirmationStep(target, modes.steps.length > 0 && !initializesCms),
     ...(initializesCms ? [createCmsStep(cluster, target)] : []),
     ...(closesLegacyPort ? [createLegacyPortStep(target)] : []),
-    ...(hasModes ? createModeSteps(!initializesCms) : []),
-    createCleanupStep(upgrade.changesSstableFormat, getBackupTag(target)),
+    ...modes.steps,
+    keepsRollback
+      ? createResumeStep(target, 'you have decided not to roll back')
+      : createCleanupStep(upgrade.changesSstableFormat, getBackupTag(target)),
   ]
+  return { ...modes, steps }
 }
 
-/** Creates the steps that are left if every node runs the target version. The list is empty if the upgrade is done. */
-export function createRemainingSteps(state: PlanClusterState, target: CassandraVersion): readonly PlanStep[] {
+/** Ends a plan that leaves some nodes on the old version. Repairs fail while the nodes run different series. */
+export function createPause({ target, isPatch }: UpgradeRequirements, waiting: readonly Node[]): Stages {
+  const unfinished = joinSentences(
+    msg`After this plan, [node|nodes] ${waiting} still [runs|run] the old version. The next stage is to upgrade [it|them].`,
+    !isPatch &&
+      'Repairs, schema changes and topology changes must wait until every node is upgraded, which must be within gc_grace_seconds.',
+  )
+  return { steps: isPatch ? [createResumeStep(target, 'every node is upgraded')] : [], unfinished }
+}
+
+/** Creates the steps that are left if every node runs the target version. There are none if the upgrade is done. */
+export function createRemainingSteps(state: PlanClusterState, target: CassandraVersion): Stages {
   const { cluster } = state
   const hasModes = isSince(target.series, '5.0') && !cluster.nodes.every(isInFinalMode)
   const closesLegacyPort = isSince(target.series, '4.0') && cluster.nodes.some(isLegacySslPortEnabled)
-  if (!hasModes && !closesLegacyPort && draftClusterVersion(state, target).size === 0) return []
-  return [
+  if (!hasModes && !closesLegacyPort && draftClusterVersion(state, target).size === 0) return { steps: [] }
+
+  const modes = hasModes ? selectModeSteps(state, true) : { steps: [] }
+  const steps = [
     createConfirmationStep(target, false),
     ...(hasModes && getCmsInitializeCommand(target.series) ? [createCmsStep(cluster, target)] : []),
     ...(closesLegacyPort ? [createLegacyPortStep(target)] : []),
-    ...(hasModes ? createModeSteps(true) : []),
+    ...modes.steps,
     createCleanupStep(true, getBackupTag(target)),
   ]
+  return { ...modes, steps }
+}
+
+/** A cluster can stay in each storage mode, so a plan ends at the one that the user has typed. */
+function selectModeSteps(state: PlanClusterState, endsRollback: boolean): Stages {
+  const steps = createModeSteps(endsRollback)
+  const remainder = 'After this plan, the features that need `storage_compatibility_mode: NONE` are still off.'
+  if (!endsWithNodes(state, node => !isInFinalMode(node))) return { steps }
+  return stopAfter(endsWithNodes(state, node => getStorageMode(node) !== 'UPGRADING') ? 0 : 1, steps, remainder)
 }
 
 const getStorageMode = (node: Node) => knownValue(getStringSetting(node, 'storage_compatibility_mode'))
@@ -188,6 +218,20 @@ const buildModeChange = (
     draftSettingEdit(drafts, cluster.nodes.filter(isAffected), ['storage_compatibility_mode'], mode),
 })
 
+const pausedRepairsRisk = 'If repairs stay paused for longer than gc_grace_seconds, deleted data can come back.'
+
+/** The snapshot is still the way back, so the step only says when to delete it. */
+function createResumeStep(target: CassandraVersion, condition: string): PlanStep {
+  const clear = code(`nodetool clearsnapshot -t ${getBackupTag(target)}`)
+  const instruction = `Keep the snapshot until ${condition}, and you have a backup from the new version. Then run ${clear} on each node.`
+  return {
+    title: 'Resume repairs',
+    guarantee: 'as before',
+    actions: () => [resumeRepairsAction, { kind: 'do', instruction }],
+    outOfOrder: pausedRepairsRisk,
+  }
+}
+
 function createCleanupStep(rewritesSstables: boolean, snapshot: string): PlanStep {
   const rewrite: PlanStepAction = {
     kind: 'run',
@@ -223,9 +267,6 @@ function createCleanupStep(rewritesSstables: boolean, snapshot: string): PlanSte
         isIrreversible: true,
       },
     ],
-    outOfOrder: joinSentences(
-      'If repairs stay paused for longer than gc_grace_seconds, deleted data can come back.',
-      'A snapshot that is never deleted keeps using disk space.',
-    ),
+    outOfOrder: joinSentences(pausedRepairsRisk, 'A snapshot that is never deleted keeps using disk space.'),
   }
 }

@@ -10,6 +10,7 @@ import { findStorageCompatibilityMode } from '../../catalog/upgrade-path.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { hasExactlyOneNode } from '../../model/cluster/single-node.ts'
 import { getInternodeEncryption } from '../../model/node/encryption.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getStringSetting } from '../../model/node/setting.ts'
@@ -162,7 +163,7 @@ export function describeRollbackLimit(upgrade: UpgradeRequirements): string {
  */
 export function listUpgradeSteps(cluster: Cluster, target: CassandraVersion): readonly string[] {
   const upgrade = findUpgradeRequirements(cluster, target)
-  if (!upgrade) return []
+  if (!upgrade || (upgrade.isPatch && hasExactlyOneNode(cluster))) return []
 
   const { compatibilityMode, legacySslPortKey, initializesCms } = upgrade
   const factors = listCmsReplicationFactors(cluster)
