@@ -24,6 +24,7 @@ import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace, type Workspace } from '../../server/src/core/workspace/workspace.ts'
 import type { SeededRandom } from '../model-check/seeded-random.ts'
 import { getCodeLenses } from '../support/code-lenses.ts'
+import { wordFinding } from '../support/worded-finding.ts'
 import { type FuzzInput, plantedKeys } from './inputs.ts'
 
 const today = '2026-06-01'
@@ -31,6 +32,7 @@ const today = '2026-06-01'
 /** Serializes everything that users see of the findings, in order. */
 export function serializeFindings({ findings }: Snapshot): string {
   return findings
+    .map(wordFinding)
     .map(({ rule, severity, message, span, id, related, occurrences }) =>
       [
         rule,

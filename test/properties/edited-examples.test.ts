@@ -8,16 +8,19 @@ import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../support/fixture.ts'
 import { share, sparse } from '../support/test-size.ts'
+import { wordFinding } from '../support/worded-finding.ts'
 
 type Files = readonly SourceFile[]
 
 const locate = ({ file, start, end }: Span): string => `${file.path} ${start}-${end}`
 
 const summarize = ({ findings, coverage, nodes }: Snapshot) => ({
-  findings: findings.map(({ rule, severity, message, span, related }) => [
-    `${locate(span)} ${severity} ${rule}: ${message}`,
-    ...related.map(location => `${locate(location.span)} ${location.message}`),
-  ]),
+  findings: findings
+    .map(wordFinding)
+    .map(({ rule, severity, message, span, related }) => [
+      `${locate(span)} ${severity} ${rule}: ${message}`,
+      ...related.map(location => `${locate(location.span)} ${location.message}`),
+    ]),
   coverage,
   nodes: nodes.map(({ name, deployment }) => ({ name, deployment })),
 })

@@ -6,8 +6,8 @@ import { buildChangeReport } from '../../server/src/core/change-review/change-re
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
 import { renderFindingHovers, renderWholeFinding } from '../../server/src/core/editor/finding-hover.ts'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
+import { formatMessage } from '../../server/src/core/findings/finding.ts'
 import { nameCommand } from '../../server/src/core/format/commands.ts'
-import { renderMessage } from '../../server/src/core/format/compose-message.ts'
 import { adaptToSketch, namePlan, renderOn, renderText, text } from '../../server/src/core/format/text.ts'
 import { knownErrors } from '../../server/src/core/help/errors/tables/all-errors.ts'
 import { allProcedures } from '../../server/src/core/plans/all-procedures.ts'
@@ -35,14 +35,13 @@ const listCommands = (shown: unknown): readonly string[] =>
     command => !onlyInTerminal.some(words => command.includes(words)),
   )
 
-/** All that the editor shows of a finding, which must also say the same as the terminal. */
+/** All that the editor shows of a finding. */
 function showFinding(snapshot: Snapshot, finding: Finding): unknown {
-  expect([renderText(finding.detailText), renderText(finding.helpText)]).toEqual([finding.detail, finding.help])
   return [
     finding.headline,
     finding.related.map(({ message }) => message),
     finding.fixes().map(({ title }) => title),
-    renderMessage('editor', finding),
+    formatMessage(finding, 'editor'),
     renderFindingHovers(snapshot, [finding], undefined, title => `[${title}]`),
     renderWholeFinding(snapshot, finding),
   ]

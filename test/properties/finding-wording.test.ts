@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { readFolder } from '../support/read-corpus.ts'
+import { wordFinding } from '../support/worded-finding.ts'
 import { listWordingProblems } from './finding-wording.ts'
 
 const listFolders = (parent: string): string[] =>
@@ -23,7 +24,12 @@ test('every finding has a plain headline and a help line', () => {
     .flatMap(({ occurrences }) => occurrences)
     .flatMap(finding => listWordingProblems(finding).map(problem => `${finding.rule}: ${problem}`))
   expect([...new Set(problems)]).toEqual([])
-  expect(findings.filter(({ help }) => help === '').map(({ rule }) => rule)).toEqual([])
+  expect(
+    findings
+      .map(wordFinding)
+      .filter(({ help }) => help === '')
+      .map(({ rule }) => rule),
+  ).toEqual([])
 })
 
 test('headlines have a median of at most 14 words, and 95 % have at most 20', () => {

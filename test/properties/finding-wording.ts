@@ -1,10 +1,9 @@
 /** The form that the headline, the detail and the help of every finding must have. */
 import type { RawFinding } from '../../server/src/core/findings/finding.ts'
+import { wordFinding } from '../support/worded-finding.ts'
 
-type Worded = Omit<RawFinding, 'fixes'>
-
-export function listWordingProblems(finding: Worded): string[] {
-  const { headline, detail, help, message } = finding
+export function listWordingProblems(finding: RawFinding): string[] {
+  const { headline, detail, help, message } = wordFinding(finding)
   return [
     /`|\*\*|\]\(/.test(headline) && 'the headline has Markdown',
     /^$|\.$|[a-z)]\. [A-Z]/.test(headline) && 'the headline is not one sentence without a final period',
@@ -16,7 +15,7 @@ export function listWordingProblems(finding: Worded): string[] {
 }
 
 /** Lists the names of the finding's nodes, hosts and files that remain when all of them are hidden. */
-function listFixedNames({ entities, relatedEntities, cause, renderWithout }: Worded): string[] {
+function listFixedNames({ entities, relatedEntities, cause, renderWithout }: RawFinding): string[] {
   if (cause !== undefined) return []
   const names = [...entities, ...relatedEntities]
     .flatMap(entity => (entity.kind === 'tunnel' ? entity.hosts : [entity]))

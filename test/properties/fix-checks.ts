@@ -10,6 +10,7 @@ import { applyEdits, type TextEdit } from '../../server/src/core/source/text-edi
 import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace, type Workspace } from '../../server/src/core/workspace/workspace.ts'
 import { type Fixture, parseFixture } from '../support/fixture.ts'
+import { wordFinding } from '../support/worded-finding.ts'
 
 /**
  * Limits the findings of one rule that are tried per workspace, so that a typo on 40 hosts is fixed on only a few of
@@ -79,6 +80,7 @@ function listNewProblems(fixed: Finding, before: readonly Finding[], after: read
   return after
     .filter(finding => isErrorOrWarning(finding) && !problemKeysBefore.has(getFindingKey(finding)))
     .filter(finding => !resolved.some(resolvedFinding => wasHiddenBy(finding, resolvedFinding)))
+    .map(wordFinding)
     .map(({ severity, rule, message }) => `new ${severity} ${rule}: ${message}`)
 }
 

@@ -5,9 +5,11 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Finding } from '../../server/src/core/findings/finding.ts'
+import { formatMessage } from '../../server/src/core/findings/finding.ts'
 import type { SourceFile } from '../../server/src/core/source/source-file.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { shareOfRuns } from '../support/test-size.ts'
+import { type WordedFinding, wordFinding } from '../support/worded-finding.ts'
 
 const yaml = (address: string, seeds: string, extra = '') => `cluster_name: prod
 num_tokens: 16
@@ -58,7 +60,7 @@ const paths = Object.keys(variants)
 const toComparable = (finding: Finding) => [
   finding.rule,
   finding.severity,
-  finding.message,
+  formatMessage(finding),
   finding.span.file.path,
   finding.span.start,
   finding.span.end,
@@ -100,7 +102,7 @@ describe('workspace', () => {
     const lines = ['# a comment', '', 'num_token: 3', 'concurrent_reads: 32x', 'saved_caches_directory: [a]']
     const edit = fc.record({ at: fc.nat(12), line: fc.constantFrom(...lines), node: fc.constantFrom('db1', 'db2') })
     const files = Object.entries(variants).map(([path, texts]) => ({ path, text: texts[0]! }))
-    const serialize = ({ rule, severity, message, span, related }: Finding) =>
+    const serialize = ({ rule, severity, message, span, related }: WordedFinding) =>
       JSON.stringify([
         rule,
         severity,
@@ -126,7 +128,9 @@ describe('workspace', () => {
           const immediate = workspace.checkEdits()?.get(path)
           const complete = workspace.snapshot().getFileFindings(path)
           const parses = !complete.some(({ rule }) => rule === 'syntax/yaml-unreadable')
-          expect(immediate?.map(serialize).sort()).toEqual(parses ? complete.map(serialize).sort() : undefined)
+          expect(immediate?.map(wordFinding).map(serialize).sort()).toEqual(
+            parses ? complete.map(wordFinding).map(serialize).sort() : undefined,
+          )
         }
       }),
       { numRuns: shareOfRuns(60) },

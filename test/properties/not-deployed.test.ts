@@ -9,6 +9,7 @@ import { stateUndeployed } from '../../server/src/core/workspace/first-start/und
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../support/fixture.ts'
 import { share } from '../support/test-size.ts'
+import { wordFinding } from '../support/worded-finding.ts'
 
 const listErrors = (findings: readonly Finding[]): readonly string[] =>
   findings
@@ -40,6 +41,9 @@ test.each(share(examples))('the option keeps the errors of an example of %s', (_
   expect(listErrors(findings)).toEqual(expect.arrayContaining([...listErrors(deployed.findings)]))
 
   const own = findings.filter(({ isUndeployed, rule }) => isUndeployed && !isAboutOperation(rule, example))
-  const helps = own.map(addRemedies).map(({ rule, help }) => `${rule}: ${help}`)
+  const helps = own
+    .map(addRemedies)
+    .map(wordFinding)
+    .map(({ rule, help }) => `${rule}: ${help}`)
   expect(helps.filter(help => stepsPattern.test(help))).toEqual([])
 })

@@ -15,6 +15,7 @@ import { parseFixture } from '../support/fixture.ts'
 import { runOnFixture } from '../support/run-fixture.ts'
 import { sampleNames } from '../support/sample-names.ts'
 import { share } from '../support/test-size.ts'
+import { wordFinding } from '../support/worded-finding.ts'
 import { runCommand } from '../unit/cli/run-command.ts'
 import { readSampleFiles } from '../unit/plans/plan-fixtures.ts'
 
@@ -99,6 +100,7 @@ describe('on the examples of the rules', () => {
       const helps = analyzeFixture(fixture)
         .findings.filter(finding => finding.rule === id)
         .map(addRemedies)
+        .map(wordFinding)
         .flatMap(({ help, remedies = [] }) => [help, ...remedies.map(remedy => remedy.help)])
       // A named plan starts from the files before the edit, and the plan of the edit needs both revisions.
       const readable = (fixture.before ?? fixture.files).filter(({ readError }) => !readError)

@@ -15,6 +15,7 @@ import { analyzeFixture, describeFinding, matchesMark } from '../support/check.t
 import { type Fixture, type Mark, parseFixture } from '../support/fixture.ts'
 import { findHiddenMarks } from '../support/hidden-marks.ts'
 import { readSource } from '../support/source-files.ts'
+import { wordFinding } from '../support/worded-finding.ts'
 import { checkGate, checkOutageField, checkSupersededFaults } from './fault-checks.ts'
 import { listWordingProblems } from './finding-wording.ts'
 import { checkFixedExample } from './fixed-example.ts'
@@ -116,7 +117,9 @@ function checkMarks(id: string, example: string): string[] {
   const errors = findings.filter(({ rule, severity }) => rule !== id && severity === 'error')
   return [
     ...(ruleFindings.length === 0 ? ['the rule reports nothing'] : []),
-    ...ruleFindings.flatMap(({ message }) => (message.includes('•') ? [`masked as a secret: ${message}`] : [])),
+    ...ruleFindings
+      .map(wordFinding)
+      .flatMap(({ message }) => (message.includes('•') ? [`masked as a secret: ${message}`] : [])),
     ...(marks.length === 0 ? ['no caret marks the finding'] : []),
     ...ruleFindings.filter(finding => !isMarked(finding)).map(finding => `unexpected: ${describeFinding(finding)}`),
     ...marks
@@ -158,7 +161,7 @@ function checkFindingsMatchMetadata({ id, invalid, moreInvalid = [], effects }: 
   return snapshots
     .flatMap(snapshot => getRuleFindings(id, snapshot))
     .flatMap(finding => {
-      const { effect, severity, message, span } = finding
+      const { effect, severity, message, span } = wordFinding(finding)
       const problems = [
         (effects as readonly string[]).includes(effect) ? '' : `the effect ${effect} is not declared`,
         severity === severityByEffect[effect] ? '' : `${severity} is not the severity of ${effect}`,

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { isFault } from '../../server/src/core/findings/faults.ts'
+import { formatHelp } from '../../server/src/core/findings/finding.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'
 import { buildSnapshot } from '../support/check.ts'
 import { parseFixture } from '../support/fixture.ts'
@@ -12,7 +13,7 @@ test('no plan that the help of a fault names is blocked by that fault', async ()
   const commands = []
   for (const example of allRules.filter(reportsFaults).flatMap(listInvalidExamples)) {
     for (const finding of buildSnapshot(parseFixture(example)).findings.filter(isFault))
-      for (const [, command] of finding.help.matchAll(/`foretell (plan [^`]+)`/g))
+      for (const [, command] of formatHelp(finding).matchAll(/`foretell (plan [^`]+)`/g))
         commands.push({ command, example, finding })
   }
   expect(commands).not.toEqual([])

@@ -7,6 +7,7 @@ import { createSeededRandom } from '../model-check/seeded-random.ts'
 import { buildSnapshot } from '../support/check.ts'
 import { parseFixture } from '../support/fixture.ts'
 import { unwrap } from '../support/unwrap.ts'
+import { wordFinding } from '../support/worded-finding.ts'
 
 const { oneOf } = createSeededRandom(Number(process.env.SEED ?? 1))
 
@@ -35,9 +36,9 @@ test('the gate names a node that will not start, and does not pass for it', () =
   const seen = { examples: 0, onlyReason: 0 }
   for (const { id, text } of examples) {
     const snapshot = buildSnapshot(parseFixture(plant(text)))
-    const finding = snapshot.findings.find(
-      ({ rule, severity, message }) => rule === id && severity === 'error' && stopsNode.test(message),
-    )
+    const finding = snapshot.findings
+      .map(wordFinding)
+      .find(({ rule, severity, message }) => rule === id && severity === 'error' && stopsNode.test(message))
     if (!finding || snapshot.nodes.length === 0) continue
     const { path } = finding.span.file
     const owners = snapshot.nodes.filter(({ name }) => path.includes(`${name}/`))

@@ -5,7 +5,7 @@
 import { expect } from 'vitest'
 import { reviewRevisions } from '../../server/src/core/change-review/review-revisions.ts'
 import { runToCompletion } from '../../server/src/core/control-flow/task.ts'
-import { expandOccurrences, type Finding } from '../../server/src/core/findings/finding.ts'
+import { expandOccurrences, type Finding, formatMessage } from '../../server/src/core/findings/finding.ts'
 import { getLineStarts, getLineText, offsetToPosition } from '../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../server/src/core/source/text-edit.ts'
 import { internalErrorRuleId } from '../../server/src/core/workspace/internal-error-findings.ts'
@@ -13,6 +13,7 @@ import type { Snapshot } from '../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../server/src/core/workspace/workspace.ts'
 import type { WorkspaceOptions } from '../../server/src/core/workspace/workspace-options.ts'
 import { type Fixture, type Mark, parseFixture } from './fixture.ts'
+import { type WordedFinding, wordFinding } from './worded-finding.ts'
 
 /** The current date for fixtures that do not specify one. */
 const defaultToday = '2026-06-01'
@@ -68,8 +69,8 @@ export function checkOnly(ruleOrGroup: string, text: string): void {
 }
 
 /** Returns the findings of one rule or group in a fixture, with one finding per occurrence. */
-export function getFindings(ruleOrGroup: string, text: string): readonly Finding[] {
-  const findings = analyzeFixture(parseFixture(text)).findings.flatMap(expandOccurrences)
+export function getFindings(ruleOrGroup: string, text: string): readonly WordedFinding[] {
+  const findings = analyzeFixture(parseFixture(text)).findings.flatMap(expandOccurrences).map(wordFinding)
 
   // A rule that throws has no findings, which a test would take for a correct silence.
   const failure = findings.find(
@@ -130,7 +131,7 @@ export function matchesMark(mark: Mark, finding: Finding): boolean {
     mark.line === location.line &&
     mark.column === location.column &&
     mark.length === location.length &&
-    (mark.messagePart === undefined || finding.message.includes(mark.messagePart)) &&
+    (mark.messagePart === undefined || formatMessage(finding).includes(mark.messagePart)) &&
     (!mark.hasFix || finding.fixes().length > 0)
   )
 }
@@ -143,5 +144,5 @@ function getMarkLocation({ span }: Finding) {
 
 export function describeFinding(finding: Finding): string {
   const location = getMarkLocation(finding)
-  return `${location.path}:${location.line + 1}:${location.column + 1} +${location.length} ${finding.severity}[${finding.rule}]: ${finding.message}`
+  return `${location.path}:${location.line + 1}:${location.column + 1} +${location.length} ${finding.severity}[${finding.rule}]: ${formatMessage(finding)}`
 }

@@ -4,6 +4,7 @@ import { addRemedies } from '../../../server/src/core/remedies/finding-remedies.
 import type { RemedyChange } from '../../../server/src/core/remedies/remedy-change.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { type ClusterSpec, threeRacks, writeCluster } from '../../unit/remedies/cluster-spec.ts'
 
 const datacenter = fc.record({
@@ -67,6 +68,7 @@ export function listHelps(spec: ClusterSpec, snapshot: Snapshot): readonly (Advi
     .filter(({ rule }) => /^(replication|failure|consistency)\//.test(rule))
     .toSorted((a, b) => rank(a) - rank(b))
     .map(addRemedies)
+    .map(wordFinding)
     .flatMap(({ help, severity, recommended }) => {
       const change = recommended?.change ?? readCommands(spec, help)
       return Object.keys(change).length > 0 ? { text: help, change, severity } : []

@@ -1,12 +1,14 @@
 /** Tests that client files never weaken a result, and that ordinary projects get the right findings. */
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { getClientResilienceRows } from '../../../server/src/core/plans/step-tolerance.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
 import { buildNodesReport } from '../../../server/src/core/reports/nodes-report.ts'
 import { buildResilienceReport } from '../../../server/src/core/reports/resilience-report.ts'
 import { getRestartPlan } from '../../../server/src/core/simulation/verdict/restart-plan.ts'
 import { unwrap } from '../../support/unwrap.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import {
   driverFile,
   listClientFindings,
@@ -110,7 +112,7 @@ client_encryption_options: { enabled: true, keystore: node.jks, keystore_passwor
 spring.data.cassandra.${line}
 spring.data.cassandra.contact-points=db1,db2
 `
-    const messages = load(twoDatacenters + files).findings.map(({ message }) => message)
+    const messages = load(twoDatacenters + files).findings.map(finding => formatMessage(finding))
     expect(messages).toContainEqual(expect.stringContaining(advice))
   })
 
@@ -204,6 +206,7 @@ describe('values that the files do not settle', () => {
   const assertWith = (client: string, assertion: string, workload = '') =>
     load(`${client}#- foretell.yaml\nassertions: ["${assertion}"]\nworkloads: [${workload}]\n`)
       .findings.filter(({ rule }) => rule.startsWith('assertions/'))
+      .map(wordFinding)
       .map(({ rule, message }) => `${rule} ${message}`)
   const withLevel = twoDatacenters + springFile('dc1', 'request.consistency: ${CL:local_quorum}')
   const withSerial =
@@ -244,7 +247,7 @@ describe('values that the files do not settle', () => {
 
   test('a predicted failure names the assumed datacenter', () => {
     const { findings } = load(withDefault.replace("'dc1': 3", "'dc1': 2"))
-    expect(findings.find(({ rule }) => rule === 'failure/lost-with-one-node')!.message).toContain('`DC` may set')
+    expect(formatMessage(findings.find(({ rule }) => rule === 'failure/lost-with-one-node')!)).toContain('`DC` may set')
   })
 
   test.each(["'dc2': 3", "'dc1': 7, 'dc2': 3"])('a default datacenter gives no error with %s', factors => {
@@ -288,7 +291,7 @@ test.each([
   const findings = load(twoDatacenters + links + client).findings.filter(
     ({ rule }) => rule === 'client/timeout-too-short',
   )
-  expect(findings.map(({ message }) => message)).toEqual(messages)
+  expect(findings.map(finding => formatMessage(finding))).toEqual(messages)
 })
 
 test('`nodes` lists each execution profile of a client', () => {

@@ -2,10 +2,12 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { listClientMoveEdits } from '../../../server/src/core/plans/client-edits.ts'
 import { redactLine } from '../../../server/src/core/source/redact-secrets.ts'
 import { parseHocon } from '../../../server/src/core/syntax/hocon/parse-hocon.ts'
 import { listConfigurationPaths } from '../../../server/src/core/workspace/snapshot.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import {
   driverFile,
   listClientFindings,
@@ -53,7 +55,9 @@ describe('failover', () => {
 
     const assertion = '#- foretell.yaml\nassertions: [shop survives datacenter dc1 and any 1 node]\n'
     const listMessages = (text: string) =>
-      load(text + assertion).findings.flatMap(({ rule, message }) => (rule.startsWith('assert') ? message : []))
+      load(text + assertion)
+        .findings.map(wordFinding)
+        .flatMap(({ rule, message }) => (rule.startsWith('assert') ? message : []))
     expect(listMessages(oneNode)).toEqual([expect.stringContaining('only `max-nodes-per-remote-dc` nodes in dc2')])
     expect(listMessages(twoNodes)).toEqual([])
   })
@@ -266,7 +270,7 @@ describe('diff', () => {
     ['#- dc1/*/cassandra.yaml (patch)\nauthenticator: PasswordAuthenticator\n', 'a password'],
   ])('warns about %j', (edit, words) => {
     const { added } = compare(base, base + edit)
-    expect(added.filter(({ rule }) => rule === 'change/client-broken').map(({ message }) => message)).toEqual([
+    expect(added.filter(({ rule }) => rule === 'change/client-broken').map(finding => formatMessage(finding))).toEqual([
       expect.stringContaining(words),
     ])
   })

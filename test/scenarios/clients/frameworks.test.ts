@@ -2,6 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
 import { findBootVersion } from '../../../server/src/core/model/client-config/boot-version.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import {
   driverFile,
   listClientFindings,
@@ -20,7 +21,9 @@ const oldFile = springFile('dc1').replace('cassandra:', 'data.cassandra:')
 const service = (...lines: readonly string[]) =>
   `#- compose.yaml\nservices:\n  web:\n    build: ./shop\n    ${lines.join('\n    ')}\n`
 const listHelp = (text: string) =>
-  load(text).findings.flatMap(({ rule, help }) => (rule === 'client/setting-ignored' ? help : []))
+  load(text)
+    .findings.map(wordFinding)
+    .flatMap(({ rule, help }) => (rule === 'client/setting-ignored' ? help : []))
 
 describe('the version of Spring Boot', () => {
   const child = '<parent><artifactId>base</artifactId></parent><artifactId>shop</artifactId>'

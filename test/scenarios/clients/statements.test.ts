@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
+import { formatHelp } from '../../../server/src/core/findings/finding.ts'
 import { renderFailureMarkdown } from '../../../server/src/core/reports/failure-document.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
@@ -137,7 +138,7 @@ describe('a transaction', () => {
       { rule: 'client/default-serial-level', severity: 'warning' },
     ])
     const [finding] = listInCode(go(`c := gocql.NewCluster(${hosts})\ns.Query(${claim})`))
-    expect(finding!.help).toMatch(
+    expect(formatHelp(finding!)).toMatch(
       /datacenter-aware policy, set `SerialConsistency` to LOCAL_SERIAL,? and write at LOCAL_QUORUM/,
     )
   })

@@ -1,6 +1,7 @@
 /** Someone writes one host, copies its folder, and edits the copies. */
 
 import { describe, expect, test } from 'vitest'
+import { formatHelp } from '../../../server/src/core/findings/finding.ts'
 import { completeCluster } from '../../../server/src/core/model/cluster/complete-cluster.ts'
 import { createHosts } from '../../support/copied-hosts.ts'
 import { printOnFixture, runOnFixture } from '../../support/run-fixture.ts'
@@ -42,7 +43,7 @@ describe('five copies are one cluster, and each has one error', () => {
   })
 
   test('the help says so if nothing shows which host is the original', () => {
-    expect(listCauses(writeDraft(() => true, { hosts: words }))[0]!.help).toContain(
+    expect(formatHelp(listCauses(writeDraft(() => true, { hosts: words }))[0]!)).toContain(
       'If birch is the original, edit alder instead',
     )
   })
@@ -97,7 +98,7 @@ describe('the edited line shows what the user means', () => {
 
   test('without one, there is no fix', () => {
     const [copy, ...others] = listCauses(copyFar2())
-    expect(copy!.help).toMatch(
+    expect(formatHelp(copy!)).toMatch(
       /^Set listen_address to the address of far2\. A quick fix can then change rpc_address and Address/,
     )
     expect([copy!.fixes(), others]).toEqual([[], []])

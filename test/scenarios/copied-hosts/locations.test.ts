@@ -146,6 +146,6 @@ test.each<[string, Files]>([
   ],
 ])('%s raises no suspicion', (_, files) => {
   expect(
-    analyze(files).findings.filter(({ rule, otherReading }) => otherReading ?? rule === 'identity/unfinished-copy'),
+    analyze(files).findings.filter(({ rule, advice }) => advice.otherReading ?? rule === 'identity/unfinished-copy'),
   ).toEqual([])
 })

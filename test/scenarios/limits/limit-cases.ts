@@ -2,6 +2,7 @@
 import { truncateSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Connection } from 'vscode-languageserver'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import type { inputLimits } from '../../../server/src/core/source/limits.ts'
 import { createClientFileAccess } from '../../../server/src/entry/client-files.ts'
 import { createProject, mainTasks } from '../../conformance/deployments/ansible/playbook-project.ts'
@@ -124,7 +125,7 @@ export const limitCases: Readonly<Record<keyof typeof inputLimits, LimitCase>> =
     says: 'reports only the first 2,000',
     listGaps: size =>
       analyze({ 'wg0.conf': `[Interface]\n${repeat(size, i => `Key${i} = 1\n`)}` })
-        .findings.map(({ message }) => message)
+        .findings.map(finding => formatMessage(finding))
         .filter(message => message.includes('only the first')),
   },
   declaredNodes: inMemory(size => ({ 'db.yaml': statefulSet(size) }), { max: 50 }),

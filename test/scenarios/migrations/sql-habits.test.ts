@@ -1,5 +1,6 @@
 /** Tests the reasons and fixes for SQL in a migration, and the rule for an invalid primary key. */
 import { expect, test } from 'vitest'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 import { applyEachFix, findAll, listProblems } from '../../unit/rules/rule-results.ts'
 import { orders, writeHistory } from './history-fixtures.ts'
@@ -49,7 +50,9 @@ test.each([
   ['CREATE SEQUENCE numbers;', 'a kind of object'],
 ])('%s has no fix', (statement, reason) => {
   const errors = findAll(write(statement)).filter(({ severity }) => severity === 'error')
-  expect(errors.map(({ message, fixes }) => [message, fixes()])).toEqual([[expect.stringContaining(reason), []]])
+  expect(errors.map(wordFinding).map(({ message, fixes }) => [message, fixes()])).toEqual([
+    [expect.stringContaining(reason), []],
+  ])
 })
 
 test('outside a history, text that only starts like DDL may be prose', () => {

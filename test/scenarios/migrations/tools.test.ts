@@ -1,5 +1,6 @@
 /** Tests how the tool of a folder and its options are found, and what follows from them. */
 import { describe, expect, test } from 'vitest'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { reviewFixture } from '../../unit/changes/review-fixture.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
 import { findAll, listProblems } from '../../unit/rules/rule-results.ts'
@@ -60,7 +61,9 @@ describe('several statements in a script of golang-migrate', () => {
 
 describe('names', () => {
   const listHelps = (fixture: string) =>
-    findAll(fixture).flatMap(({ rule, help }) => (rule === 'cql/misnamed-script' ? help : []))
+    findAll(fixture)
+      .map(wordFinding)
+      .flatMap(({ rule, help }) => (rule === 'cql/misnamed-script' ? help : []))
   const write = (...paths: readonly string[]) =>
     paths.map((path, i) => `#- ${path}\nCREATE TABLE t${i} (id int PRIMARY KEY);\n`).join('')
   const cognitor =

@@ -2,6 +2,7 @@
 
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { formatHelp } from '../../../server/src/core/findings/finding.ts'
 import { createSnapshot } from '../../model-check/query-foretell.ts'
 import { healthyCluster } from '../../support/fixture.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
@@ -158,7 +159,7 @@ test('renaming unnumbered scripts changes no verdict', async () => {
 test('the question which script took effect gets no conditions of an edit', () => {
   const scripts = { 'db/V1__fair.cql': create("'dc1': 2, 'dc2': 2"), 'db/V2_raise.cql': alter(both) }
   const [finding] = listFindings({ ...nodes, ...scripts }, 'failure/lost-with-one-node')
-  expect(finding!.help).toBe(
+  expect(formatHelp(finding!)).toBe(
     'To show whether db/V2_raise.cql took effect, add the output of `nodetool describecluster`',
   )
 })

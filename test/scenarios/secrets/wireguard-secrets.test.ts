@@ -7,6 +7,7 @@ import { getCompletions } from '../../../server/src/core/editor/completion.ts'
 import { getDocumentSymbols } from '../../../server/src/core/editor/document-symbols.ts'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { getInlayHints } from '../../../server/src/core/editor/inlay-hints.ts'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
@@ -33,7 +34,7 @@ function analyzeFiles(files: readonly SourceFile[]): Snapshot {
 /** Yields the text of all findings, the output of the editor features throughout each WireGuard file, and the model. */
 function* collectOutputs(snapshot: Snapshot): Generator<string> {
   for (const finding of snapshot.findings) {
-    yield finding.message
+    yield formatMessage(finding)
     for (const { message } of finding.related) yield message
     yield finding.entities.join()
     for (const { title, edits } of finding.fixes()) yield [title, ...edits.map(({ newText }) => newText)].join('\n')

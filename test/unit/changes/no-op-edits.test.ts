@@ -10,6 +10,7 @@ import { describeFixturesAndCorpus } from '../../support/corpus-suites.ts'
 import { readFolder } from '../../support/read-corpus.ts'
 import { sampleNames } from '../../support/sample-names.ts'
 import { share } from '../../support/test-size.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { noOpEdits } from './no-op-edits.ts'
 
 describe('reports nothing for any no-op edit', () => {
@@ -49,7 +50,7 @@ function expectNoChanges(files: readonly SourceFile[], isFullyModeled = false): 
     })
     return [
       ...changes.map(({ key, before: oldValue, after: newValue }) => `${name}: ${key} ${oldValue} → ${newValue}`),
-      ...[...added, ...fixed].map(({ rule, message }) => `${name}: ${rule} ${message}`),
+      ...[...added, ...fixed].map(wordFinding).map(({ rule, message }) => `${name}: ${rule} ${message}`),
       ...(isFullyModeled ? coverage.notAnalyzed : []).map(({ file, reason }) => `${name}: ${file} ${reason}`),
       ...resilience.map(({ keyspace, level }) => `${name}: ${keyspace} ${level}`),
     ]

@@ -2,6 +2,7 @@
 
 import { parseCassandraVersion } from '../../../server/src/core/catalog/cassandra-version.ts'
 import { buildChangeReport, type ChangeReport } from '../../../server/src/core/change-review/change-report.ts'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import bases from '../../conformance/changes/bases.json' with { type: 'json' }
 import recordedRestarts from '../../conformance/changes/restarts.json' with { type: 'json' }
@@ -64,5 +65,5 @@ export function predictStartupErrors({ release, before, after }: RecordedRestart
     moveToNodeFolder(after),
     /^\d+\.\d+/.exec(release)![0],
   )
-  return added.filter(({ effect }) => effect === 'refuses').map(({ message }) => message)
+  return added.filter(({ effect }) => effect === 'refuses').map(finding => formatMessage(finding))
 }

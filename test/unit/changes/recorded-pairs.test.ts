@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from 'vitest'
 import pairs from '../../conformance/changes/pairs.json' with { type: 'json' }
+import { wordFinding } from '../../support/worded-finding.ts'
 import { applyRecordedEdit, compareRecordedRevisions } from './recorded-edits.ts'
 
 interface ExpectedFinding {
@@ -33,7 +34,7 @@ interface RecordedPair {
 describe.each((pairs as readonly RecordedPair[]).map(pair => [pair.name, pair] as const))('%s', (_, pair) => {
   const { before, after } = applyRecordedEdit(pair.before, pair.edit)
   const report = compareRecordedRevisions(before, after)
-  const findings = report.added.map(({ rule, severity, message, occurrences }) => ({
+  const findings = report.added.map(wordFinding).map(({ rule, severity, message, occurrences }) => ({
     rule,
     severity,
     message,

@@ -1,6 +1,7 @@
 /** Tests that a finding which an edit brings is mended in that edit, and that other advice keeps its steps. */
 import { describe, expect, test } from 'vitest'
 import type { Finding } from '../../../server/src/core/findings/finding.ts'
+import { formatHelp, formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { addRemedies } from '../../../server/src/core/remedies/finding-remedies.ts'
 import { createRunningNodes, formatStatus } from '../../support/saved-outputs.ts'
 import { reviewFixture } from './review-fixture.ts'
@@ -17,7 +18,7 @@ const listNew = (base: string, edit: string): readonly Finding[] =>
     .map(addRemedies)
 
 const findHelp = (base: string, edit: string, rule: string) =>
-  listNew(base, edit).find(other => other.rule === rule)?.help
+  formatHelp(listNew(base, edit).find(other => other.rule === rule)!)
 
 describe('replication', () => {
   const three = writeCluster('2x3', "'dc1': 3, 'dc2': 3")
@@ -29,8 +30,8 @@ describe('replication', () => {
     ["'dc1': 3, 'DC2': 3", 'replication/unknown-datacenter', 'dc2'],
   ])('%s needs no plan or repair', (factors, rule, help) => {
     const findings = listNew(three, writeKeyspace(factors))
-    expect(findings.find(other => other.rule === rule)?.help).toContain(help)
-    for (const finding of findings) expect(finding.message).not.toMatch(/foretell plan|nodetool/)
+    expect(formatHelp(findings.find(other => other.rule === rule)!)).toContain(help)
+    for (const finding of findings) expect(formatMessage(finding)).not.toMatch(/foretell plan|nodetool/)
   })
 
   test('an RF above the number of nodes is lowered without a repair', () => {
@@ -63,7 +64,7 @@ describe('replication', () => {
     cluster => {
       const base = `${cluster}assertions:\n  - shop LOCAL_QUORUM survives any 1 node\n${writeKeyspace("'dc1': 3")}`
       const failed = listNew(base, writeKeyspace("'dc1': 2")).find(({ rule }) => rule === 'assertions/failed')
-      expect(failed?.help).toMatch(/^Restore RF 3 in dc1/)
+      expect(formatHelp(failed!)).toMatch(/^Restore RF 3 in dc1/)
       expect(failed).not.toHaveProperty('remedies')
     },
   )
@@ -74,8 +75,8 @@ describe('replication', () => {
   })
 
   test('a step toward a higher RF is not taken back', () => {
-    const helps = listNew(writeCluster('2x3', "'dc1': 1, 'dc2': 1"), writeKeyspace("'dc1': 3, 'dc2': 2")).map(
-      ({ help }) => help,
+    const helps = listNew(writeCluster('2x3', "'dc1': 1, 'dc2': 1"), writeKeyspace("'dc1': 3, 'dc2': 2")).map(finding =>
+      formatHelp(finding),
     )
     expect(helps.join()).toContain('foretell plan change-factor')
     expect(helps.join()).not.toMatch(/restore/i)
@@ -83,7 +84,9 @@ describe('replication', () => {
 
   test('an edit that saved output shows as deployed keeps its plan', () => {
     const output = `#- keyspaces.txt (just saved)\ncqlsh> SELECT * FROM system_schema.keyspaces;\n\n keyspace_name | durable_writes | replication\n---------------+----------------+------------\n          shop |           True | {'class': 'org.apache.cassandra.locator.NetworkTopologyStrategy', 'dc1': '2'}\n\n(1 rows)\n`
-    const helps = listNew(writeCluster('1x3', "'dc1': 3") + output, writeKeyspace("'dc1': 2")).map(({ help }) => help)
+    const helps = listNew(writeCluster('1x3', "'dc1': 3") + output, writeKeyspace("'dc1': 2")).map(finding =>
+      formatHelp(finding),
+    )
     expect(helps.join()).toContain('nodetool repair')
     expect(helps.join()).not.toMatch(/restore/i)
   })

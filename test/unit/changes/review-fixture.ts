@@ -1,6 +1,7 @@
 /** Runs `foretell diff` on a fixture with an `#- edit` directive, and summarizes the result for comparison. */
 import { groupChanges, summarizeChangeReport } from '../../../server/src/core/change-review/change-groups.ts'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { joinSentences } from '../../../server/src/core/format/message-template.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import type { Span } from '../../../server/src/core/source/span.ts'
@@ -19,7 +20,7 @@ export function reviewFixture(text: string) {
   )
   const findings = report.added.filter(({ rule }) => rule.startsWith('change/'))
   const rows = groupChanges(report).flatMap(group =>
-    group.rows.flatMap(row => [joinSentences(row.finding?.message ?? row.text, row.note), ...(row.steps ?? [])]),
+    group.rows.flatMap(row => [joinSentences(formatMessage(row.finding!) ?? row.text, row.note), ...(row.steps ?? [])]),
   )
   return {
     report,

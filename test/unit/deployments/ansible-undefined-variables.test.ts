@@ -1,5 +1,6 @@
 /** Tests for when deploy/undefined-variable reports a variable, and when the variable may have another source. */
 import { expect, test } from 'vitest'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import {
   beforeTemplate,
@@ -45,7 +46,7 @@ test.each<readonly [string, ProjectFiles, string]>([
   ],
   ['a variable that only a comment defines', { 'roles/cassandra/vars/main.yml': '# vnodes: 8\n' }, 'variable vnodes '],
 ])('reports %s', (_, changes, message) => {
-  expect(findUndefined(changes).map(finding => finding.message)).toEqual([expect.stringContaining(message)])
+  expect(findUndefined(changes).map(finding => formatMessage(finding))).toEqual([expect.stringContaining(message)])
 })
 
 const inTemplate = (lines: string) => ({ [template]: `cluster_name: shop\nnum_tokens: 16\n${lines}\n` })

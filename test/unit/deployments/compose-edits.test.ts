@@ -6,6 +6,7 @@ import { expect, test } from 'vitest'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { checkOnly } from '../../support/check.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 
 const path = 'compose.yaml'
 const text = `x-common: &common
@@ -39,7 +40,9 @@ function collectResults(workspace: ReturnType<typeof createWorkspace>) {
     getHover(snapshot, path, snapshot.parsed.get(path)!.file.text.indexOf(word) + 1),
   )
   return [
-    snapshot.findings.map(({ rule, message, span }) => [rule, message, span.file.path, span.start, span.end]),
+    snapshot.findings
+      .map(wordFinding)
+      .map(({ rule, message, span }) => [rule, message, span.file.path, span.start, span.end]),
     hovers.map(hover => [hover?.markdown, hover?.span.start]),
   ]
 }

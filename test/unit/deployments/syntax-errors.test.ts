@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
 import { getCompletions } from '../../../server/src/core/editor/completion.ts'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { toOneBasedRange } from '../../../server/src/core/source/one-based-range.ts'
 import { parseYamlDocument } from '../../../server/src/core/syntax/yaml/yaml-document.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
@@ -90,7 +91,7 @@ describe('a file with a syntax error', () => {
     const snapshot = analyze(edit(workspaces[name], path, before, after))
     const rule = message === 'merge conflict' ? 'merge-conflict' : 'deployment-unreadable'
     expect(listFindings(snapshot)).toEqual([`syntax/${rule} ${path}:${line}`])
-    expect(snapshot.findings[0]!.message).toContain(message)
+    expect(formatMessage(snapshot.findings[0]!)).toContain(message)
     expect(snapshot.coverage.notAnalyzed).toMatchObject([{ file: path, line }])
     expect([...snapshot.nodes, ...snapshot.templates]).toEqual([])
   })

@@ -9,6 +9,7 @@ import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts
 import { buildTracedSnapshot } from '../../support/check.ts'
 import { exampleCluster } from '../../support/example-cluster.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 
 const listFailures = (text: string) =>
   buildTracedSnapshot(parseFixture(text)).findings.filter(
@@ -95,10 +96,9 @@ test('a secret of another node is never copied', () => {
     'dc1/db3': options('hunter22'),
   })
   const { findings } = buildTracedSnapshot(parseFixture(text))
-  const texts = findings.flatMap(({ message, fixes }) => [
-    message,
-    ...fixes().flatMap(({ edits }) => edits.map(edit => edit.newText)),
-  ])
+  const texts = findings
+    .map(wordFinding)
+    .flatMap(({ message, fixes }) => [message, ...fixes().flatMap(({ edits }) => edits.map(edit => edit.newText))])
   expect(texts.length).toBeGreaterThan(0)
   expect(texts.join('\n')).not.toContain('hunter22')
 })

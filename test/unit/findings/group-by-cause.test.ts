@@ -12,6 +12,7 @@ import { buildSnapshot } from '../../support/check.ts'
 import { exampleCluster } from '../../support/example-cluster.ts'
 import { exampleMesh } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 
 const analyze = (text: string) => buildSnapshot(parseFixture(text))
 const listOccurrencePaths = ({ findings }: Snapshot, rule: string) =>
@@ -103,6 +104,7 @@ test('grouping drops no occurrence: files have the same findings together as alo
         snapshot.findings
           .flatMap(expandOccurrences)
           .filter(({ rule }) => rule.startsWith('settings/'))
+          .map(wordFinding)
           // The help for a missing setting depends on the values that the other files offer.
           .map(
             ({ rule, span, headline, detail, help }) =>

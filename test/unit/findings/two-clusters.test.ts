@@ -5,6 +5,7 @@
  * the same names. Likewise, many files in one `--isolated` run must have the findings that each has alone.
  */
 import { describe, expect, test } from 'vitest'
+import { type Finding, formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { allRules } from '../../../server/src/core/rules/all-rules.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { buildSnapshot } from '../../support/check.ts'
@@ -68,11 +69,7 @@ test('many files in one isolated run have the same findings as each alone', () =
   expect(together.sort()).toEqual(alone.sort())
 })
 
-function formatFinding({
-  rule,
-  severity,
-  span,
-  message,
-}: ReturnType<typeof buildSnapshot>['findings'][number]): string {
-  return `${severity} ${rule} ${span.file.path} ${span.start}-${span.end} ${message}`
+function formatFinding(finding: Finding): string {
+  const { rule, severity, span } = finding
+  return `${severity} ${rule} ${span.file.path} ${span.start}-${span.end} ${formatMessage(finding)}`
 }

@@ -1,6 +1,7 @@
 /** Advice waits only for a mistake in its own cluster, and only if that concerns its keyspace. */
 
 import { expect, test } from 'vitest'
+import { formatHelp } from '../../../server/src/core/findings/finding.ts'
 import { buildTracedSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { writeHost } from '../../support/plain-hosts.ts'
@@ -27,5 +28,7 @@ test.each([
 ])('a misspelled datacenter in %s', (_, text, waits) => {
   const { findings } = buildTracedSnapshot(parseFixture(text))
   expect(findings.some(({ misplacements }) => misplacements)).toBe(true)
-  expect(findings.find(({ rule }) => rule === 'replication/simple-strategy')!.help.startsWith('First fix')).toBe(waits)
+  expect(formatHelp(findings.find(({ rule }) => rule === 'replication/simple-strategy')!).startsWith('First fix')).toBe(
+    waits,
+  )
 })

@@ -8,6 +8,7 @@
 import { describe, expect, test } from 'vitest'
 import { parseCassandraVersion } from '../../../server/src/core/catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { describeUndo, describeVerification } from '../../../server/src/core/plans/action-wording.ts'
 import { allProcedures } from '../../../server/src/core/plans/all-procedures.ts'
 import { buildRebuildAction } from '../../../server/src/core/plans/data-commands.ts'
@@ -37,7 +38,7 @@ describe.each(procedureCases)(
     test('no step causes an error, and the last step leaves only the expected findings', () => {
       for (const step of plan.steps)
         expect(
-          step.result.findings.filter(({ severity }) => severity === 'error').map(({ message }) => message),
+          step.result.findings.filter(({ severity }) => severity === 'error').map(finding => formatMessage(finding)),
         ).toEqual([])
       expect(plan.steps.at(-1)!.result.findings.map(({ rule }) => rule)).toEqual(remainingRules)
     })

@@ -5,11 +5,13 @@
 
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
+import { formatHelp } from '../../../server/src/core/findings/finding.ts'
 import { allProcedures } from '../../../server/src/core/plans/all-procedures.ts'
 import type { PlanClusterState } from '../../../server/src/core/plans/procedure.ts'
 import { createRunningNodes, formatDescribeCluster, formatStatus } from '../../support/saved-outputs.ts'
 import { share } from '../../support/test-size.ts'
 import { unwrap } from '../../support/unwrap.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { reviewFixture } from '../changes/review-fixture.ts'
 import { loadTwoDatacenters, requirePlan } from './plan-fixtures.ts'
 import { procedureCases } from './procedure-cases.ts'
@@ -44,7 +46,7 @@ describe.each(share(procedureCases.filter(({ isRoundTrip }) => !isRoundTrip)))(
         const finished = plan.steps.slice(0, index + 1).map(({ title }) => title)
         const ahead = procedures.flatMap(({ steps }) => steps.filter(({ state }) => state === 'later'))
         expect(ahead.filter(({ title }) => finished.includes(title))).toEqual([])
-        expect(added.map(({ help }) => help).filter(help => help.includes('Revert'))).toEqual([])
+        expect(added.map(finding => formatHelp(finding)).filter(help => help.includes('Revert'))).toEqual([])
       }
     })
 
@@ -87,7 +89,8 @@ test('a warning that a later step ends says to go on, instead of undoing the ste
     'replication/system-keyspace-not-per-datacenter',
     'seeds/datacenter-without-seed',
   ])
-  for (const { help } of warnings) expect(help).toMatch(/^If you are following the remove-datacenter plan, go on/)
+  for (const { help } of warnings.map(wordFinding))
+    expect(help).toMatch(/^If you are following the remove-datacenter plan, go on/)
 })
 
 test('old output does not show that the step for its system keyspaces was skipped', () => {

@@ -1,12 +1,13 @@
 /** A slip in CQL is reported once. Its first fix gives the statement that was meant, or there is none. */
 
 import { describe, expect, test } from 'vitest'
-import { type Finding, isErrorOrWarning } from '../../../server/src/core/findings/finding.ts'
+import { type Finding, formatHelp, isErrorOrWarning } from '../../../server/src/core/findings/finding.ts'
 import { ruleById } from '../../../server/src/core/findings/rule-by-id.ts'
 import { renderRulePage } from '../../../server/src/core/help/rule-page.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { runCommand } from '../cli/run-command.ts'
 import { ambiguousSlips, correctedSlips, slipSchema, writeSlip } from './cql-slip-cases.ts'
 
@@ -34,7 +35,9 @@ test.each(Object.entries(correctedSlips))('one fix corrects: %s', (_, marked) =>
 
 test.each(ambiguousSlips)('no fix guesses: %s', (statement, text) => {
   const causes = listCauses(inScript(statement))
-  expect(causes.map(({ headline, help }) => `${headline} ${help}`)).toEqual([expect.stringContaining(text)])
+  expect(causes.map(wordFinding).map(({ headline, help }) => `${headline} ${help}`)).toEqual([
+    expect.stringContaining(text),
+  ])
   expect(causes[0]!.fixes()).toEqual([])
 })
 
@@ -50,14 +53,16 @@ test.each(['# Old rows\nDELETE FROM shop.users WHERE id = 1;', 'DELETE FROM shop
 
 test('the rest of a string with a stray quote is not printed as a name', () => {
   const causes = listCauses(inScript("INSERT INTO shop.users (id, name) VALUES (1, 'a, 'top-secret', 'b);"))
-  expect(causes.map(({ headline, help }) => `${headline} ${help}`)).toEqual([expect.not.stringContaining('secret')])
+  expect(causes.map(wordFinding).map(({ headline, help }) => `${headline} ${help}`)).toEqual([
+    expect.not.stringContaining('secret'),
+  ])
 })
 
 test('a statement in source code gets the help of its habit', () => {
   const code =
     'from cassandra.cluster import Cluster\nsession.execute("CREATE TABLE shop.t (id int PRIMARY KEY, e-mail text)")'
   const causes = listCauses({ 'schema.cql': slipSchema, 'app.py': code })
-  expect(causes.find(({ rule }) => rule === 'client/query-rejected')?.help).toBe('Write `e_mail`')
+  expect(formatHelp(causes.find(({ rule }) => rule === 'client/query-rejected')!)).toBe('Write `e_mail`')
 })
 
 test('quotes are corrected although the statement has another mistake', () => {
@@ -172,7 +177,7 @@ test.each([
 ])('a hook on several lines is joined, and not commented out: %s', (hook, hasFix) => {
   const start = '[Interface]\nPrivateKey = foretellExampleKeyOfDb1///////////////////A=\nAddress = 10.20.1.11/24\n'
   const finding = listCauses({ 'wg0.conf': `${start}${hook}\n` }).find(({ rule }) => rule === 'wireguard/refused-line')
-  expect(finding!.help).toContain('Join this line to the PostUp above')
+  expect(formatHelp(finding!)).toContain('Join this line to the PostUp above')
   expect(finding!.fixes().map(({ edits }) => applyEdits(finding!.span.file, edits))).toEqual(
     hasFix ? [`${start}PostUp = iptables -t nat -A POSTROUTING -o eth0 -j MASQUERADE\n`] : [],
   )

@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
 import { buildSnapshot, getFindings } from '../../support/check.ts'
@@ -34,7 +35,7 @@ test.each([
   expect(
     load(text)
       .findings.filter(({ severity }) => severity === 'error')
-      .map(({ message }) => message),
+      .map(finding => formatMessage(finding)),
   ).toEqual([])
   expect(getFindings('settings', text).map(({ headline }) => headline)).toEqual([expect.stringContaining('excerpt')])
 })

@@ -1,5 +1,6 @@
 /** The values that fixes write, and the text that they must leave alone. */
 import { describe, expect, test } from 'vitest'
+import { formatHelp } from '../../../server/src/core/findings/finding.ts'
 import routeWithoutPeer from '../../../server/src/core/rules/mesh/route-without-peer.ts'
 import { buildTracedSnapshot, getFindings } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
@@ -121,9 +122,11 @@ describe('a chosen value beside shipped ones', () => {
     const { findings } = buildTracedSnapshot(parseFixture(cluster('cluster_name', 'Test Cluster', 'ledger', node)))
     const finding = findings.find(({ rule }) => rule === 'identity/cluster-name-differs')!
 
-    expect(finding.help).toContain('Set cluster_name to ledger')
-    expect(finding.help).toContain('keep the data of all nodes')
-    expect(finding.help).toContain(`If the cluster already runs as Test Cluster, give that name to ${node} instead`)
+    expect(formatHelp(finding)).toContain('Set cluster_name to ledger')
+    expect(formatHelp(finding)).toContain('keep the data of all nodes')
+    expect(formatHelp(finding)).toContain(
+      `If the cluster already runs as Test Cluster, give that name to ${node} instead`,
+    )
     const written = findings.flatMap(({ fixes }) => fixes().flatMap(({ edits }) => edits.map(edit => edit.newText)))
     expect(written).toContain('ledger')
     expect(written).not.toContain('Test Cluster')

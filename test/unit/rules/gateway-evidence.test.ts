@@ -1,5 +1,6 @@
 /** Tests what makes WireGuard hosts the gateways of a cluster once their routes are wrong, and what does not. */
 import { describe, expect, test } from 'vitest'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { buildFailureReport } from '../../../server/src/core/reports/failure-report.ts'
 import { buildResilienceReport } from '../../../server/src/core/reports/resilience-report.ts'
 import { compareRevisions } from '../../../server/src/core/workspace/compare-revisions.ts'
@@ -67,7 +68,7 @@ describe('gateways without a route that fits', () => {
 
   test('state the assumption', () => {
     const [finding] = listNetworkFindings(analyzeFiles(dropSubnets(healthy)))
-    expect(finding!.message).toContain('Foretell assumes that gw-west is the gateway of west')
+    expect(formatMessage(finding!)).toContain('Foretell assumes that gw-west is the gateway of west')
   })
 
   test.each([

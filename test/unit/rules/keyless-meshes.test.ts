@@ -1,6 +1,7 @@
 /** The mesh rules on files as people commit them: without private keys, and with working habits. */
 
 import { describe, expect, test } from 'vitest'
+import { formatHelp } from '../../../server/src/core/findings/finding.ts'
 import { allRules } from '../../../server/src/core/rules/all-rules.ts'
 import type { AnyRule } from '../../../server/src/core/rules/rule.ts'
 import type { Snapshot } from '../../../server/src/core/workspace/snapshot.ts'
@@ -78,7 +79,7 @@ describe('a leftover peer and file', () => {
   ])('are paired: %s', (_, text) => {
     expect(new Set(listFindings(text))).toEqual(new Set(['warning mesh/address-not-allowed']))
     const finding = load(text).findings.find(({ rule }) => rule === 'mesh/address-not-allowed')!
-    expect(finding.help).toMatch(/or correct the address.*If that peer is another host/)
+    expect(formatHelp(finding)).toMatch(/or correct the address.*If that peer is another host/)
     expect(finding.fixes()).toEqual([])
   })
 
@@ -174,11 +175,11 @@ describe('a tunnel for the remote LAN', () => {
 test('two hosts with one key are not merged', () => {
   const text = hub({}) + examplePeer(2, { AllowedIPs: '10.20.1.13/32' })
   const finding = load(text).findings.find(({ rule }) => rule === 'wireguard/repeated-peer')!
-  expect([finding.help, finding.fixes()]).toEqual([expect.stringMatching(/^Correct the public key/), []])
+  expect([formatHelp(finding), finding.fixes()]).toEqual([expect.stringMatching(/^Correct the public key/), []])
 })
 
 test('an empty PresharedKey can be deleted, and is no OK', async () => {
   const text = exampleMesh(2, { 1: { peers: { 2: { PresharedKey: '' } } } })
-  expect(load(text).findings.find(({ rule }) => rule === 'wireguard/unfilled-values')!.help).toMatch(/^Delete/)
+  expect(formatHelp(load(text).findings.find(({ rule }) => rule === 'wireguard/unfilled-values')!)).toMatch(/^Delete/)
   expect(await simulate(text)).toMatch(/^FAIL/m)
 })

@@ -1,6 +1,7 @@
 /** With authentication enabled, `check` evaluates reads of system_auth at the version's auth consistency level. */
 import { describe, expect, test } from 'vitest'
 import { exampleCluster } from '../../support/example-cluster.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { applyEachFix, findAll } from './rule-results.ts'
 
 const rule = 'replication/system-keyspace-not-per-datacenter'
@@ -30,7 +31,9 @@ const userSchema =
 /** Lists all findings about system_auth, from any rule. */
 const listAuthMessages = (workspace: string) =>
   findAll(workspace)
+    .map(wordFinding)
     .filter(({ message }) => message.includes('system_auth'))
+    .map(wordFinding)
     .map(({ severity, message }) => `${severity}: ${message}`)
 
 describe('explicit replication', () => {

@@ -5,6 +5,7 @@ import { getSpanText } from '../../../server/src/core/source/span.ts'
 import { addressSettings } from '../../../server/src/core/validation/cassandra-yaml/startup/addresses.ts'
 import { buildTracedSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { applyEachFix, findAll, listProblems } from './rule-results.ts'
 
 const rule = 'settings/malformed-address'
@@ -106,7 +107,9 @@ test.each([
 
 test('ports in all seeds of Cassandra 3.11 are one finding, with one fix', () => {
   const workspace = patch(seedList('10.20.1.11:7000,10.20.1.12:7000'), '3.11', '*')
-  const aboutSeeds = findAll(workspace).filter(({ message }) => message.includes('10.20.1.11:7000'))
+  const aboutSeeds = findAll(workspace)
+    .map(wordFinding)
+    .filter(({ message }) => message.includes('10.20.1.11:7000'))
   expect(aboutSeeds.map(({ rule, detail }) => [rule, detail])).toEqual([
     ['seeds/port-mismatch', expect.stringContaining('will not start')],
   ])

@@ -2,12 +2,13 @@
 
 import { describe, expect, test } from 'vitest'
 import { getQuickFixes } from '../../../server/src/core/editor/quick-fix.ts'
-import { expandOccurrences, type Finding } from '../../../server/src/core/findings/finding.ts'
+import { expandOccurrences, type Finding, formatHelp } from '../../../server/src/core/findings/finding.ts'
 import type { SourceFile } from '../../../server/src/core/source/source-file.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { createSnapshot } from '../../model-check/query-foretell.ts'
 import { exampleInterface, exampleMesh, examplePeer, type LineOverrides } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { runCommand } from '../cli/run-command.ts'
 
 type Files = readonly SourceFile[]
@@ -56,7 +57,8 @@ describe('two spokes that cannot call each other', () => {
     expect(new Set(summarize(files))).toContain(expected)
     const causes = listProblems(files).filter(({ causedBy }) => !causedBy)
     expect(causes).not.toEqual([])
-    for (const { help } of causes) expect(help).toMatch(/^Delete the .* depends on db1, which must forward/)
+    for (const { help } of causes.map(wordFinding))
+      expect(help).toMatch(/^Delete the .* depends on db1, which must forward/)
 
     const fixed = applyFirstFix(files)
     expect(fixed).toEqual(parse(star()))
@@ -75,7 +77,7 @@ describe('two spokes that cannot call each other', () => {
     ['the private keys are withheld', star({}, {}).replace(/PrivateKey.*/g, 'PrivateKey = REDACTED')],
     ['only one file is there', spoke(2, bare)],
   ])('get it if %s', (_, text) => {
-    expect(listProblems(parse(text)).map(({ help }) => help)).toContainEqual(
+    expect(listProblems(parse(text)).map(finding => formatHelp(finding))).toContainEqual(
       expect.stringMatching(/^Delete .* which must forward/),
     )
   })
@@ -85,7 +87,7 @@ describe('two spokes that cannot call each other', () => {
     ['the hub does not list one', hub(2) + spoke(2, {}) + spoke(3, {})],
     ['one cannot call the hub either', hub(2, 3) + spoke(2, {}) + spoke(3, {}, { Endpoint: undefined })],
   ])('do not get it if %s', (_, text) => {
-    const helps = listProblems(parse(text)).map(({ help }) => help)
+    const helps = listProblems(parse(text)).map(finding => formatHelp(finding))
     expect(helps).toContainEqual(expect.stringMatching(/^Add an Endpoint/))
     expect(helps.join()).not.toMatch(/delete/i)
   })
@@ -93,13 +95,13 @@ describe('two spokes that cannot call each other', () => {
   test('keep the direct tunnel as the first choice if the files show an address to call', () => {
     const text = `#- mesh: 3\n${spoke(2, {})}${spoke(3, {}).replace('MTU', 'ListenPort = 51820\nMTU')}`
     const finding = listProblems(parse(text)).find(({ rule }) => rule === 'mesh/endpoint-on-neither-side')!
-    expect(finding.help).toMatch(/^Add an Endpoint.*\. Or delete .* must forward/)
+    expect(formatHelp(finding)).toMatch(/^Add an Endpoint.*\. Or delete .* must forward/)
     expect(finding.fixes().map(({ title }) => title.split(' ')[0])).toEqual(['Add', 'Delete'])
   })
 
   test('are told of a network that the hub does not route', () => {
     const [finding] = listProblems(parse(star({ AllowedIPs: '10.20.1.13/32, 192.168.3.0/24' }, {})))
-    expect(finding!.help).toContain('and route 192.168.3.0/24 through db1')
+    expect(formatHelp(finding!)).toContain('and route 192.168.3.0/24 through db1')
     expect(finding!.fixes()).toEqual([])
   })
 })
@@ -117,7 +119,7 @@ describe('an Endpoint that leads into the tunnel', () => {
     ['10.20.1.0/24, 192.0.2.0/29', '192.0.2.2', '10.20.1.0/24, 192.0.2.0/31, 192.0.2.3/32, 192.0.2.4/30'],
     ['10.20.1.0/24, 2001:db8::/127', '[2001:db8::1]', '10.20.1.0/24, 2001:db8::/128'],
   ])('is taken out of %j', (allowed, host, expected) => {
-    expect(listProblems(client(allowed, host))[0]!.help).toMatch(/^Take that address out of AllowedIPs/)
+    expect(formatHelp(listProblems(client(allowed, host))[0]!)).toMatch(/^Take that address out of AllowedIPs/)
     expect(applyFirstFix(client(allowed, host))).toEqual(client(expected, host))
     expect(summarize(client(expected, host))).toEqual([])
   })
@@ -129,7 +131,7 @@ describe('an Endpoint that leads into the tunnel', () => {
     ['beside a single address', client('10.20.1.12/32', '10.20.1.12', '10.20.1.11/32'), /^Use the address/],
   ])('gets no fix if it is %s', (_, files, help) => {
     const finding = listProblems(files).find(({ rule }) => rule === 'mesh/unusable-endpoint')!
-    expect([finding.help, finding.fixes()]).toEqual([expect.stringMatching(help), []])
+    expect([formatHelp(finding), finding.fixes()]).toEqual([expect.stringMatching(help), []])
   })
 })
 

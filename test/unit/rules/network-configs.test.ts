@@ -1,7 +1,7 @@
 /** Tests WireGuard interfaces that systemd-networkd and netplan manage: their routes, findings, fixes and edits. */
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
-import { expandOccurrences } from '../../../server/src/core/findings/finding.ts'
+import { expandOccurrences, formatHelp, formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { formatIpPrefix } from '../../../server/src/core/ip/ip-network.ts'
 import { listInterfaceRoutes } from '../../../server/src/core/model/mesh/mesh-routes.ts'
 import { getSpanText } from '../../../server/src/core/source/span.ts'
@@ -9,6 +9,7 @@ import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { exampleInterface, exampleKeys, examplePeer } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { runCommand } from '../cli/run-command.ts'
 
 const others = (n: number) => [1, 2, 3].filter(other => other !== n)
@@ -243,7 +244,9 @@ test.each<readonly [string, string, string | undefined]>([
   ['      port', '      nameservers: {addresses: [10.20.1.11]}\n      port', undefined],
 ])('judges netplan with %j replaced by %j', (from, to, words) => {
   const problems = listProblems(load(editNetplan(from, to)))
-  const messages = problems.filter(({ rule }) => rule === 'wireguard/rejected-by-netplan').map(({ message }) => message)
+  const messages = problems
+    .filter(({ rule }) => rule === 'wireguard/rejected-by-netplan')
+    .map(finding => formatMessage(finding))
   expect(messages).toEqual(words ? [expect.stringContaining(words)] : [])
 })
 
@@ -261,10 +264,12 @@ test.each(faults)(
     const fixture = parseFixture(text)
     const problems = listProblems(buildSnapshot(fixture))
     const finding = problems.find(candidate => candidate.rule === rule)
-    expect(finding?.message, problems.map(({ message }) => message).join('\n')).toContain(words)
+    expect(formatMessage(finding!), problems.map(finding => formatMessage(finding)).join('\n')).toContain(words)
     if (at !== '') expect(getSpanText(finding!.span)).toBe(at)
     const managed = problems.filter(({ span }) => !span.file.path.endsWith('wg0.conf'))
-    const texts = managed.flatMap(({ message, fixes }) => [message, ...fixes().map(({ title }) => title)])
+    const texts = managed
+      .map(wordFinding)
+      .flatMap(({ message, fixes }) => [message, ...fixes().map(({ title }) => title)])
     expect(texts.join('\n')).not.toMatch(/wg-quick|PostUp|\[Peer\] section|\w = /)
     const fix = finding!.fixes()[0]
     if (!fix) return
@@ -279,7 +284,9 @@ test('advice about the file of another host uses the terms of that file', () => 
   const spoke = `#- db3/wg0.conf\n[Interface]\nAddress = 10.20.1.13/24\n${examplePeer(2)}`
   const finding = load(hub + spoke).findings.find(({ rule }) => rule === 'mesh/one-sided-peer')!
   expect(finding.span.file.path).toBe('db3/wg0.conf')
-  expect(finding.help).toBe('Add db3 as a peer to db2/etc/netplan/60-wg0.yaml, or correct allowed-ips in that file')
+  expect(formatHelp(finding)).toBe(
+    'Add db3 as a peer to db2/etc/netplan/60-wg0.yaml, or correct allowed-ips in that file',
+  )
 })
 
 test('the faults that have a fix in wg-quick files have one here', () => {

@@ -1,5 +1,6 @@
 /** Tests when stale reads across datacenters get a fix to QUORUM. The rule is asked alone, without trying its fix. */
 import { expect, test } from 'vitest'
+import { formatHelp } from '../../../server/src/core/findings/finding.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
@@ -20,11 +21,11 @@ workloads:
 test('with two datacenters there is no fix, and the help says what QUORUM costs', () => {
   const finding = findStaleRead(['dc1', 'dc2'])
   expect(finding.fixes()).toEqual([])
-  expect(finding.help).toMatch(/at QUORUM\. Requests at QUORUM can fail while another datacenter is down$/)
+  expect(formatHelp(finding)).toMatch(/at QUORUM\. Requests at QUORUM can fail while another datacenter is down$/)
 })
 
 test('with three datacenters, QUORUM survives the loss of one, and is offered', () => {
   const finding = findStaleRead(['dc1', 'dc2', 'dc3'])
   expect(finding.fixes()).toMatchObject([{ edits: [{ newText: 'QUORUM' }, { newText: 'QUORUM' }] }])
-  expect(finding.help).not.toContain('can fail')
+  expect(formatHelp(finding)).not.toContain('can fail')
 })

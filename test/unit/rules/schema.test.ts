@@ -1,5 +1,6 @@
 /** The rules for tables, indexes and views across scripts, and for risky values of options and settings. */
 import { describe, expect, test } from 'vitest'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../support/check.ts'
 import { findAll } from './rule-results.ts'
 
@@ -11,7 +12,7 @@ const view = `CREATE MATERIALIZED VIEW shop.by_customer AS SELECT * FROM orders
 const listMessages = (rule: string, text: string) =>
   findAll(text)
     .filter(finding => finding.rule === rule)
-    .map(({ message }) => message)
+    .map(finding => formatMessage(finding))
 const createFixture = (files: Record<string, string>) =>
   Object.entries(files)
     .map(([path, text]) => `#- ${path}\n${text}`)
@@ -172,7 +173,7 @@ describe('risky settings', () => {
   const findRisks = (settings: string, version = '5.0') =>
     findAll(`#- cluster: 1x3\n#- cassandra: ${version}\n#- dc1/*/cassandra.yaml (patch)\n${settings}`)
       .filter(({ rule }) => rule === 'settings/safeguard-disabled' || rule === 'settings/costly-value')
-      .map(({ message }) => message)
+      .map(finding => formatMessage(finding))
   const authentication = 'authenticator: PasswordAuthenticator\nauthorizer: CassandraAuthorizer'
 
   test.each([

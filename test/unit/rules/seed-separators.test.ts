@@ -1,5 +1,6 @@
 /** Tests seed lists with spaces or semicolons, in cassandra.yaml and in the deployments that generate it. */
 import { describe, expect, test } from 'vitest'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { applyEachFix, findAll, listProblems } from './rule-results.ts'
 
 const rule = 'seeds/wrong-separator'
@@ -31,7 +32,9 @@ describe('in cassandra.yaml', () => {
     test('will not start without a usable seed', () => {
       const findings = findAll(cluster('"10.4.0.1 10.4.0.2"', version))
       expect(listProblems(findings)).toEqual([`error ${rule}`])
-      expect(findings.find(finding => finding.rule === rule)?.message).toContain('The seed provider lists no seeds')
+      expect(formatMessage(findings.find(finding => finding.rule === rule)!)).toContain(
+        'The seed provider lists no seeds',
+      )
     })
   })
 
@@ -61,7 +64,9 @@ describe('in cassandra.yaml', () => {
     const workspace = cluster('"10.4.0.1, 10.4.0.2 10.4.0.3"')
     const findings = findAll(workspace)
     expect(listProblems(findings)).toEqual([`warning ${rule}`])
-    expect(findings.find(finding => finding.rule === rule)?.message).toContain('will use only 10.4.0.1 as a seed')
+    expect(formatMessage(findings.find(finding => finding.rule === rule)!)).toContain(
+      'will use only 10.4.0.1 as a seed',
+    )
     expectFix(workspace, '"10.4.0.1, 10.4.0.2,10.4.0.3"')
   })
 

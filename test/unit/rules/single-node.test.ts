@@ -1,5 +1,6 @@
 /** Tests that a single-node cluster gets no advice about redundancy, and a development cluster none about hardening. */
 import { describe, expect, test } from 'vitest'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { findAll } from './rule-results.ts'
 
 const schema = `#- schema.cql
@@ -80,7 +81,7 @@ describe('a development cluster', () => {
     const keyspace = "CREATE KEYSPACE notes WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};"
     const findings = findAll(`${compose('cassandra:4.1')}#- schema.cql\n${keyspace}\n`)
     expect(findings.map(({ rule }) => rule)).toEqual(['replication/factor-exceeds-nodes'])
-    expect(findings[0]!.message).toContain('QUORUM needs 2 replicas and will always fail')
+    expect(formatMessage(findings[0]!)).toContain('QUORUM needs 2 replicas and will always fail')
   })
 
   test('gets findings for problems that keep it from working', () => {

@@ -1,8 +1,10 @@
 /** Tests that CREATE KEYSPACE cannot set the replication of a keyspace that Cassandra creates itself. */
 import { describe, expect, test } from 'vitest'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { exampleCluster } from '../../support/example-cluster.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { applyEachFix, findAll, listProblems } from './rule-results.ts'
 
 const rule = 'replication/statement-refused'
@@ -41,7 +43,11 @@ describe.each(['system_auth', 'system_distributed', 'system_traces'])('%s', name
 
 test('the default replication of system_auth is not a second finding', () => {
   const text = workspace(`CREATE KEYSPACE shop ${replication()};\nCREATE KEYSPACE system_auth ${replication()};`)
-  expect(findAll(text).filter(({ message }) => message.includes('system_auth'))).toHaveLength(1)
+  expect(
+    findAll(text)
+      .map(wordFinding)
+      .filter(({ message }) => message.includes('system_auth')),
+  ).toHaveLength(1)
 })
 
 test('a later ALTER sets the replication', () => {
@@ -50,7 +56,7 @@ test('a later ALTER sets the replication', () => {
   expect(listProblems(findAll(conditional))).toEqual([])
   expect(getModeledStrategy(conditional)).toBe('network-topology')
   const plain = workspace(`CREATE KEYSPACE system_auth ${replication()};\n${alter}`)
-  expect(findAll(plain).find(finding => finding.rule === rule)?.message).toContain('Remove the statement.')
+  expect(formatMessage(findAll(plain).find(finding => finding.rule === rule)!)).toContain('Remove the statement.')
 })
 
 test.each(["'dc1': 2", "'dc9': 3"])('no ALTER is offered for %s', factors => {

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { buildSnapshot } from '../../support/check.ts'
 import { type Fixture, healthyCluster, parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 
 const [firstFile, ...otherFiles] = [...healthyCluster(2, 3)].map(([path, text]) => ({ path, text }))
 const settingLines = firstFile!.text.split('\n').filter(line => /^[a-z_]+: \S/.test(line))
@@ -14,5 +15,5 @@ test.each(settingLines)('a placeholder in "%s" causes no error or warning', line
   const added = getAllFindings([{ path: firstFile!.path, text }, ...otherFiles]).filter(
     ({ rule, severity }) => !knownRules.has(rule) && (severity === 'error' || severity === 'warning'),
   )
-  expect(added.map(({ rule, message }) => `${rule}: ${message}`)).toEqual([])
+  expect(added.map(wordFinding).map(({ rule, message }) => `${rule}: ${message}`)).toEqual([])
 })

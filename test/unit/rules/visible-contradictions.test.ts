@@ -2,9 +2,11 @@
 
 import { describe, expect, test } from 'vitest'
 import type { Finding } from '../../../server/src/core/findings/finding.ts'
+import { formatHelp } from '../../../server/src/core/findings/finding.ts'
 import { createSnapshot } from '../../model-check/query-foretell.ts'
 import { exampleKeys, exampleMesh, type LineOverrides, setKeyHook } from '../../support/example-mesh.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { runCommand } from '../cli/run-command.ts'
 
 const findAll = (text: string, group: RegExp): readonly Finding[] =>
@@ -46,7 +48,7 @@ describe('two public keys for one interface', () => {
 
   test('the help asks the host, and only a majority gives a fix', () => {
     const [minority, tie] = [mesh(4, 3), mesh(3, 3)].map(text => findAll(text, /wrong-public-key/)[0]!)
-    expect(minority!.help).toContain('`wg show wg0 public-key` on db1')
+    expect(formatHelp(minority!)).toContain('`wg show wg0 public-key` on db1')
     expect(minority!.fixes()).toMatchObject([{ safe: false, edits: [{ newText: exampleKeys[0].public }] }])
     expect(tie!.fixes()).toEqual([])
   })
@@ -143,9 +145,9 @@ test.each([
   const config = mtu ? `#- foretell.yaml\nnetwork: { underlayMtu: ${mtu} }\n` : ''
   const findings = findAll(mesh.replace(/MTU.*\n/g, '') + config, /^mtu\//)
 
-  expect(findings.map(({ severity, help, occurrences }) => [severity, help, occurrences.length])).toEqual(
-    line ? [['warning', expect.stringContaining(line), 2]] : [],
-  )
+  expect(
+    findings.map(wordFinding).map(({ severity, help, occurrences }) => [severity, help, occurrences.length]),
+  ).toEqual(line ? [['warning', expect.stringContaining(line), 2]] : [])
   expect(findings.map(({ detail }) => detail).join()).not.toContain('replication')
 })
 

@@ -10,6 +10,7 @@ import {
   type Host,
   writeNetwork,
 } from '../../support/gateway-networks.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { runCommand } from '../cli/run-command.ts'
 
 const configure = (files: Files, config: string): Files =>
@@ -26,9 +27,9 @@ const gateways = writeNetwork(createNetwork({ shape: 'mesh', siteCount: 2 }))
 const runGate = (files: Files, level: string) =>
   runCommand(['simulate', '--all-up', '--fail-on-outage', '--level', level], files)
 const listAssertionFindings = (files: Files) =>
-  analyzeFiles(files).findings.flatMap(({ rule, message }) =>
-    rule.startsWith('assertions/') ? `${rule}: ${message}` : [],
-  )
+  analyzeFiles(files)
+    .findings.map(wordFinding)
+    .flatMap(({ rule, message }) => (rule.startsWith('assertions/') ? `${rule}: ${message}` : []))
 
 describe.each<readonly [string, Files]>([
   ['nodes', writeNetwork(fullMesh)],

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import type { RawFinding } from '../../../server/src/core/findings/finding.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { readSampleFiles } from '../plans/plan-fixtures.ts'
 
 const misplaced = parseFixture(`#- cluster: 2x3
@@ -13,7 +14,11 @@ rack=r2
 CREATE KEYSPACE depot WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2, 'dc2': 3};
 `).files
 
-const listAdvice = (findings: readonly RawFinding[]) => findings.map(({ rule, help }) => `${rule}: ${help}`).toSorted()
+const listAdvice = (findings: readonly RawFinding[]) =>
+  findings
+    .map(wordFinding)
+    .map(({ rule, help }) => `${rule}: ${help}`)
+    .toSorted()
 
 test.each([
   ['a node in a misspelled datacenter', misplaced, true],

@@ -4,6 +4,7 @@
  */
 
 import { expect, test } from 'vitest'
+import { formatMessage } from '../../../server/src/core/findings/finding.ts'
 import { inputLimits } from '../../../server/src/core/source/limits.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { runCommand } from '../cli/run-command.ts'
@@ -57,7 +58,7 @@ test.each<[string, Files]>([
   ],
 ])('%s exceed a limit', (_, files) => {
   const { findings, coverage, failedRules } = analyze(files)
-  expect(findings.map(({ message }) => message).join()).toContain(inputLimits.yamlAliasExpansion.counted)
+  expect(findings.map(finding => formatMessage(finding)).join()).toContain(inputLimits.yamlAliasExpansion.counted)
   expect(coverage.complete).toBe(false)
   // These would be logged as bugs in Foretell.
   expect(failedRules).toEqual([])

@@ -11,6 +11,7 @@ import type { CompletionItem } from '../../../../server/src/core/editor/editor-t
 import { getSpanText } from '../../../../server/src/core/source/span.ts'
 import { buildSnapshot } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
+import { wordFinding } from '../../../support/worded-finding.ts'
 
 const preamble = 'cluster_name: prod\npartitioner: org.apache.cassandra.dht.Murmur3Partitioner\n'
 
@@ -200,6 +201,7 @@ describe('block snippets', () => {
     expect(
       findings
         .filter(({ rule }) => /^(?:syntax|settings)\//.test(rule))
+        .map(wordFinding)
         .map(({ rule, message }) => `${rule}: ${message}`),
     ).toEqual([])
   })

@@ -1,5 +1,6 @@
 /** Tests how nodes are grouped into clusters. Every fixture is also checked in a subfolder. */
 import { describe, expect, test } from 'vitest'
+import { formatMessage } from '../../../../server/src/core/findings/finding.ts'
 import { analyzeGrouping, createNodeFixture } from './grouping-fixtures.ts'
 
 const rackdc = (folder: string, datacenter: string) =>
@@ -138,7 +139,7 @@ describe('the default seed', () => {
   ])('nodes of %s on the network with seed %s are one cluster that does not start', (name, seed) => {
     const { sizes, findings } = analyzeGrouping(threeNodes('', '10.0.0', seed, name))
     expect(sizes).toEqual([3])
-    expect(findings.filter(({ rule }) => rule.startsWith('seeds/')).map(({ message }) => message)).toEqual([
+    expect(findings.filter(({ rule }) => rule.startsWith('seeds/')).map(finding => formatMessage(finding))).toEqual([
       `Nodes db1, db2 and db3 will not start, because seed ${seed} is a loopback address. ` +
         'No node listens there, so the start fails with "Unable to gossip with any peers". ' +
         'Set the seeds to the network addresses of real nodes.',
@@ -149,7 +150,7 @@ describe('the default seed', () => {
     const forgotten = createNodeFixture('db4/cassandra.yaml', '10.0.0.4', '127.0.0.1', name)
     const { sizes, findings } = analyzeGrouping(threeNodes('', '10.0.0', '10.0.0.1,10.0.0.2', name), forgotten)
     expect(sizes).toEqual([4])
-    expect(findings.find(({ rule }) => rule === 'seeds/islands')?.message).toContain('Node db4 will not start')
+    expect(formatMessage(findings.find(({ rule }) => rule === 'seeds/islands')!)).toContain('Node db4 will not start')
   })
 
   test('is reported for the hosts of an inventory', () => {
@@ -166,7 +167,9 @@ db2 ansible_host=10.0.0.2
       createNodeFixture('templates/cassandra.yaml.j2', '{{ ansible_eth1.ipv4.address }}', '127.0.0.1'),
     )
     expect(sizes).toEqual([2])
-    expect(findings.find(({ rule }) => rule === 'seeds/islands')?.message).toContain('db1 and db2 will not start')
+    expect(formatMessage(findings.find(({ rule }) => rule === 'seeds/islands')!)).toContain(
+      'db1 and db2 will not start',
+    )
   })
 
   test('nodes on localhost are separate development nodes', () => {

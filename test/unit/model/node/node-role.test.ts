@@ -1,5 +1,6 @@
 /** Tests which files count as a node or host, how nodes are named, and how the other files are reported to the user. */
 import { describe, expect, test } from 'vitest'
+import { formatMessage } from '../../../../server/src/core/findings/finding.ts'
 import { buildSnapshot, checkOnly, getFindings } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 
@@ -145,7 +146,7 @@ test('numbered rackdc files next to one cassandra.yaml make one node each', () =
   expect(clusters.map(({ datacenters }) => datacenters.map(({ name, racks }) => [name, racks.length]))).toEqual([
     [['east', 3]],
   ])
-  expect(findings.filter(({ severity }) => severity === 'error').map(({ message }) => message)).toEqual([])
+  expect(findings.filter(({ severity }) => severity === 'error').map(finding => formatMessage(finding))).toEqual([])
 })
 
 describe('a node is named', () => {

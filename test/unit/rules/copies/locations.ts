@@ -41,7 +41,7 @@ export const findCopies = (text: string) => listFindings(text).filter(({ rule })
 function listSuspicions(text: string): readonly string[] {
   const findings = listFindings(text)
   const headlines = findings.flatMap(({ rule, headline }) => (rule === 'identity/unfinished-copy' ? headline : []))
-  return [...headlines, ...new Set(findings.flatMap(({ otherReading }) => otherReading?.split(', correct')[0] ?? []))]
+  return [...headlines, ...new Set(findings.flatMap(({ advice }) => advice.otherReading?.split(', correct')[0] ?? []))]
 }
 
 type Row = readonly [name: string, text: string, ...suspicions: string[]]

@@ -13,6 +13,7 @@ import {
   writeSmallDraft,
   writeTwoDrafts,
 } from '../../../support/small-draft.ts'
+import { wordFinding } from '../../../support/worded-finding.ts'
 import { runCommand } from '../../cli/run-command.ts'
 
 const nameHost = (path: string) => /db\d/.exec(path)?.[0] ?? path
@@ -113,7 +114,9 @@ describe('in two datacenters', () => {
 
   test('of two racks without evidence, each datacenter names its own', () => {
     const { findings } = checkDraft(write([oneSubnet, ['db2/', '=r2', '=r1'], ['db5/', '=r2', '=r1']]))
-    const helps = findings.flatMap(({ rule, help }) => (rule === 'seeds/seeds-share-a-rack' ? help.split(',')[0] : []))
+    const helps = findings
+      .map(wordFinding)
+      .flatMap(({ rule, help }) => (rule === 'seeds/seeds-share-a-rack' ? help.split(',')[0] : []))
     expect(helps).toEqual(['If db2 is really in another rack', 'If db5 is really in another rack'])
   })
 
@@ -159,12 +162,12 @@ describe('in two datacenters', () => {
       ),
     ],
   ])('without evidence, helps begin with the other reading: %s', (_, files, expected) => {
-    const doubted = checkDraft(files).findings.filter(
-      ({ help }) => /\. Otherwise, [a-z]/.test(help) && help.startsWith('If '),
-    )
-    expect(Object.fromEntries(doubted.map(({ rule, help }) => [rule, help.split('. Otherwise, ')[0]]))).toEqual(
-      expected,
-    )
+    const doubted = checkDraft(files)
+      .findings.map(wordFinding)
+      .filter(({ help }) => /\. Otherwise, [a-z]/.test(help) && help.startsWith('If '))
+    expect(
+      Object.fromEntries(doubted.map(wordFinding).map(({ rule, help }) => [rule, help.split('. Otherwise, ')[0]])),
+    ).toEqual(expected)
     expect(doubted.flatMap(({ fixes }) => fixes()).filter(({ safe, caution }) => safe || caution !== 'guess')).toEqual(
       [],
     )

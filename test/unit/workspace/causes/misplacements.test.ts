@@ -10,6 +10,7 @@ import {
   writeSmallDraft,
   writeTwoDrafts,
 } from '../../../support/small-draft.ts'
+import { wordFinding } from '../../../support/worded-finding.ts'
 
 /** Both keyspaces have too few replicas. */
 const writeWeak = (flaws: readonly Flaw[], more: Files = {}): Files =>
@@ -23,7 +24,7 @@ const withDriver = (...values: Parameters<typeof writeDriver>) => ({ 'app/applic
 function listWaiting(files: Files, rule: string): readonly string[] {
   const advice = checkDraft(files).findings.filter(finding => finding.rule === rule)
   expect(advice).not.toEqual([])
-  return advice.flatMap(({ help, entities: [subject], fixes }) => {
+  return advice.map(wordFinding).flatMap(({ help, entities: [subject], fixes }) => {
     const [, path] = /^First fix the problem in (\S+):/.exec(help) ?? []
     return path
       ? `${subject && 'name' in subject && subject.name} for ${path}${fixes().length > 0 ? ', with its fix' : ''}`

@@ -1,5 +1,6 @@
 /** Tests a cassandra.yaml with so many findings of one rule that parsing it again for each would be slow. */
 import { expect, test } from 'vitest'
+import { formatHelp } from '../../../../server/src/core/findings/finding.ts'
 import { buildSnapshot, getFindings } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 
@@ -20,7 +21,7 @@ test('a fix keeps its condition among many findings of its rule', () => {
 const listHelps = (rule: string, lines: string): readonly string[] =>
   getFindings(rule, `#- cluster: 1x3\n#- dc1/db3/cassandra.yaml (patch, without cluster_name)\n${lines}`)
     .flatMap(({ occurrences }) => occurrences)
-    .map(({ help }) => help)
+    .map(finding => formatHelp(finding))
 
 test('a help keeps its condition among many findings of its rule, and the others get none', () => {
   const listConditional = (count: number) => {

@@ -1,6 +1,7 @@
 /** Tests which nodes are blamed where nodes disagree, and that only evidence leads to the advice to empty one. */
 
 import { expect, test } from 'vitest'
+import { formatHelp } from '../../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../../support/check.ts'
 import { runCommand } from '../../cli/run-command.ts'
 import {
@@ -67,7 +68,7 @@ test.each([
 ])('nobody is emptied for %s', (_, fixture) => {
   const findings = listFindings(fixture)
   expect(listEmptiedNodes(findings)).toEqual([])
-  expect(findings.map(({ help }) => help).join()).toContain('keep the data of all nodes')
+  expect(findings.map(finding => formatHelp(finding)).join()).toContain('keep the data of all nodes')
 })
 
 test('a value that Cassandra rejects does not win', () => {

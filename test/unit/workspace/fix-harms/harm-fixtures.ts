@@ -1,6 +1,7 @@
 /** Workspaces and views of their findings, for the tests of what a fix can harm. */
 
 import type { Finding } from '../../../../server/src/core/findings/finding.ts'
+import { formatHelp } from '../../../../server/src/core/findings/finding.ts'
 import { buildTracedSnapshot } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 import {
@@ -36,7 +37,7 @@ export function findAdvice(rule: string, fixture: string): { help: string; title
   const finding = listFindings(fixture).find(other => other.rule === rule)
   if (!finding) throw new Error(`no finding of ${rule}`)
   const fixes = finding.requireFixes('all')
-  return { help: finding.help, titles: fixes.map(({ title }) => title), isSafe: fixes.some(({ safe }) => safe) }
+  return { help: formatHelp(finding), titles: fixes.map(({ title }) => title), isSafe: fixes.some(({ safe }) => safe) }
 }
 
 export const toFiles = (fixture: string): readonly (readonly [string, string])[] =>
@@ -92,7 +93,7 @@ export function saveRing(numbers: readonly number[], name?: string): string {
 
 /** Lists the nodes that some help tells the user to empty. */
 export function listEmptiedNodes(findings: readonly Finding[]): readonly string[] {
-  const helps = findings.flatMap(({ occurrences }) => occurrences).map(({ help }) => help)
+  const helps = findings.flatMap(({ occurrences }) => occurrences).map(finding => formatHelp(finding))
   const subjects = helps
     .filter(help => /empty (?:its|their) data/.test(help))
     .map(help => /(?:If|shows that) (.+?) ha(?:s|ve) /.exec(help)![1]!)

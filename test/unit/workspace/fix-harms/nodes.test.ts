@@ -1,6 +1,7 @@
 /** Tests the conditions of fixes that change what a node stores or which ring it joins, and what withdraws them. */
 
 import { describe, expect, test } from 'vitest'
+import { formatHelp } from '../../../../server/src/core/findings/finding.ts'
 import { getFindings } from '../../../support/check.ts'
 import { formatDescribeCluster, type RunningNode } from '../../../support/saved-outputs.ts'
 import { runCommand } from '../../cli/run-command.ts'
@@ -38,7 +39,7 @@ describe('a misspelled datacenter', () => {
     const findings = listFindings(typo + saveStatus('status.txt', runningNodes))
     const titles = findings.flatMap(finding => finding.fixes().map(({ title }) => title))
     expect(titles).toContain('Set datacenter to dc1')
-    expect([...titles, ...findings.map(({ help }) => help)].join()).not.toMatch(/last ran|empty its/)
+    expect([...titles, ...findings.map(finding => formatHelp(finding))].join()).not.toMatch(/last ran|empty its/)
   })
 
   test('has no fix if saved output shows the node with the wrong name', () => {

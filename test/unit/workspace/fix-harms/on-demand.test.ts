@@ -4,6 +4,7 @@ import { runToCompletion } from '../../../../server/src/core/control-flow/task.t
 import { prepareHelp } from '../../../../server/src/core/workspace/fix-harms/state-harms.ts'
 import { createWorkspace } from '../../../../server/src/core/workspace/workspace.ts'
 import { ansibleSite, toSourceFiles } from '../../../support/ansible-site.ts'
+import { wordFinding } from '../../../support/worded-finding.ts'
 
 const writeService = (name: string): string =>
   `  ${name}:\n    image: cassandra:5.0\n    environment:\n      CASSANDRA_SEEDS: one\n      CASSANDRA_CLUSTERNAME: shop\n`
@@ -40,7 +41,7 @@ test('the harm of a fix in a Compose file is found when the help is first read',
     if (isPrepared) runToCompletion(prepareHelp(finding))
     expect(wasBuilt()).toBe(isPrepared)
     // A copy must not lose the condition either.
-    const { help } = { ...finding }
+    const { help } = wordFinding({ ...finding })
     expect(wasBuilt()).toBe(!isPrepared)
     return help
   }

@@ -1,7 +1,9 @@
 /** Tests which conditions and which advice a help gets for its harms, and which fixes are withdrawn. */
 
 import { expect, test } from 'vitest'
+import { getHelp } from '../../../../server/src/core/findings/advice.ts'
 import type { Finding } from '../../../../server/src/core/findings/finding.ts'
+import { formatHelp } from '../../../../server/src/core/findings/finding.ts'
 import type { Cluster } from '../../../../server/src/core/model/cluster/cluster.ts'
 import type { FixHarm } from '../../../../server/src/core/rules/fix-harm.ts'
 import type { MissedGoal } from '../../../../server/src/core/rules/rule.ts'
@@ -91,15 +93,16 @@ test.each<[string, FixHarm[], RegExp, Partial<Finding>?]>([
     [{ ...move, hasPlan: false }],
     /by 1 at a time\. After each step, run `nodetool repair -full shop` on every node, one at a time\. Read at LOCAL_QUORUM[^`]*$/,
   ],
-])('the help for %s', (_, harms, expected, fields = {}) => expect(state(harms, fields).help).toMatch(expected))
+])('the help for %s', (_, harms, expected, fields = {}) => expect(formatHelp(state(harms, fields))).toMatch(expected))
 
 test('a help that names a plan needs no condition', () => {
-  expect(state([migration], { plan: state([move]).plan }).help).toBe('Edit it')
+  const rule = { text: 'Edit it', plan: getHelp(state([move])).plan }
+  expect(formatHelp(state([migration], { advice: { actions: { rule } } }))).toBe('Edit it')
 })
 
 test('a title states each harm that is still possible, and a certain harm withdraws the fix', () => {
   const restated = stateHarms(state([deletion, migration]), harm => harm === deletion)
-  expect(restated.help).toBe('Edit it. Take care, because that lets the script delete table a')
+  expect(formatHelp(restated)).toBe('Edit it. Take care, because that lets the script delete table a')
   expect(restated.fixes().map(({ title }) => title)).toEqual(['Edit (lets the script delete table a)'])
   expect(state([deletion, copy]).fixes()).toEqual([])
 })
@@ -196,7 +199,7 @@ test.each<[string, string, Edit, RegExp, Partial<Finding>?]>([
     /^Edit it\. If a node has already joined/,
   ],
 ])('the help for %s', (_, fixture, edit, expected, fields = {}) => {
-  expect(state(listHarms(fixture, edit), fields).help).toMatch(expected)
+  expect(formatHelp(state(listHarms(fixture, edit), fields))).toMatch(expected)
 })
 
 const loadCluster = (): Cluster => load(withHosts({}, {})).clusters[0]!
@@ -208,10 +211,12 @@ test.each([
   const cluster = loadCluster()
   const harm = { kind: 'joins-rings', cluster, member: cluster.nodes[0]!, staysSeed: false, isDecided: true } as const
   expect(
-    state([
-      { ...harm, nodes: [cluster.nodes[3]!] },
-      { ...harm, nodes: [cluster.nodes[4]!], ...fields },
-    ]).help,
+    formatHelp(
+      state([
+        { ...harm, nodes: [cluster.nodes[3]!] },
+        { ...harm, nodes: [cluster.nodes[4]!], ...fields },
+      ]),
+    ),
   ).toMatch(expected)
 })
 
@@ -221,16 +226,18 @@ test.each([
 ])('the help for a value that the user chooses, if saved output shows the old one: %s', (isCertain, expected) => {
   const cluster = loadCluster()
   expect(
-    state([
-      {
-        kind: 'changes-stored-value',
-        property: 'rack',
-        stored: 'r1',
-        cluster,
-        nodes: cluster.nodes.slice(4),
-        isCertain,
-      },
-    ]).help,
+    formatHelp(
+      state([
+        {
+          kind: 'changes-stored-value',
+          property: 'rack',
+          stored: 'r1',
+          cluster,
+          nodes: cluster.nodes.slice(4),
+          isCertain,
+        },
+      ]),
+    ),
   ).toMatch(expected)
 })
 
@@ -242,5 +249,5 @@ test('a wrong rack on one node is no evidence against the same word in another s
     property,
     nodes: [cluster.nodes[3 + i]!],
   }))
-  expect(state(harms).help).toMatch(/keep that$/)
+  expect(formatHelp(state(harms))).toMatch(/keep that$/)
 })
