@@ -24,7 +24,7 @@ export function printHeadline({ severity, rule, headline }: Finding, { paint, wi
 export function printConsequences({ consequences }: Finding, layout: TerminalLayout): string[] {
   if (!consequences) return []
   // Any effect of an edit that is still to be applied may be the one that loses data.
-  const listed = consequences.filter(({ relation }, index) => index === 0 || relation === 'if-applied')
+  const listed = consequences.filter(({ onlyIfApplied }, index) => index === 0 || onlyIfApplied)
   const headlines = listed.map(({ headline }) => headline).join('; ')
   const text = `${describeConsequences(consequences)}${consequences.length > listed.length ? ', such as' : ''}: ${headlines}`
   return printNote('note', replaceControlCharacters(text), layout)

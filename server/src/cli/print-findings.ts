@@ -2,7 +2,6 @@
 
 import { sumBy } from '../core/collections/lists.ts'
 import type { Finding } from '../core/findings/finding.ts'
-import { revealFindings } from '../core/findings/quiet-findings.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
 import { listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { describeFirstStart } from '../core/new-cluster/first-start.ts'
@@ -12,7 +11,6 @@ import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { omitClientNotices } from '../core/workspace/coverage.ts'
 import { listCheckedPaths, listSavedOutputPaths } from '../core/workspace/snapshot.ts'
-import { meetsSeverityThreshold } from './check-request.ts'
 import type { CheckRun } from './check-run.ts'
 import { warnAboutCoverage } from './coverage.ts'
 import { printConciseFindings, printGitlab, printJunit } from './print-ci-formats.ts'
@@ -67,10 +65,8 @@ function printInFormat(findings: readonly Finding[], run: CheckRun): string {
       return printMarkdownFindings(findings, summary, formatPath)
     case 'pretty': {
       const terminal = request.outputFile === undefined ? host.terminal : { colors: false, columns: 100 }
-      const isWanted = ({ rule, severity }: Finding) =>
-        request.select.includes(rule) || meetsSeverityThreshold(severity, request.failOn)
       return printPrettyReport({
-        findings: revealFindings(findings, isWanted),
+        findings,
         ...summary,
         listFixLines: () => printFixSummary(findings, run),
         ...terminal,

@@ -88,5 +88,5 @@ test('what an ignored edit would do holds only if the user applies it', () => {
   const find = (rule: string) => added.find(finding => finding.rule === rule)!
   const ignored = find('change/schema-edit-ignored')
   expect(ignored.causedBy).toBeUndefined()
-  expect(find('change/replicas-moved')).toMatchObject({ causedBy: ignored.id, relation: 'if-applied' })
+  expect(find('change/replicas-moved')).toMatchObject({ causedBy: ignored.id, onlyIfApplied: true })
 })

@@ -1,7 +1,7 @@
 /** Tests that a file with a whole merge conflict gets that one finding, and that no other file is blamed for it. */
 import { describe, expect, test } from 'vitest'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
-import { foldConsequences } from '../../../server/src/core/findings/consequences.ts'
+import { formatHelp } from '../../../server/src/core/findings/finding.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
@@ -64,15 +64,12 @@ describe.each(paths)('a conflict in any line of %s', path => {
   })
 })
 
-test('assertions that cannot be checked for one reason are one problem, and three findings', () => {
+test('each assertion that cannot be checked says what to do', () => {
   const { findings } = addConflict('dc1/db1/wg0.conf', 1, false)
   const undecided = findings.filter(({ rule }) => rule === 'assertions/undecidable')
-  expect(undecided).toHaveLength(3)
-  expect(foldConsequences(undecided)).toMatchObject([
-    {
-      headline: 'Assertion "shop LOCAL_QUORUM survives any 1 node" cannot be checked, and neither can 2 more',
-      help: 'Correct what Foretell could not analyze, or describe it in foretell.yaml with the lines from `foretell init`',
-      related: [],
-    },
-  ])
+  expect(undecided.map(finding => formatHelp(finding))).toEqual(
+    Array(3).fill(
+      'Correct what Foretell could not analyze, or describe it in foretell.yaml with the lines from `foretell init`',
+    ),
+  )
 })

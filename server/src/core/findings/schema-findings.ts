@@ -12,9 +12,8 @@ import type { ParsedFile } from '../syntax/parsed-file.ts'
 import type { RawFinding } from './finding.ts'
 
 /**
- * In a schema record, drops rejections and fixes: a
- * record is never executed, so Cassandra rejects nothing in it and editing it changes nothing. For the same
- * reason, no fix edits saved output.
+ * Drops the rejections and the fixes in a schema record. A record is never executed, so Cassandra rejects nothing in
+ * it, and editing it changes nothing.
  */
 export function filterUnexecutedSchemas(
   findings: readonly RawFinding[],
@@ -23,14 +22,10 @@ export function filterUnexecutedSchemas(
   const records = new Set(files.flatMap(parsed => (parsed.kind === 'cql' && parsed.isSchemaDump ? parsed.file : [])))
   const outputs = new Set(files.flatMap(parsed => (parsed.kind === 'saved-output' ? parsed.file : [])))
   const isInOutput = (span: Span) => outputs.size > 0 && outputs.has(resolveOrigin(span).file)
-  const withoutOutputEdits = (finding: RawFinding): RawFinding => ({
-    ...finding,
-    fixes: context => finding.fixes(context).filter(({ edits }) => !edits.some(({ span }) => isInOutput(span))),
-  })
   return findings.flatMap(finding => {
     const { rule, effect, span } = finding
     const isRecord = records.has(span.file) || (isRendered(span.file) && isInOutput(span))
-    if (!isRecord || rule === 'syntax/merge-conflict') return outputs.size > 0 ? withoutOutputEdits(finding) : finding
+    if (!isRecord || rule === 'syntax/merge-conflict') return finding
     const isAboutExecution = effect === 'refuses' || rule === 'migration/refused-after-upgrade'
     return isAboutExecution ? [] : { ...finding, fixes: () => [] }
   })

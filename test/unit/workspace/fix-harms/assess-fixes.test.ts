@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import type { RawFinding } from '../../../../server/src/core/findings/finding.ts'
 import { nodeSettingEntity } from '../../../../server/src/core/model/entity.ts'
-import { assessFixes, blamesRightLine } from '../../../../server/src/core/workspace/fix-harms/assess-fixes.ts'
+import { assessFixes } from '../../../../server/src/core/workspace/fix-harms/assess-fixes.ts'
 import { createContext, createFinding, type Edit, findSpans, formatHarms, load, toTextEdits } from './assess-edit.ts'
 import { formatHosts } from './harm-fixtures.ts'
 
@@ -74,24 +74,6 @@ test.each([
   const entities = [nodeSettingEntity(snapshot.nodes[0]!, 'commitlog_sync')]
   const fault = createFinding(snapshot, toTextEdits(snapshot, ['db1', text, '']), { ...error, entities })
   expect(createContext(snapshot, [fault]).errorLines.has(findSpans(snapshot, 'db1', 'group')[0]!)).toBe(expected)
-})
-
-test.each<[string, Edit, Fields, boolean]>([
-  ['copies the error that it points to', copy, {}, true],
-  ['writes another value', ['db2', 'batch', 'periodic'], {}, false],
-  ['points to no error', copy, { related: [] }, false],
-  ['has no fix', copy, { fixes: () => [] }, false],
-])('whether a finding blames the right line if it %s', (_, edit, fields, expected) => {
-  const snapshot = load(hosts)
-  const fault = createFinding(snapshot, toTextEdits(snapshot, ['db1', 'group', '']), error)
-  const context = createContext(snapshot, [fault])
-  const finding = createFinding(snapshot, toTextEdits(snapshot, edit), {
-    related: [{ span: fault.span, message: 'Differs' }],
-    ...fields,
-  })
-  const entities = [nodeSettingEntity(snapshot.nodes[1]!, 'commitlog_sync')]
-  expect(blamesRightLine({ ...finding, entities }, context)).toBe(expected)
-  expect(blamesRightLine(finding, context)).toBe(false)
 })
 
 test.each<[Edit, boolean]>([

@@ -53,7 +53,6 @@ workloads:
           ...locateConsistencyLevel(workload, use),
           headline: msg`${describeUsePlainly(keyspace, use)} may wait for replicas in ${remote}`,
           ...adviseLocalLevel(workload, use),
-          quiet: 'beside-warning',
           entities: [keyspace],
           relatedEntities: [workloadEntity(keyspace)],
         }
