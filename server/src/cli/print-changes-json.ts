@@ -45,6 +45,7 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
     ...(report.withoutBase.length > 0 && {
       notCompared: report.withoutBase.map(({ path, cause }) => ({ file: formatPath(path), cause })),
     }),
+    ...(report.unread.length > 0 && { notRead: report.unread.map(formatPath) }),
     ...(report.savedOutputs.length > 0 && { snapshot: { files: report.savedOutputs.map(formatPath) } }),
   }
 }

@@ -3,7 +3,7 @@
 import { sumBy } from '../core/collections/lists.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
-import { listClustersWithNodes } from '../core/model/cluster/cluster.ts'
+import { isClusterCalled, listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { describeFirstStart } from '../core/new-cluster/first-start.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
@@ -87,7 +87,9 @@ function selectCoverage({ snapshot, request: { format, verbose, requireComplete 
 function buildSummary(run: CheckRun): CheckSummary {
   const { snapshot, request, workspace } = run
   // The named cluster may have no nodes, or a fix may have renamed it.
-  const clusters = listClustersWithNodes(snapshot).filter(({ name }) => name === (request.cluster ?? name))
+  const clusters = listClustersWithNodes(snapshot).filter(cluster =>
+    isClusterCalled(cluster, request.cluster ?? cluster.name),
+  )
   const checkedPaths = listCheckedPaths(snapshot, workspace.isRequested)
   return {
     files: checkedPaths.length,

@@ -9,7 +9,7 @@ import { describe, expect, test } from 'vitest'
 import { parseCassandraVersion } from '../../../server/src/core/catalog/cassandra-version.ts'
 import type { VersionSeries } from '../../../server/src/core/catalog/versions/version-series.ts'
 import { formatMessage } from '../../../server/src/core/findings/finding.ts'
-import { describeUndo, describeVerification } from '../../../server/src/core/plans/action-wording.ts'
+import { describeUndo, restartCheck } from '../../../server/src/core/plans/action-wording.ts'
 import { allProcedures } from '../../../server/src/core/plans/all-procedures.ts'
 import { buildRebuildAction } from '../../../server/src/core/plans/data-commands.ts'
 import { nodetoolCommands } from '../../../server/src/core/plans/operator-commands.ts'
@@ -70,7 +70,7 @@ describe.each(procedureCases)(
         ...actions.flatMap(action => (action.kind === 'run' ? [action.command] : [])),
         ...preconditions.flatMap(({ verifyWith }) => verifyWith ?? []),
         ...actions.flatMap(action =>
-          `${describeVerification(action)} ${action.retry} ${describeUndo(action)}`
+          `${action.verify} ${restartCheck} ${action.retry} ${describeUndo(action)}`
             .split('`')
             .filter((_, index) => index % 2 === 1),
         ),

@@ -3,7 +3,6 @@
 import { findIntermediateSeries } from '../catalog/upgrade-path.ts'
 import type { ModelComparison } from '../changes/comparison.ts'
 import { listChangedDefaults } from '../changes/setting-changes.ts'
-import { joinSentences, msg } from '../format/message-template.ts'
 import { formatList } from '../format/text-format.ts'
 import { isOlderVersion, listUpgradeSteps } from '../rules/shared/upgrade-requirements.ts'
 import type { ReviewedChange } from './change-actions.ts'
@@ -20,10 +19,9 @@ export function addUpgradeSteps(change: ReviewedChange, { clusters }: ModelCompa
   const defaults = listChangedDefaults(pair).map(({ name }) => name)
   return {
     ...change,
-    description: joinSentences(
-      msg`Cassandra is upgraded from ${change.before} to ${change.after} on [node|nodes] ${change.nodes}.`,
-      defaults.length > 0 && `That also changes the defaults of ${formatList(defaults, maxListedDefaults)}.`,
-    ),
+    ...(defaults.length > 0 && {
+      description: `That also changes the defaults of ${formatList(defaults, maxListedDefaults)}.`,
+    }),
     steps: listUpgradeSteps(cluster.before, to),
   }
 }

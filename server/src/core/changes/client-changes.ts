@@ -1,6 +1,7 @@
 /** Matches the clients of two revisions, and lists the differences in their modeled settings. */
 
 import { memoize } from '../cache/memoize.ts'
+import { groupBy } from '../collections/group-by.ts'
 import { unique } from '../collections/lists.ts'
 import { formatDuration } from '../format/duration.ts'
 import { capitalize } from '../format/text-format.ts'
@@ -12,17 +13,37 @@ import {
   type ExecutionProfile,
 } from '../model/client/client.ts'
 import { absent } from '../source/fact.ts'
+import { getCommonFolder } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { RevisionChange } from './change.ts'
 import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys.ts'
 
 /** A client keeps its identity if its files move, or if a container starts to run it. */
 export function matchClients(before: readonly Client[], after: readonly Client[]): MatchResult<Client> {
+  const places = new Map([before, after].flatMap(listPlaces))
   return matchByKeys(before, after, [
     ({ id }) => id,
     ({ name, variant }) => `${name}\n${variant}`,
     ({ application, variant }) => `${application}\n${variant}`,
+    client => places.get(client)!.path,
+    client => places.get(client)!.copy,
   ])
+}
+
+/** Tells namesakes apart after their folders are renamed: by the rest of the path, or as the nth of equal files. */
+function listPlaces(clients: readonly Client[]) {
+  return [...groupBy(clients, ({ name, variant }) => `${name}\n${variant}`)].flatMap(([key, namesakes]) => {
+    const files = namesakes.map(({ span }) => span.file)
+    const folder = getCommonFolder(files.map(({ path }) => path))
+    return namesakes.map((client, index) => {
+      const { path, text } = files[index]!
+      const number = files.slice(0, index).filter(other => other.text === text).length
+      return [
+        client,
+        { path: `${key}\n${folder === '' ? path : path.slice(folder.length + 1)}`, copy: `${key}\n${number}\n${text}` },
+      ] as const
+    })
+  })
 }
 
 interface DisplayedSetting {

@@ -4,13 +4,13 @@
  */
 
 import { memoize, memoizeWithKey } from '../cache/memoize.ts'
-import { getLatestSettingName } from '../catalog/settings-catalog.ts'
+import { getLatestSettingName, listSeriesWithSetting } from '../catalog/settings-catalog.ts'
 import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import { unique } from '../collections/lists.ts'
 import type { Node } from '../model/node/node.ts'
 import { getClassSetting, getRawNodeSetting, getSetting } from '../model/node/setting.ts'
 import { type Fact, knownValue } from '../source/fact.ts'
-import { isSecretValue } from '../source/redact-secrets.ts'
+import { isHarmlessValue, isSecretValue } from '../source/redact-secrets.ts'
 import { getSpanText, type Span } from '../source/span.ts'
 import type { ParsedCassandraYaml } from '../syntax/parsed-file.ts'
 import type { YamlEntry, YamlNode } from '../syntax/yaml/yaml-tree.ts'
@@ -18,6 +18,7 @@ import { getEffectiveSetting, type SettingValue } from '../validation/cassandra-
 import { toSimpleClassName } from '../validation/cassandra-yaml/settings/raw-setting.ts'
 import { type EditedSpan, findEditedSpan } from './edited-span.ts'
 import type { BeforeAfter } from './match-by-keys.ts'
+import { hasSecretOrigin } from './secret-origins.ts'
 
 export interface SettingChange {
   /** The newest name of the setting, with dots if it is nested. */
@@ -76,10 +77,21 @@ function diffSettings(pair: BeforeAfter<Node>): readonly (SettingChange & { isDe
     const becomesUnknown =
       oldValue !== undefined &&
       [getSetting(after, name), getRawNodeSetting(after, name)].every(({ kind }) => kind === 'unknown')
-    const values = becomesUnknown
-      ? { before: undefined, after: undefined }
-      : (formatSeedLists(pair, name) ?? { before: oldValue, after: formatValue(after, name) })
+    const values =
+      becomesUnknown || isWithheld(pair, name)
+        ? { before: undefined, after: undefined }
+        : (formatSeedLists(pair, name) ?? { before: oldValue, after: formatValue(after, name) })
     return [{ name, ...values, becomesUnknown, span, side, isDefault }]
+  })
+}
+
+/** Checks whether either value of a setting must not be shown, although its name is no secret's. */
+export function isWithheld({ before, after }: BeforeAfter<Node>, name: string): boolean {
+  return [before, after].some(node => {
+    const value = node.yaml && collectEntries(node.yaml).get(name)?.value
+    // Anything may be a secret under a key that no version knows.
+    const isKnown = listSeriesWithSetting(name.split('.')[0]!).length > 0
+    return !!value && (hasSecretOrigin(node, value.span) || !(isKnown || isHarmlessValue(getSpanText(value.span))))
   })
 }
 

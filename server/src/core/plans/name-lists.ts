@@ -17,3 +17,7 @@ export const formatNames = (items: readonly Name[]): string =>
 /** Formats the names after their noun: `node db1`, `nodes db1 and db2`. */
 export const formatNodes = (items: readonly Name[], noun = 'node'): string =>
   `${noun}${items.length === 1 ? '' : 's'} ${formatNames(items)}`
+
+/** Names every cluster, for a heading. */
+export const formatClusters = (labels: readonly string[]): string =>
+  `${labels.length > 1 ? 'Clusters' : 'Cluster'} ${formatList(labels, labels.length)}`

@@ -3,7 +3,7 @@
 import { err, ok, type Result } from '../control-flow/result.ts'
 import type { Surface } from '../format/text.ts'
 import { createUnknownNameError } from '../help/unknown-name.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
+import { type Cluster, getClusterLabel, isClusterCalled } from '../model/cluster/cluster.ts'
 import { describeMissingCluster } from '../reports/coverage-text.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 import { allProcedures } from './all-procedures.ts'
@@ -32,7 +32,7 @@ export function selectPlanCluster(
 ): Result<Cluster> {
   const { clusters } = snapshot
   if (clusters.length === 0) return err(describeMissingCluster(snapshot.coverage))
-  const named = clusters.filter(cluster => name === undefined || cluster.name === name)
+  const named = clusters.filter(cluster => name === undefined || isClusterCalled(cluster, name))
   if (named.length === 0) return createUnknownNameError('cluster', name!, clusters)
 
   const [cluster, ...others] = selectPlanClusters(procedure, request, named)
@@ -40,7 +40,7 @@ export function selectPlanCluster(
     return err(
       'No Cassandra cluster was found. This plan needs the real nodes, so add their files or the output of `nodetool status`.',
     )
-  const names = [cluster, ...others].map(match => match.name).join(', ')
+  const names = [cluster, ...others].map(getClusterLabel).join(', ')
   return others.length > 0
     ? err(`The files describe several clusters. Choose one with --cluster: ${names}`)
     : ok(cluster)

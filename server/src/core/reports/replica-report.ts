@@ -15,7 +15,7 @@ import { computeRandomPartitionerToken } from '../analysis/ring/random-partition
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { formatTruncatedList } from '../format/text-format.ts'
 import { formatUnknownName } from '../help/unknown-name.ts'
-import { type Cluster, listClustersWithNodes } from '../model/cluster/cluster.ts'
+import { type Cluster, isClusterCalled, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { getKnowledge, isClusterComplete } from '../model/cluster/knowledge.ts'
 import { isOnlyObserved } from '../model/observed/cluster-membership.ts'
 import { getRunningCluster } from '../model/observed/running-cluster.ts'
@@ -65,7 +65,7 @@ export function buildReplicaReport(snapshot: Snapshot, request: ReplicaReportReq
   const withNodes = listClustersWithNodes(snapshot)
   const selected = withNodes
     .map(getRunningCluster)
-    .filter(cluster => request.cluster === undefined || cluster.name === request.cluster)
+    .filter(cluster => isClusterCalled(cluster, request.cluster ?? cluster.name))
   if (selected.length === 0 && request.cluster !== undefined)
     return err(
       formatUnknownName(

@@ -6,6 +6,7 @@ import { joinSentences } from '../format/message-template.ts'
 import { bySurface, renderOn, type Surface, text } from '../format/text.ts'
 import { capitalize } from '../format/text-format.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { getClusterLabel } from '../model/cluster/cluster.ts'
 import { statedClusterName, unnamedClusterName } from '../model/cluster/cluster-name.ts'
 import type { MissingFact } from '../simulation/scenario/cluster-projection.ts'
 import type { Scenario } from '../simulation/scenario/scenario.ts'
@@ -33,7 +34,7 @@ const unnamedTitles = new Map([
 /** Formats a title such as `Cluster orders (Cassandra 5.0)`. */
 export function describeCluster(cluster: Cluster): string {
   const { name, version } = cluster
-  const title = unnamedTitles.get(name) ?? `Cluster ${name}`
+  const title = unnamedTitles.get(name) ?? `Cluster ${getClusterLabel(cluster)}`
   return `${title} (Cassandra ${version.series}${version.stated ? '' : ' assumed'})`
 }
 

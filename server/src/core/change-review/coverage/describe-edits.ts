@@ -5,6 +5,7 @@ import { unique } from '../../collections/lists.ts'
 import { code } from '../../format/message-template.ts'
 import { capitalize, formatList } from '../../format/text-format.ts'
 import { allAspects, type NotAnalyzed, notAnalyzedAt } from '../../source/not-analyzed.ts'
+import { isHarmlessValue, isSecretName } from '../../source/redact-secrets.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
 import type { FileEdit } from './file-edits.ts'
 
@@ -28,9 +29,22 @@ export function describeEdits(edits: readonly FileEdit[]): readonly NotAnalyzed[
 
 const plurals: Readonly<Record<string, string>> = { 'a line': 'lines', 'a statement': 'statements' }
 
-const getAction = ({ before, after }: FileEdit): string => (!before && 'added') || (!after && 'removed') || 'changed'
+function getAction(edit: FileEdit): string {
+  const { before, after } = edit
+  if (!before || !after) return before ? 'removed' : 'added'
+  const [from, to] = [before, after].map(({ value }) => (value && isHarmlessValue(value) ? value : undefined))
+  return from && to && from !== to && isPlainField(edit) ? `changed from ${from} to ${to}` : 'changed'
+}
 
-/** Names the edited part by its keys. Values and the text of lines are never quoted, because they may be secret. */
+/** Checks for a field of a workload or a Compose service. Nothing shows what a variable feeds, so it is none. */
+function isPlainField({ format, path }: FileEdit): boolean {
+  const keys = path.map(({ key }) => key)
+  const isField = keys[0] === '' ? keys[1] === 'services' : keys[1] === 'spec'
+  // An item of a list may be the argument that follows `--password`.
+  return format === 'yaml' && isField && keys.at(-1) !== '' && !keys.some(isSecretName)
+}
+
+/** Names the edited part by its keys. The text of lines is never quoted, because it may be secret. */
 function describeSubject({ format, path, before, after, isFileRemoved }: FileEdit): string {
   if (isFileRemoved && format !== 'yaml') return 'the file'
 

@@ -39,7 +39,7 @@ import type { FileEdit } from './file-edits.ts'
 import { isHarmlessEdit } from './harmless-edits.ts'
 import type { OutlineEdit } from './outline.ts'
 import { createRenderedEditTest } from './rendered-edits.ts'
-import { listSupportingEdits } from './supporting-edits.ts'
+import { listPatchEdits, listSupportingEdits } from './supporting-edits.ts'
 import { isUnrelatedEdit, isVariablesFile, mentions } from './unrelated-edits.ts'
 import {
   listAccountedFiles,
@@ -48,11 +48,16 @@ import {
   listWorkspaceEdits,
 } from './workspace-edits.ts'
 
+interface EditCoverage extends Coverage {
+  /** The files whose edits are accounted for. */
+  readonly comparedPaths: ReadonlySet<string>
+}
+
 /**
  * Computes the coverage of a comparison. The gaps of the two revisions count only if something was edited, because they
  * cannot hide the effect of an edit that has none. Unreadable files always count, because they may have changed.
  */
-export function computeEditCoverage(review: RevisionReview, base: Snapshot, current: Snapshot): Coverage {
+export function computeEditCoverage(review: RevisionReview, base: Snapshot, current: Snapshot): EditCoverage {
   const { comparison, changes, added, fixed } = review
   const { before, after } = review.aligned
   const context = {
@@ -64,8 +69,10 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   }
 
   const needsNoReview = (edit: FileEdit) => isUnrelatedEdit(edit, context) || isHarmlessEdit(edit, context)
-  const edits = listWorkspaceEdits(before, after, comparison).filter(edit => !needsNoReview(edit))
-  const supportingEdits = listSupportingEdits(before, after, context).filter(edit => !isHarmlessEdit(edit, context))
+  const patchEdits = listPatchEdits(before, after, context)
+  const edits = [...listWorkspaceEdits(before, after, comparison), ...patchEdits].filter(edit => !needsNoReview(edit))
+  const allSupporting = listSupportingEdits(before, after, context)
+  const supportingEdits = allSupporting.filter(edit => !isHarmlessEdit(edit, context))
   const embeddedEdits = listEmbeddedCqlEdits(before, after)
 
   const compared = listComparedEdits(comparison)
@@ -110,12 +117,21 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   ]
   const isListed = ({ file, line }: NotAnalyzed) => gapLines.has(`${line} ${file}`)
   const unlisted = unexplained.filter(({ after }) => !after || !isListed(notAnalyzedAt(after.span, '', [])))
-  return createCoverage([
+  const coverage = createCoverage([
     ...describeEdits(unlisted),
     ...entries.filter(entry => !isListed(entry)),
     ...gaps,
     ...baseGaps,
   ])
+
+  const parts = [...patchEdits, ...allSupporting, ...embeddedEdits].flatMap(edit =>
+    [edit.before ?? [], edit.after ?? []].flat(),
+  )
+  const comparedPaths = new Set([
+    ...context.files.map(({ path }) => path),
+    ...[...parts, ...changes].map(({ span }) => getOriginPath(span)),
+  ])
+  return { ...coverage, comparedPaths }
 }
 
 /** Leaves out the gaps that the base revision has too, in a file that the edit does not change. */

@@ -11,6 +11,8 @@ export interface OutlinePart {
   readonly key: string
   /** Equal for parts with the same meaning. It may contain secrets. */
   readonly content: string
+  /** The text of a scalar of YAML. It may be a secret. */
+  readonly value?: string
   readonly span: Span
   readonly children?: Outline
   /** The children are the lines of a text, so their keys may be secret. */

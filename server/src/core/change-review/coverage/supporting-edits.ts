@@ -2,6 +2,10 @@
  * Lists the edits of files that supply no value to a node, but act on it: Kubernetes objects that select its pod, and
  * Ansible roles that change the network, disks or Java of its host.
  */
+import { matchByKeys } from '../../changes/match-by-keys.ts'
+import type { Overlay } from '../../deployments/deployment.ts'
+import { declaresNodes } from '../../deployments/kubernetes/kustomize/kustomizations.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
 import { hasFileText, type Snapshot } from '../../workspace/snapshot.ts'
@@ -9,6 +13,7 @@ import { controlsNodes } from './controlling-objects.ts'
 import { type FileEdit, listFileEdits, outlineYamlFile } from './file-edits.ts'
 import { diffOutlines } from './outline.ts'
 import { type DeploymentContext, isOtherPlay, mentions } from './unrelated-edits.ts'
+import { outlineYamlDocuments } from './yaml-outline.ts'
 
 export function listSupportingEdits(
   before: Snapshot,
@@ -62,4 +67,24 @@ const hostTaskPattern =
 
 function isHostTaskEdit({ path, before }: FileEdit): boolean {
   return [path[1] ?? path[0], before].some(part => part && hostTaskPattern.test(getSpanText(part.span)))
+}
+
+/**
+ * Lists what the patches of an overlay change in the objects that declare nodes, by comparing the built objects. The
+ * files that supply a value to a node are compared line by line instead.
+ */
+export function listPatchEdits(before: Snapshot, after: Snapshot, { files }: DeploymentContext): readonly FileEdit[] {
+  const [oldOverlays, newOverlays] = [before, after].map(({ deployments }) =>
+    deployments.flatMap(({ overlays = [] }) => overlays),
+  )
+  const outline = ({ objects }: Overlay) => outlineYamlDocuments(objects.filter(declaresNodes).map(({ root }) => root))
+  const compared = new Set(
+    files.flatMap(file => (hasFileText(before, file) && hasFileText(after, file) ? [] : file.path)),
+  )
+
+  return matchByKeys(oldOverlays!, newOverlays!, [({ path }) => path])
+    .pairs.filter(pair => pair.before.objects !== pair.after.objects)
+    .flatMap(pair => diffOutlines(outline(pair.before), outline(pair.after)))
+    .filter(edit => [edit.before, edit.after].every(part => !part || !compared.has(getOriginPath(part.span))))
+    .map(edit => ({ ...edit, format: 'yaml' }))
 }

@@ -21,6 +21,8 @@ export interface DeploymentContext {
 
 const subjectPattern = /cassandra|k8ssandra|scylla|wireguard|cqlsh|nodetool/i
 
+export const mentionsSubject = (text: string): boolean => subjectPattern.test(text)
+
 export function isUnrelatedEdit(edit: FileEdit, context: DeploymentContext): boolean {
   const [root, top] = edit.path as readonly [OutlinePart, ...OutlinePart[]]
   const { file } = root.span

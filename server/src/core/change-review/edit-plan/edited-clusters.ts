@@ -4,10 +4,11 @@ import type { ChangedCluster } from '../../changes/comparison.ts'
 import type { ClusterChanges } from '../../changes/list-changes.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import type { Finding } from '../../findings/finding.ts'
-import { getNodeFilePaths } from '../../model/node/node.ts'
+import { isClusterCalled } from '../../model/cluster/cluster.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
 import type { ReviewedChange } from '../change-actions.ts'
 import type { ChangeReport } from '../change-report.ts'
+import { listClusterFiles } from '../finding-clusters.ts'
 import { type Edit, selectChanges } from './differences.ts'
 
 type Part = ClusterChanges<ReviewedChange>
@@ -18,9 +19,11 @@ const hasEffect = ({ changes }: Part): boolean => changes.some(({ action }) => a
 export function listEditedClusters(all: readonly Part[], name: string | undefined): Result<readonly Part[]> {
   const clusters = all.filter(({ cluster }) => cluster)
   if (name !== undefined) {
-    const isKnown = clusters.some(({ cluster }) => cluster!.before.name === name || cluster!.after.name === name)
-    return isKnown
-      ? ok([selectChanges(all, name)])
+    const named = clusters.find(({ cluster }) =>
+      [cluster!.before, cluster!.after].some(side => isClusterCalled(side, name)),
+    )
+    return named
+      ? ok([selectChanges(all, named.cluster!.before.name)])
       : err(`The base has no cluster ${name}, so no running cluster is changed.`)
   }
 
@@ -31,11 +34,18 @@ export function listEditedClusters(all: readonly Part[], name: string | undefine
   return ok([...edited, ...others.filter(hasEffect)])
 }
 
-function listPaths({ after }: ChangedCluster): readonly string[] {
-  return [
-    ...after.nodes.flatMap(node => [...getNodeFilePaths(node)]),
-    ...after.schemas.map(({ file }) => getOriginPath({ file, start: 0, end: 0 })),
-  ]
+/** Checks whether an error is in the files of other clusters, and in none of this edit's. */
+export function sparesCluster({ occurrences }: Finding, { cluster }: Edit, { review }: ChangeReport): boolean {
+  return occurrences.every(({ span }) => {
+    const owners = review.byCluster.filter(
+      part => part.cluster && listClusterFiles(part.cluster.after).has(getOriginPath(span)),
+    )
+    return (
+      cluster !== undefined &&
+      owners.length > 0 &&
+      owners.every(part => part.cluster!.before.name !== cluster.before.name)
+    )
+  })
 }
 
 /**
@@ -48,7 +58,8 @@ export function selectFindings(
   all: readonly Edit[] | undefined,
   index: number,
 ): readonly Finding[] {
-  const toPaths = (cluster: ChangedCluster | undefined) => new Set(cluster ? listPaths(cluster) : [])
+  const toPaths = (cluster: ChangedCluster | undefined) =>
+    cluster ? listClusterFiles(cluster.after) : new Set<string>()
   if (all) {
     const paths = all.map(({ cluster }) => toPaths(cluster))
     return added.filter(

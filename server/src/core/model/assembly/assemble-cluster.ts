@@ -25,7 +25,7 @@ import { listObservedKeyspaces } from '../observed/observed-keyspaces.ts'
 import type { RepairJob } from '../repair/repair-job.ts'
 
 export interface ClusterAssemblyInput
-  extends Pick<Cluster, 'environment' | 'unplacedClients' | 'mayHaveOtherClients' | 'stated'> {
+  extends Pick<Cluster, 'shortName' | 'environment' | 'unplacedClients' | 'mayHaveOtherClients' | 'stated'> {
   /** The only other nodes are for developers. */
   readonly isBesideContainer?: boolean
   readonly assumedSchemas?: readonly ParsedCql[]

@@ -1,5 +1,7 @@
 /** The names of clusters whose files give none: the default name of Cassandra, and those that Foretell makes up. */
+
 import type { ProjectConfig } from '../../project-config/project-config.ts'
+import { detectEnvironment } from '../../source/environments.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Node } from '../node/node.ts'
 
@@ -35,22 +37,31 @@ export function choosePlaceholderName(kind: keyof typeof placeholders, { cluster
   return used.some(other => getStem(other) === former) ? former : name
 }
 
-/**
- * Returns a name for a heading, or undefined if Foretell has made it up. Of a path that tells namesakes apart, only the
- * folders that differ stay: `orders (overlays/staging/db)` becomes `orders (staging)`.
- */
+/** Returns a name for a heading, or undefined if Foretell has made it up. */
 export function chooseClusterTitle(name: string, all: readonly string[]): string | undefined {
-  if ([unnamedClusterName, statedClusterName].includes(getStem(name))) return undefined
+  return [unnamedClusterName, statedClusterName].includes(getStem(name)) ? undefined : shortenClusterName(name, all)
+}
 
-  const split = (text: string) => {
-    const open = text.endsWith(')') ? text.indexOf(' (') : -1
-    if (open < 0) return { stem: text, folders: [''] }
-    return { stem: text.slice(0, open), folders: text.slice(open + 2, -1).split('/') }
-  }
-  const { stem, folders } = split(name)
-  const namesakes = all.map(split).filter(other => other.stem === stem)
-  const own = folders.filter(folder => !namesakes.every(other => other.folders.includes(folder)))
-  return own.length > 0 && folders.length > 1 ? `${stem} (${own.join('/')})` : name
+/**
+ * Of a path that tells namesakes apart, keeps only what differs: `orders (overlays/staging/db)` becomes
+ * `orders (staging)`. The result is unique among `all` names and their short forms.
+ */
+export function shortenClusterName(name: string, all: readonly string[]): string {
+  const stem = getStem(name)
+  const namesakes = all.filter(other => getStem(other) === stem && other.endsWith(')'))
+  const paths = namesakes.map(other => other.slice(stem.length + 2, -1).split('/'))
+  const count = (folder: string) => paths.filter(path => path.includes(folder)).length
+
+  // One folder is enough if each namesake has one of its own, and best if it names an environment.
+  const own = paths.map(path => path.filter(folder => count(folder) === 1))
+  const details = own.every(({ length }) => length > 0)
+    ? own.map(folders => folders.find(folder => detectEnvironment(folder)) ?? folders[0]!)
+    : paths.map(path => path.filter(folder => count(folder) < paths.length).join('/'))
+
+  const short = details.map((detail, index) => (detail === '' ? namesakes[index]! : `${stem} (${detail})`))
+  const isTaken = (text: string, index: number) =>
+    short.indexOf(text) !== index || (text !== namesakes[index] && namesakes.includes(text))
+  return (namesakes.length > 1 && !short.some(isTaken) && short[namesakes.indexOf(name)]) || name
 }
 
 /** Returns a cluster's name in baselines and suppressions, whose spelling must not change. */

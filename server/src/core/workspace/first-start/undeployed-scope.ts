@@ -4,6 +4,7 @@ import { memoizeWithKey } from '../../cache/memoize.ts'
 import { ok, type Result } from '../../control-flow/result.ts'
 import { isLoopback } from '../../ip/ip-network.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
+import { isClusterCalled } from '../../model/cluster/cluster.ts'
 import {
   listMendableClusters,
   type MendingRefusal,
@@ -32,7 +33,7 @@ export function stateUndeployed(
   const scope = selectMendingScope(snapshot, name)
   if (!scope.ok) return scope
 
-  const selected = listMendableClusters(snapshot).find(cluster => cluster.name === (name ?? cluster.name))
+  const selected = listMendableClusters(snapshot).find(cluster => isClusterCalled(cluster, name ?? cluster.name))
   return ok({
     name: selected?.name ?? '',
     nodes: selected ? identifyNodes(selected) : [],

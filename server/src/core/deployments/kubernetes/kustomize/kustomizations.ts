@@ -89,7 +89,7 @@ function selectSkippedInput({ objects, skipped }: BuiltOverlay, files: readonly 
   return skipped.filter(({ span }) => /cassandra|k8ssandra/i.test(getSpanText(span)))
 }
 
-function declaresNodes({ kind, root }: KubernetesObject): boolean {
+export function declaresNodes({ kind, root }: Overlay['objects'][number]): boolean {
   const containers = readKubernetesListField(root, 'spec', 'template', 'spec', 'containers')
   const images = kind === 'Job' ? [] : containers.flatMap(container => readManifestString(container, 'image') ?? [])
   return /^(?:K8ssandraCluster|CassandraDatacenter|CassandraCluster)$/.test(kind) || images.some(identifyCassandraImage)

@@ -1,0 +1,49 @@
+/**
+ * Finds the values that are secret by where they come from, whatever they look like: a vault, a Kubernetes Secret, or a
+ * variable that also feeds a secret.
+ */
+
+import { memoize } from '../cache/memoize.ts'
+import type { Node } from '../model/node/node.ts'
+import { getLineStarts, getLineText } from '../source/line-index.ts'
+import { containsSecret, redactLine } from '../source/redact-secrets.ts'
+import { findSegmentIndex, getOriginChain, isRendered } from '../source/rendered-file.ts'
+import { baseName, type SourceFile } from '../source/source-file.ts'
+import { createSpan, getSpanKey, getSpanText, type Span } from '../source/span.ts'
+
+/** Lists everything that a part of a rendered file is made of. */
+function listOrigins({ file, start, end }: Span): readonly Span[] {
+  if (!isRendered(file)) return []
+  const segments = file.segments.slice(
+    findSegmentIndex(file.segments, start),
+    findSegmentIndex(file.segments, end - 1) + 1,
+  )
+  return segments.flatMap(({ origins, kind }) => (kind === 'shipped' ? [] : origins.flatMap(getOriginChain)))
+}
+
+/** Lists the variables that fill the secrets of a rendered file. */
+const listSecretSources = memoize((file: SourceFile): ReadonlySet<string> => {
+  if (!isRendered(file)) return new Set()
+  const sources = getLineStarts(file).flatMap((lineStart, line) => {
+    const text = getLineText(file, line)
+    const start = containsSecret(text) ? redactLine(text).indexOf('•') : -1
+    return start < 0 ? [] : listOrigins(createSpan(file, lineStart + start, lineStart + text.length))
+  })
+  // A span of several lines is the text of a template, which has the other settings too.
+  return new Set(sources.filter(span => !getSpanText(span).includes('\n')).map(getSpanKey))
+})
+
+function isInSecretStore({ file: { path, text }, start }: Span): boolean {
+  if (/(?:^|[._-])(?:vault|secrets?)(?:[._-]|$)/i.test(baseName(path))) return true
+  const end = text.indexOf('\n---', start)
+  return /^kind: {1,9}Secret\b/m.test(text.slice(text.lastIndexOf('\n---', start) + 1, end < 0 ? undefined : end))
+}
+
+export function hasSecretOrigin({ files }: Node, span: Span | undefined): boolean {
+  return (span ? listOrigins(span) : []).some(
+    origin =>
+      isInSecretStore(origin) ||
+      (getSpanText(origin).includes('vault_') && !getSpanText(origin).includes('\n')) ||
+      files.some(file => listSecretSources(file).has(getSpanKey(origin))),
+  )
+}
