@@ -1,6 +1,6 @@
 /** Each rule that can report an error blocks a promise with it, or says why it does not. */
 
-import { matchesRule } from '../../server/src/core/findings/suppressions.ts'
+import { matchesRule } from '../../server/src/core/findings/phases/suppressions.ts'
 import { hasKnownNodes } from '../../server/src/core/model/cluster/cluster.ts'
 import { buildFailureReport } from '../../server/src/core/reports/failure-report.ts'
 import { allRules } from '../../server/src/core/rules/all-rules.ts'

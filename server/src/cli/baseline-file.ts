@@ -1,13 +1,14 @@
 /** Reads the baseline of `--baseline`, and writes the one of `--update-baseline`. */
+
+import type { Finding, FindingOccurrence } from '../core/findings/finding.ts'
 import {
   applyBaseline,
   isBaselineLike,
   isLegacyBaseline,
   serializeBaseline,
   validateBaseline,
-} from '../core/findings/baseline.ts'
-import { dropIdleCauses } from '../core/findings/consequences.ts'
-import type { Finding, FindingOccurrence } from '../core/findings/finding.ts'
+} from '../core/findings/stored/baseline.ts'
+import { dropIdleCauses } from '../core/findings/views/consequences.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import { dirName, fileNotFoundError, joinPath, type SourceFile } from '../core/source/source-file.ts'
 import type { CheckRun } from './check-run.ts'

@@ -1,7 +1,7 @@
 /** The text of a finding on a terminal, which `foretell check` and `foretell diff` share. */
 
-import { describeConsequences } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
+import { describeConsequences } from '../core/findings/views/consequences.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import type { Severity } from '../core/rules/rule.ts'
 import { wrapText } from './print-document.ts'

@@ -1,8 +1,8 @@
 /** The last lines of `foretell check`: what `--fix` did, or what it could do. */
 
-import { foldConsequences } from '../core/findings/consequences.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { hasSafeFix } from '../core/findings/safe-fixes.ts'
+import { foldConsequences } from '../core/findings/views/consequences.ts'
 import { escapeControlCharacters, quoteShellWord } from '../core/format/escape.ts'
 import { msg } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'

@@ -5,7 +5,7 @@
 import { execFile, execFileSync, spawnSync } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { foldConsequences } from '../../../server/src/core/findings/consequences.ts'
+import { foldConsequences } from '../../../server/src/core/findings/views/consequences.ts'
 import { listRouteFaults } from '../../../server/src/core/simulation/scenario/cluster-projection.ts'
 import {
   analyzeFiles,

@@ -1,7 +1,11 @@
 /** Tests baselines. A baseline lists each finding id once, and findings that would share an id are numbered. */
 import { expect, test } from 'vitest'
-import { applyBaseline, serializeBaseline, validateBaseline } from '../../../server/src/core/findings/baseline.ts'
 import type { Finding } from '../../../server/src/core/findings/finding.ts'
+import {
+  applyBaseline,
+  serializeBaseline,
+  validateBaseline,
+} from '../../../server/src/core/findings/stored/baseline.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 
@@ -11,9 +15,11 @@ const withIds = (...ids: readonly string[]) =>
       ({
         id,
         occurrences: [{}],
-        occurrenceIds: (): readonly string[] => [id],
-        formerIds: (): readonly string[] => [],
-        matchFormerEntry: (): readonly number[] => [],
+        aliases: {
+          occurrenceIds: (): readonly string[] => [id],
+          formerIds: (): readonly string[] => [],
+          matchFormerEntry: (): readonly number[] => [],
+        },
       }) as unknown as Finding,
   )
 const baselineFile = (text: string) => ({ path: 'known.json', text })

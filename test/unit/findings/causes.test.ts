@@ -1,9 +1,9 @@
 /** Consequences fold under their cause, on every surface, and only while the cause is shown. */
 
 import { describe, expect, test } from 'vitest'
-import { applyBaseline, serializeBaseline } from '../../../server/src/core/findings/baseline.ts'
-import { createCauseLookup, foldConsequences } from '../../../server/src/core/findings/consequences.ts'
 import { type Finding, isErrorOrWarning } from '../../../server/src/core/findings/finding.ts'
+import { applyBaseline, serializeBaseline } from '../../../server/src/core/findings/stored/baseline.ts'
+import { createCauseLookup, foldConsequences } from '../../../server/src/core/findings/views/consequences.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { buildTracedSnapshot } from '../../support/check.ts'

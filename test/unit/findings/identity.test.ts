@@ -1,6 +1,6 @@
 /** Tests entity names and finding ids, on which baselines, suppressions and other tools rely. */
 import { describe, expect, test } from 'vitest'
-import { applyBaseline, serializeBaseline } from '../../../server/src/core/findings/baseline.ts'
+import { applyBaseline, serializeBaseline } from '../../../server/src/core/findings/stored/baseline.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { exampleCluster } from '../../support/example-cluster.ts'
 import { parseFixture } from '../../support/fixture.ts'

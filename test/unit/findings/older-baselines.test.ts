@@ -1,6 +1,6 @@
 /** Tests that entries which earlier releases wrote still hide their findings, and no others. */
 import { describe, expect, test } from 'vitest'
-import { applyBaseline } from '../../../server/src/core/findings/baseline.ts'
+import { applyBaseline } from '../../../server/src/core/findings/stored/baseline.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 import { writeHost } from '../../support/plain-hosts.ts'

@@ -1,6 +1,6 @@
 /** Tests that a baseline or suppression from before more hosts were found covers the same findings, and no others. */
 import { describe, expect, test } from 'vitest'
-import { applyBaseline } from '../../../server/src/core/findings/baseline.ts'
+import { applyBaseline } from '../../../server/src/core/findings/stored/baseline.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 

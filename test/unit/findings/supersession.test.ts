@@ -2,7 +2,10 @@
 import { describe, expect, test } from 'vitest'
 import { createEntityResolver } from '../../../server/src/core/findings/entity-names.ts'
 import type { RawFinding } from '../../../server/src/core/findings/finding.ts'
-import { removeSupersededFindings, sortRulesBySupersession } from '../../../server/src/core/findings/supersession.ts'
+import {
+  removeSupersededFindings,
+  sortRulesBySupersession,
+} from '../../../server/src/core/findings/phases/supersession.ts'
 import { datacenterEntity, type Entity, nodeSettingEntity } from '../../../server/src/core/model/entity.ts'
 import { allRules } from '../../../server/src/core/rules/all-rules.ts'
 import type { Severity } from '../../../server/src/core/rules/rule.ts'

@@ -3,7 +3,11 @@
  * suppressions.
  */
 import { describe, expect, test } from 'vitest'
-import { applyBaseline, serializeBaseline, validateBaseline } from '../../../server/src/core/findings/baseline.ts'
+import {
+  applyBaseline,
+  serializeBaseline,
+  validateBaseline,
+} from '../../../server/src/core/findings/stored/baseline.ts'
 import { buildSnapshot } from '../../support/check.ts'
 import { parseFixture } from '../../support/fixture.ts'
 

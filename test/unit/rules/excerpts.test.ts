@@ -86,5 +86,5 @@ test('hosts that show only their addresses are one open cluster', () => {
 
 test('a baseline that has such hosts as separate clusters still applies', () => {
   const { findings } = load([1, 2].map(n => `#- db${n}/cassandra.yaml\nlisten_address: 10.4.0.${n}\n`).join(''))
-  expect(findings[0]!.formerIds()).toContainEqual(expect.stringContaining('Test Cluster (db2)/db2/partitioner'))
+  expect(findings[0]!.aliases.formerIds()).toContainEqual(expect.stringContaining('Test Cluster (db2)/db2/partitioner'))
 })

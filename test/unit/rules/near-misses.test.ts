@@ -1,8 +1,8 @@
 /** A typo or a small syntax slip gets a finding on its line, whose first fix undoes it. Similar names get none. */
 
 import { describe, expect, test } from 'vitest'
-import { serializeBaseline } from '../../../server/src/core/findings/baseline.ts'
 import type { Finding } from '../../../server/src/core/findings/finding.ts'
+import { serializeBaseline } from '../../../server/src/core/findings/stored/baseline.ts'
 import { offsetToPosition } from '../../../server/src/core/source/line-index.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { isTypoOf } from '../../../server/src/core/strings/closest-name.ts'

@@ -6,10 +6,10 @@
  */
 
 import type { Entity } from '../model/entity.ts'
-import { keepParts, listParts } from './client-lines.ts'
-import { dropIdleCauses } from './consequences.ts'
 import { type EntityResolver, escapeEntityNameSegment } from './entity-names.ts'
 import { type Finding, type FindingOccurrence, getMessageKey, type RawFinding } from './finding.ts'
+import { keepParts, listParts } from './phases/client-lines.ts'
+import { dropIdleCauses } from './views/consequences.ts'
 
 export interface RevisionFindings {
   readonly findings: readonly Finding[]

@@ -25,12 +25,12 @@ import { getSpanKey, type Span } from '../source/span.ts'
 import { compareAscending } from '../strings/compare-strings.ts'
 import type { EntityResolver } from './entity-names.ts'
 import { type Finding, isErrorOrWarning, type RawFinding } from './finding.ts'
-import { toSourceSpan } from './map-to-source.ts'
-import { createReplacedTest, isAboutCopy } from './replaced-findings.ts'
+import { toSourceSpan } from './phases/map-to-source.ts'
+import { createReplacedTest, isAboutCopy } from './phases/replaced-findings.ts'
+import { findSuperseders } from './phases/supersession.ts'
+import { findConfiguredSeverity } from './phases/suppressions.ts'
+import { findAssumedSeverity } from './phases/weigh-findings.ts'
 import { ruleById } from './rule-by-id.ts'
-import { findSuperseders } from './supersession.ts'
-import { findConfiguredSeverity } from './suppressions.ts'
-import { findAssumedSeverity } from './weigh-findings.ts'
 
 const outageEffects: readonly FindingEffect[] = ['refuses', 'never-works', 'loses-data']
 

@@ -3,7 +3,7 @@
 import { memoize } from '../cache/memoize.ts'
 import type { Task } from '../control-flow/task.ts'
 import type { RawFinding } from '../findings/finding.ts'
-import { mergeClusterFindings } from '../findings/schema-findings.ts'
+import { mergeClusterFindings } from '../findings/phases/schema-findings.ts'
 import type { Model } from '../model/build-model.ts'
 import { type Cluster, detachFromEmptyCluster, hasKnownNodes, listClustersWithNodes } from '../model/cluster/cluster.ts'
 import { completeCluster } from '../model/cluster/complete-cluster.ts'

@@ -7,7 +7,7 @@
  */
 
 import type { FindingAtOccurrence } from '../findings/finding.ts'
-import { matchesRule } from '../findings/suppressions.ts'
+import { matchesRule } from '../findings/phases/suppressions.ts'
 import { unspecifiedVersion } from '../model/node/draft-version.ts'
 import { mayBeUnusedFile } from '../model/node/unused-files.ts'
 import { baseName, joinPath, listAncestorFolders, type SourceFile } from '../source/source-file.ts'

@@ -1,6 +1,6 @@
 /** What keeps the results of a large repository true and short. */
 import { describe, expect, test } from 'vitest'
-import { serializeBaseline } from '../../../../server/src/core/findings/baseline.ts'
+import { serializeBaseline } from '../../../../server/src/core/findings/stored/baseline.ts'
 import { analyzeFixture, buildSnapshot, getFindings } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 import { keyspace, run } from '../../../support/joined-workspace.ts'

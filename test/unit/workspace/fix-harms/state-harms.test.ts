@@ -27,9 +27,7 @@ function state(harms: readonly FixHarm[], fields: Partial<Finding> = {}): Findin
     ...occurrence,
     occurrences: [occurrence],
     id: '',
-    occurrenceIds: () => [],
-    formerIds: () => [],
-    matchFormerEntry: () => [],
+    aliases: { occurrenceIds: () => [], formerIds: () => [], matchFormerEntry: () => [] },
     names: () => [],
   })
 }

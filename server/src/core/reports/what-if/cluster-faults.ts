@@ -2,7 +2,7 @@
 
 import { unique } from '../../collections/lists.ts'
 import type { Finding } from '../../findings/finding.ts'
-import { toSourceSpan } from '../../findings/map-to-source.ts'
+import { toSourceSpan } from '../../findings/phases/map-to-source.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import { getRunningCluster } from '../../model/observed/running-cluster.ts'

@@ -3,11 +3,11 @@
  * since, so an entry hides up to `count` findings of its rule in its file.
  */
 
-import { groupBy } from '../collections/group-by.ts'
-import { sumBy, unique } from '../collections/lists.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
-import { type Finding, type FindingOccurrence, formatMessage } from './finding.ts'
-import { listRuleIds } from './rule-by-id.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { sumBy, unique } from '../../collections/lists.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { type Finding, type FindingOccurrence, formatMessage } from '../finding.ts'
+import { listRuleIds } from '../rule-by-id.ts'
 
 export interface LegacyBaselineEntry {
   readonly rule: string

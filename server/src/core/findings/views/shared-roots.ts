@@ -3,15 +3,15 @@
  * host is missing in the file of each peer. Formats for programs still list every finding and location.
  */
 
-import { groupBy } from '../collections/group-by.ts'
-import { unique } from '../collections/lists.ts'
-import { severities } from '../rules/rule.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
-import { getSpanKey } from '../source/span.ts'
-import { propose } from './advice.ts'
-import type { Finding } from './finding.ts'
-import { addDetail } from './revise-finding.ts'
-import { sanitizeMessage } from './sanitize-message.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { severities } from '../../rules/rule.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getSpanKey } from '../../source/span.ts'
+import { propose } from '../advice.ts'
+import type { Finding } from '../finding.ts'
+import { addDetail } from '../revise-finding.ts'
+import { sanitizeMessage } from '../sanitize-message.ts'
 
 /** An editor lists each related location in the hover, above the help. */
 const maxRelated = 3

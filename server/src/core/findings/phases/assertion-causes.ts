@@ -3,7 +3,7 @@
  * with that assertion, so whatever hides the assertion hides it too.
  */
 
-import type { Finding, RawFinding } from './finding.ts'
+import type { Finding, RawFinding } from '../finding.ts'
 
 const isFailedAssertion = ({ rule }: RawFinding): boolean => rule === 'assertions/failed'
 

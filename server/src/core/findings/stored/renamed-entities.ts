@@ -7,15 +7,15 @@
  * cluster or node show, and must not be the present name of another one.
  */
 
-import { memoize } from '../cache/memoize.ts'
-import type { Model } from '../model/build-model.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
-import { defaultClusterName, findCustomClusterName, toStoredClusterName } from '../model/cluster/cluster-name.ts'
-import type { Entity, HostEntity } from '../model/entity.ts'
-import { getNodeFilePaths, type Node } from '../model/node/node.ts'
-import { knownValue } from '../source/fact.ts'
-import { getOriginPath } from '../source/rendered-file.ts'
-import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { memoize } from '../../cache/memoize.ts'
+import type { Model } from '../../model/build-model.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { defaultClusterName, findCustomClusterName, toStoredClusterName } from '../../model/cluster/cluster-name.ts'
+import type { Entity, HostEntity } from '../../model/entity.ts'
+import { getNodeFilePaths, type Node } from '../../model/node/node.ts'
+import { knownValue } from '../../source/fact.ts'
+import { getOriginPath } from '../../source/rendered-file.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
 
 interface RenamingContext {
   readonly model: Pick<Model, 'clusters' | 'nodes'> & Partial<Pick<Model, 'meshes' | 'keyspaces'>>

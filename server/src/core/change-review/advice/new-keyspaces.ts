@@ -1,11 +1,11 @@
 /** A keyspace that an edit creates, or that its script drops first, has no data, so its helps give only the edit. */
 
-import { listEdits, type ModelComparison } from '../changes/comparison.ts'
-import type { Finding, FindingOccurrence } from '../findings/finding.ts'
-import { reviseFinding } from '../findings/revise-finding.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
-import { giveOnlyEdit } from './first-start/undeployed-findings.ts'
-import { stateHarms } from './fix-harms/state-harms.ts'
+import { listEdits, type ModelComparison } from '../../changes/comparison.ts'
+import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
+import { reviseFinding } from '../../findings/revise-finding.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { giveOnlyEdit } from '../../workspace/first-start/undeployed-findings.ts'
+import { stateHarms } from '../../workspace/fix-harms/state-harms.ts'
 
 export function markNewKeyspaces(added: readonly Finding[], comparison: ModelComparison): readonly Finding[] {
   const statements = listEdits(comparison)

@@ -3,32 +3,38 @@
  * with a plan or a repair what no cluster has seen yet.
  */
 
-import { lazy } from '../cache/memoize.ts'
-import { formatKeyspaceReplication, listAnyFactorChanges } from '../changes/changed-factors.ts'
-import type { ChangedCluster, ClusterEdit, ModelComparison } from '../changes/comparison.ts'
-import { listChangesByCluster, listClusterChanges } from '../changes/list-changes.ts'
-import type { BeforeAfter } from '../changes/match-by-keys.ts'
-import { isRegression, listResilienceChanges } from '../changes/resilience-changes.ts'
-import { groupBy } from '../collections/group-by.ts'
-import { keepBest, unique } from '../collections/lists.ts'
-import { propose } from '../findings/advice.ts'
-import { createEntityResolver } from '../findings/entity-names.ts'
-import { listEntities } from '../findings/faults.ts'
-import { type Finding, isErrorOrWarning } from '../findings/finding.ts'
-import { reviseFinding } from '../findings/revise-finding.ts'
-import { sanitizeText } from '../findings/sanitize-message.ts'
-import { code, msg } from '../format/message-template.ts'
-import type { PlanLink } from '../format/plan-link.ts'
-import { text, uncapitalizeText, type Wording } from '../format/text.ts'
-import { capitalize, formatList } from '../format/text-format.ts'
-import type { Cluster, Datacenter, Keyspace } from '../model/cluster/cluster.ts'
-import { authKeyspaceName } from '../model/keyspace/logins.ts'
-import { getNodeDatacenter, type Node } from '../model/node/node.ts'
-import { listObservedKeyspaces } from '../model/observed/observed-keyspaces.ts'
-import type { MissedGoal } from '../rules/rule.ts'
-import { knownValue } from '../source/fact.ts'
-import { advisesOnDesign, advisesOnRacks, findAnyPlan, findCluster, findKeyspaceName } from './causes/misplacements.ts'
-import type { Snapshot } from './snapshot.ts'
+import { lazy } from '../../cache/memoize.ts'
+import { formatKeyspaceReplication, listAnyFactorChanges } from '../../changes/changed-factors.ts'
+import type { ChangedCluster, ClusterEdit, ModelComparison } from '../../changes/comparison.ts'
+import { listChangesByCluster, listClusterChanges } from '../../changes/list-changes.ts'
+import type { BeforeAfter } from '../../changes/match-by-keys.ts'
+import { isRegression, listResilienceChanges } from '../../changes/resilience-changes.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { keepBest, unique } from '../../collections/lists.ts'
+import { propose } from '../../findings/advice.ts'
+import { createEntityResolver } from '../../findings/entity-names.ts'
+import { listEntities } from '../../findings/faults.ts'
+import { type Finding, isErrorOrWarning } from '../../findings/finding.ts'
+import { reviseFinding } from '../../findings/revise-finding.ts'
+import { sanitizeText } from '../../findings/sanitize-message.ts'
+import { code, msg } from '../../format/message-template.ts'
+import type { PlanLink } from '../../format/plan-link.ts'
+import { text, uncapitalizeText, type Wording } from '../../format/text.ts'
+import { capitalize, formatList } from '../../format/text-format.ts'
+import type { Cluster, Datacenter, Keyspace } from '../../model/cluster/cluster.ts'
+import { authKeyspaceName } from '../../model/keyspace/logins.ts'
+import { getNodeDatacenter, type Node } from '../../model/node/node.ts'
+import { listObservedKeyspaces } from '../../model/observed/observed-keyspaces.ts'
+import type { MissedGoal } from '../../rules/rule.ts'
+import { knownValue } from '../../source/fact.ts'
+import {
+  advisesOnDesign,
+  advisesOnRacks,
+  findAnyPlan,
+  findCluster,
+  findKeyspaceName,
+} from '../../workspace/causes/misplacements.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 
 export function markReversedEdits(
   added: readonly Finding[],

@@ -3,10 +3,10 @@
  * usual help would undo the step, so the review first says to go on.
  */
 
-import { qualify } from '../findings/advice.ts'
-import type { Finding } from '../findings/finding.ts'
-import { reviseFinding } from '../findings/revise-finding.ts'
-import type { Snapshot } from './snapshot.ts'
+import { qualify } from '../../findings/advice.ts'
+import type { Finding } from '../../findings/finding.ts'
+import { reviseFinding } from '../../findings/revise-finding.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
 
 interface FollowedProcedure {
   readonly name: string

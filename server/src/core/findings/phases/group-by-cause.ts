@@ -6,11 +6,11 @@
  * about pairs of nodes have the same cause if one node is in all of the pairs.
  */
 
-import { memoize } from '../cache/memoize.ts'
-import type { Entity } from '../model/entity.ts'
-import { getSpanKey } from '../source/span.ts'
-import type { EntityResolver } from './entity-names.ts'
-import type { RawFinding } from './finding.ts'
+import { memoize } from '../../cache/memoize.ts'
+import type { Entity } from '../../model/entity.ts'
+import { getSpanKey } from '../../source/span.ts'
+import type { EntityResolver } from '../entity-names.ts'
+import type { RawFinding } from '../finding.ts'
 
 /** Findings with the same cause. The first is the primary occurrence. */
 export interface FindingGroup {

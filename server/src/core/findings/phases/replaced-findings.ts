@@ -3,12 +3,12 @@
  * their ids, so that a baseline that lists one of them still covers it.
  */
 
-import { groupBy } from '../collections/group-by.ts'
-import unfinishedCopy from '../rules/identity/unfinished-copy.ts'
-import { findLineAt } from '../source/line-index.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
-import type { Span } from '../source/span.ts'
-import type { Finding, RawFinding } from './finding.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import unfinishedCopy from '../../rules/identity/unfinished-copy.ts'
+import { findLineAt } from '../../source/line-index.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import type { Span } from '../../source/span.ts'
+import type { Finding, RawFinding } from '../finding.ts'
 
 /** A stale name in one setting leaves no doubt about who or where the host is. */
 export const isAboutCopy = ({ rule, entities }: Pick<Finding, 'rule' | 'entities'>): boolean =>
@@ -45,13 +45,15 @@ export function replaceByCopies(findings: readonly Finding[]): {
 
   const replaced = new Set(replacements.map(({ finding }) => finding))
   const byCopy = groupBy(replacements, ({ copy }) => copy)
-  const inheritIds = (copy: Finding): Finding => ({
-    ...copy,
-    formerIds: () => [
-      ...copy.formerIds(),
-      ...byCopy.get(copy)!.flatMap(({ finding }) => [finding.id, ...finding.occurrenceIds(), ...finding.formerIds()]),
-    ],
-  })
+  const inheritIds = (copy: Finding): Finding => {
+    const formerIds = (): readonly string[] => [
+      ...copy.aliases.formerIds(),
+      ...byCopy
+        .get(copy)!
+        .flatMap(({ finding: { id, aliases } }) => [id, ...aliases.occurrenceIds(), ...aliases.formerIds()]),
+    ]
+    return { ...copy, aliases: { ...copy.aliases, formerIds } }
+  }
   const kept = findings.filter(finding => !replaced.has(finding))
   return { named: kept.map(finding => (byCopy.has(finding) ? inheritIds(finding) : finding)), replaced: [...replaced] }
 }

@@ -3,34 +3,37 @@
  * Suppressions are checked too: those that are unused, have expired or name an unknown rule become findings.
  */
 
-import { lazy } from '../cache/memoize.ts'
-import { fileEntity } from '../model/entity.ts'
-import type { ProjectConfig, SuppressionConfig } from '../project-config/project-config.ts'
+import { lazy } from '../../cache/memoize.ts'
+import { fileEntity } from '../../model/entity.ts'
+import type { ProjectConfig, SuppressionConfig } from '../../project-config/project-config.ts'
 import {
   getSuppressionComments,
   isSpanCovered,
   type SuppressionComment,
-} from '../project-config/suppression-comment.ts'
-import { allRules } from '../rules/all-rules.ts'
-import type { AnyRule, Severity, Violation } from '../rules/rule.ts'
-import expired, { reportExpiredSuppression } from '../rules/suppressions/expired.ts'
-import invalidDate from '../rules/suppressions/invalid-date.ts'
+} from '../../project-config/suppression-comment.ts'
+import { allRules } from '../../rules/all-rules.ts'
+import type { AnyRule, Severity, Violation } from '../../rules/rule.ts'
+import expired, { reportExpiredSuppression } from '../../rules/suppressions/expired.ts'
+import invalidDate from '../../rules/suppressions/invalid-date.ts'
 import needless, {
   reportAmbiguousSuppression,
   reportFormerGroup,
   reportUnusedSuppression,
-} from '../rules/suppressions/needless.ts'
-import unknownRule, { reportUnknownRule, reportWildcardErrorSuppression } from '../rules/suppressions/unknown-rule.ts'
-import withoutReason from '../rules/suppressions/without-reason.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
-import type { Span } from '../source/span.ts'
-import { findClosestName } from '../strings/closest-name.ts'
-import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { applyBaseline, type UnusedBaselineEntry } from './baseline.ts'
-import { createFinding, createFindingsWithIds } from './create-finding.ts'
-import { createEntityResolver, type EntityResolver, getLastEntityNameSegment } from './entity-names.ts'
-import type { Finding, RawFinding } from './finding.ts'
-import { listRuleGroups, listRuleIds, marksRelated, ruleById } from './rule-by-id.ts'
+} from '../../rules/suppressions/needless.ts'
+import unknownRule, {
+  reportUnknownRule,
+  reportWildcardErrorSuppression,
+} from '../../rules/suppressions/unknown-rule.ts'
+import withoutReason from '../../rules/suppressions/without-reason.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import type { Span } from '../../source/span.ts'
+import { findClosestName } from '../../strings/closest-name.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import { createFinding, createFindingsWithIds } from '../create-finding.ts'
+import { createEntityResolver, type EntityResolver, getLastEntityNameSegment } from '../entity-names.ts'
+import type { Finding, RawFinding } from '../finding.ts'
+import { listRuleGroups, listRuleIds, marksRelated, ruleById } from '../rule-by-id.ts'
+import { applyBaseline, type UnusedBaselineEntry } from '../stored/baseline.ts'
 
 /** The parts of the workspace and of the run that suppressions depend on. */
 export interface SuppressionContext {

@@ -3,12 +3,12 @@
  * resource. The merged finding names all of these nodes.
  */
 
-import { groupBy } from '../collections/group-by.ts'
-import { unique } from '../collections/lists.ts'
-import { joinSentences } from '../format/message-template.ts'
-import { renderText, text } from '../format/text.ts'
-import type { RawFinding } from './finding.ts'
-import { addDetail } from './revise-finding.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { renderText, text } from '../../format/text.ts'
+import type { RawFinding } from '../finding.ts'
+import { addDetail } from '../revise-finding.ts'
 
 export function mergeFindingsOfSharedLines(findings: readonly RawFinding[]): readonly RawFinding[] {
   const groups = groupBy(findings, finding => {

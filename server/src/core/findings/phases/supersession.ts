@@ -3,12 +3,12 @@
  * supersede it in `supersededBy`.
  */
 
-import { groupBy } from '../collections/group-by.ts'
-import type { Entity } from '../model/entity.ts'
-import { type AnyRule, type Severity, type SharedEntityKind, type Supersession, severities } from '../rules/rule.ts'
-import type { EntityResolver } from './entity-names.ts'
-import type { RawFinding } from './finding.ts'
-import { ruleById } from './rule-by-id.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import type { Entity } from '../../model/entity.ts'
+import { type AnyRule, type Severity, type SharedEntityKind, type Supersession, severities } from '../../rules/rule.ts'
+import type { EntityResolver } from '../entity-names.ts'
+import type { RawFinding } from '../finding.ts'
+import { ruleById } from '../rule-by-id.ts'
 
 /**
  * The findings of one rule that are processed together: either its errors and warnings (`major`) or the rest (`minor`).

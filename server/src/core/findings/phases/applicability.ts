@@ -1,12 +1,12 @@
 /** Fits findings to what they are about: drops advice that does not apply, and lowers what matters less there. */
 
-import type { Keyspace } from '../model/cluster/cluster.ts'
-import { isDevelopmentCluster, isLabCluster, isSingleNodeCluster } from '../model/cluster/single-node.ts'
-import type { PurposeLookup } from '../model/joins/file-purpose.ts'
-import { listMapDatacenters } from '../model/keyspace/map-replicas.ts'
-import type { EntityResolver } from './entity-names.ts'
-import type { RawFinding } from './finding.ts'
-import { ruleById } from './rule-by-id.ts'
+import type { Keyspace } from '../../model/cluster/cluster.ts'
+import { isDevelopmentCluster, isLabCluster, isSingleNodeCluster } from '../../model/cluster/single-node.ts'
+import type { PurposeLookup } from '../../model/joins/file-purpose.ts'
+import { listMapDatacenters } from '../../model/keyspace/map-replicas.ts'
+import type { EntityResolver } from '../entity-names.ts'
+import type { RawFinding } from '../finding.ts'
+import { ruleById } from '../rule-by-id.ts'
 
 /** No real cluster runs on a test resource, so only what is rejected or never works matters there. */
 export function isWorthReporting({ severity, span }: RawFinding, getPurpose: PurposeLookup): boolean {

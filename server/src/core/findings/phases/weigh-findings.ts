@@ -3,20 +3,20 @@
  * what Cassandra would do with their input.
  */
 
-import { unique } from '../collections/lists.ts'
-import { getMembershipBasis } from '../model/joins/cluster-members.ts'
-import { conditionsByAssumption, describeAssumption } from '../model/joins/describe-basis.ts'
-import type { FileJoins } from '../model/joins/file-joins.ts'
-import type { FindingEffect, Fix, Severity, Violation } from '../rules/rule.ts'
-import { severityByEffect } from '../rules/rule.ts'
-import { type Assumption, type Basis, certain, getBasis, isUsable, type Joined } from '../source/basis.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
+import { unique } from '../../collections/lists.ts'
+import { getMembershipBasis } from '../../model/joins/cluster-members.ts'
+import { conditionsByAssumption, describeAssumption } from '../../model/joins/describe-basis.ts'
+import type { FileJoins } from '../../model/joins/file-joins.ts'
+import type { FindingEffect, Fix, Severity, Violation } from '../../rules/rule.ts'
+import { severityByEffect } from '../../rules/rule.ts'
+import { type Assumption, type Basis, certain, getBasis, isUsable, type Joined } from '../../source/basis.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import type { EntityResolver } from '../entity-names.ts'
+import type { RawFinding } from '../finding.ts'
+import { addDetail } from '../revise-finding.ts'
+import { ruleById } from '../rule-by-id.ts'
+import { sanitizeMessage } from '../sanitize-message.ts'
 import { isAdvice } from './applicability.ts'
-import type { EntityResolver } from './entity-names.ts'
-import type { RawFinding } from './finding.ts'
-import { addDetail } from './revise-finding.ts'
-import { ruleById } from './rule-by-id.ts'
-import { sanitizeMessage } from './sanitize-message.ts'
 
 export interface WeighingContext {
   readonly joins: FileJoins

@@ -1,11 +1,11 @@
 /** Presents a list of findings by cause. A cause that is not in the list folds nothing. */
 
-import { groupBy } from '../collections/group-by.ts'
-import { formatList, pluralize } from '../format/text-format.ts'
-import { severities } from '../rules/rule.ts'
-import type { Finding } from './finding.ts'
-import { isErrorOrWarning } from './finding.ts'
-import { addDetail } from './revise-finding.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { formatList, pluralize } from '../../format/text-format.ts'
+import { severities } from '../../rules/rule.ts'
+import type { Finding } from '../finding.ts'
+import { isErrorOrWarning } from '../finding.ts'
+import { addDetail } from '../revise-finding.ts'
 import { foldSharedRoots } from './shared-roots.ts'
 
 /** Returns a function that gives the id of a finding's cause, if that is among these findings. */

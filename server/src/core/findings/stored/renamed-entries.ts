@@ -1,9 +1,9 @@
 /** Matches the entries of a baseline that name no finding to the findings whose cluster or node has a new name. */
 
-import { groupBy } from '../collections/group-by.ts'
-import { unique } from '../collections/lists.ts'
-import { getSpanKey } from '../source/span.ts'
-import type { Finding } from './finding.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { getSpanKey } from '../../source/span.ts'
+import type { Finding } from '../finding.ts'
 
 /** A name may contain spaces, so only the kind shows where the next one starts. */
 const nameStartPattern =
@@ -19,7 +19,7 @@ export function matchRenamedEntries(
   for (const [base, entries] of groupBy(ids, id => id.replace(/ \d{1,4}$/, ''))) {
     const [rule = '', ...names] = base.split(nameStartPattern)
     const matches = findings.flatMap(finding => {
-      const indexes = finding.matchFormerEntry({ rule, names })
+      const indexes = finding.aliases.matchFormerEntry({ rule, names })
       return indexes.length > 0 ? { finding, indexes, span: finding.occurrences[indexes[0]!]!.span } : []
     })
 

@@ -3,12 +3,12 @@
  * findings that it stands for keep their ids, so baselines and `diff` work on those.
  */
 
-import { groupBy } from '../collections/group-by.ts'
-import { unique } from '../collections/lists.ts'
-import { severities } from '../rules/rule.ts'
-import { offsetToPosition } from '../source/line-index.ts'
-import type { Finding } from './finding.ts'
-import { addDetail } from './revise-finding.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { severities } from '../../rules/rule.ts'
+import { offsetToPosition } from '../../source/line-index.ts'
+import type { Finding } from '../finding.ts'
+import { addDetail } from '../revise-finding.ts'
 
 /** `isClientFile` is true for a finding in source code, client settings or a deployment. */
 export function mergeClientLines(

@@ -1,15 +1,15 @@
 /** A statement of the base has already run. If Cassandra would reject it after an edit, that concerns new clusters. */
 
-import { listEdits, type ModelComparison } from '../changes/comparison.ts'
-import type { ModelRevision } from '../changes/model-revision.ts'
-import { unique } from '../collections/lists.ts'
-import { qualify } from '../findings/advice.ts'
-import type { Finding, FindingOccurrence } from '../findings/finding.ts'
-import { addDetail, reviseFinding } from '../findings/revise-finding.ts'
-import { text } from '../format/text.ts'
-import { listScriptedOperations, type ScriptedOperation } from '../model/keyspace/scripted-operations.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
-import { getSpanText, type Span } from '../source/span.ts'
+import { listEdits, type ModelComparison } from '../../changes/comparison.ts'
+import type { ModelRevision } from '../../changes/model-revision.ts'
+import { unique } from '../../collections/lists.ts'
+import { qualify } from '../../findings/advice.ts'
+import type { Finding, FindingOccurrence } from '../../findings/finding.ts'
+import { addDetail, reviseFinding } from '../../findings/revise-finding.ts'
+import { text } from '../../format/text.ts'
+import { listScriptedOperations, type ScriptedOperation } from '../../model/keyspace/scripted-operations.ts'
+import { resolveOrigin } from '../../source/rendered-file.ts'
+import { getSpanText, type Span } from '../../source/span.ts'
 
 export function markOldStatements(added: readonly Finding[], comparison: ModelComparison): readonly Finding[] {
   const isRejection = ({ rule, effect }: FindingOccurrence): boolean =>

@@ -3,13 +3,13 @@
  * clusters share.
  */
 
-import { addToGroup } from '../collections/group-by.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
-import { isRendered, resolveOrigin } from '../source/rendered-file.ts'
-import type { SourceFile } from '../source/source-file.ts'
-import type { Span } from '../source/span.ts'
-import type { ParsedFile } from '../syntax/parsed-file.ts'
-import type { RawFinding } from './finding.ts'
+import { addToGroup } from '../../collections/group-by.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
+import type { SourceFile } from '../../source/source-file.ts'
+import type { Span } from '../../source/span.ts'
+import type { ParsedFile } from '../../syntax/parsed-file.ts'
+import type { RawFinding } from '../finding.ts'
 
 /**
  * Drops the rejections and the fixes in a schema record. A record is never executed, so Cassandra rejects nothing in
