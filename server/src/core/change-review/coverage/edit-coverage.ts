@@ -99,13 +99,7 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
   const isEdited = [edits, clientGaps, embeddedEdits, supportingEdits, changes, added, fixed].some(
     list => list.length > 0,
   )
-  const listGaps = (snapshot: Snapshot, other: Snapshot) =>
-    listOwnGaps(snapshot, other).filter(({ file }) => isEdited || !isReadable(snapshot.parsed.get(file)))
-  const gaps = listGaps(current, base)
-  const known = new Set(gaps.map(({ file, reason }) => `${file}\0${reason}`))
-  const baseGaps = listGaps(base, current)
-    .filter(({ file, reason }) => !known.has(`${file}\0${reason}`))
-    .map(({ file, reason, affects }) => withAspects({ file, reason: `In the base revision: ${reason}` }, affects))
+  const { gaps, baseGaps } = listRevisionGaps(base, current, isEdited)
 
   // A reader's own entry for a line says more than the fact that the line was edited.
   const gapLines = new Set(gaps.flatMap(({ file, line }) => (line === undefined ? [] : `${line} ${file}`)))
@@ -124,14 +118,24 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
     ...baseGaps,
   ])
 
-  const parts = [...patchEdits, ...allSupporting, ...embeddedEdits].flatMap(edit =>
-    [edit.before ?? [], edit.after ?? []].flat(),
-  )
-  const comparedPaths = new Set([
-    ...context.files.map(({ path }) => path),
-    ...[...parts, ...changes].map(({ span }) => getOriginPath(span)),
-  ])
+  const spans = [...listEditedParts([...patchEdits, ...allSupporting, ...embeddedEdits]), ...changes].map(({ span }) => span)
+  const comparedPaths = new Set([...context.files.map(({ path }) => path), ...spans.map(getOriginPath)])
   return { ...coverage, comparedPaths }
+}
+
+const listEditedParts = (edits: readonly FileEdit[]) => edits.flatMap(edit => revisionSides.flatMap(side => edit[side] ?? []))
+
+/** Lists the gaps of the files as they are, and those that only the base has. */
+function listRevisionGaps(base: Snapshot, current: Snapshot, isEdited: boolean) {
+  const listGaps = (snapshot: Snapshot, other: Snapshot) =>
+    listOwnGaps(snapshot, other).filter(({ file }) => isEdited || !isReadable(snapshot.parsed.get(file)))
+  const gaps = listGaps(current, base)
+
+  const known = new Set(gaps.map(({ file, reason }) => `${file}\0${reason}`))
+  const baseGaps = listGaps(base, current)
+    .filter(({ file, reason }) => !known.has(`${file}\0${reason}`))
+    .map(({ file, reason, affects }) => withAspects({ file, reason: `In the base revision: ${reason}` }, affects))
+  return { gaps, baseGaps }
 }
 
 /** Leaves out the gaps that the base revision has too, in a file that the edit does not change. */
