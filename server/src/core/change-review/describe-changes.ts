@@ -43,7 +43,7 @@ export function describeReplacedValues(changes: readonly ReviewedChange[]): stri
 
 const maxValues = 8
 
-/** Options with the same values share them, as in `-Xms and -Xmx 4 GiB → 6 GiB`. */
+/** Options with the same values share them, as in `-Xms and -Xmx from 4 GiB to 6 GiB`. */
 function formatValues(changes: readonly ReviewedChange[], getName: (change: ReviewedChange) => string): string {
   const parts = [...groupBy(changes, formatTransition)].map(([values, alike]) =>
     joinSentences(formatList(unique(alike.map(getName)), maxValues), values),
@@ -58,11 +58,12 @@ function formatTransition(change: ReviewedChange): string {
   if (isPresenceOnly(change)) return after === undefined ? 'removed' : 'added'
 
   // The maximum heap has this form already, because a variable may set it too.
-  const format = (value = 'not set') => {
+  const format = (value: string) => {
     const bytes = key === '-Xms' && parseJvmSize(value)
     return bytes ? formatBytes(bytes) : value
   }
-  return `${format(before)} → ${format(after)}`
+  if (before === undefined) return `set to ${format(after!)}`
+  return after === undefined ? `removed (was ${format(before)})` : `from ${format(before)} to ${format(after)}`
 }
 
 /** A peer, or a JVM flag without a value, is either present or absent. */

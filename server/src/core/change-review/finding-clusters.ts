@@ -1,11 +1,15 @@
 /** Tells which clusters of a comparison a finding is about. */
 
+import type { ClusterChanges } from '../changes/list-changes.ts'
+import type { FileEntity } from '../model/entity.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { getLineKey } from './change-groups.ts'
 import { memoize } from '../cache/memoize.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
 import { findEntityCluster } from '../findings/entity-names.ts'
 import type { Finding } from '../findings/finding.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { getNodeFilePaths } from '../model/node/node.ts'
+import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { getOriginPath } from '../source/rendered-file.ts'
 
 /** Lists the paths of the files of its nodes and its schema, both rendered and as the user edits them. */
@@ -18,23 +22,23 @@ export const listClusterFiles = memoize(
 )
 
 /** Its entities decide, or else its files. */
-export function listFindingClusters(
-  { occurrences }: Finding,
-  all: readonly ChangedCluster[],
-): readonly ChangedCluster[] {
+export function listFindingClusters({ occurrences }: Finding, parts: readonly ClusterChanges[]): readonly ChangedCluster[] {
   const entities = occurrences.flatMap(occurrence => occurrence.entities)
   const hasEntity = (cluster: Cluster) =>
-    entities.some(
-      entity =>
-        findEntityCluster(entity, owner =>
-          (owner.kind === 'node' ? cluster.nodes.includes(owner) : listClusterFiles(cluster).has(owner.file.path))
-            ? cluster
-            : undefined,
-        )?.name === cluster.name,
-    )
+    entities.some(entity => findEntityCluster(entity, owner => (owns(cluster, owner) ? cluster : undefined))?.name === cluster.name)
 
-  const named = all.filter(({ before, after }) => hasEntity(after) || hasEntity(before))
-  return named.length > 0
-    ? named
-    : all.filter(({ after }) => occurrences.some(({ span }) => listClusterFiles(after).has(getOriginPath(span))))
+  // A finding about a line names only one of the files that are rendered from it.
+  const isAboutLine = entities.every(({ kind }) => kind === 'setting' || kind === 'file' || kind === 'statement')
+  const lines = new Set(isAboutLine ? occurrences.map(({ span }) => getLineKey(span)) : [])
+  const named = parts.filter(
+    ({ cluster, changes }) =>
+      cluster && (hasEntity(cluster.after) || hasEntity(cluster.before) || changes.some(({ span }) => lines.has(getLineKey(span)))),
+  )
+
+  const hasFile = ({ cluster }: ClusterChanges) =>
+    cluster && occurrences.some(({ span }) => listClusterFiles(cluster.after).has(getOriginPath(span)))
+  return (named.length > 0 ? named : parts.filter(hasFile)).map(({ cluster }) => cluster!)
 }
+
+const owns = (cluster: Cluster, owner: Node | FileEntity | ParsedFile): boolean =>
+  owner.kind === 'node' ? cluster.nodes.includes(owner) : listClusterFiles(cluster).has(owner.file.path)

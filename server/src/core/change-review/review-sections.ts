@@ -48,7 +48,7 @@ export function listReviewSections(report: ChangeReport): readonly ReviewSection
   const clusters = report.review.byCluster.flatMap(({ cluster }) => cluster ?? [])
   if (clusters.length < 2) return [{ title: undefined, groups: groupChanges(report), effects: report }]
 
-  const entries = [...listRows(report, clusters), ...clusters.flatMap(cluster => listEffects(report, cluster))]
+  const entries = [...listRows(report), ...clusters.flatMap(cluster => listEffects(report, cluster))]
   const shared = [...groupBy(entries, ({ key }) => key).values()].map(alike => {
     const labels = unique(alike.flatMap(({ label }) => label ?? []))
     return { ...alike[0]!, title: labels.length > 0 ? formatClusters(labels) : 'Other changes' }
@@ -67,8 +67,8 @@ export function listReviewSections(report: ChangeReport): readonly ReviewSection
   return sections.sort((a, b) => compareSeverities(a.groups[0]?.severity ?? 'hint', b.groups[0]?.severity ?? 'hint'))
 }
 
-function listRows({ review, added }: ChangeReport, clusters: readonly ChangedCluster[]): readonly Entry[] {
-  const owners = new Map(added.map(finding => [finding, listFindingClusters(finding, clusters)]))
+function listRows({ review, added }: ChangeReport): readonly Entry[] {
+  const owners = new Map(added.map(finding => [finding, listFindingClusters(finding, review.byCluster)]))
 
   return review.byCluster.flatMap(({ cluster, changes }) => {
     const own = {

@@ -3,10 +3,11 @@
  * variable that also feeds a secret.
  */
 
+import { listDeployedFiles } from '../deployments/deployment-paths.ts'
 import { memoize } from '../cache/memoize.ts'
 import type { Node } from '../model/node/node.ts'
 import { getLineStarts, getLineText } from '../source/line-index.ts'
-import { containsSecret, redactLine } from '../source/redact-secrets.ts'
+import { isSecretName, redactLine } from '../source/redact-secrets.ts'
 import { findSegmentIndex, getOriginChain, isRendered } from '../source/rendered-file.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
 import { createSpan, getSpanKey, getSpanText, type Span } from '../source/span.ts'
@@ -26,7 +27,7 @@ const listSecretSources = memoize((file: SourceFile): ReadonlySet<string> => {
   if (!isRendered(file)) return new Set()
   const sources = getLineStarts(file).flatMap((lineStart, line) => {
     const text = getLineText(file, line)
-    const start = containsSecret(text) ? redactLine(text).indexOf('•') : -1
+    const start = isSecretName(text) ? redactLine(text).indexOf('•') : -1
     return start < 0 ? [] : listOrigins(createSpan(file, lineStart + start, lineStart + text.length))
   })
   // A span of several lines is the text of a template, which has the other settings too.
@@ -39,7 +40,8 @@ function isInSecretStore({ file: { path, text }, start }: Span): boolean {
   return /^kind: {1,9}Secret\b/m.test(text.slice(text.lastIndexOf('\n---', start) + 1, end < 0 ? undefined : end))
 }
 
-export function hasSecretOrigin({ files }: Node, span: Span | undefined): boolean {
+export function hasSecretOrigin({ deployed }: Node, span: Span | undefined): boolean {
+  const files = deployed ? listDeployedFiles(deployed) : []
   return (span ? listOrigins(span) : []).some(
     origin =>
       isInSecretStore(origin) ||

@@ -32,7 +32,7 @@ const plurals: Readonly<Record<string, string>> = { 'a line': 'lines', 'a statem
 function getAction(edit: FileEdit): string {
   const { before, after } = edit
   if (!before || !after) return before ? 'removed' : 'added'
-  const [from, to] = [before, after].map(({ value }) => (value && isHarmlessValue(value) ? value : undefined))
+  const [from, to] = [before, after].map(({ scalar }) => scalar && isHarmlessValue(scalar.value) && scalar.value)
   return from && to && from !== to && isPlainField(edit) ? `changed from ${from} to ${to}` : 'changed'
 }
 

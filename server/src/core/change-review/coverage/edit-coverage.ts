@@ -118,12 +118,15 @@ export function computeEditCoverage(review: RevisionReview, base: Snapshot, curr
     ...baseGaps,
   ])
 
-  const spans = [...listEditedParts([...patchEdits, ...allSupporting, ...embeddedEdits]), ...changes].map(({ span }) => span)
+  const spans = [...listEditedParts([...patchEdits, ...allSupporting, ...embeddedEdits]), ...changes].map(
+    ({ span }) => span,
+  )
   const comparedPaths = new Set([...context.files.map(({ path }) => path), ...spans.map(getOriginPath)])
   return { ...coverage, comparedPaths }
 }
 
-const listEditedParts = (edits: readonly FileEdit[]) => edits.flatMap(edit => revisionSides.flatMap(side => edit[side] ?? []))
+const listEditedParts = (edits: readonly FileEdit[]) =>
+  edits.flatMap(edit => revisionSides.flatMap(side => edit[side] ?? []))
 
 /** Lists the gaps of the files as they are, and those that only the base has. */
 function listRevisionGaps(base: Snapshot, current: Snapshot, isEdited: boolean) {

@@ -4,7 +4,7 @@
  */
 import { groupBy } from '../../collections/group-by.ts'
 import { findLineReplacements } from '../../source/line-diff.ts'
-import type { Span } from '../../source/span.ts'
+import type { Located, Span } from '../../source/span.ts'
 
 export interface OutlinePart {
   /** Matches the part with its counterpart in the other revision. */
@@ -12,7 +12,7 @@ export interface OutlinePart {
   /** Equal for parts with the same meaning. It may contain secrets. */
   readonly content: string
   /** The text of a scalar of YAML. It may be a secret. */
-  readonly value?: string
+  readonly scalar?: Located<string>
   readonly span: Span
   readonly children?: Outline
   /** The children are the lines of a text, so their keys may be secret. */

@@ -2,6 +2,7 @@
  * Lists the edits of files that supply no value to a node, but act on it: Kubernetes objects that select its pod, and
  * Ansible roles that change the network, disks or Java of its host.
  */
+import { omitUndefined } from '../../collections/omit-undefined.ts'
 import { matchByKeys } from '../../changes/match-by-keys.ts'
 import type { Overlay } from '../../deployments/deployment.ts'
 import { declaresNodes } from '../../deployments/kubernetes/kustomize/kustomizations.ts'
@@ -11,7 +12,7 @@ import { getSpanText } from '../../source/span.ts'
 import { hasFileText, type Snapshot } from '../../workspace/snapshot.ts'
 import { controlsNodes } from './controlling-objects.ts'
 import { type FileEdit, listFileEdits, outlineYamlFile } from './file-edits.ts'
-import { diffOutlines } from './outline.ts'
+import { diffOutlines, type OutlinePart } from './outline.ts'
 import { type DeploymentContext, isOtherPlay, mentions } from './unrelated-edits.ts'
 import { outlineYamlDocuments } from './yaml-outline.ts'
 
@@ -78,6 +79,8 @@ export function listPatchEdits(before: Snapshot, after: Snapshot, { files }: Dep
     deployments.flatMap(({ overlays = [] }) => overlays),
   )
   const outline = ({ objects }: Overlay) => outlineYamlDocuments(objects.filter(declaresNodes).map(({ root }) => root))
+  // A patch that replaces a value leaves its key in the manifest.
+  const locate = (part: OutlinePart | undefined) => part && { ...part, span: part.scalar?.span ?? part.span }
   const compared = new Set(
     files.flatMap(file => (hasFileText(before, file) && hasFileText(after, file) ? [] : file.path)),
   )
@@ -85,6 +88,6 @@ export function listPatchEdits(before: Snapshot, after: Snapshot, { files }: Dep
   return matchByKeys(oldOverlays!, newOverlays!, [({ path }) => path])
     .pairs.filter(pair => pair.before.objects !== pair.after.objects)
     .flatMap(pair => diffOutlines(outline(pair.before), outline(pair.after)))
+    .map(({ path, before, after }): FileEdit => ({ format: 'yaml', path, ...omitUndefined({ before: locate(before), after: locate(after) }) }))
     .filter(edit => [edit.before, edit.after].every(part => !part || !compared.has(getOriginPath(part.span))))
-    .map(edit => ({ ...edit, format: 'yaml' }))
 }

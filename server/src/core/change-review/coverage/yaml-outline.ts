@@ -32,7 +32,7 @@ function outlineNode(key: string, node: YamlNode | undefined, span: Span): Outli
   if (node.kind === 'scalar')
     return node.style === 'literal'
       ? { ...createParentPart(key, outlineLines(node.span), span), isText: true }
-      : { ...createLeafPart(key, `${node.tag ?? ''}${node.text}`, span), value: node.text }
+      : { ...createLeafPart(key, `${node.tag ?? ''}${node.text}`, span), scalar: { value: node.text, span: node.span } }
   const parts =
     node.kind === 'mapping'
       ? [...new Map(node.entries.map(entry => [entry.key.text, entry]))].map(([name, entry]) =>
