@@ -60,10 +60,10 @@ test('one edit of several inventories is one row', async () => {
   expect((await repository.foretell('diff')).output.match(/trickle_fsync/g)).toHaveLength(1)
 })
 
-test('an encrypted file is an edit if its bytes differ, and is otherwise named in one line', async () => {
+test('an encrypted file is an edit if its bytes differ, and is otherwise not mentioned', async () => {
   const path = 'group_vars/cassandra/vault.yml'
   const repository = commitFiles({ ...role, 'hosts.ini': writeInventory('1'), [path]: vault('6162') })
-  expect(await diff(repository, '--require-complete')).toMatchObject({ status: 0, notCompared: [{ file: path }] })
+  expect(await diff(repository, '--require-complete')).toMatchObject({ status: 0, notCompared: undefined })
 
   repository.write(path, vault('6364'))
   expect(await diff(repository, '--require-complete')).toMatchObject({ status: 1, unread: [path] })
@@ -127,4 +127,23 @@ test('a new table with an old flaw is the only one that is shown', async () => {
 
   expect(output).toContain('02-new.cql')
   expect(output).not.toContain('01-old.cql')
+})
+
+test('a rollback script has no row, and the clients of a renamed folder are not new', async () => {
+  const driver = 'datastax-java-driver {\n  basic.contact-points = ["10.1.0.1:9042"]\n}\n'
+  const paths = ['app1', 'app2'].map(host => `${host}/etc/shop/application.conf`)
+  const repository = commitFiles({
+    ...role,
+    'hosts.ini': writeInventory('1'),
+    'cql/1_init.up.cql': "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};\n",
+    ...Object.fromEntries(paths.map(path => [`hosts/${path}`, driver])),
+  })
+  repository.remove('hosts')
+  for (const path of paths) repository.write(`sites/east/${path}`, driver)
+  repository.write('cql/2_items.up.cql', 'CREATE TABLE shop.items (id int PRIMARY KEY);\n')
+  repository.write('cql/2_items.down.cql', 'DROP TABLE shop.items;\n')
+
+  const { output } = await repository.foretell('diff')
+  expect(output).toContain('2_items.up.cql')
+  expect(output).not.toMatch(/down\.cql|[Cc]lient/)
 })

@@ -1,16 +1,16 @@
 /** Tells which clusters of a comparison a finding is about. */
 
-import type { ClusterChanges } from '../changes/list-changes.ts'
-import type { FileEntity } from '../model/entity.ts'
-import type { ParsedFile } from '../syntax/parsed-file.ts'
-import { getLineKey } from './change-groups.ts'
 import { memoize } from '../cache/memoize.ts'
 import type { ChangedCluster } from '../changes/comparison.ts'
+import type { ClusterChanges } from '../changes/list-changes.ts'
 import { findEntityCluster } from '../findings/entity-names.ts'
 import type { Finding } from '../findings/finding.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import type { FileEntity } from '../model/entity.ts'
 import { getNodeFilePaths, type Node } from '../model/node/node.ts'
 import { getOriginPath } from '../source/rendered-file.ts'
+import type { ParsedFile } from '../syntax/parsed-file.ts'
+import { getLineKey } from './change-groups.ts'
 
 /** Lists the paths of the files of its nodes and its schema, both rendered and as the user edits them. */
 export const listClusterFiles = memoize(
@@ -22,17 +22,25 @@ export const listClusterFiles = memoize(
 )
 
 /** Its entities decide, or else its files. */
-export function listFindingClusters({ occurrences }: Finding, parts: readonly ClusterChanges[]): readonly ChangedCluster[] {
+export function listFindingClusters(
+  { occurrences }: Finding,
+  parts: readonly ClusterChanges[],
+): readonly ChangedCluster[] {
   const entities = occurrences.flatMap(occurrence => occurrence.entities)
   const hasEntity = (cluster: Cluster) =>
-    entities.some(entity => findEntityCluster(entity, owner => (owns(cluster, owner) ? cluster : undefined))?.name === cluster.name)
+    entities.some(
+      entity => findEntityCluster(entity, owner => (owns(cluster, owner) ? cluster : undefined))?.name === cluster.name,
+    )
 
   // A finding about a line names only one of the files that are rendered from it.
   const isAboutLine = entities.every(({ kind }) => kind === 'setting' || kind === 'file' || kind === 'statement')
   const lines = new Set(isAboutLine ? occurrences.map(({ span }) => getLineKey(span)) : [])
   const named = parts.filter(
     ({ cluster, changes }) =>
-      cluster && (hasEntity(cluster.after) || hasEntity(cluster.before) || changes.some(({ span }) => lines.has(getLineKey(span)))),
+      cluster &&
+      (hasEntity(cluster.after) ||
+        hasEntity(cluster.before) ||
+        changes.some(({ span }) => lines.has(getLineKey(span)))),
   )
 
   const hasFile = ({ cluster }: ClusterChanges) =>

@@ -3,8 +3,8 @@
  * variable that also feeds a secret.
  */
 
-import { listDeployedFiles } from '../deployments/deployment-paths.ts'
 import { memoize } from '../cache/memoize.ts'
+import { listDeployedFiles } from '../deployments/deployment-paths.ts'
 import type { Node } from '../model/node/node.ts'
 import { getLineStarts, getLineText } from '../source/line-index.ts'
 import { isSecretName, redactLine } from '../source/redact-secrets.ts'

@@ -53,7 +53,7 @@ test('logins get the credentials of the client between the first node and the ot
     /your edit of the credentials/,
     /^Deploy your files to db2 and db3/,
   )
-  expect(plan.text).toMatch(/Your files end before step \d/)
+  expect(plan.text).toMatch(/The next stage is "Enable authorization on one node/)
   expect(JSON.stringify(plan.report.steps.flatMap(({ holds }) => holds))).toContain('Every node is up')
   expect(plan.report.coverage.notAnalyzed).toEqual([])
 })

@@ -2,8 +2,9 @@
  * Lists the edits of files that supply no value to a node, but act on it: Kubernetes objects that select its pod, and
  * Ansible roles that change the network, disks or Java of its host.
  */
-import { omitUndefined } from '../../collections/omit-undefined.ts'
+
 import { matchByKeys } from '../../changes/match-by-keys.ts'
+import { omitUndefined } from '../../collections/omit-undefined.ts'
 import type { Overlay } from '../../deployments/deployment.ts'
 import { declaresNodes } from '../../deployments/kubernetes/kustomize/kustomizations.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
@@ -88,6 +89,12 @@ export function listPatchEdits(before: Snapshot, after: Snapshot, { files }: Dep
   return matchByKeys(oldOverlays!, newOverlays!, [({ path }) => path])
     .pairs.filter(pair => pair.before.objects !== pair.after.objects)
     .flatMap(pair => diffOutlines(outline(pair.before), outline(pair.after)))
-    .map(({ path, before, after }): FileEdit => ({ format: 'yaml', path, ...omitUndefined({ before: locate(before), after: locate(after) }) }))
+    .map(
+      ({ path, before, after }): FileEdit => ({
+        format: 'yaml',
+        path,
+        ...omitUndefined({ before: locate(before), after: locate(after) }),
+      }),
+    )
     .filter(edit => [edit.before, edit.after].every(part => !part || !compared.has(getOriginPath(part.span))))
 }
