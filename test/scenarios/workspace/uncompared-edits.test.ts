@@ -63,7 +63,8 @@ test('one edit of several inventories is one row', async () => {
 test('an encrypted file is an edit if its bytes differ, and is otherwise not mentioned', async () => {
   const path = 'group_vars/cassandra/vault.yml'
   const repository = commitFiles({ ...role, 'hosts.ini': writeInventory('1'), [path]: vault('6162') })
-  expect(await diff(repository, '--require-complete')).toMatchObject({ status: 0, notCompared: undefined })
+  const { status, output } = await repository.foretell('diff', '--require-complete')
+  expect([status, output.includes('vault')]).toEqual([0, false])
 
   repository.write(path, vault('6364'))
   expect(await diff(repository, '--require-complete')).toMatchObject({ status: 1, unread: [path] })

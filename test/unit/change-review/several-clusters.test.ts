@@ -5,7 +5,6 @@ import { ansibleSite, templatePath, toSourceFiles } from '../../support/ansible-
 import { commitFiles, type MemoryRepository } from '../cli/memory-repository.ts'
 
 const production = 'inventories/prod/group_vars/cassandra.yml'
-const defaults = 'roles/cassandra/defaults/main.yml'
 
 const createSite = (files: Readonly<Record<string, string>> = {}) =>
   commitFiles(
@@ -54,12 +53,12 @@ describe('a review', () => {
   test('has the values of each cluster under its heading, and what they share once', async () => {
     const repository = createSite()
     repository.replace(/prod\/group_vars/, '4G', '6G')
-    repository.replace(/cassandra\/defaults/, '32', '48')
+    repository.replace(/yaml\.j2/, /$/, 'file_cache_size: 1024MiB\n')
 
     const text = await ask(repository, 'diff')
-    expect(text).toMatch(/Clusters shop \(prod\) and shop \(staging\) ─+ [\w ]+ concurrent_reads: 32 → 48 on every node/)
+    expect(text).toMatch(/Clusters shop \(prod\) and shop \(staging\) ─+ [\w ]+ file_cache_size: not set → 1024MiB on every node/)
     expect(text).toMatch(/Cluster shop \(prod\) ─+ [\w :]+-Xms and -Xmx from 4 GiB to 6 GiB\. \S+cassandra\.yml:3/)
-    expect(text.match(/concurrent_reads/g)).toHaveLength(1)
+    expect(text.match(/file_cache_size/g)).toHaveLength(1)
     expect(await ask(repository, 'diff', '--format', 'markdown')).toMatch(/#### Cluster shop \\?\(prod\\?\) \*\*/)
   })
 
@@ -98,7 +97,7 @@ describe('a review', () => {
 describe('a plan', () => {
   test('stands once for clusters with equal commands, and in JSON for each', async () => {
     const repository = createSite()
-    repository.write(defaults, 'snitch: SimpleSnitch\nreads: 48\n')
+    repository.replace(/yaml\.j2/, /$/, 'file_cache_size: 1024MiB\n')
 
     const text = await ask(repository, 'plan')
     expect(text).toContain('Clusters shop (prod) and shop (staging): apply your edit')

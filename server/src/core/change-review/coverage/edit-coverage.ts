@@ -25,7 +25,7 @@ import {
   withAspects,
 } from '../../source/not-analyzed.ts'
 import { getOriginPath, isRendered } from '../../source/rendered-file.ts'
-import { dirName, type SourceFile } from '../../source/source-file.ts'
+import { baseName, dirName, type SourceFile } from '../../source/source-file.ts'
 import type { Span } from '../../source/span.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
@@ -154,9 +154,14 @@ export function selectTouchedGaps({ notAnalyzed }: Coverage, base: Snapshot, cur
 }
 
 /** Leaves out the unknown clients that both revisions have. Edits of their files are accounted for line by line. */
-function listOwnGaps({ coverage }: Snapshot, other: Snapshot): readonly NotAnalyzed[] {
-  const shared = new Set(other.coverage.notAnalyzed.map(({ file, reason }) => `${file}\0${reason}`))
-  return coverage.notAnalyzed.filter(({ kind, file, reason }) => kind !== 'client' || !shared.has(`${file}\0${reason}`))
+function listOwnGaps(snapshot: Snapshot, other: Snapshot): readonly NotAnalyzed[] {
+  // A file that was only moved is known by its name and its text.
+  const listKeys = ({ parsed }: Snapshot, { file, reason }: NotAnalyzed) =>
+    [file, `${baseName(file)}\0${parsed.get(file)?.file.text}`].map(key => `${key}\0${reason}`)
+  const shared = new Set(other.coverage.notAnalyzed.flatMap(gap => (gap.kind === 'client' ? listKeys(other, gap) : [])))
+  return snapshot.coverage.notAnalyzed.filter(
+    gap => gap.kind !== 'client' || !listKeys(snapshot, gap).some(key => shared.has(key)),
+  )
 }
 
 /**
