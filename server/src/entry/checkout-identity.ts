@@ -12,12 +12,17 @@ export function identifyCheckout(folder: string): Checkout | undefined {
     const root = findRepositoryRoot(realpathSync.native(folder))
     if (root === undefined) return undefined
 
-    // A copy of a checkout may have no remote, but its log starts with the same entry.
     const common = findCommonGitFolder(root)
-    const [firstEntry = ''] = readGitFile(common, 'logs/HEAD').split('\n', 1)
     const remotes = listRemotes(readGitFile(common, 'config'), root)
-    const names = [toRepositoryName(common, root), remotes.get('origin') ?? '', firstEntry].filter(name => name !== '')
-    return { root, names, remotes: [...remotes.values()] }
+    const [firstRemote] = remotes.values()
+
+    // A copy of a checkout may have no remote, but its log starts with the same entry.
+    const source = remotes.get('origin') ?? firstRemote ?? readGitFile(common, 'logs/HEAD').split('\n', 1)[0]
+    return {
+      root,
+      names: [toRepositoryName(common, root), ...(source ? [source] : [])],
+      remotes: [...remotes.values()],
+    }
   } catch {
     return undefined
   }

@@ -136,6 +136,10 @@ describe('two roots', () => {
     ['a clone', 'git clone -q . ../second'],
     ['a copy', 'cp -r . ../second'],
     [
+      'another clone of a remote that is not named origin',
+      'git clone -q -o up . ../second; git remote add up https://example.org/db; git -C ../second remote set-url up https://example.org/db',
+    ],
+    [
       'another clone of its origin',
       'git clone -q . ../second; git remote add origin git@example.org:ops/db.git; git -C ../second remote set-url origin https://example.org/ops/db',
     ],
