@@ -146,5 +146,5 @@ test('a rollback script has no row, and the clients of a renamed folder are not 
 
   const { output } = await repository.foretell('diff')
   expect(output).toContain('2_items.up.cql')
-  expect(output).not.toMatch(/down\.cql|[Cc]lient/)
+  expect(output).not.toMatch(/down\.cql|[Cc]lient|Review/)
 })

@@ -174,8 +174,9 @@ test('pods join one at a time, before the heap that would restart the others', a
 test('an upgrade of pods ends OnDelete before the rollouts that need it ended', async () => {
   const repository = commitPods()
   repository.replace(/ledger/, '4.1.9', '5.0.9')
+  expectInOrder(await askForPlan(repository), /canary/, /^Resume repairs/, /^Restore the update strategy/)
   expectInOrder(
-    await askForPlan(repository),
+    await askForPlan(repository, 'upgrade', '--to', '5.0.9'),
     /canary/,
     /^Restore the update strategy/,
     /^Set storage_compatibility_mode to UPGRADING/,

@@ -3,6 +3,7 @@
  * no-op, or else it is listed as not analyzed. Nothing has to know in advance which edits are dangerous.
  */
 
+import { groupBy } from '../../collections/group-by.ts'
 import { lazy } from '../../cache/memoize.ts'
 import type { RevisionChange } from '../../changes/change.ts'
 import { matchInterfaces, matchStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
@@ -134,34 +135,39 @@ function listRevisionGaps(base: Snapshot, current: Snapshot, isEdited: boolean) 
     listOwnGaps(snapshot, other).filter(({ file }) => isEdited || !isReadable(snapshot.parsed.get(file)))
   const gaps = listGaps(current, base)
 
-  const known = new Set(gaps.map(({ file, reason }) => `${file}\0${reason}`))
+  const findKnown = createGapLookup(gaps, current, base)
   const baseGaps = listGaps(base, current)
-    .filter(({ file, reason }) => !known.has(`${file}\0${reason}`))
+    .filter(gap => !findKnown(gap))
     .map(({ file, reason, affects }) => withAspects({ file, reason: `In the base revision: ${reason}` }, affects))
   return { gaps, baseGaps }
 }
 
+/** Finds the gap among those of `own` that one of `other` repeats, in the same file or in one that was only moved. */
+function createGapLookup(gaps: readonly NotAnalyzed[], own: Snapshot, other: Snapshot) {
+  const byReason = groupBy(gaps, ({ reason }) => reason)
+  const isMoved = (from: string, to: string) =>
+    !other.parsed.has(from) && !own.parsed.has(to) && baseName(from) === baseName(to) && hasSameText(own.parsed.get(from), other.parsed.get(to))
+  return ({ file, reason }: NotAnalyzed): NotAnalyzed | undefined =>
+    byReason.get(reason)?.find(gap => gap.file === file || isMoved(gap.file, file))
+}
+
+const hasSameText = (a: ParsedFile | undefined, b: ParsedFile | undefined): boolean =>
+  isReadable(a) && isReadable(b) && a!.file.text === b!.file.text
+
 /** Leaves out the gaps that the base revision has too, in a file that the edit does not change. */
 export function selectTouchedGaps({ notAnalyzed }: Coverage, base: Snapshot, current: Snapshot): Coverage {
-  const old = new Set(base.coverage.notAnalyzed.map(({ file, reason }) => `${file}\0${reason}`))
-  const isUntouched = ({ file, reason }: NotAnalyzed) => {
-    const [before, after] = [base.parsed.get(file), current.parsed.get(file)]
-    return (
-      old.has(`${file}\0${reason}`) && isReadable(before) && isReadable(after) && before!.file.text === after!.file.text
-    )
+  const findOld = createGapLookup(base.coverage.notAnalyzed, base, current)
+  const isUntouched = (gap: NotAnalyzed) => {
+    const old = findOld(gap)
+    return old !== undefined && hasSameText(base.parsed.get(old.file), current.parsed.get(gap.file))
   }
   return createCoverage(notAnalyzed.filter(entry => !isUntouched(entry)))
 }
 
 /** Leaves out the unknown clients that both revisions have. Edits of their files are accounted for line by line. */
 function listOwnGaps(snapshot: Snapshot, other: Snapshot): readonly NotAnalyzed[] {
-  // A file that was only moved is known by its name and its text.
-  const listKeys = ({ parsed }: Snapshot, { file, reason }: NotAnalyzed) =>
-    [file, `${baseName(file)}\0${parsed.get(file)?.file.text}`].map(key => `${key}\0${reason}`)
-  const shared = new Set(other.coverage.notAnalyzed.flatMap(gap => (gap.kind === 'client' ? listKeys(other, gap) : [])))
-  return snapshot.coverage.notAnalyzed.filter(
-    gap => gap.kind !== 'client' || !listKeys(snapshot, gap).some(key => shared.has(key)),
-  )
+  const findShared = createGapLookup(other.coverage.notAnalyzed, other, snapshot)
+  return snapshot.coverage.notAnalyzed.filter(gap => gap.kind !== 'client' || !findShared(gap))
 }
 
 /**
