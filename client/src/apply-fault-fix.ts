@@ -1,4 +1,4 @@
-/** Applies the fix that the what-if panel shows, as one unsaved edit that can be undone. */
+/** Applies the fix that the what-if panel shows. One that edits several files may go through the preview. */
 
 import * as vscode from 'vscode'
 import type { BaseLanguageClient } from 'vscode-languageclient'

@@ -2,7 +2,7 @@
 
 import type { WhatIfResponse, WhatIfResult } from '../core/reports/what-if/ask-what-if.ts'
 import type { ComputedEdit } from './compute-edit.ts'
-import { toWorkspaceEdit } from './compute-edit.ts'
+import { toFixEdit } from './compute-edit.ts'
 import type { UriResolver } from './to-lsp.ts'
 
 export interface WhatIfEditorResponse extends WhatIfResponse {
@@ -12,19 +12,22 @@ export interface WhatIfEditorResponse extends WhatIfResponse {
   readonly fixes?: Readonly<Record<string, ComputedEdit | undefined>>
 }
 
-export function toWhatIfResponse({ fixEdits, ...response }: WhatIfResult, toUri: UriResolver): WhatIfEditorResponse {
+export function toWhatIfResponse({ faultFixes, ...response }: WhatIfResult, toUri: UriResolver): WhatIfEditorResponse {
   const { answer } = response
   if (!answer) return response
 
   const addUri = <Place extends { readonly file: string }>(place: Place) => ({ ...place, uri: toUri(place.file) })
   const statements = answer.statements?.map(addUri)
   const faults = answer.faults?.map(fault => ({ ...fault, places: fault.places.map(addUri) }))
-  const fixes = Object.fromEntries([...(fixEdits ?? [])].map(([id, edits]) => [id, toWorkspaceEdit(edits, toUri)]))
+  // The editor opens the first file of a fix.
+  const fixes = Object.fromEntries(
+    [...(faultFixes ?? [])].map(([id, fix]) => [id, toFixEdit(fix, fix.edits[0]!.span.file.path, toUri)?.edit]),
+  )
   const fix = faults?.[0] && fixes[faults[0].id]
   return {
     ...response,
     answer: { ...answer, ...(statements && { statements }), ...(faults && { faults }) },
     ...(fix && { fix }),
-    ...(fixEdits?.size && { fixes }),
+    ...(faultFixes?.size && { fixes }),
   }
 }
