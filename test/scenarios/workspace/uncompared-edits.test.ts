@@ -136,7 +136,8 @@ test('a rollback script has no row, and the clients of a renamed folder are not 
   const repository = commitFiles({
     ...role,
     'hosts.ini': writeInventory('1'),
-    'cql/1_init.up.cql': "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};\n",
+    'cql/1_init.up.cql':
+      "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3};\n",
     ...Object.fromEntries(paths.map(path => [`hosts/${path}`, driver])),
   })
   repository.remove('hosts')

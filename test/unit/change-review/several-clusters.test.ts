@@ -56,7 +56,9 @@ describe('a review', () => {
     repository.replace(/yaml\.j2/, /$/, 'file_cache_size: 1024MiB\n')
 
     const text = await ask(repository, 'diff')
-    expect(text).toMatch(/Clusters shop \(prod\) and shop \(staging\) ─+ [\w ]+ file_cache_size: not set → 1024MiB on every node/)
+    expect(text).toMatch(
+      /Clusters shop \(prod\) and shop \(staging\) ─+ [\w ]+ file_cache_size: not set → 1024MiB on every node/,
+    )
     expect(text).toMatch(/Cluster shop \(prod\) ─+ [\w :]+-Xms and -Xmx from 4 GiB to 6 GiB\. \S+cassandra\.yml:3/)
     expect(text.match(/file_cache_size/g)).toHaveLength(1)
     expect(await ask(repository, 'diff', '--format', 'markdown')).toMatch(/#### Cluster shop \\?\(prod\\?\) \*\*/)
@@ -75,13 +77,19 @@ describe('a review', () => {
     const repository = createOverlays()
     repository.replace(/more/, 'value: 4', 'value: 8')
 
-    expect(await ask(repository, 'diff')).toContain('live/more.yaml:1: `resources > limits > cpu` was changed from 4 to 8.')
+    expect(await ask(repository, 'diff')).toContain(
+      'live/more.yaml:1: `resources > limits > cpu` was changed from 4 to 8.',
+    )
     expect((await repository.foretell('plan', '--require-complete')).status).toBe(1)
   })
 
   test.each([
     ['a decrypted vault', 'inventories/prod/group_vars/all/vault.yml', ''],
-    ['a variable that feeds a password', 'group_vars/all.yml', 'client_encryption_options:\n  keystore_password: {{ pin }}\n'],
+    [
+      'a variable that feeds a password',
+      'group_vars/all.yml',
+      'client_encryption_options:\n  keystore_password: {{ pin }}\n',
+    ],
   ])('shows no value from %s', async (_, path, lines) => {
     const repository = createSite({
       [path]: 'pin: 7311\n',
@@ -90,7 +98,8 @@ describe('a review', () => {
     repository.write(path, 'pin: 7422\n')
 
     expect(await ask(repository, 'diff')).toContain('The values are not shown.')
-    for (const command of ['diff', 'plan']) expect(await ask(repository, command, '--format', 'json')).not.toMatch(/7311|7422/)
+    for (const command of ['diff', 'plan'])
+      expect(await ask(repository, command, '--format', 'json')).not.toMatch(/7311|7422/)
   })
 })
 
@@ -131,11 +140,26 @@ describe('a plan', () => {
 })
 
 test.each([
-  [['a (k8s/eu/prod/x.yaml/p)', 'a (k8s/us/staging/x.yaml/s)', 'a (compose.yaml)'], ['a (prod)', 'a (staging)', 'a (compose.yaml)']],
-  [['a (x/eu/prod)', 'a (x/eu/qa)', 'a (x/us/prod)'], ['a (eu/prod)', 'a (eu/qa)', 'a (us/prod)']],
-  [['a (x/y)', 'a (y/x)'], ['a (x/y)', 'a (y/x)']],
-  [['a (x)', 'a (x/y/x)'], ['a (x)', 'a (y)']],
-  [['a (x/y)', 'b (x/z)'], ['a (x/y)', 'b (x/z)']],
+  [
+    ['a (k8s/eu/prod/x.yaml/p)', 'a (k8s/us/staging/x.yaml/s)', 'a (compose.yaml)'],
+    ['a (prod)', 'a (staging)', 'a (compose.yaml)'],
+  ],
+  [
+    ['a (x/eu/prod)', 'a (x/eu/qa)', 'a (x/us/prod)'],
+    ['a (eu/prod)', 'a (eu/qa)', 'a (us/prod)'],
+  ],
+  [
+    ['a (x/y)', 'a (y/x)'],
+    ['a (x/y)', 'a (y/x)'],
+  ],
+  [
+    ['a (x)', 'a (x/y/x)'],
+    ['a (x)', 'a (y)'],
+  ],
+  [
+    ['a (x/y)', 'b (x/z)'],
+    ['a (x/y)', 'b (x/z)'],
+  ],
 ])('short names stay unique: %j', (names, short) => {
   expect(names.map(name => shortenClusterName(name, names))).toEqual(short)
 })

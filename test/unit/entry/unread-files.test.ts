@@ -24,7 +24,8 @@ test('edited, new and deleted files are named, but no document, code, ignored or
   repository.write('os/new ünit.conf', 'MemoryMax=4G\n')
   repository.remove('os/weekly.cron')
   repository.git('mv', 'os/limits.d', 'os/security')
-  for (const path of ['notes.md', 'web/page.ts', 'scratch/tool.conf', 'tests/input.dat']) repository.write(path, 'Two\n')
+  for (const path of ['notes.md', 'web/page.ts', 'scratch/tool.conf', 'tests/input.dat'])
+    repository.write(path, 'Two\n')
 
   const line = 'Foretell did not read your edit of os/firewall.rules, os/new ünit.conf and os/weekly.cron.\n'
   for (const command of ['diff', 'plan']) {

@@ -24,7 +24,11 @@ export function findMovedFiles(
   const { pairs } = matchByKeys(removed, added, [
     ({ file: { path } }) => oldPathByNew.get(path) ?? (newPathByOld.has(path) ? path : undefined),
     ({ file }) => `${baseName(file.path)}\n${file.text}`,
-    ...[2, 3, 4, 5, 6].map(depth => ({ file }: ParsedFile) => `${file.path.split('/').slice(-depth)}\n${file.text}`),
+    ...[2, 3, 4, 5, 6].map(
+      depth =>
+        ({ file }: ParsedFile) =>
+          `${file.path.split('/').slice(-depth)}\n${file.text}`,
+    ),
     ({ file, kind }) => `${kind} ${baseName(file.path)}`,
   ])
   return new Map(pairs.map(pair => [pair.before.file.path, pair.after.file.path]))

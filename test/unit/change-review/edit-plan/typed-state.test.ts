@@ -35,7 +35,13 @@ test('a typed upgrade ends before the storage mode changes, and says when to del
   repository.replace(/compose/, /4\.1\.5/g, '5.0.4')
 
   const plan = await askForPlan(repository)
-  expectInOrder(plan, /nodetool snapshot/, /^restart/, /^Resume the repairs/, /^Keep the snapshot until .*clearsnapshot/)
+  expectInOrder(
+    plan,
+    /nodetool snapshot/,
+    /^restart/,
+    /^Resume the repairs/,
+    /^Keep the snapshot until .*clearsnapshot/,
+  )
   expect(plan.work.join()).not.toMatch(/UPGRADING|upgradesstables/)
   expect(plan.text).toContain('The next stage is "Set storage_compatibility_mode to UPGRADING".')
 })
@@ -55,7 +61,8 @@ test('after a typed canary, repairs stay paused, and a statement waits for the o
 
 test('a typed datacenter gets no seeds that nobody typed, and still loses auto_bootstrap', async () => {
   const repository = await createCluster()
-  for (const n of [1, 2, 3]) copyHost(repository, { from: `db${n}`, name: `db${n + 3}`, address: `10.2.0.1${n}`, dc: 'west' })
+  for (const n of [1, 2, 3])
+    copyHost(repository, { from: `db${n}`, name: `db${n + 3}`, address: `10.2.0.1${n}`, dc: 'west' })
   setReplication(repository, "'east': 3, 'west': 3")
 
   const plan = await askForPlan(repository)
@@ -69,7 +76,9 @@ test('the only node has no canary, and a snapshot only before a new series', asy
   repository.replace(/compose/, '4.1.5', '4.1.7')
 
   const patch = await askForPlan(repository)
-  expect(patch.report.summary).toEqual([{ kind: 'to do', text: 'Requests fail while node db1 restarts, because it is the only node.' }])
+  expect(patch.report.summary).toEqual([
+    { kind: 'to do', text: 'Requests fail while node db1 restarts, because it is the only node.' },
+  ])
   expect(patch.report.steps).toHaveLength(1)
   expect(JSON.stringify(patch.report.steps)).toContain('nodetool drain')
 

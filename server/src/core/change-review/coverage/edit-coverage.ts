@@ -3,7 +3,6 @@
  * no-op, or else it is listed as not analyzed. Nothing has to know in advance which edits are dangerous.
  */
 
-import { groupBy } from '../../collections/group-by.ts'
 import { lazy } from '../../cache/memoize.ts'
 import type { RevisionChange } from '../../changes/change.ts'
 import { matchInterfaces, matchStandaloneInterfaces } from '../../changes/changed-interfaces.ts'
@@ -12,6 +11,7 @@ import { listEdits } from '../../changes/comparison.ts'
 import { listHostChanges } from '../../changes/host-changes.ts'
 import { listSettingChanges } from '../../changes/setting-changes.ts'
 import { listTunnelEdits } from '../../changes/tunnel-edits.ts'
+import { groupBy } from '../../collections/group-by.ts'
 import { unique } from '../../collections/lists.ts'
 import type { Finding } from '../../findings/finding.ts'
 import { code } from '../../format/message-template.ts'
@@ -146,7 +146,10 @@ function listRevisionGaps(base: Snapshot, current: Snapshot, isEdited: boolean) 
 function createGapLookup(gaps: readonly NotAnalyzed[], own: Snapshot, other: Snapshot) {
   const byReason = groupBy(gaps, ({ reason }) => reason)
   const isMoved = (from: string, to: string) =>
-    !other.parsed.has(from) && !own.parsed.has(to) && baseName(from) === baseName(to) && hasSameText(own.parsed.get(from), other.parsed.get(to))
+    !other.parsed.has(from) &&
+    !own.parsed.has(to) &&
+    baseName(from) === baseName(to) &&
+    hasSameText(own.parsed.get(from), other.parsed.get(to))
   return ({ file, reason }: NotAnalyzed): NotAnalyzed | undefined =>
     byReason.get(reason)?.find(gap => gap.file === file || isMoved(gap.file, file))
 }
