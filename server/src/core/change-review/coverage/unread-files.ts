@@ -3,7 +3,7 @@
 import { isOutsideRoot } from '../../source/source-file.ts'
 import { compareAscending } from '../../strings/compare-strings.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
-import { isExcludedByConfig } from '../../workspace/project-config-file.ts'
+import { isExcludedByConfig, listReferencedPaths } from '../../workspace/project-config-file.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { mentionsSubject } from './unrelated-edits.ts'
 
@@ -34,7 +34,7 @@ export function listUnreadFiles(
     [before, after].some(({ parsed }) => (parsed.get(path)?.kind ?? 'unrecognised') !== 'unrecognised')
   const isSetAside = (path: string) =>
     isOutsideRoot(path) ||
-    after.configs.all.some(config => isExcludedByConfig(config, path)) ||
+    after.configs.all.some(config => isExcludedByConfig(config, path) || listReferencedPaths(config).includes(path)) ||
     ['test-setup', 'fixture', 'example'].includes(after.getPurpose(path))
 
   return changed

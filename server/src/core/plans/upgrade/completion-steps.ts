@@ -80,7 +80,7 @@ export function createRemainingSteps(state: PlanClusterState, target: CassandraV
 function selectModeSteps(state: PlanClusterState, endsRollback: boolean): Stages {
   const steps = createModeSteps(endsRollback)
   const remainder = 'After this plan, the features that need `storage_compatibility_mode: NONE` are still off.'
-  if (!endsWithNodes(state, node => !isInFinalMode(node))) return { steps }
+  if (!endsWithNodes(state, node => getStorageMode(node) !== undefined && !isInFinalMode(node))) return { steps }
   return stopAfter(endsWithNodes(state, node => getStorageMode(node) !== 'UPGRADING') ? 0 : 1, steps, remainder)
 }
 
