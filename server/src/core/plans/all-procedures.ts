@@ -48,3 +48,6 @@ export const allProcedures: readonly Procedure[] = [
 
 export const describeProcedure = ({ summary, optionHint }: Procedure): string =>
   optionHint === undefined ? summary : `${summary}. ${optionHint}`
+
+/** For a name that the code has chosen. */
+export const getProcedure = (name: string): Procedure => allProcedures.find(other => other.name === name)!

@@ -8,7 +8,7 @@ import { joinSentences } from '../../format/message-template.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { findRecoveryStep, type Plan } from '../plan.ts'
 import type { PlanError } from '../plan-error.ts'
-import type { PlanClusterState, PlanRequest } from '../procedure.ts'
+import type { PlanClusterState, PlanRequest, Procedure } from '../procedure.ts'
 import { applyOverrides, noOverrides } from './deployment-overrides.ts'
 import { adaptRequestToOperator, adaptRequestToStatefulSet } from './kubernetes-requests.ts'
 import { adaptPlanToOperator } from './operator-steps.ts'
@@ -25,14 +25,14 @@ export function enableOverrides(state: PlanClusterState): PlanClusterState {
 }
 
 export function adaptRequestToDeployment(
-  procedure: string,
+  procedure: Procedure,
   request: PlanRequest,
   { cluster }: PlanClusterState,
 ): Result<PlanRequest, PlanError> {
   const withoutAddress = request.hosts.find(({ address }) => address === '')
   if (withoutAddress && needsAddresses(cluster))
     return err(`Host ${withoutAddress.name} needs an address. Use --new ${withoutAddress.name}=ADDRESS,RACK.`)
-  if (procedure === 'change-address' && !needsAddresses(cluster))
+  if (procedure.name === 'change-address' && !needsAddresses(cluster))
     return err(
       joinSentences(
         'The nodes have no fixed addresses to change.',
@@ -40,7 +40,9 @@ export function adaptRequestToDeployment(
       ),
     )
   if (isManagedByOperator(cluster)) return adaptRequestToOperator(procedure, request, cluster)
-  return getPlatform(cluster) === 'kubernetes' ? adaptRequestToStatefulSet(procedure, request, cluster) : ok(request)
+  return getPlatform(cluster) === 'kubernetes'
+    ? adaptRequestToStatefulSet(procedure.name, request, cluster)
+    : ok(request)
 }
 
 export const needsAddresses = ({ nodes }: Cluster): boolean =>

@@ -10,43 +10,33 @@ import { isDnsLabel, toDnsLabel, toDnsSubdomain } from '../../deployments/kubern
 import { readKubernetesListField, readManifestString } from '../../deployments/kubernetes/resource-fields.ts'
 import { mentionPlan } from '../../format/commands.ts'
 import { joinSentences } from '../../format/message-template.ts'
-import { joinTexts, text, type Wording } from '../../format/text.ts'
+import { joinTexts, text } from '../../format/text.ts'
 import { capitalize } from '../../format/text-format.ts'
 import type { Cluster, Datacenter } from '../../model/cluster/cluster.ts'
 import type { Node } from '../../model/node/node.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { PlanError } from '../plan-error.ts'
-import type { NewHost, PlanRequest } from '../procedure.ts'
+import type { NewHost, PlanRequest, Procedure } from '../procedure.ts'
 import { findKubernetesObject, findOperatorName, getDeclaredName, getPlatform } from './platform.ts'
 
-/** Why a procedure is not possible, by its name. Each text follows the name of the operator. */
-const operatorLimits: Readonly<Record<string, Wording>> = {
-  'change-seeds': 'chooses the seeds itself, and overwrites any seed list in the resource. No change is needed.',
-  'change-client-port':
-    'publishes port 9042 in its services, so clients could not connect if the nodes used another port. ' +
-    'Add a Service that maps your port to 9042 instead.',
-  'remove-node': text`recreates every pod up to the size of the datacenter, so a dead node cannot be removed. Use ${mentionPlan('replace-node')}, and then ${mentionPlan('decommission')} if you need fewer nodes.`,
-}
-
 export function adaptRequestToOperator(
-  procedure: string,
+  { name, members, operatorLimit }: Procedure,
   request: PlanRequest,
   cluster: Cluster,
 ): Result<PlanRequest, PlanError> {
   const platform = getPlatform(cluster)
   if (platform !== 'k8ssandra' && platform !== 'cass-operator') return ok(request)
   const operator = findOperatorName(cluster)!
-  const limit = operatorLimits[procedure]
-  if (limit) return err(text`${platform === 'k8ssandra' ? capitalize(operator) : operator} ${limit}`)
+  if (operatorLimit) return err(text`${platform === 'k8ssandra' ? capitalize(operator) : operator} ${operatorLimit}`)
   const datacenter = findRequestedDatacenter(request, cluster)
-  if (procedure === 'decommission') return checkDecommission(request, cluster)
-  if (procedure === 'add-node' && datacenter) {
+  if (name === 'decommission') return checkDecommission(request, cluster)
+  if (name === 'add-node' && datacenter) {
     const getPod = createPodNamer(datacenter.nodes[0]!, getDeclaredName(datacenter.nodes[0]!), listRacks(datacenter))
     return ok({ ...request, hosts: request.hosts.map((_, index) => getPod(datacenter.nodes.length + index)) })
   }
-  if (procedure === 'add-datacenter' && request.datacenter !== undefined && !datacenter)
+  if (name === 'add-datacenter' && request.datacenter !== undefined && !datacenter)
     return adaptNewDatacenter(request, request.datacenter, cluster)
-  return ok({ ...request, hosts: procedure === 'replace-node' ? [] : request.hosts })
+  return ok({ ...request, hosts: members === 'replaces' ? [] : request.hosts })
 }
 
 const findRequestedDatacenter = ({ datacenter }: PlanRequest, { datacenters }: Cluster) =>

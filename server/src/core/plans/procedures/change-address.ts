@@ -5,8 +5,10 @@
 
 import { groupBy } from '../../collections/group-by.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
+import { mentionPlan } from '../../format/commands.ts'
 import { quoteShellWord } from '../../format/escape.ts'
 import { code, joinSentences } from '../../format/message-template.ts'
+import { text } from '../../format/text.ts'
 import { createUnknownNameError } from '../../help/unknown-name.ts'
 import { formatIpAddress, normalizeIpAddress, parseIpAddress } from '../../ip/ip-network.ts'
 import type { MeshInterface } from '../../model/mesh/mesh.ts'
@@ -45,6 +47,10 @@ export const changeAddressProcedure: Procedure = {
     createNodeOption('Select the node'),
     { key: 'to', prompt: 'Enter the new IP address', example: '10.20.1.33' },
   ],
+  changedKeys: ['listen_address', 'broadcast_address'],
+  isRunByOperator: true,
+  describeOtherReading: (node, options) =>
+    text`This plan is right only if node ${node} keeps its disk. For an empty machine, use ${mentionPlan('replace-node', options)}.`,
   plan({ node: name, to }, state) {
     const { nodes, mesh } = state.cluster
     const unsupported = requireWgQuick(mesh)

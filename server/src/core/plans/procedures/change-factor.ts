@@ -3,6 +3,7 @@
  * at a time, with a repair after each. It is lowered in one statement, after a repair and before a cleanup.
  */
 
+import { listResizedDatacenters } from '../../changes/changed-factors.ts'
 import { describeEmptyRoleReplicas } from '../../changes/data-risks.ts'
 import {
   assessReplicationChange,
@@ -70,6 +71,10 @@ export const changeRfProcedure: Procedure = {
     { key: 'to', prompt: 'Enter the new replication factor', example: '3' },
   ],
   acceptsAssumedNodes: true,
+  showsProgress: ({ keyspaces }, { keyspace }) =>
+    keyspaces.pairs.some(
+      pair => pair.after.name === keyspace && !pair.after.isSystem && listResizedDatacenters(pair).length > 0,
+    ),
   plan(request, { cluster }) {
     const simple = planSimpleRaise(cluster, request)
     if (simple) return ok(simple)

@@ -27,6 +27,8 @@ export const changeSeedsProcedure: Procedure = {
       withoutChoices: 'Foretell cannot find the address of any node in your files.',
     },
   ],
+  changedKeys: ['seed_provider'],
+  operatorLimit: 'chooses the seeds itself, and overwrites any seed list in the resource. No change is needed.',
   plan({ to }, state) {
     const newSeeds = splitList(to ?? '').filter(Boolean)
     if (newSeeds.length === 0) return err('change-seeds needs --to ADDRESS,ADDRESS.')

@@ -20,6 +20,7 @@ export const changeSnitchProcedure: Procedure = {
   usage: `--to ${targetSnitch}`,
   keywords: 'GossipingPropertyFileSnitch, SimpleSnitch, endpoint_snitch, topology',
   options: [],
+  changedKeys: ['endpoint_snitch'],
   plan({ to = targetSnitch }, state) {
     const { nodes } = state.cluster
     if (to !== targetSnitch)

@@ -53,6 +53,8 @@ export const changeStrategyProcedure: Procedure = {
     },
   ],
   acceptsAssumedNodes: true,
+  // Its steps differ only in their commands.
+  showsProgress: () => false,
   plan({ keyspace, to }, { cluster }) {
     const simple = listSimpleKeyspaces(cluster)
     if (keyspace !== undefined && !simple.has(keyspace))

@@ -29,6 +29,7 @@ export const clientEncryptionProcedure: Procedure = {
   usage: '--to on | off',
   keywords: 'SSL, encryption, certificates, security, driver',
   options: [createEnumOption('Select the new state of TLS for clients', { on: 'Require TLS', off: 'Disable TLS' })],
+  changedKeys: ['client_encryption_options'],
   plan({ to = 'on' }, state) {
     if (to !== 'on' && to !== 'off') return err(createValueError(to, 'Choose from: on, off'))
     const undetermined = state.cluster.nodes.find(node => getTlsState(node) === undefined)

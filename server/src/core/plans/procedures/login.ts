@@ -60,6 +60,7 @@ export const enableAuthProcedure: Procedure = {
   usage: '',
   keywords: 'password, login, roles, permissions, PasswordAuthenticator, security',
   options: [],
+  changedKeys: ['authorizer', 'authenticator'],
   plan(_, state) {
     const problem = validateNodesEditable(state, state.cluster.nodes)
     if (problem !== undefined) return err(problem)

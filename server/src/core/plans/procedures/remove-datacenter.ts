@@ -6,6 +6,7 @@
 import { findAbandonedData } from '../../changes/abandoned-data.ts'
 import { findReadSafeguard } from '../../changes/read-safeguard.ts'
 import { getReplicaLayout } from '../../changes/replica-layout.ts'
+import { listReplicationRisks } from '../../changes/replication-risks.ts'
 import { err, ok, type Result } from '../../control-flow/result.ts'
 import { mentionPlan } from '../../format/commands.ts'
 import { code, joinSentences, msg } from '../../format/message-template.ts'
@@ -65,6 +66,10 @@ export const removeDatacenterProcedure: Procedure = {
     },
     successorOption,
   ],
+  members: 'removes',
+  // Naming the next step would lead to the decommission of the only nodes that have the data.
+  showsProgress: ({ keyspaces }) =>
+    !keyspaces.pairs.some(pair => listReplicationRisks(pair).some(({ kind }) => kind === 'data-lost')),
   plan(request, state) {
     const removal = resolveRemoval(request, state)
     if (!removal.ok) return removal

@@ -46,6 +46,13 @@ export const rollingUpgradeProcedure: Procedure = {
           })),
     },
   ],
+  changedKeys: ['storage_compatibility_mode', 'version'],
+  // An image tag or a resource has one version for all its nodes, so the edit cannot show the order of the rollout.
+  showsProgress: ({ before: { nodes: all }, nodes }) =>
+    !all.some(({ deployed }) => deployed?.version) &&
+    !nodes.some(
+      ({ before: { version: from }, after: { version: to } }) => from.series === to.series && from.patch !== to.patch,
+    ),
   plan({ to }, state) {
     const { cluster } = state
     const requested = to === undefined ? cluster.config.upgradeTo : parseCassandraVersion(to)

@@ -17,7 +17,7 @@ import {
 import { describeMismatch, saveAgainHelp, summarizeDifferences } from '../../simulation/wording/difference-messages.ts'
 import { splitList } from '../../strings/split-list.ts'
 import type { Plan } from '../plan.ts'
-import type { PlanRequest } from '../procedure.ts'
+import type { PlanRequest, Procedure } from '../procedure.ts'
 
 /** The maps that a plan gives each keyspace, in order. */
 type Alters = ReadonlyMap<string, readonly RingReplication[]>
@@ -25,7 +25,7 @@ type Alters = ReadonlyMap<string, readonly RingReplication[]>
 /** `plan` is undefined if the procedure has refused, which old output may be the cause of. */
 export function describeOutputConflict(
   cluster: Cluster,
-  procedure: string,
+  procedure: Procedure,
   request: PlanRequest,
   plan: Plan | undefined,
 ): string | undefined {
@@ -52,20 +52,17 @@ function listAlters(plan: Plan | undefined): Alters {
 
 interface AskedChange {
   readonly cluster: Cluster
-  readonly procedure: string
+  readonly procedure: Procedure
   readonly request: PlanRequest
   readonly alters: Alters
 }
-
-const addsNodes = ['add-node', 'add-datacenter']
-const removesNodes = ['decommission', 'remove-node', 'replace-node', 'remove-datacenter']
 
 /** Checks whether the plan leads from what the output shows to what the files have. */
 function isOwnChange(dispute: OutputDifference, { cluster, procedure, request, alters }: AskedChange): boolean {
   const isNamed = (node: Node): boolean =>
     node.name === request.node ||
     request.hosts.some(({ name, address }) => name === node.name || hasAddress(node, address)) ||
-    (procedure.endsWith('-datacenter') && getNodeDatacenter(node) === request.datacenter)
+    (procedure.name.endsWith('-datacenter') && getNodeDatacenter(node) === request.datacenter)
   const isHeir = (node: Node): boolean =>
     listOutputDifferences(cluster, 'only-in-output').some(
       ({ node: dead }) => hasAddress(dead, findReplacement(node)?.target) && (isNamed(dead) || isNamed(node)),
@@ -73,11 +70,11 @@ function isOwnChange(dispute: OutputDifference, { cluster, procedure, request, a
 
   switch (dispute.kind) {
     case 'only-in-files':
-      return procedure === 'replace-node'
+      return procedure.members === 'replaces'
         ? isHeir(dispute.node)
-        : addsNodes.includes(procedure) && isNamed(dispute.node)
+        : procedure.members === 'adds' && isNamed(dispute.node)
     case 'only-in-output':
-      return removesNodes.includes(procedure) && isNamed(dispute.node)
+      return (procedure.members === 'removes' || procedure.members === 'replaces') && isNamed(dispute.node)
     case 'replication': {
       const last = alters.get(dispute.keyspace.name)?.at(-1)
       return last !== undefined && hasSameMap(last, getRingReplication(dispute.keyspace)!)
