@@ -173,7 +173,7 @@ test('a partial clone fails only if it lacks a file that matters', async () => {
   origin.git('clone', '-q', '--filter=blob:none', `file://${origin.path}`, clone.path)
   expect(await clone.foretell('diff', '--base', 'HEAD~1')).toEqual({
     status: 0,
-    output: 'No changes to cluster configuration.\n',
+    output: 'No changes in the files that could be compared.\nForetell did not read your edit of app.yaml.\n',
   })
   const { status, output } = await clone.foretell('diff', '--base', 'HEAD~2')
   expect(status).toBe(2)
