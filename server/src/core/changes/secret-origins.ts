@@ -30,8 +30,10 @@ const listSecretSources = memoize((file: SourceFile): ReadonlySet<string> => {
     const start = isSecretName(text) ? redactLine(text).indexOf('•') : -1
     return start < 0 ? [] : listOrigins(createSpan(file, lineStart + start, lineStart + text.length))
   })
-  // A span of several lines is the text of a template, which has the other settings too.
-  return new Set(sources.filter(span => !getSpanText(span).includes('\n')).map(getSpanKey))
+  // The text of a template has the other settings too, and so has the declaration, from which a plan's values come.
+  const declared = getOriginChain(file.declaration).map(getSpanKey)
+  const keys = sources.filter(span => !getSpanText(span).includes('\n')).map(getSpanKey)
+  return new Set(keys.filter(key => !declared.includes(key)))
 })
 
 function isInSecretStore({ file: { path, text }, start }: Span): boolean {

@@ -26,6 +26,8 @@ export interface SettingChange {
   /** The value for display. Undefined if it is not set, is a secret, or comes from a template. */
   readonly before: string | undefined
   readonly after: string | undefined
+  /** See `RevisionChange`. */
+  readonly openBefore?: string | undefined
   /** The old value was known, and the new one is only known at run time. False for secrets. */
   readonly becomesUnknown: boolean
   /** The entry in the new revision, or in the old revision if the entry was removed. */
@@ -81,18 +83,20 @@ function diffSettings(pair: BeforeAfter<Node>): readonly (SettingChange & { isDe
       becomesUnknown || isWithheld(pair, name)
         ? { before: undefined, after: undefined }
         : (formatSeedLists(pair, name) ?? { before: oldValue, after: formatValue(after, name) })
-    return [{ name, ...values, becomesUnknown, span, side, isDefault }]
+    const openBefore = isWithheldOn(after, name) && !isWithheldOn(before, name) ? oldValue : undefined
+    return [{ name, ...values, ...(openBefore && { openBefore }), becomesUnknown, span, side, isDefault }]
   })
 }
 
 /** Checks whether either value of a setting must not be shown, although its name is no secret's. */
-export function isWithheld({ before, after }: BeforeAfter<Node>, name: string): boolean {
-  return [before, after].some(node => {
-    const value = node.yaml && collectEntries(node.yaml).get(name)?.value
-    // Anything may be a secret under a key that no version knows.
-    const isKnown = listSeriesWithSetting(name.split('.')[0]!).length > 0
-    return !!value && (hasSecretOrigin(node, value.span) || !(isKnown || isHarmlessValue(getSpanText(value.span))))
-  })
+export const isWithheld = ({ before, after }: BeforeAfter<Node>, name: string): boolean =>
+  isWithheldOn(before, name) || isWithheldOn(after, name)
+
+function isWithheldOn(node: Node, name: string): boolean {
+  const value = node.yaml && collectEntries(node.yaml).get(name)?.value
+  // Anything may be a secret under a key that no version knows.
+  const isKnown = listSeriesWithSetting(name.split('.')[0]!).length > 0
+  return !!value && (hasSecretOrigin(node, value.span) || !(isKnown || isHarmlessValue(getSpanText(value.span))))
 }
 
 /** Nodes with the same key have the same defaults. */

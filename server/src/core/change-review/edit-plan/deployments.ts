@@ -242,7 +242,7 @@ function listRestored(units: readonly Unit[], context: StepContext): readonly st
   return unique(
     changes
       .filter(({ kind }) => kind === 'setting')
-      .flatMap(change => describeValue({ ...change, before: change.after, after: change.before }) ?? []),
+      .flatMap(change => describeValue({ ...change, before: change.after, after: change.before, openBefore: undefined }) ?? []),
   )
 }
 
@@ -275,7 +275,7 @@ function nameVariable({ change: { kind, span, side } }: TypedDifference): string
 }
 
 /** Describes the `before` side of a change. Returns undefined for a value that is secret, unknown or cut short. */
-function describeValue({ kind, key, before, after }: RevisionChange): string | undefined {
+function describeValue({ kind, key, openBefore, before = openBefore, after }: RevisionChange): string | undefined {
   if (kind === 'node-added') return `without node ${key}`
   if (kind === 'node-removed') return `with node ${key} still in them`
   if (before === undefined) return after === undefined ? undefined : `without ${code(key)}`
