@@ -267,9 +267,11 @@ function createGapWording(gaps: readonly Difference[], { edit, baseName }: StepC
 }
 
 /** Names the variable of Ansible through which the user has edited a setting. */
-function nameVariable({ change: { kind, span, side } }: TypedDifference): string | undefined {
+function nameVariable({ change: { kind, key }, node }: TypedDifference): string | undefined {
+  const span = node && kind === 'setting' ? getSetting(node, key).span : undefined
+  if (!span || !isRendered(span.file) || !isVariablesFile(resolveOrigin(span).file.path)) return undefined
+
   const { file, start } = resolveOrigin(span)
-  if (kind !== 'setting' || side === 'before' || !isRendered(span.file) || !isVariablesFile(file.path)) return undefined
   const variable = outlineYamlFile(file).parts[0]?.children?.parts.findLast(part => part.span.start <= start)
   return variable && `(variable ${code(variable.key)} in ${formatSourceLocation(span)})`
 }
