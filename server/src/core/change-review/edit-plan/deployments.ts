@@ -268,7 +268,8 @@ function createGapWording(gaps: readonly Difference[], { edit, baseName }: StepC
 
 /** Names the variable of Ansible through which the user has edited a setting. */
 function nameVariable({ change: { kind, key }, node }: TypedDifference): string | undefined {
-  const span = node && kind === 'setting' ? getSetting(node, key).span : undefined
+  const fact = node && kind === 'setting' ? getSetting(node, key) : undefined
+  const span = fact?.kind === 'known' ? fact.span : undefined
   if (!span || !isRendered(span.file) || !isVariablesFile(resolveOrigin(span).file.path)) return undefined
 
   const { file, start } = resolveOrigin(span)
