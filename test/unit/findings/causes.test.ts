@@ -1,14 +1,15 @@
 /** Consequences fold under their cause, on every surface, and only while the cause is shown. */
 
 import { describe, expect, test } from 'vitest'
-import { applyBaseline, serializeBaseline } from '../../../server/src/core/findings/baseline.ts'
-import { createCauseLookup, foldConsequences } from '../../../server/src/core/findings/consequences.ts'
 import { type Finding, isErrorOrWarning } from '../../../server/src/core/findings/finding.ts'
+import { applyBaseline, serializeBaseline } from '../../../server/src/core/findings/stored/baseline.ts'
+import { createCauseLookup, foldConsequences } from '../../../server/src/core/findings/views/consequences.ts'
 import { applyEdits } from '../../../server/src/core/source/text-edit.ts'
 import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { buildTracedSnapshot } from '../../support/check.ts'
 import { exampleCluster } from '../../support/example-cluster.ts'
 import { parseFixture } from '../../support/fixture.ts'
+import { wordFinding } from '../../support/worded-finding.ts'
 
 const listFailures = (text: string) =>
   buildTracedSnapshot(parseFixture(text)).findings.filter(
@@ -95,10 +96,9 @@ test('a secret of another node is never copied', () => {
     'dc1/db3': options('hunter22'),
   })
   const { findings } = buildTracedSnapshot(parseFixture(text))
-  const texts = findings.flatMap(({ message, fixes }) => [
-    message,
-    ...fixes().flatMap(({ edits }) => edits.map(edit => edit.newText)),
-  ])
+  const texts = findings
+    .map(wordFinding)
+    .flatMap(({ message, fixes }) => [message, ...fixes().flatMap(({ edits }) => edits.map(edit => edit.newText))])
   expect(texts.length).toBeGreaterThan(0)
   expect(texts.join('\n')).not.toContain('hunter22')
 })
