@@ -126,16 +126,19 @@ describe('a plan', () => {
     }
   })
 
-  test.each(['group_vars/all.yml', 'group_vars/all/vault.yml'])('names a stage of TLS, and its variable in %s', async path => {
-    const repository = createSite()
-    const lines = ['enabled: true', 'optional: {{ lax }}', 'keystore: /srv/node.p12', 'keystore_password: tangerine']
-    repository.replace(/yaml\.j2/, /$/, `client_encryption_options:\n${lines.map(line => `  ${line}\n`).join('')}`)
-    repository.write(path, 'lax: "false"\n')
+  test.each(['group_vars/all.yml', 'group_vars/all/vault.yml'])(
+    'names a stage of TLS, and its variable in %s',
+    async path => {
+      const repository = createSite()
+      const lines = ['enabled: true', 'optional: {{ lax }}', 'keystore: /srv/node.p12', 'keystore_password: tangerine']
+      repository.replace(/yaml\.j2/, /$/, `client_encryption_options:\n${lines.map(line => `  ${line}\n`).join('')}`)
+      repository.write(path, 'lax: "false"\n')
 
-    expect(await ask(repository, 'plan', '--cluster', 'shop (prod)')).toContain(
-      `but with \`optional: true\` in \`client_encryption_options\` (variable \`lax\` in ${path}:1).`,
-    )
-  })
+      expect(await ask(repository, 'plan', '--cluster', 'shop (prod)')).toContain(
+        `but with \`optional: true\` in \`client_encryption_options\` (variable \`lax\` in ${path}:1).`,
+      )
+    },
+  )
 
   test('has no steps only for the cluster that an error stops', async () => {
     const repository = createSite()

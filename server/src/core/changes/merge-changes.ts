@@ -5,8 +5,15 @@ import { unique } from '../collections/lists.ts'
 import type { RevisionChange } from './change.ts'
 
 /** Equal for changes that differ only in their nodes. */
-export const getCause = ({ kind, key, openBefore, before = openBefore, after, takesEffect, side }: RevisionChange): string =>
-  JSON.stringify([kind, key, before ?? null, after ?? null, takesEffect, side])
+export const getCause = ({
+  kind,
+  key,
+  openBefore,
+  before = openBefore,
+  after,
+  takesEffect,
+  side,
+}: RevisionChange): string => JSON.stringify([kind, key, before ?? null, after ?? null, takesEffect, side])
 
 /** The first change stands for the others. */
 export const mergeChanges = (group: readonly RevisionChange[]): RevisionChange => ({

@@ -242,7 +242,9 @@ function listRestored(units: readonly Unit[], context: StepContext): readonly st
   return unique(
     changes
       .filter(({ kind }) => kind === 'setting')
-      .flatMap(change => describeValue({ ...change, before: change.after, after: change.before, openBefore: undefined }) ?? []),
+      .flatMap(
+        change => describeValue({ ...change, before: change.after, after: change.before, openBefore: undefined }) ?? [],
+      ),
   )
 }
 
