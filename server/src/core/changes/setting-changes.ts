@@ -74,18 +74,24 @@ function diffSettings(pair: BeforeAfter<Node>): readonly (SettingChange & { isDe
     const { span, side } = edited ?? { span: (newEntry ?? oldEntry)!.span, side: newEntry ? 'after' : 'before' }
     const isDefault = hasNewDefaults && (!edited || isSameText)
 
-    // When a known value becomes a template variable, neither value is shown: `32 → not set` would be wrong.
-    const oldValue = formatValue(before, name)
-    const becomesUnknown =
-      oldValue !== undefined &&
-      [getSetting(after, name), getRawNodeSetting(after, name)].every(({ kind }) => kind === 'unknown')
-    const values =
-      becomesUnknown || isWithheld(pair, name)
-        ? { before: undefined, after: undefined }
-        : (formatSeedLists(pair, name) ?? { before: oldValue, after: formatValue(after, name) })
-    const openBefore = isWithheldOn(after, name) && !isWithheldOn(before, name) ? oldValue : undefined
-    return [{ name, ...values, ...(openBefore && { openBefore }), becomesUnknown, span, side, isDefault }]
+    return [{ name, ...formatValues(pair, name), span, side, isDefault }]
   })
+}
+
+function formatValues(pair: BeforeAfter<Node>, name: string): Omit<SettingChange, 'name' | 'span' | 'side'> {
+  const { before, after } = pair
+
+  // When a known value becomes a template variable, neither value is shown: `32 → not set` would be wrong.
+  const oldValue = formatValue(before, name)
+  const becomesUnknown =
+    oldValue !== undefined &&
+    [getSetting(after, name), getRawNodeSetting(after, name)].every(({ kind }) => kind === 'unknown')
+  const hidden = { before: undefined, after: undefined, becomesUnknown }
+  if (isWithheldOn(before, name)) return hidden
+  if (isWithheldOn(after, name)) return { ...hidden, openBefore: oldValue }
+  if (becomesUnknown) return hidden
+
+  return { ...(formatSeedLists(pair, name) ?? { before: oldValue, after: formatValue(after, name) }), becomesUnknown }
 }
 
 /** Checks whether either value of a setting must not be shown, although its name is no secret's. */
