@@ -4,7 +4,6 @@
  */
 
 import { memoize } from '../cache/memoize.ts'
-import { listDeployedFiles } from '../deployments/deployment-paths.ts'
 import type { Node } from '../model/node/node.ts'
 import { getLineStarts, getLineText } from '../source/line-index.ts'
 import { isSecretName, redactLine } from '../source/redact-secrets.ts'
@@ -42,8 +41,8 @@ function isInSecretStore({ file: { path, text }, start }: Span): boolean {
   return /^kind: {1,9}Secret\b/m.test(text.slice(text.lastIndexOf('\n---', start) + 1, end < 0 ? undefined : end))
 }
 
-export function hasSecretOrigin({ deployed }: Node, span: Span | undefined): boolean {
-  const files = deployed ? listDeployedFiles(deployed) : []
+export function hasSecretOrigin({ yaml, environmentScript, jvmOptions }: Node, span: Span | undefined): boolean {
+  const files = [yaml, environmentScript, ...jvmOptions].flatMap(parsed => parsed?.file ?? [])
   return (span ? listOrigins(span) : []).some(
     origin =>
       isInSecretStore(origin) ||

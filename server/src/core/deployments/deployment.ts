@@ -282,7 +282,9 @@ export interface Overlay {
   readonly path: string
   /** The paths of all kustomizations, manifests and patches that it consists of. */
   readonly files: readonly string[]
-  readonly objects: readonly { readonly kind: string; readonly root: YamlNode }[]
+  readonly objects: readonly { readonly root: YamlNode }[]
+  /** The built objects that declare nodes. */
+  readonly nodeRoots: readonly YamlNode[]
 }
 
 export interface Deployment {

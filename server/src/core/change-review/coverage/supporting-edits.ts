@@ -5,8 +5,6 @@
 
 import { matchByKeys } from '../../changes/match-by-keys.ts'
 import { omitUndefined } from '../../collections/omit-undefined.ts'
-import type { Overlay } from '../../deployments/deployment.ts'
-import { declaresNodes } from '../../deployments/kubernetes/kustomize/kustomizations.ts'
 import { getOriginPath } from '../../source/rendered-file.ts'
 import type { SourceFile } from '../../source/source-file.ts'
 import { getSpanText } from '../../source/span.ts'
@@ -79,7 +77,6 @@ export function listPatchEdits(before: Snapshot, after: Snapshot, { files }: Dep
   const [oldOverlays, newOverlays] = [before, after].map(({ deployments }) =>
     deployments.flatMap(({ overlays = [] }) => overlays),
   )
-  const outline = ({ objects }: Overlay) => outlineYamlDocuments(objects.filter(declaresNodes).map(({ root }) => root))
   // A patch that replaces a value leaves its key in the manifest.
   const locate = (part: OutlinePart | undefined) => part && { ...part, span: part.scalar?.span ?? part.span }
   const compared = new Set(
@@ -88,7 +85,7 @@ export function listPatchEdits(before: Snapshot, after: Snapshot, { files }: Dep
 
   return matchByKeys(oldOverlays!, newOverlays!, [({ path }) => path])
     .pairs.filter(pair => pair.before.objects !== pair.after.objects)
-    .flatMap(pair => diffOutlines(outline(pair.before), outline(pair.after)))
+    .flatMap(pair => diffOutlines(outlineYamlDocuments(pair.before.nodeRoots), outlineYamlDocuments(pair.after.nodeRoots)))
     .map(
       ({ path, before, after }): FileEdit => ({
         format: 'yaml',

@@ -7,7 +7,7 @@ import { isExcludedByConfig, listReferencedPaths } from '../../workspace/project
 import type { Snapshot } from '../../workspace/snapshot.ts'
 import { mentionsSubject } from './unrelated-edits.ts'
 
-/** Documents, pictures, source code in languages that are not searched, and the files of editors and package managers. */
+/** Documents, pictures, source code that is not searched, and the files of editors and package managers. */
 const harmlessExtensions: ReadonlySet<string> = new Set(
   `adoc c cc clj cpp css dart drawio erl ex exs gif h hpp html ico iml ipynb jpeg jpg less lock md mdx pdf php png rs rst
   scss sum svelte svg swift vue webp woff woff2`

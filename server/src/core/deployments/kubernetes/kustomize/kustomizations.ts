@@ -49,7 +49,8 @@ export function buildKustomizations(sources: DeploymentSources, isRelevant = men
       const overlay = cacheWithFileReads(sources, cacheKey, files => buildOverlay(kustomization, files.byPath))
       const files = [...findReachable([kustomization], listBases)].flatMap(listFiles).map(({ path }) => path)
       const skipped = selectSkippedInput(overlay, listFiles(kustomization))
-      return { ...overlay, path: kustomization.file.path, files, skipped }
+      const nodeRoots = overlay.objects.filter(declaresNodes).map(({ root }) => root)
+      return { ...overlay, path: kustomization.file.path, files, nodeRoots, skipped }
     })
 
   return {
@@ -89,7 +90,7 @@ function selectSkippedInput({ objects, skipped }: BuiltOverlay, files: readonly 
   return skipped.filter(({ span }) => /cassandra|k8ssandra/i.test(getSpanText(span)))
 }
 
-export function declaresNodes({ kind, root }: Overlay['objects'][number]): boolean {
+function declaresNodes({ kind, root }: KubernetesObject): boolean {
   const containers = readKubernetesListField(root, 'spec', 'template', 'spec', 'containers')
   const images = kind === 'Job' ? [] : containers.flatMap(container => readManifestString(container, 'image') ?? [])
   return /^(?:K8ssandraCluster|CassandraDatacenter|CassandraCluster)$/.test(kind) || images.some(identifyCassandraImage)
