@@ -85,7 +85,9 @@ export function listPatchEdits(before: Snapshot, after: Snapshot, { files }: Dep
 
   return matchByKeys(oldOverlays!, newOverlays!, [({ path }) => path])
     .pairs.filter(pair => pair.before.objects !== pair.after.objects)
-    .flatMap(pair => diffOutlines(outlineYamlDocuments(pair.before.nodeRoots), outlineYamlDocuments(pair.after.nodeRoots)))
+    .flatMap(pair =>
+      diffOutlines(outlineYamlDocuments(pair.before.nodeRoots), outlineYamlDocuments(pair.after.nodeRoots)),
+    )
     .map(
       ({ path, before, after }): FileEdit => ({
         format: 'yaml',
