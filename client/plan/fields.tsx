@@ -9,22 +9,25 @@ import type { FieldRefusal, ShownPlan } from './messages.ts'
 
 const labels = { PublicKey: 'Public key', Endpoint: 'Endpoint' } as const
 
+const symbols = { fails: '✗', uncertain: '!', holds: '✓' } as const
+
 const hints = {
   PublicKey: 'Paste the key that `wg pubkey` prints on the host.',
   Endpoint: 'Enter the address that its peers connect to, without a port.',
 } as const
 
-interface FieldsProps extends Pick<PlanView, 'fields' | 'privateKeys'>, Pick<ShownPlan, 'refusals'> {
+interface FieldsProps extends Pick<PlanView, 'fields' | 'privateKeys' | 'unsaved'>, Pick<ShownPlan, 'refusals'> {
   onEnter(field: PlanField, value: string): void
 }
 
-export const Fields = ({ fields, privateKeys, refusals, onEnter }: FieldsProps): JSX.Element => (
+export const Fields = ({ fields, privateKeys, unsaved, refusals, onEnter }: FieldsProps): JSX.Element => (
   <div class="fields">
     {fields.map((field, index) => (
       <Field
         key={`${field.host} ${field.key}`}
         id={`field-${index}`}
         field={field}
+        isUnsaved={!!unsaved}
         refusal={refusals[field.placeholder]}
         onEnter={value => onEnter(field, value)}
       />
@@ -41,15 +44,17 @@ export const Fields = ({ fields, privateKeys, refusals, onEnter }: FieldsProps):
 interface FieldProps {
   readonly id: string
   readonly field: PlanField
+  readonly isUnsaved: boolean
   readonly refusal: FieldRefusal | undefined
   onEnter(value: string): void
 }
 
-function Field({ id, field, refusal, onEnter }: FieldProps): JSX.Element {
-  const { key, host, value, derived, isExample } = field
+function Field({ id, field, isUnsaved, refusal, onEnter }: FieldProps): JSX.Element {
+  const { key, host, value, derived, isExample, problem, warning } = field
   const shown = derived?.key ?? (isExample ? '' : (value ?? ''))
   const isMissing = derived !== undefined && derived.key !== value
-  const status = refusal ? 'fails' : shown !== '' && !isMissing && 'holds'
+  const accepted = warning ? 'uncertain' : 'holds'
+  const status = refusal || problem ? 'fails' : shown !== '' && !isMissing && accepted
 
   // What the user is typing stays until the files have another value. A refused value stays to be corrected.
   const input = useRef<HTMLInputElement>(null)
@@ -74,11 +79,16 @@ function Field({ id, field, refusal, onEnter }: FieldProps): JSX.Element {
         autocomplete="off"
         aria-invalid={status === 'fails'}
         aria-describedby={`${id}-status`}
-        onChange={({ currentTarget }) => onEnter(currentTarget.value.trim())}
+        onChange={({ currentTarget }) => {
+          const text = currentTarget.value.trim()
+          // Emptying a field takes nothing out of the files.
+          if (text === '') currentTarget.value = shown
+          onEnter(text)
+        }}
       />
       <span id={`${id}-status`} role="status">
-        {status && <span class="symbol">{status === 'fails' ? '✗ ' : '✓ '}</span>}
-        <Prose text={refusal ? describeRefusal(field, refusal) : describeValue(field)} />{' '}
+        {status && <span class="symbol">{symbols[status]} </span>}
+        <Prose text={refusal ? describeRefusal(field, refusal) : describeValue(field, isUnsaved)} />{' '}
         {isMissing && (
           <button type="button" class="primary" onClick={() => onEnter(derived.key)}>
             Write It to the Peers
@@ -92,9 +102,13 @@ function Field({ id, field, refusal, onEnter }: FieldProps): JSX.Element {
 const describeRefusal = ({ value, isExample }: PlanField, { problem }: FieldRefusal): string =>
   value === undefined || isExample ? problem : `${problem} The earlier value stays.`
 
-function describeValue({ key, value, files = 0, derived, isExample }: PlanField): string {
+function describeValue(field: PlanField, isUnsaved: boolean): string {
+  const { key, value, files = 0, derived, isExample, problem, warning } = field
   if (derived) return `It follows from the private key in ${derived.path}.`
   if (isExample) return `${value} is an example. ${hints[key]}`
+  if (problem) return `${problem} Correct it here, to replace it in ${pluralize(files, 'file')}.`
   if (value === undefined) return hints[key]
-  return files > 0 ? `It is in ${pluralize(files, 'file')}.` : 'The edits of this plan have it.'
+
+  const written = `It is in ${pluralize(files, 'file')}${isUnsaved ? ' once you save' : ''}.`
+  return `${warning ? `${warning} ` : ''}${files > 0 ? written : 'The edits of this plan have it.'}`
 }

@@ -1,6 +1,7 @@
 /** The page that shows a plan as a checklist, with the current step expanded. It draws what the extension sends. */
 
 import { type JSX, render } from 'preact'
+import { pluralize } from '../../server/src/core/format/text-format.ts'
 import type { PlanView } from '../../server/src/lsp/plan-requests.ts'
 import { Prose } from '../panel/parts/basics.tsx'
 import { findOpenStep, listTasks } from './checklist.ts'
@@ -42,20 +43,22 @@ function expandCurrentStep(): void {
 }
 
 function Plan({ page, ticked, problem, refusals, outcome }: ShownPlan): JSX.Element {
-  const { steps, summary, fields, privateKeys } = page
+  const { steps, summary, fields, privateKeys, unsaved = 0 } = page
   const current = findOpenStep(page, ticked)
   const done = steps.filter(step => listTasks(step).every(({ id }) => ticked.includes(id))).length
 
   const isUnderWay = current >= 0 && ticked.length > 0
 
   // What was checked for earlier files says nothing about the present ones.
-  const lines =
+  const found =
     problem === undefined
       ? summary
       : [
           { kind: 'unknown', text: `These steps were planned for earlier files. ${problem}` } as const,
           ...summary.filter(({ kind }) => kind !== 'good'),
         ]
+  const saving = `Save ${pluralize(unsaved, 'file')} first. This page describes edits that are not on the disk yet.`
+  const lines = unsaved > 0 ? [{ kind: 'to do', text: saving } as const, ...found] : found
 
   return (
     <>
@@ -86,6 +89,7 @@ function Plan({ page, ticked, problem, refusals, outcome }: ShownPlan): JSX.Elem
           key="fields"
           fields={fields}
           privateKeys={privateKeys}
+          unsaved={unsaved}
           refusals={refusals}
           onEnter={(field, value) => send({ kind: 'fill', field, value })}
         />

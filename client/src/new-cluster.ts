@@ -7,6 +7,7 @@ import {
   latestStableSeries,
   previewSeries,
 } from '../../server/src/core/catalog/versions/version-series.ts'
+import { keyRefusal, looksLikeKey } from '../../server/src/core/strings/key-like.ts'
 import { splitPairList } from '../../server/src/core/strings/split-list.ts'
 import type { NewClusterParams, NewClusterResponse } from '../../server/src/lsp/new-cluster-requests.ts'
 import { requestClusterMaps, requestNewCluster } from './server-requests.ts'
@@ -75,14 +76,39 @@ export async function runNewClusterCommand(
   if (params) await writeNewCluster(client, views, storage, params)
 }
 
-function askForDatacenters(client: BaseLanguageClient, value: string): Thenable<string | undefined> {
-  return vscode.window.showInputBox({
-    title,
-    prompt: 'Enter the name of each datacenter and its number of nodes.',
-    value,
-    ignoreFocusOut: true,
-    validateInput: async text => (await requestClusterMaps(client, { sketch: text })).problem,
+const askForDatacenters = (client: BaseLanguageClient, value: string): Promise<string | undefined> =>
+  askForText(
+    { title, prompt: 'Enter the name of each datacenter and its number of nodes.', value },
+    async text => (await requestClusterMaps(client, { sketch: text })).problem,
+  )
+
+/** A key is taken out of the box as soon as it is pasted, so it reaches neither a file nor a message. */
+function askForText(
+  options: Pick<vscode.InputBox, 'title' | 'prompt' | 'value'>,
+  findProblem: (text: string) => Promise<string | undefined>,
+): Promise<string | undefined> {
+  const box = Object.assign(vscode.window.createInputBox(), options, { ignoreFocusOut: true })
+  let harmless = box.value
+  let isRestored = false
+
+  const validate = async (text: string): Promise<boolean> => {
+    const problem = await findProblem(text)
+    if (box.value === text) box.validationMessage = problem
+    return problem === undefined && box.value === text
+  }
+  box.onDidChangeValue(text => {
+    if (isRestored && text === harmless) return
+    isRestored = looksLikeKey(text)
+    if (isRestored) return void Object.assign(box, { value: harmless, validationMessage: keyRefusal })
+    harmless = text
+    void validate(text)
   })
+
+  return new Promise<string | undefined>(resolve => {
+    box.onDidAccept(async () => !looksLikeKey(box.value) && (await validate(box.value)) && resolve(box.value))
+    box.onDidHide(() => resolve(undefined))
+    box.show()
+  }).finally(() => box.dispose())
 }
 
 /** Returns undefined if the user cancels. */
@@ -106,8 +132,8 @@ async function askForDesign(
   for (const { prompt, getDefault, toParams } of textQuestions) {
     const value = getDefault((await check(params)).design ?? design)
     if (value === '') continue
-    const validateInput = async (text: string) => (await check({ ...params, ...toParams(text) })).problem
-    const answer = await vscode.window.showInputBox({ ...options, prompt, value, validateInput })
+    const findProblem = async (text: string) => (await check({ ...params, ...toParams(text) })).problem
+    const answer = await askForText({ title: options.title, prompt, value }, findProblem)
     if (answer === undefined) return undefined
     params = { ...params, ...toParams(answer) }
   }

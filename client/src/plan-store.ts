@@ -75,7 +75,7 @@ export function createPlanStore(storage: Storage, now: () => number): PlanStore 
     open(content) {
       const known = list().find(stored => isSamePlan(stored, content))
       const plan = known ?? { ...content, id: `${now()}-${count++}`, ticked: [], values: {}, time: 0 }
-      save(plan.id, { ...plan, isOpen: true })
+      save(plan.id, { ...plan, values: { ...plan.values, ...content.params.values }, isOpen: true })
       return get(plan.id)!
     },
     update(id, parts) {

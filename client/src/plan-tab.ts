@@ -133,14 +133,26 @@ function queueRefresh(tab: Tab): void {
 
 /** If the files give no plan, the steps stay, because the operator may be halfway through them. */
 async function refresh(tab: Tab): Promise<void> {
-  const { params, page, markdown, problem, question } = await requestPlan(tab.server.client, getParams(getPlan(tab)))
-  if (params && page) tab.store.update(tab.id, { params, page, markdown })
+  const response = await requestPlan(tab.server.client, getParams(getPlan(tab)))
+  const { params, page, markdown, problem, question, fields = [] } = response
+  const earlier = getPlan(tab).page
+
+  // Only the check of an entered value finds its warning, which holds as long as the value stays.
+  const keepWarning = (field: PlanField): PlanField => ({
+    ...field,
+    warning: earlier.fields.find(other => isSameField(field, other) && other.value === field.value)?.warning,
+  })
+  const shown = page?.fields ?? earlier.fields.map(field => fields.find(other => isSameField(field, other)) ?? field)
+  const content = params && page && { params, markdown }
+  tab.store.update(tab.id, { ...content, page: { ...(page ?? earlier), fields: shown.map(keepWarning) } })
   show(tab, { problem: page ? undefined : (problem ?? question?.prompt) })
 }
 
+const isSameField = (a: PlanField, b: PlanField): boolean => a.host === b.host && a.key === b.key
+
 async function startAnew(tab: Tab): Promise<void> {
   const plan = getPlan(tab)
-  const request = { ...plan.params, since: plan.page.newStart, files: undefined }
+  const request = { ...plan.params, since: plan.page.newStart, files: undefined, values: undefined }
   const { params, page, markdown, problem = '' } = await requestPlan(tab.server.client, request)
   if (!params || !page) return void vscode.window.showWarningMessage(problem.replaceAll('`', ''))
 
@@ -167,23 +179,24 @@ async function askIfPublic({ host }: PlanField): Promise<boolean> {
 }
 
 /** Returns the refusal, if there is one. A value is stored only once it is accepted. */
-async function writeValue(tab: Tab, { placeholder, host, key }: PlanField, input: string, isPublic: boolean) {
+async function writeValue(tab: Tab, entered: PlanField, input: string, isPublic: boolean) {
   const { client } = tab.server
   const plan = getPlan(tab)
   // The field may have got a value while this request waited.
-  const field = plan.page.fields.find(other => other.host === host && other.key === key)
+  const field = plan.page.fields.find(other => isSameField(entered, other))
   if (!field) return undefined
 
   const { document } = plan.params
   const params = { field, value: input, isPublic, plan: getParams(plan), ...(document && { document }) }
-  const { value, edit, ...refusal } = await requestFillValue(client, params)
+  const { value, edit, files = 0, warning, ...refusal } = await requestFillValue(client, params)
   if (value === undefined) return refusal
   if (edit && !(await applyEdit(client, edit))) return { ...refusal, problem: 'The files could not be edited.' }
 
   // The page must know the value even if it cannot be planned again.
-  const files = edit ? Object.keys(edit.changes ?? {}).length : (field.files ?? 0)
-  const fields = plan.page.fields.map(other => (other === field ? { ...field, value, files, isExample: false } : other))
-  tab.store.update(tab.id, { values: { ...plan.values, [placeholder]: value }, page: { ...plan.page, fields } })
+  const written = { ...field, value, files, warning, problem: undefined, isExample: false }
+  const fields = plan.page.fields.map(other => (other === field ? written : other))
+  const values = { ...plan.values, [entered.placeholder]: value }
+  tab.store.update(tab.id, { values, page: { ...plan.page, fields } })
   await refresh(tab)
   return undefined
 }

@@ -3,6 +3,7 @@
  * from that procedure. This file does not use the editor's API.
  */
 import { editPlanName } from '../../server/src/core/format/plan-link.ts'
+import { looksLikeKey } from '../../server/src/core/strings/key-like.ts'
 import type { PlanParams, PlanQuestion, PlanResponse } from './server-requests.ts'
 
 export const back = Symbol('back')
@@ -100,7 +101,8 @@ function toPlanParams(preset: WizardAnswers, { history }: WizardState): PlanPara
 
 const goBack = ({ history, undone }: WizardState): WizardState => ({
   history: history.slice(0, -1),
-  undone: [...history.slice(-1), ...undone],
+  // A refused key must not return to the screen.
+  undone: [...history.slice(-1).filter(({ value }) => !looksLikeKey(value)), ...undone],
 })
 
 async function ask(host: WizardHost, state: WizardState, prompt: Prompt): Promise<WizardState | undefined> {

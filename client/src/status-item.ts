@@ -7,12 +7,15 @@ import { pluralize } from '../../server/src/core/format/text-format.ts'
 import { hasRecognizedFiles, type LanguageServerController, type LanguageServerState } from './server-lifecycle.ts'
 import type { WorkspaceStatus } from './server-requests.ts'
 
+/** In milliseconds. A half-typed statement would change the text of the item with every few keys. */
+const typingPause = 1500
+
 export function createStatusItem(server: LanguageServerController): vscode.Disposable {
   const item = vscode.window.createStatusBarItem('foretell.status', vscode.StatusBarAlignment.Left, 0)
   item.name = 'Foretell'
   item.command = 'foretell.menu'
   let hasFiles = false
-  const subscription = server.onDidChangeState(state => {
+  const show = (state: LanguageServerState) => {
     if (state.kind === 'ready') hasFiles = hasRecognizedFiles(state.status)
     if (!hasFiles && state.kind !== 'failed') return item.hide()
 
@@ -22,8 +25,27 @@ export function createStatusItem(server: LanguageServerController): vscode.Dispo
     item.accessibilityInformation = { label }
     item.backgroundColor = state.kind === 'failed' ? new vscode.ThemeColor('statusBarItem.errorBackground') : undefined
     item.show()
-  })
-  return vscode.Disposable.from(item, subscription)
+  }
+
+  let pause: ReturnType<typeof setTimeout> | undefined
+  let held: LanguageServerState | undefined
+  const endPause = () => {
+    if (held) show(held)
+    pause = held = undefined
+  }
+  return vscode.Disposable.from(
+    item,
+    { dispose: () => clearTimeout(pause) },
+    server.onDidChangeState(state => {
+      held = pause && state.kind === 'ready' ? state : undefined
+      if (!held) show(state)
+    }),
+    vscode.workspace.onDidChangeTextDocument(({ document, contentChanges }) => {
+      if (contentChanges.length === 0 || document !== vscode.window.activeTextEditor?.document) return
+      clearTimeout(pause)
+      pause = setTimeout(endPause, typingPause)
+    }),
+  )
 }
 
 interface StatusItemContent {
@@ -33,7 +55,7 @@ interface StatusItemContent {
   readonly label: string
 }
 
-const readinessPrefixes = { ready: 'Ready to start: ', 'needs-endpoints': 'Enter the real endpoints: ' } as const
+const readinessPrefixes = { ready: 'Ready to start: ', 'needs-endpoints': 'Enter the real endpoints: ', unsaved: 'Save before you start: ' } as const
 
 const describeReadiness = ({ staleFiles, undeployed }: WorkspaceStatus): string =>
   !staleFiles && undeployed?.state === 'holds' && undeployed.readiness ? readinessPrefixes[undeployed.readiness] : ''

@@ -13,7 +13,7 @@ import { FaultMark, Icon } from '../parts/icons.tsx'
 import { Menu } from '../parts/menu.tsx'
 import { useView } from '../view.ts'
 import { labelNodes, type MapLayout } from './map-layout.ts'
-import { matchesQuery, NodeButton } from './node.tsx'
+import { listMatches, NodeButton } from './node.tsx'
 import type { NodeMarks } from './node-marks.ts'
 import { offerFailure } from './offer-failure.ts'
 
@@ -117,7 +117,7 @@ function RackBar({ rack, datacenter, marks }: RackBarProps): JSX.Element {
   const down = rack.nodes.filter(isDown)
   const upCount = rack.nodes.length - down.length
 
-  const notable = rack.nodes.filter(node => matchesQuery(node, query) || marks.numbers.has(node.name))
+  const notable = [...listMatches(rack.nodes, query), ...rack.nodes.filter(({ name }) => marks.numbers.has(name))]
   const faulty = rack.nodes.filter(({ name }) => marks.faults.has(name))
   const singled = [...notable, ...(upCount > 0 ? down : []), ...(faulty.length > maxFaultyCells ? [] : faulty)]
   const cells = unique(singled).slice(0, maxCellsBesideBar)

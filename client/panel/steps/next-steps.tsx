@@ -109,7 +109,7 @@ function RemarkStep({ remark }: { readonly remark: Remark }): JSX.Element {
   const { kind, title, note, target, hasEstimates } = remark
   return (
     <Step sign={signByKind[kind]} title={title} note={hasEstimates && isNarrow ? undefined : note}>
-      {kind === 'question' && <WaysToDecide />}
+      {kind === 'question' && <WaysToDecide {...remark} />}
       {target !== undefined && canShow(target) && (
         <Button isDisabled={String(state.lose) === target} onClick={() => ask({ lose: [target] })}>
           Show
@@ -124,13 +124,13 @@ function RemarkStep({ remark }: { readonly remark: Remark }): JSX.Element {
   )
 }
 
-function WaysToDecide(): JSX.Element {
+function WaysToDecide({ asksForLogins }: Remark): JSX.Element {
   const view = useView()
   const { map, answer, host, ask, getQuestion, select, isEditor, canTry } = view
   const datacenter = map.sites.find(({ name, size }) => size?.source === 'assumed' && isAskedValue(view, 'nodes', name))
   const canConfirm = canTry && datacenter !== undefined
   const complete = (): void =>
-    isEditor ? host.send({ kind: 'state', subject: 'missing' }) : select({ tab: 'Assumptions' })
+    isEditor ? host.send({ kind: 'state', subject: asksForLogins ? 'logins' : 'missing' }) : select({ tab: 'Assumptions' })
   return (
     <>
       {isEditor && !map.snapshot && !map.isMesh && (

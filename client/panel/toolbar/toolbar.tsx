@@ -3,7 +3,7 @@
 import type { JSX } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { listMapNodes } from '../../../server/src/core/reports/map-nodes.ts'
-import { matchesQuery } from '../map/node.tsx'
+import { listMatches } from '../map/node.tsx'
 import { useArrowKeys } from '../parts/arrow-keys.ts'
 import { Button } from '../parts/basics.tsx'
 import { Icon } from '../parts/icons.tsx'
@@ -39,13 +39,14 @@ export function Toolbar(): JSX.Element {
   )
 }
 
-/** Marks the nodes whose name or address contains the text. Enter moves to the first. */
+/** Marks the nodes whose name or address contains the text. Enter moves to the best match. */
 function Search(): JSX.Element {
   const { map, query, select } = useView()
   const [isOpen, setOpen] = useState(false)
   const wrapper = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => wrapper.current!.querySelector('input')?.focus(), [isOpen])
 
+  const matches = listMatches(listMapNodes(map), query)
   const toggle = (): void => {
     wrapper.current!.querySelector('button')!.focus()
     setOpen(!isOpen)
@@ -57,15 +58,15 @@ function Search(): JSX.Element {
 
     // The same key would go on to press the node.
     event.preventDefault()
-    document.querySelector<HTMLElement>('.node.found')?.focus()
+    const found = [...document.querySelectorAll<HTMLElement>('.node.found')]
+    found.find(({ dataset }) => dataset.host === matches[0]?.name)?.focus()
   }
-  const count = listMapNodes(map).filter(node => matchesQuery(node, query)).length
 
   return (
     <div class="search" ref={wrapper}>
       {isOpen && (
         <div class="search-field">
-          <output class="quiet">{query && `${count || 'none'} found`}</output>
+          <output class="quiet">{query && `${matches.length || 'none'} found`}</output>
           <input
             aria-label="Find a node or address on the map"
             placeholder="Find a node or address"

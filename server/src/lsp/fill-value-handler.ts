@@ -25,7 +25,7 @@ export function handleFillValue(input: PlanInput, given: unknown, toUri: UriReso
   const filled = fillField(input.snapshot, params, { findPlannedFiles, values: params.plan.values ?? {} })
   if (!filled.ok) return filled.error
 
-  const { value, edits } = filled.value
+  const { edits, ...accepted } = filled.value
   const edit = edits.length > 0 ? toWorkspaceEdit(edits, toUri) : undefined
-  return { value, ...(edit && { edit }) }
+  return { ...accepted, ...(edit && { edit }) }
 }

@@ -4,6 +4,8 @@ import { type EditAnswer, planEdit } from '../core/change-review/edit-plan/plan-
 import { type Revision, resumePlan } from '../core/change-review/edit-plan/resume-plan.ts'
 import { describeUndeployedStart } from '../core/change-review/edit-plan/undeployed-start.ts'
 import { ok } from '../core/control-flow/result.ts'
+import { fillField } from '../core/editor/fill-field.ts'
+import { listPlanFields } from '../core/editor/plan-fields.ts'
 import { editPlanName } from '../core/format/plan-link.ts'
 import type { Surface } from '../core/format/text.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
@@ -15,7 +17,7 @@ import type { PrintablePlan } from '../core/plans/plan.ts'
 import { describePlanError } from '../core/plans/plan-error.ts'
 import { findDataLossQuestion, findNextQuestion } from '../core/plans/plan-questions.ts'
 import { parsePlanRequest } from '../core/plans/plan-request.ts'
-import type { Procedure } from '../core/plans/procedure.ts'
+import type { NewHost, Procedure } from '../core/plans/procedure.ts'
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
 import type { PlanParams, PlanResponse } from './plan-requests.ts'
@@ -28,6 +30,8 @@ export interface PlanInput extends Analysis {
   readonly starts?: PlanStarts
   readonly remembered?: RememberedFiles
   readonly today?: string
+  /** The number of files with unsaved edits. */
+  readonly unsaved?: number
   readonly undeployed?: UndeployedStatement | undefined
 }
 
@@ -41,6 +45,8 @@ export interface FoundPlan {
   /** Set if the plan was made from an edit. */
   readonly answer?: EditAnswer
   readonly notes: readonly string[]
+  /** About the `values` of `params`, by placeholder. */
+  readonly warnings?: Readonly<Record<string, string>>
   /** It may lack steps, because nothing shows where it began. */
   readonly isHalfway?: boolean
 }
@@ -114,9 +120,39 @@ export function findProcedurePlan(
   const request = known ? ok(known) : parsePlanRequest(options)
   if (!request.ok) return { problem: describePlanError(request.error, 'flags') }
 
-  const named = { procedure, request: request.value }
-  const resumed = resume(input, named, { ...params, cluster: cluster.name })
-  return 'plan' in resumed ? resumed : startPlan(input, named, cluster, { ...params, ...resumed })
+  const find = (hosts: readonly NewHost[]): PlanOutcome => {
+    const named = { procedure, request: { ...request.value, hosts } }
+    const resumed = resume(input, named, { ...params, cluster: cluster.name })
+    return 'plan' in resumed ? resumed : startPlan(input, named, cluster, { ...params, ...resumed })
+  }
+
+  const { hosts } = request.value
+  if (!answers || hosts.every(({ endpoint }) => endpoint === undefined)) return find(hosts)
+  const found = find(hosts.map(({ endpoint: _, ...host }) => host))
+  return ('plan' in found && enterEndpoints(input.snapshot, found, hosts)) || find(hosts)
+}
+
+/**
+ * Enters the wizard's endpoints in the fields of a plan that lacks them. So they get the check of a field, and can be
+ * corrected there. Returns undefined if one of them has no empty field.
+ */
+function enterEndpoints(files: Snapshot, found: FoundPlan, hosts: readonly NewHost[]): PlanOutcome | undefined {
+  const { fields } = listPlanFields(found.plan, found.start, files, {})
+  const findPlannedFiles = () => found.plan.steps.at(-1)?.after?.snapshot
+  const values: Record<string, string> = {}
+  const warnings: Record<string, string> = {}
+
+  for (const { name, endpoint } of hosts) {
+    if (endpoint === undefined) continue
+    const field = fields.find(({ host, key, files }) => host === name && key === 'Endpoint' && files === 0)
+    if (!field) return undefined
+
+    const filled = fillField(files, { field, value: endpoint }, { findPlannedFiles, values })
+    if (!filled.ok) return { problem: filled.error.problem }
+    values[field.placeholder] = filled.value.value
+    if (filled.value.warning !== undefined) warnings[field.placeholder] = filled.value.warning
+  }
+  return { ...found, params: { ...found.params, values }, warnings }
 }
 
 const toParams = ({ procedure, request }: NamedPlanRequest, cluster: string): PlanParams => ({

@@ -1,11 +1,12 @@
 /** The first start of a cluster that has never run, as a plan's page. `check --not-deployed` prints the same lines. */
 
-import { listExampleFields } from '../core/editor/plan-fields.ts'
+import { listEndpointFields } from '../core/editor/plan-fields.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { msg } from '../core/format/message-template.ts'
 import { firstStartPlanName } from '../core/format/plan-link.ts'
 import type { Cluster } from '../core/model/cluster/cluster.ts'
 import { describeFirstStart } from '../core/new-cluster/first-start.ts'
+import { listStartSteps, type StartStep } from '../core/new-cluster/first-start-steps.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import type { PlanLine } from '../core/plans/plan-page.ts'
 import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
@@ -13,7 +14,7 @@ import { findUndeployedScope } from '../core/workspace/first-start/undeployed-sc
 import type { Snapshot } from '../core/workspace/snapshot.ts'
 import type { UndeployedStatement } from '../core/workspace/workspace-options.ts'
 import type { Readiness } from './mend-requests.ts'
-import type { PlanParams, PlanResponse, PlanView, StepView } from './plan-requests.ts'
+import type { PlanResponse, PlanView, StepView } from './plan-requests.ts'
 
 export function findReadiness(
   snapshot: Snapshot,
@@ -22,25 +23,28 @@ export function findReadiness(
 ): Readiness | undefined {
   const start = describeFirstStart(snapshot, statement, String)
   if (!cluster || !start || start.isBlocked) return undefined
-  return listExampleFields(snapshot, cluster, {}).length > 0 ? 'needs-endpoints' : 'ready'
+  return listEndpointFields(snapshot, cluster).some(({ isExample }) => isExample) ? 'needs-endpoints' : 'ready'
 }
 
 export function buildFirstStartPage(
   snapshot: Snapshot,
   undeployed: UndeployedStatement | undefined,
-  params: PlanParams,
 ): Partial<PlanResponse> {
   const cluster = findUndeployedScope(snapshot, undeployed)?.cluster
   if (!cluster?.nodes.length) return { problem: 'The first start needs the nodes of a cluster that has never run.' }
+  const fields = listEndpointFields(snapshot, cluster)
   const start = describeFirstStart(snapshot, undeployed, String)
-  if (!start) return { problem: 'The cluster is not ready to start. Fix its errors in the Problems view first.' }
-  if (start.isBlocked) return { problem: start.steps.join(' ') }
+  if (!start)
+    return { problem: 'The cluster is not ready to start. Fix its errors in the Problems view first.', fields }
+  if (start.isBlocked) return { problem: start.steps.join(' '), fields }
 
-  const fields = listExampleFields(snapshot, cluster, params.values ?? {})
   const examples = fields.flatMap(({ host, isExample }) => (isExample ? host : []))
+  const checks = start.checklist.map((text): StartStep => ({ text, isCheck: true }))
+  const { network, nodes } = listStartSteps(cluster, [...snapshot.parsed.keys()], String)
   const steps = [
-    toStep('Make sure of what your files cannot show', 'Verify', start.checklist),
-    toStep('Start the cluster', 'Do', start.steps),
+    toStep('Make sure of what your files cannot show', checks),
+    toStep('Start the tunnels', network),
+    toStep('Start the cluster', nodes),
   ]
 
   const { coverage } = snapshot
@@ -69,10 +73,18 @@ export function buildFirstStartPage(
   return { markdown, page, params: { name: firstStartPlanName } }
 }
 
-const toStep = (title: string, label: PlanLine['label'], texts: readonly string[]): StepView => ({
+const toStep = (title: string, items: readonly StartStep[]): StepView => ({
   title,
   key: title,
   isEditable: false,
   reason: '',
-  lines: texts.map(text => ({ label, kind: 'text', text: escapeControlCharacters(text) })),
+  lines: items.flatMap(({ text, commands = [], isCheck }) =>
+    [text, ...commands].map(
+      (line, index): PlanLine => ({
+        label: isCheck ? 'Verify' : 'Do',
+        kind: index === 0 ? 'text' : 'command',
+        text: escapeControlCharacters(line),
+      }),
+    ),
+  ),
 })

@@ -30,7 +30,7 @@ export interface StatementResponse extends Pick<MendResponse, 'problem' | 'clust
 }
 
 /** Of a cluster without errors. */
-export type Readiness = 'ready' | 'needs-endpoints'
+export type Readiness = 'ready' | 'needs-endpoints' | 'unsaved'
 
 /** `has-run` means that the files or the pasted output now disprove the statement, so the client must forget it. */
 export type UndeployedStatus =

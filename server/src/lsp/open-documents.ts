@@ -5,6 +5,7 @@
 import { hasSameLines } from '../core/source/line-ends.ts'
 import { fileNotFoundError } from '../core/source/source-file.ts'
 import { isContentCandidate } from '../core/syntax/file-kind.ts'
+import { listConfigurationPaths, type Snapshot } from '../core/workspace/snapshot.ts'
 import type { FileText } from './host.ts'
 import { syncLooseFile } from './loose-files.ts'
 import { shouldLoad } from './read-files.ts'
@@ -14,6 +15,12 @@ import { closeDocument, openDocument } from './workspace-files.ts'
 
 export const isLeftOver = ({ lacksFile, isDirty, text, savedText }: OpenDocument): boolean =>
   lacksFile === true && !(isDirty ?? text !== savedText)
+
+/** Counts the configuration files in which the client has reported unsaved edits. */
+export function countUnsavedFiles({ documents, roots }: LanguageServerSession, snapshot: Snapshot): number {
+  const dirty = [...documents.values()].flatMap(({ uri, isDirty }) => (isDirty && uriToPath(roots, uri)) || [])
+  return dirty.length > 0 ? listConfigurationPaths(snapshot).filter(path => dirty.includes(path)).length : 0
+}
 
 /** Adds an open document to the workspace that it belongs to under the current folders, or takes it out. */
 export function syncDocument(session: LanguageServerSession, document: OpenDocument): void {

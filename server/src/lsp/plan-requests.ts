@@ -1,6 +1,6 @@
 /** The requests for plans, and for the values that a plan's page asks for. */
 
-import type { EnteredValue, Refusal } from '../core/editor/fill-field.ts'
+import type { EnteredValue, FilledField, Refusal } from '../core/editor/fill-field.ts'
 import type { PlanField, PlanFields } from '../core/editor/plan-fields.ts'
 import type { PlanToOpen } from '../core/editor/remedy-actions.ts'
 import type { FilledValues } from '../core/format/fill-values.ts'
@@ -64,6 +64,8 @@ export interface PlanResponse {
   /** The next question. If `problem` is set too, the question confirms that the user wants the plan anyway. */
   readonly question?: PlanQuestion
   readonly page?: PlanView
+  /** Set without `page` if the files have an error that a field may correct. */
+  readonly fields?: PlanView['fields']
   /** Gives the same plan for later files, also after its steps were committed. It comes with `page`. */
   readonly params?: PlanParams
   /** The first step whose file changes have not been applied yet. */
@@ -85,6 +87,8 @@ export interface PlanView extends PlanPage, PlanFields {
   readonly isProcedure: boolean
   readonly steps: readonly StepView[]
   readonly coverage: Coverage
+  /** The number of files that the page describes with edits that the disk does not have yet. */
+  readonly unsaved?: number
   /** Set if it starts at an earlier commit: the `since` of a new plan that starts now. */
   readonly newStart?: string
 }
@@ -104,7 +108,6 @@ export interface FillValueParams extends EnteredValue, WorkspaceParams {
 }
 
 /** The request does not apply the edit, which is missing if no file has a place for the value yet. */
-export interface FillValueResponse extends Partial<Refusal> {
-  readonly value?: string
+export interface FillValueResponse extends Partial<Refusal>, Partial<Omit<FilledField, 'edits'>> {
   readonly edit?: ComputedEdit
 }

@@ -17,10 +17,11 @@ const halfwayProblem = 'The files have changed, and without Git, nothing shows w
 export function describePlan(
   found: FoundPlan,
   { snapshot, starts }: PlanInput,
-  { values: entered = {}, document }: PlanParams,
+  { values: given, document }: PlanParams,
   toUri: UriResolver,
 ): Partial<PlanResponse> {
   const { plan, answer, params, notes } = found
+  const entered = { ...given, ...params.values }
   const { fields, privateKeys } = listPlanFields(plan, found.start, snapshot, entered)
   const values = getKnownValues(fields)
   const next = findNextEdit(found, { snapshot, toUri, values })
@@ -52,7 +53,7 @@ export function describePlan(
       name: plan.title + place,
       isProcedure: isSimulated(plan),
       steps,
-      fields,
+      fields: fields.map(field => ({ ...field, warning: found.warnings?.[field.placeholder] })),
       privateKeys,
       coverage,
       ...(isEarlier && starts?.head !== undefined && { newStart: starts.head }),

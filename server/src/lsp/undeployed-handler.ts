@@ -19,6 +19,7 @@ import { getAnalysis } from './analysis.ts'
 import { findReadiness } from './first-start-page.ts'
 import { findJsonStringProperty } from './from-lsp.ts'
 import type { StatementResponse, UndeployedStatus } from './mend-requests.ts'
+import { countUnsavedFiles } from './open-documents.ts'
 import type { LanguageServerSession } from './session-state.ts'
 
 /** Prepares the statement, without making it. Pasted output also shows that a cluster has run. */
@@ -47,15 +48,17 @@ export const parseStatement = (params: unknown): UndeployedStatement | undefined
   paramsSchema.safeParse(params).data?.statement
 
 export function describeStatement(
-  { undeployed }: LanguageServerSession,
+  session: LanguageServerSession,
   snapshot: Snapshot,
 ): UndeployedStatus | undefined {
+  const { undeployed } = session
   if (!undeployed) return undefined
   if (isDisproved(snapshot, undeployed)) return { state: 'has-run' }
 
   const scope = findUndeployedScope(snapshot, undeployed)
   const name = scope?.cluster?.name
-  const readiness = findReadiness(snapshot, undeployed, scope?.cluster)
+  const ofTexts = findReadiness(snapshot, undeployed, scope?.cluster)
+  const readiness = ofTexts === 'ready' && countUnsavedFiles(session, snapshot) > 0 ? 'unsaved' : ofTexts
   return (
     scope && {
       state: 'holds',

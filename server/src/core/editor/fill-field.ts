@@ -1,20 +1,22 @@
 /** Checks a value from a field of a plan, and writes it in place of the placeholder, or of the field's last value. */
 
 import { groupBy } from '../collections/group-by.ts'
+import { unique } from '../collections/lists.ts'
 import { err, ok, type Result } from '../control-flow/result.ts'
 import { runToCompletion } from '../control-flow/task.ts'
 import { type Finding, isErrorOrWarning } from '../findings/finding.ts'
 import { type FilledValues, fillValues } from '../format/fill-values.ts'
-import { formatIpAddress } from '../ip/ip-network.ts'
+import { findEndpointOwner, parseEndpointHost } from '../model/mesh/entered-endpoint.ts'
 import { shareLine } from '../source/line-index.ts'
-import { resolveOrigin } from '../source/rendered-file.ts'
+import { getOriginPath, resolveOrigin } from '../source/rendered-file.ts'
 import { getSpanKey, getSpanText, type Span } from '../source/span.ts'
 import type { TextEdit } from '../source/text-edit.ts'
+import { looksLikeKey } from '../strings/key-like.ts'
 import { derivePublicKey, hasPrivateKeyForm } from '../syntax/wireguard/keys.ts'
 import { isWireGuardKey } from '../syntax/wireguard/value-parsers.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
-import { findDerivedKey, listInterfaces, listPeerValues, type PlanField } from './plan-fields.ts'
-import { parseHost, parsePublicKey } from './rename/placeholder.ts'
+import { findDerivedKey, isOpenValue, listInterfaces, listPeerValues, type PlanField } from './plan-fields.ts'
+import { parsePublicKey } from './rename/placeholder.ts'
 
 export interface EnteredValue {
   readonly field: PlanField
@@ -39,12 +41,18 @@ interface PlanContext {
   readonly values: FilledValues
 }
 
-/** Returns the value as a file has it, and the edits that write it. There are none until a step has made its places. */
-export function fillField(
-  files: Snapshot,
-  entered: EnteredValue,
-  plan: PlanContext,
-): Result<{ readonly value: string; readonly edits: readonly TextEdit[] }, Refusal> {
+export interface FilledField {
+  /** As a file has it. */
+  readonly value: string
+  /** There are none until a step has made the places of the value. */
+  readonly edits: readonly TextEdit[]
+  /** The number of files that have the value after the edits. */
+  readonly files: number
+  /** What `check` will report on its lines. */
+  readonly warning?: string
+}
+
+export function fillField(files: Snapshot, entered: EnteredValue, plan: PlanContext): Result<FilledField, Refusal> {
   const { field } = entered
   const spans = listPlaces(files, field)
   const state = spans.length > 0 ? files : (findPlannedState(plan, field) ?? files)
@@ -56,14 +64,18 @@ export function fillField(
   const { value } = checked
   const toEdits = (places: readonly Span[]) =>
     places.flatMap(span => (getSpanText(span) === value ? [] : { span, newText: value }))
-  const finding = findNewFault(state, toEdits(listPlaces(state, field)))
-  return finding ? err({ problem: `${finding.headline}.` }) : ok({ value, edits: toEdits(spans) })
+  const { error, warning } = findNewFindings(state, field, toEdits(listPlaces(state, field)))
+  if (error) return refuse(`${error.headline}.`)
+
+  const count = unique(spans.map(getOriginPath)).length
+  return ok({ value, edits: toEdits(spans), files: count, ...(warning && { warning: `${warning.headline}.` }) })
 }
 
 function listPlaces(snapshot: Snapshot, field: PlanField): readonly Span[] {
-  const spans = listPeerValues(snapshot).flatMap(({ key, host, span, isPlaceholder }) => {
+  const spans = listPeerValues(snapshot).flatMap(({ key, host, span, isPlaceholder, problem }) => {
     const text = getSpanText(span)
-    const isOwn = text === field.placeholder || (host === field.host && (isPlaceholder || text === field.value))
+    const isReplaced = isPlaceholder || problem !== undefined || text === field.value
+    const isOwn = text === field.placeholder || (host === field.host && isReplaced)
     const origin = resolveOrigin(span)
     return key === field.key && isOwn && getSpanText(origin) === text ? origin : []
   })
@@ -80,25 +92,17 @@ function findPlannedState({ findPlannedFiles, values }: PlanContext, field: Plan
 
 const refuse = (problem: string) => err({ problem })
 
+/** A private key may come with the rest of its line, or without its end. */
+const refuseText = (text: string, problem: string) =>
+  err<Refusal>({ problem, ...(looksLikeKey(text) && { mayBeSecret: true }) })
+
 function checkEndpoint(state: Snapshot, { field, value: input }: EnteredValue): Result<string, Refusal> {
-  if (isWireGuardKey(input))
-    return err({ problem: 'This is a key. Enter an IP address or a host name.', mayBeSecret: true })
-  const value = parseHost(input)
-  if (!value.ok) return refuse(value.error)
+  const value = parseEndpointHost(input)
+  if (!value.ok) return refuseText(input, value.error)
 
-  const inside = listInterfaces(state).find(({ addresses }) =>
-    addresses.some(({ address }) => formatIpAddress(address) === input),
-  )
-  if (inside) return refuse(`This is the tunnel address of ${inside.host.name}. Enter an address outside the tunnel.`)
-
-  // The rules skip a section that still has a placeholder. Hosts behind one router differ in their ports.
-  const addPort = ({ file, end }: Span) => /^:\w*/.exec(file.text.slice(end, end + 40))?.[0]
-  const ports = new Set(listPlaces(state, field).map(addPort))
-  const owner = listPeerValues(state).find(
-    ({ host, span }) =>
-      host !== field.host && getSpanText(span).toLowerCase() === value.value.toLowerCase() && ports.has(addPort(span)),
-  )
-  return owner ? refuse(`This is the endpoint of ${owner.host}.`) : value
+  const ports = listPlaces(state, field).map(({ file, end }) => Number.parseInt(file.text.slice(end + 1, end + 7), 10))
+  const problem = findEndpointOwner(listInterfaces(state), value.value, field.host, ports)
+  return problem === undefined ? value : refuse(problem)
 }
 
 function checkKey(files: Snapshot, state: Snapshot, { field, value, isPublic }: EnteredValue): Result<string, Refusal> {
@@ -115,30 +119,38 @@ function checkKey(files: Snapshot, state: Snapshot, { field, value, isPublic }: 
   if (ofValue !== undefined && [field.oldKey, derived?.key, ...known.map(({ key }) => key)].includes(ofValue))
     return err({ problem: 'This is a private key. Enter the key that `wg pubkey` prints for it.', mayBeSecret: true })
   const parsed = parsePublicKey(value)
-  if (!parsed.ok) return err({ problem: parsed.error, ...(ofValue !== undefined && { mayBeSecret: true }) })
+  if (!parsed.ok) return refuseText(value, parsed.error)
 
   if (derived)
-    return derived.key === value ? parsed : refuse(`This key does not match the private key in ${derived.path}.`)
+    return derived.key === value ? parsed : refuseText(value, `This key does not match the private key in ${derived.path}.`)
   const isOpen = hasPrivateKeyForm(value) && !isPublic && value !== field.value
   return isOpen ? err({ problem: doubtfulKey, mayBeSecret: true, isQuestion: true }) : parsed
 }
 
 const doubtfulKey = 'This may be a private key, so it was not written. Enter the key that `wg pubkey` prints.'
 
-/** Finds what `check` would report about the tunnels of the edited lines. Advice is no reason to refuse a value. */
-function findNewFault(state: Snapshot, edits: readonly TextEdit[]): Finding | undefined {
-  if (edits.length === 0) return undefined
+/** Finds what `check` would newly report on the edited lines. An error that involves another open field can wait. */
+function findNewFindings(
+  state: Snapshot,
+  field: PlanField,
+  edits: readonly TextEdit[],
+): { readonly error?: Finding | undefined; readonly warning?: Finding | undefined } {
+  if (edits.length === 0) return {}
   const after = runToCompletion(state.withEdits(edits))
 
-  const written = listPeerValues(after).filter(({ span }) => getSpanText(span) === edits[0]!.newText)
-  const isOnValue = ({ span }: Finding['occurrences'][number]) =>
-    written.some(place => shareLine(resolveOrigin(place.span), span))
-  return after.findings.find(
+  const places = listPeerValues(after)
+  const written = places.filter(({ span }) => getSpanText(span) === edits[0]!.newText)
+  const open = places.filter(place => isOpenValue(place) && (place.host !== field.host || place.key !== field.key))
+  const isOn = (some: typeof places, { span }: { readonly span: Span }) =>
+    some.some(place => shareLine(resolveOrigin(place.span), span))
+
+  const added = after.findings.filter(
     finding =>
-      isErrorOrWarning(finding) &&
-      finding.certainty === 'proven' &&
-      finding.rule.startsWith('mesh/') &&
-      !state.wasReported(finding) &&
-      finding.occurrences.some(isOnValue),
+      isErrorOrWarning(finding) && !state.wasReported(finding) && finding.occurrences.some(own => isOn(written, own)),
   )
+  const error = added.find(
+    ({ severity, occurrences }) =>
+      severity === 'error' && occurrences.some(own => isOn(written, own) && !own.related.some(other => isOn(open, other))),
+  )
+  return { error, warning: added[0] }
 }

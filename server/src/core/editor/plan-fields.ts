@@ -8,11 +8,13 @@ import { keepBest } from '../collections/lists.ts'
 import type { FilledValues } from '../format/fill-values.ts'
 import { isReservedForExamples } from '../ip/example-hosts.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { parseEndpointHost } from '../model/mesh/entered-endpoint.ts'
 import type { MeshInterface, MeshPeer } from '../model/mesh/mesh.ts'
 import { formatHostPlaceholder } from '../model/mesh/placeholders.ts'
 import type { PrintablePlan } from '../plans/plan.ts'
 import { getOriginPath } from '../source/rendered-file.ts'
 import { createSpan, getSpanText, type Span } from '../source/span.ts'
+import { looksLikeKey } from '../strings/key-like.ts'
 import { listPlaceholders } from '../workspace/placeholders.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
@@ -29,6 +31,10 @@ export interface PlanField {
   readonly value?: string | undefined
   /** The number of files that have the value. */
   readonly files?: number
+  /** Why the text that the files have is no endpoint. */
+  readonly problem?: string | undefined
+  /** What `check` reports about the value. */
+  readonly warning?: string | undefined
   /** The value is only an example of Foretell's. */
   readonly isExample?: boolean
   /** Set if the files have the host's private key. */
@@ -42,7 +48,7 @@ export interface PlanFields {
 }
 
 /** A place where a [Peer] section has the key or the endpoint of a host. */
-interface PeerValue extends Pick<PlanField, 'key' | 'host'> {
+interface PeerValue extends Pick<PlanField, 'key' | 'host' | 'problem'> {
   /** Without the port of an Endpoint. */
   readonly span: Span
   readonly isPlaceholder: boolean
@@ -67,15 +73,31 @@ export function listPeerValues(snapshot: Snapshot): readonly PeerValue[] {
         if (placeholder)
           return { key, host: nameHost(peer) ?? getSpanText(placeholder), span: placeholder, isPlaceholder: true }
 
-        const isKnown = key === 'Endpoint' ? peer.endpoint : peer.section.publicKey.kind === 'known'
-        if (!setting || !isKnown) return []
-        const { file, start, end } = setting.valueSpan
-        const port = key === 'Endpoint' ? `:${peer.endpoint!.portText}` : ''
-        const span = createSpan(file, start, end - port.length)
-        return { key, host: nameHost(peer) ?? getSpanText(span), span, isPlaceholder: false }
+        if (!setting || setting.placeholder || setting.empty) return []
+        if (key === 'PublicKey' && peer.section.publicKey.kind !== 'known') return []
+        const span = key === 'Endpoint' ? dropPort(setting.valueSpan) : setting.valueSpan
+        const text = getSpanText(span)
+
+        // An endpoint that `wg` rejects is listed too, so that its field can correct it.
+        const parsed = key === 'Endpoint' && (!peer.endpoint || looksLikeKey(text)) && parseEndpointHost(text)
+        const problem = parsed && !parsed.ok ? parsed.error : undefined
+        const host = nameHost(peer) ?? (problem === undefined ? text : undefined)
+        return host === undefined ? [] : { key, host, span, isPlaceholder: false, problem }
       }),
     )
 }
+
+function dropPort(span: Span): Span {
+  const text = getSpanText(span)
+  const colon = text.lastIndexOf(':')
+  return colon > text.lastIndexOf(']') ? createSpan(span.file, span.start, span.start + colon) : span
+}
+
+const isExample = ({ key, span }: PeerValue): boolean =>
+  key === 'Endpoint' && isReservedForExamples(getSpanText(span).replace('[', ''))
+
+/** Checks whether the user has yet to enter the value. */
+export const isOpenValue = (place: PeerValue): boolean => place.isPlaceholder || isExample(place)
 
 const identify = ({ host, key }: Pick<PlanField, 'key' | 'host'>): string => `${host} ${key}`
 
@@ -91,11 +113,16 @@ function toField(places: readonly PeerValue[]): PlanField {
   const open = places.find(({ isPlaceholder }) => isPlaceholder)
   if (open) return { key, host, placeholder: getSpanText(open.span) }
 
-  const [[value, alike]] = [...groupBy(places, ({ span }) => getSpanText(span))].sort(
+  const shown = keepBest(places, ({ problem }) => problem !== undefined)
+  const [[text, alike]] = [...groupBy(shown, ({ span }) => getSpanText(span))].sort(
     (a, b) => b[1].length - a[1].length,
   ) as [[string, PeerValue[]]]
   const placeholder = formatHostPlaceholder(host, key === 'Endpoint' ? 'ENDPOINT' : 'PUBLIC_KEY')
-  return { key, host, placeholder, value, files: new Set(alike.map(({ span }) => getOriginPath(span))).size }
+  const files = new Set(alike.map(({ span }) => getOriginPath(span))).size
+
+  const { problem } = alike[0]!
+  const value = problem !== undefined && looksLikeKey(text) ? undefined : text
+  return { key, host, placeholder, value, files, ...(problem !== undefined && { problem }) }
 }
 
 /**
@@ -103,7 +130,7 @@ function toField(places: readonly PeerValue[]): PlanField {
  * written since the `start` for a new host or a new key. `entered` are the values that no file has a place for yet.
  */
 export function listPlanFields(
-  plan: PrintablePlan,
+  plan: Pick<PrintablePlan, 'steps' | 'progress'>,
   start: Snapshot,
   files: Snapshot,
   entered: FilledValues,
@@ -117,8 +144,14 @@ export function listPlanFields(
   const oldTexts = new Set([...old.values()].flat().map(({ span }) => getSpanText(span)))
   // The endpoint of a host that moves is an edit of the user's own.
   const isMove = ({ key, host }: PeerValue) => key === 'Endpoint' && old.has(identify({ host, key: 'PublicKey' }))
-  const isNew = (place: PeerValue) => place.isPlaceholder || !(oldTexts.has(getSpanText(place.span)) || isMove(place))
-  const written = groupBy(listPeerValues(files).filter(isNew), identify)
+  const isUnseen = ({ span }: PeerValue) => !oldTexts.has(getSpanText(span))
+  const present = listPeerValues(files)
+  // The endpoint of a new host needs its field even if it is that of an old one.
+  const rekeyed = new Set(present.flatMap(place => (place.key === 'PublicKey' && isUnseen(place) ? place.host : [])))
+  const isNew = (place: PeerValue) =>
+    place.isPlaceholder ||
+    (!isMove(place) && (isUnseen(place) || (place.key === 'Endpoint' && rekeyed.has(place.host))))
+  const written = groupBy(present.filter(isNew), identify)
   const planned = groupBy(
     states.flatMap(listPeerValues).filter(place => place.isPlaceholder && !written.has(identify(place))),
     identify,
@@ -162,18 +195,22 @@ function listOpenPrivateKeys(
   return [...groupBy(open, ({ host }) => host).values()].map(([first]) => first!)
 }
 
-/** Lists the endpoints of a cluster that are examples, and those that were `entered` in place of one. */
-export function listExampleFields(snapshot: Snapshot, { mesh }: Cluster, entered: FilledValues): readonly PlanField[] {
+/** Lists the endpoints of the hosts of a cluster. */
+export function listEndpointFields(snapshot: Snapshot, { mesh }: Cluster): readonly PlanField[] {
   const own = new Set(mesh?.interfaces.map(({ file }) => file.file))
-  const places = listPeerValues(snapshot).filter(({ key, span }) => key === 'Endpoint' && own.has(span.file))
-  const isExample = ({ span }: PeerValue) => isReservedForExamples(getSpanText(span).replace('[', ''))
+  const hosts = new Set<string>(mesh?.hosts.map(({ name }) => name))
+  const places = listPeerValues(snapshot).filter(
+    place => place.key === 'Endpoint' && own.has(place.span.file) && (hosts.has(place.host) || isExample(place)),
+  )
 
   const fields = [...groupBy(places, identify).values()].map(group => ({
     ...toField(keepBest(group, isExample)),
     isExample: group.some(isExample),
   }))
-  return sortFields(fields.filter(({ isExample, placeholder }) => isExample || Object.hasOwn(entered, placeholder)))
+  return sortFields(fields)
 }
 
 export const getKnownValues = (fields: readonly PlanField[]): FilledValues =>
-  Object.fromEntries(fields.flatMap(({ placeholder, value }) => (value === undefined ? [] : [[placeholder, value]])))
+  Object.fromEntries(
+    fields.flatMap(({ placeholder, value, problem }) => (value === undefined || problem ? [] : [[placeholder, value]])),
+  )

@@ -1,6 +1,6 @@
 /**
  * Short names of hosts. Host names usually share a prefix or a domain, and a short name keeps the part that tells one
- * from the others. It is always a piece of the name, with whole numbers, so it cannot be taken for another host.
+ * from the others. It is made of pieces of the name, with whole numbers, so it cannot be taken for another host.
  */
 
 type Labels = readonly string[]
@@ -11,7 +11,29 @@ const maxLengthInSentence = 16
 /** Returns the fullest labels of at most `maxLength` characters, or else the shortest ones, by name. */
 export function abbreviateNodeNames(names: Labels, maxLength: number): ReadonlyMap<string, string> {
   const forms = listForms(names)
-  return chooseLabels(names, [...forms.filter(labels => readAsNames(labels, names)), forms.at(-1)!], maxLength)
+  const pieces = [...forms.filter(labels => readAsNames(labels, names)), forms.at(-1)!]
+  const parts = keepDistinctParts(forms.at(-1)!)
+  const isShorter = measure(parts) < measure(forms.at(-1)!) && measure(forms.at(-1)!) > maxPieceLength
+  return chooseLabels(names, isShorter ? [...pieces, parts] : pieces, maxLength)
+}
+
+/** Up to this length, one piece of a name is easier to read than several. */
+const maxPieceLength = 10
+
+const measure = (labels: Labels): number => Math.max(...labels.map(({ length }) => length))
+
+/** Leaves out the words that all names have: `seed…01` for `seed-frankfurt-01` beside `storage-frankfurt-01`. */
+function keepDistinctParts(names: Labels): Labels {
+  const partLists = names.map(splitName)
+  const toWord = (part: string): string => part.replace(/[-._/:]$/, '')
+  const isShared = (part: string): boolean =>
+    !startsWithDigit(part) && partLists.every(parts => parts.some(other => toWord(other) === toWord(part)))
+
+  const labels = partLists.map(parts => {
+    const runs = parts.map(part => (isShared(part) ? '\n' : part)).join('').split('\n')
+    return runs.filter(Boolean).map(toWord).join('…')
+  })
+  return areDistinct(labels) && !labels.includes('') ? labels : names
 }
 
 /**

@@ -21,7 +21,10 @@ export const onThatNode: Scope = { on: 'it', isOneNode: true }
 
 /** Without `-full`, a repair skips the data that an earlier one has marked as repaired. */
 export const formatRepair = (scope: Scope & { readonly table?: string | undefined } = {}): string =>
-  `${formatCommand('repair -full', scope.keyspace, scope.table)} on ${formatTurns(scope)}`
+  `${code(formatRepairCommand(scope.keyspace, scope.table))} on ${formatTurns(scope)}`
+
+export const formatRepairCommand = (keyspace?: string, table?: string): string =>
+  joinCommand('repair -full', keyspace, table)
 
 export const formatCleanup = (scope: Scope = {}): string =>
   `${formatCommand('cleanup', scope.keyspace)} on ${formatTurns(scope)}`
@@ -46,7 +49,9 @@ export function formatRebuild(on: string, rebuilds: readonly Rebuild[] = [{ keys
   return `${formatList(commands, commands.length)} on ${on}`
 }
 
-const formatCommand = (command: string, ...names: readonly (string | undefined)[]): string =>
-  code(['nodetool', command, ...names.flatMap(name => (name === undefined ? [] : quoteShellWord(name)))].join(' '))
+const joinCommand = (command: string, ...names: readonly (string | undefined)[]): string =>
+  ['nodetool', command, ...names.flatMap(name => (name === undefined ? [] : quoteShellWord(name)))].join(' ')
+
+const formatCommand = (command: string, name: string | undefined): string => code(joinCommand(command, name))
 
 const formatTurns = ({ on = 'every node', isOneNode }: Scope): string => (isOneNode ? on : `${on}, one at a time`)

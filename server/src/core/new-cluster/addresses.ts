@@ -12,12 +12,12 @@ import {
   type IpAddress,
   type IpPrefix,
   isLoopback,
-  normalizeIpAddress,
   parseIpAddress,
   parseIpPrefix,
   prefixContains,
   prefixesOverlap,
 } from '../ip/ip-network.ts'
+import { parseEndpointHost } from '../model/mesh/entered-endpoint.ts'
 import { splitPairList } from '../strings/split-list.ts'
 
 export interface AddressRequest {
@@ -141,13 +141,12 @@ function parseSubnet(text: string, nodeCount: number): Result<IpPrefix> {
 }
 
 function parseEndpoint(text: string): Result<string> {
+  const host = parseEndpointHost(text)
+  if (!host.ok) return host
+
   const address = parseIpAddress(text)
   if (isLoopback(text) || (address && !isUsable(address))) return err('Other hosts cannot reach this address.')
-  // Java reads 10.1 and 010.0.0.1 differently from `wg`.
-  if (address && (text.includes(':') || normalizeIpAddress(text) === text)) return ok(formatIpAddress(address))
-  const labels = text.toLowerCase().split('.')
-  const isHostName = labels.every(label => /^[a-z0-9][a-z0-9-]{0,62}$/.test(label)) && /^[a-z]/.test(labels.at(-1)!)
-  return isHostName ? ok(labels.join('.')) : err('Use an IP address or a host name, without a port.')
+  return ok(address ? formatIpAddress(address) : text.toLowerCase())
 }
 
 function findOverlap(subnets: ReadonlyMap<string, IpPrefix>): string | undefined {

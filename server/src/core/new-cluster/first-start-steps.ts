@@ -6,7 +6,7 @@ import { replicatedSystemKeyspaces } from '../catalog/cql-replication.ts'
 import { unique } from '../collections/lists.ts'
 import { quoteShellWord } from '../format/escape.ts'
 import { code, joinSentences, msg } from '../format/message-template.ts'
-import { formatRepair } from '../format/nodetool-phrases.ts'
+import { formatRepair, formatRepairCommand } from '../format/nodetool-phrases.ts'
 import { formatList } from '../format/text-format.ts'
 import { formatIpPrefix } from '../ip/ip-network.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
@@ -18,12 +18,13 @@ import { isHostPrefix } from '../model/mesh/mesh-queries.ts'
 import type { Node } from '../model/node/node.ts'
 import { getClassSetting, getStringSetting } from '../model/node/setting.ts'
 import { formatCqlshCommand } from '../plans/cqlsh-command.ts'
-import { formatEnableCommand } from '../plans/sync-tunnels.ts'
+import { formatEnableCommand, formatHandshakeCommand } from '../plans/sync-tunnels.ts'
 import type { Line } from '../reports/first-start-checklist.ts'
 import { findPrivateKeyFile } from '../rules/shared/tunnel-reload.ts'
 import { listCmsReplicationFactors } from '../rules/shared/upgrade-requirements.ts'
 import { knownValue } from '../source/fact.ts'
 import { offsetToPosition } from '../source/line-index.ts'
+import { redactMessage } from '../source/redact-secrets.ts'
 import { isDeploymentDefault, isRendered, resolveOrigin } from '../source/rendered-file.ts'
 import { baseName } from '../source/source-file.ts'
 import { getSpanText, type Span } from '../source/span.ts'
@@ -33,26 +34,57 @@ export type FormatPath = (path: string) => string
 
 type Script = Cluster['schemas'][number]
 
-export function listStartSteps(cluster: Cluster, paths: readonly string[], formatPath: FormatPath): readonly Line[] {
+export interface StartStep {
+  readonly text: string
+  /** Those commands of the text that can be run as they are. */
+  readonly commands?: readonly string[]
+  /** It only verifies the steps before it. */
+  readonly isCheck?: true
+}
+
+type Work = StartStep | Line
+
+/** Cassandra needs its tunnels, so all work on the `network` comes first. */
+export function listStartSteps(
+  cluster: Cluster,
+  paths: readonly string[],
+  formatPath: FormatPath,
+): { readonly network: readonly StartStep[]; readonly nodes: readonly StartStep[] } {
   const { nodes, version } = cluster
   const order = listNodeOrder(cluster)
   const isByHand = nodes.every(({ deployed, deployment, yaml }) => !deployed && !deployment && yaml)
   const roleScript = findRoleScript(cluster)
-  const reconfigure = code(`nodetool cms reconfigure ${listCmsReplicationFactors(cluster).join(' ')}`)
+  const reconfigure = `nodetool cms reconfigure ${listCmsReplicationFactors(cluster).join(' ')}`
 
-  return [
-    ...(isByHand ? [describeTunnels(cluster, paths, formatPath), describeRoutes(cluster), describeFiles(cluster)] : []),
-    describeStart(cluster, order, isByHand),
-    order.length > 1 &&
-      isSince(version.series, '6.0') &&
-      `Run ${reconfigure}. Until then, one node holds the cluster metadata.`,
-    describeRoleSetup(cluster, roleScript, formatPath),
-    keepsDefaultPassword(cluster) && replaceSuperuser,
-    describeSchema(cluster, roleScript, formatPath),
-    describeMissingKeyspaces(cluster),
-    describeMissingRoles(cluster),
-  ]
+  return {
+    network: toSteps([
+      isByHand && describeTunnels(cluster, paths, formatPath),
+      isByHand && describeRoutes(cluster),
+      describeTunnelCheck(cluster),
+    ]),
+    nodes: toSteps([
+      isByHand && describeFiles(cluster),
+      describeStart(cluster, order, isByHand),
+      order.length > 1 &&
+        isSince(version.series, '6.0') && {
+          text: `Run ${code(reconfigure)}. Until then, one node holds the cluster metadata.`,
+          commands: [reconfigure],
+        },
+      describeRoleSetup(cluster, roleScript, formatPath),
+      keepsDefaultPassword(cluster) && replaceSuperuser,
+      describeSchema(cluster, roleScript, formatPath),
+      describeMissingKeyspaces(cluster),
+      describeMissingRoles(cluster),
+    ]),
+  }
 }
+
+const toSteps = (works: readonly Work[]): readonly StartStep[] =>
+  works
+    .flatMap(work => (typeof work === 'string' ? { text: work } : work || []))
+    .flatMap((step: StartStep) =>
+      step.text === '' ? [] : { ...step, text: redactMessage(step.text), commands: (step.commands ?? []).map(redactMessage) },
+    )
 
 const isStartedByKubernetes = ({ deployed }: Node): boolean => (deployed?.pod ?? deployed?.operator) !== undefined
 
@@ -64,7 +96,7 @@ export function formatPlace(span: Span, formatPath: FormatPath): string {
   return `${formatPath(file.path)}:${offsetToPosition(file, start).line + 1}`
 }
 
-function describeTunnels({ mesh, nodes }: Cluster, paths: readonly string[], formatPath: FormatPath): Line {
+function describeTunnels({ mesh, nodes }: Cluster, paths: readonly string[], formatPath: FormatPath): Work {
   const interfaces = mesh?.interfaces ?? []
   const [name, other] = unique(interfaces.map(({ interfaceName }) => interfaceName))
   if (name === undefined) return undefined
@@ -79,9 +111,10 @@ function describeTunnels({ mesh, nodes }: Cluster, paths: readonly string[], for
   )
   const hasDropIn = (unit: string) => dropIns.some(folder => baseName(folder).startsWith(unit))
 
-  return joinSentences(
+  const text = joinSentences(
     `On each ${nodes.every(({ wireguard }) => wireguard.length > 0) ? 'host' : 'WireGuard host'}, copy its ${code(`${name}.conf`)} to \`/etc/wireguard\`${keyFiles.length === 1 ? `, and its private key to ${code(keyFiles[0]!)}` : ''}, with mode 0600.`,
     keyFiles.length > 0 && 'Back up the keys, which are not in those files.',
+    keyFiles.length > 0 && hasDropIn('wg-quick') && "If Foretell created the cluster, each is in `wg0.key` in its host's folder.",
     dropIns.length > 0 &&
       `Copy ${formatList(
         dropIns.map(folder => code(formatPath(folder))),
@@ -96,6 +129,21 @@ function describeTunnels({ mesh, nodes }: Cluster, paths: readonly string[], for
       : nodes.some(listensOnlyInTunnel) && 'Make systemd start Cassandra after its tunnel.',
     `Then run ${code(formatEnableCommand(name))}.`,
   )
+  return { text, commands: [...(dropIns.length > 0 ? ['systemctl daemon-reload'] : []), formatEnableCommand(name)] }
+}
+
+/** An interface also comes up with a key that no peer knows. Only a handshake shows that its tunnels work. */
+function describeTunnelCheck({ mesh, nodes }: Cluster): Work {
+  const commands = unique(mesh?.interfaces.map(({ interfaceName }) => formatHandshakeCommand(interfaceName)) ?? [])
+  if (commands.length === 0) return undefined
+
+  const text = joinSentences(
+    'Check the tunnels before Cassandra starts. From each node, `ping` must reach the address of every other node.',
+    nodes.some(({ wireguard }) => wireguard.length === 0) &&
+      'A node without a tunnel needs a route to the other datacenters through its gateway.',
+    `Then ${formatList(commands.map(code), 3)} must show a value other than 0 for every peer that is running.`,
+  )
+  return { text, commands, isCheck: true }
 }
 
 /** The nodes behind a gateway have no tunnel of their own. */
@@ -130,12 +178,12 @@ function describeFiles({ nodes }: Cluster): Line {
   )
 }
 
-function describeStart({ nodes }: Cluster, order: readonly Node[], isByHand: boolean): Line {
+function describeStart({ nodes }: Cluster, order: readonly Node[], isByHand: boolean): Work {
   const waiting = nodes.filter(node => knownValue(getStringSetting(node, 'allocate_tokens_for_keyspace')))
   const keyspace = waiting[0] && knownValue(getStringSetting(waiting[0], 'allocate_tokens_for_keyspace'))
 
   // Cassandra refuses to bootstrap beside a node that still joins, and starting the service returns long before that.
-  return joinSentences(
+  const text = joinSentences(
     order.length === 1 && 'Start the node.',
     order.length > 1 && `Start the nodes one at a time, in this order: ${order.map(({ name }) => name).join(', ')}.`,
     order.length > 1 && 'After you start a node, wait until `nodetool status` shows it as `UN`.',
@@ -143,6 +191,7 @@ function describeStart({ nodes }: Cluster, order: readonly Node[], isByHand: boo
     keyspace &&
       msg`Create keyspace ${code(keyspace)} before you start ${waiting}, which [allocates its|allocate their] tokens for it.`,
   )
+  return { text, commands: order.length > 1 ? ['nodetool status'] : [] }
 }
 
 /** Operators and Bitnami's image create a superuser with a password of their own. */
@@ -176,27 +225,29 @@ function findRoleScript(cluster: Cluster): Script | undefined {
 
 function formatRun(cluster: Cluster, { file }: Script, formatPath: FormatPath, user?: string): string {
   const cqlsh = formatCqlshCommand(listStartOrder(cluster)[0]!, user === undefined ? {} : { user })
-  return code(`${cqlsh} -f ${quoteShellWord(formatPath(file.path))}`)
+  return `${cqlsh} -f ${quoteShellWord(formatPath(file.path))}`
 }
 
-function describeRoleSetup(cluster: Cluster, script: Script | undefined, formatPath: FormatPath): Line {
+function describeRoleSetup(cluster: Cluster, script: Script | undefined, formatPath: FormatPath): Work {
   const statement = findLoginWorkload(cluster)?.keyspace?.statement
   if (!statement || isDeploymentDefault(statement) || cluster.nodes.length < 2) return undefined
 
   const place = formatPlace(statement, formatPath)
-  return joinSentences(
-    script
+  const run = script && formatRun(cluster, script, formatPath, 'cassandra')
+  const text = joinSentences(
+    run
       ? joinSentences(
-          `Once all nodes are up, run ${formatRun(cluster, script, formatPath, 'cassandra')} on a host that reaches them. The default password is \`cassandra\`.`,
+          `Once all nodes are up, run ${code(run)} on a host that reaches them. The default password is \`cassandra\`.`,
           `Then run ${formatRepair({ keyspace: authKeyspaceName })}.`,
         )
       : `${adviseOnRoleSetup(`the ALTER KEYSPACE ${authKeyspaceName} at ${place}`)}.`,
     'Logins can fail until that repair has finished.',
   )
+  return { text, commands: [...(run ? [run] : []), formatRepairCommand(authKeyspaceName)] }
 }
 
 /** A deployment runs its scripts itself, and so does code. Several scripts have an order that only the user knows. */
-function describeSchema(cluster: Cluster, roleScript: Script | undefined, formatPath: FormatPath): Line {
+function describeSchema(cluster: Cluster, roleScript: Script | undefined, formatPath: FormatPath): Work {
   const scripts = cluster.schemas.filter(
     script => script !== roleScript && !isRendered(script.file) && script.file.path.endsWith('.cql'),
   )
@@ -204,8 +255,10 @@ function describeSchema(cluster: Cluster, roleScript: Script | undefined, format
   if (!first) return undefined
 
   const user = keepsDefaultPassword(cluster) ? 'admin' : undefined
-  if (!second && isPlainScript(first) && !cluster.nodes.some(({ deployed }) => deployed))
-    return `Create the schema with ${formatRun(cluster, first, formatPath, user)}.`
+  if (!second && isPlainScript(first) && !cluster.nodes.some(({ deployed }) => deployed)) {
+    const run = formatRun(cluster, first, formatPath, user)
+    return { text: `Create the schema with ${code(run)}.`, commands: [run] }
+  }
   const paths = scripts.map(({ file }) => formatPath(file.path))
   return `Create the schema from ${formatList(paths, 3)}, unless your deployment or migration tool does that.`
 }

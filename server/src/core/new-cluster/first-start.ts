@@ -36,11 +36,14 @@ const toSentences = (lines: readonly Line[]): readonly string[] =>
   lines.flatMap(line => (line ? redactMessage(line) : []))
 
 /** `paths` are those of all files in the workspace. */
-export const listFirstStart = (cluster: Cluster, paths: readonly string[], formatPath: FormatPath): FirstStart => ({
-  checklist: toSentences(listChecks(cluster)),
-  steps: toSentences(listStartSteps(cluster, paths, formatPath)),
-  order: listNodeOrder(cluster).map(({ name }) => name),
-})
+export function listFirstStart(cluster: Cluster, paths: readonly string[], formatPath: FormatPath): FirstStart {
+  const { network, nodes } = listStartSteps(cluster, paths, formatPath)
+  return {
+    checklist: toSentences(listChecks(cluster)),
+    steps: [...network, ...nodes].map(({ text }) => text),
+    order: listNodeOrder(cluster).map(({ name }) => name),
+  }
+}
 
 /** Returns undefined while the cluster has an error, even one that the user did not ask to see. */
 export function describeFirstStart(

@@ -8,9 +8,13 @@ import { err, ok, type Result } from '../control-flow/result.ts'
 import { pluralize } from '../format/text-format.ts'
 import { normalizeIpAddress } from '../ip/ip-network.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
+import { findEndpointOwner, isSameEndpointHost, parseEndpointHost } from '../model/mesh/entered-endpoint.ts'
+import { knownValue } from '../source/fact.ts'
+import { keyRefusal, looksLikeKey } from '../strings/key-like.ts'
 import { needsAddresses } from './deployed/adapt-plan.ts'
 import { getPlatform } from './deployed/platform.ts'
 import { type HostContext, suggestHostAddress, suggestHostName } from './host-suggestions.ts'
+import { defaultListenPort } from './new-tunnels.ts'
 import { describePlanError, type PlanError } from './plan-error.ts'
 import { isValidName } from './plan-request.ts'
 import type {
@@ -49,6 +53,8 @@ export function findNextQuestion(procedure: Procedure, cluster: Cluster, answers
     if (step.done) return step.value.ok ? ok({ request: step.value.value }) : step.value
     const answer = answers[step.value.id]
     if (answer === undefined) return ok({ question: step.value })
+    if (looksLikeKey(answer) && !step.value.choices?.some(({ value }) => answer.split(',').includes(value)))
+      return err(keyRefusal)
     step = interview.next(answer.trim())
   }
 }
@@ -146,10 +152,23 @@ function* askHost({ noun }: HostsOption, cluster: Cluster, context: HostContext)
     example: '198.51.100.71',
   }
   const endpoint = cluster.mesh ? yield endpointQuestion : ''
-  if (endpoint !== '' && normalizeIpAddress(endpoint) === undefined && !isValidName(endpoint))
-    return err('Enter an IP address or a host name, without a port.')
+  const host = { ...identity.value, ...omitUndefined({ rack }) }
+  if (endpoint === '') return ok(host)
 
-  return ok({ ...identity.value, ...omitUndefined({ rack }), ...(endpoint === '' ? {} : { endpoint }) })
+  const problem = findEndpointProblem(cluster, { ...host, endpoint }, context.earlier)
+  return problem === undefined ? ok({ ...host, endpoint }) : err(problem)
+}
+
+function findEndpointProblem({ mesh }: Cluster, host: NewHost, earlier: readonly NewHost[]): string | undefined {
+  const parsed = parseEndpointHost(host.endpoint!)
+  if (!parsed.ok) return parsed.error
+
+  const isTaken = (other: string | undefined) => other !== undefined && isSameEndpointHost(other, parsed.value)
+  const twin = [host, ...earlier].find(other => isTaken(other.address) || (other !== host && isTaken(other.endpoint)))
+  if (twin) return `This is the ${isTaken(twin.address) ? 'tunnel address' : 'endpoint'} of ${twin.name}.`
+
+  const ports = mesh!.interfaces.map(({ file }) => knownValue(file.interface.listenPort) || defaultListenPort)
+  return findEndpointOwner(mesh!.interfaces, parsed.value, host.name, ports)
 }
 
 function* askIdentity(noun: string, cluster: Cluster, context: HostContext): Interview<NewHost> {

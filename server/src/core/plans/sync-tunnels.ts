@@ -81,11 +81,14 @@ export const formatTunnelUnit = (interfaceName: string): string => quoteShellWor
 export const formatEnableCommand = (interfaceName: string): string =>
   `systemctl enable --now ${formatTunnelUnit(interfaceName)}`
 
+export const formatHandshakeCommand = (interfaceName: string): string =>
+  `wg show ${quoteShellWord(interfaceName)} latest-handshakes`
+
 /** An interface also comes up with a key that no peer knows. Only a handshake shows that its tunnels work. */
 export const describeHandshakeCheck = (interfaceName: string): string =>
   joinSentences(
     'Ping each peer from the new host.',
-    `Then ${code(`wg show ${quoteShellWord(interfaceName)} latest-handshakes`)} must show a value other than 0 for every live peer.`,
+    `Then ${code(formatHandshakeCommand(interfaceName))} must show a value other than 0 for every live peer.`,
   )
 
 /** For a new node whose tunnels the files do not show, such as one behind a gateway. */

@@ -32,8 +32,8 @@ export interface TunnelStep {
 
 const say = (text: string): TunnelStep => ({ text, actions: [{ kind: 'do', instruction: text }] })
 
-/** Returns the steps for changes that are applied together. */
-export function listTunnelSteps(changes: readonly MeshChange[]): readonly TunnelStep[] {
+/** Returns the steps for changes that are applied together. With `areNodes`, new hosts get Cassandra's files later. */
+export function listTunnelSteps(changes: readonly MeshChange[], areNodes = false): readonly TunnelStep[] {
   const hosts = changes.flatMap(({ hostChanges }) => hostChanges)
   const select = (kind: HostChange['kind']) => hosts.filter(host => host.kind === kind)
   const edits = changes.flatMap(change => change.edits)
@@ -57,7 +57,7 @@ export function listTunnelSteps(changes: readonly MeshChange[]): readonly Tunnel
     ...listKeySteps(select('added')),
     ...listDeploymentSteps(edits, { hasNewHosts: select('added').length > 0 }),
     ...select('rekeyed').map(describeSwitch).map(say),
-    ...listArrivalSteps(select('added')),
+    ...listArrivalSteps(select('added'), areNodes),
   ]
 }
 
@@ -101,13 +101,13 @@ function listKeySteps(hosts: readonly HostChange[]): readonly TunnelStep[] {
   )
 }
 
-function listArrivalSteps(hosts: readonly HostChange[]): readonly TunnelStep[] {
+function listArrivalSteps(hosts: readonly HostChange[], areNodes = false): readonly TunnelStep[] {
   const byCommand = groupBy(
     hosts.flatMap(({ after }) => after ?? []),
     ({ file, interfaceName }) => file.managed?.tool ?? code(formatEnableCommand(interfaceName)),
   )
   return [...byCommand].map(([command, interfaces]) => {
-    const [iface, isNode] = [interfaces[0]!, interfaces.some(({ node }) => node)]
+    const [iface, isNode] = [interfaces[0]!, areNodes || interfaces.some(({ node }) => node)]
     const text = joinSentences(
       `Start the tunnel on ${formatHosts(interfaces)} with ${command}.`,
       isNode && '`wg show` must list a handshake with each peer before Cassandra starts.',

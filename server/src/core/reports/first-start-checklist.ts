@@ -8,7 +8,6 @@ import { formatAlternatives, formatList } from '../format/text-format.ts'
 import { isReservedForExamples } from '../ip/example-hosts.ts'
 import { type Client, type ClientSetting, isStated } from '../model/client/client.ts'
 import type { Cluster } from '../model/cluster/cluster.ts'
-import { listensOnlyInTunnel } from '../model/cluster/endpoint-seeds.ts'
 import { isContainerNode, isLabCluster } from '../model/cluster/single-node.ts'
 import { listSeedsWithoutFiles } from '../model/cluster/unknown-seeds.ts'
 import { findLoginWorkload } from '../model/keyspace/logins.ts'
@@ -90,7 +89,6 @@ function describeTunnels(cluster: Cluster): readonly Line[] {
       endpoint && isReservedForExamples(endpoint.host) ? (remote?.host.name ?? endpoint.host) : [],
     ),
   )
-  const behindGateways = gateways.length > 0 && nodes.some(({ wireguard }) => wireguard.length === 0)
 
   return [
     examples.length > 0 && describeExampleEndpoints(unique(examples).toSorted()),
@@ -99,9 +97,6 @@ function describeTunnels(cluster: Cluster): readonly Line[] {
     withoutAddress.length > 0 &&
       `The tunnel on ${name(withoutAddress)} gets an address, although its file has no Address.`,
     unforwarding.length > 0 && `IP forwarding is on at ${formatList(unforwarding, 8)}.`,
-    behindGateways && 'Each node has a route to the other datacenters through its gateway.',
-    nodes.some(listensOnlyInTunnel) &&
-      'The tunnels are up before Cassandra starts, because it listens on their addresses.',
   ]
 }
 
@@ -118,10 +113,10 @@ function describePorts(cluster: Cluster): readonly Line[] {
     ? [
         cluster.nodes.length > 1 &&
           storage.length > 0 &&
-          msg`The nodes can reach each other on TCP [port|ports] ${storage}, and no other host can.`,
+          msg`The firewalls let the nodes reach each other on TCP [port|ports] ${storage}, and let no other host in.`,
         native.length > 0 &&
           joinSentences(
-            msg`Clients can reach the nodes on TCP [port|ports] ${native}.`,
+            msg`The firewalls let clients reach the nodes on TCP [port|ports] ${native}.`,
             findLoginWorkload(cluster) && 'Until the passwords are set, let only yourself in.',
           ),
         seeds.length > 0 &&
@@ -211,6 +206,8 @@ const describeEmptyData = ({ nodes }: Cluster): string =>
     ? 'The data volumes are empty.'
     : 'The data directories are empty. Some packages start Cassandra when they are installed.'
 
+const servesOnlyInTunnel = (node: Node): boolean => isTunnelAddress(node, knownValue(node.addresses.rpc) ?? '')
+
 /** Names what the nodes demand of a client, unless its files show that it complies. */
 function describeClients(cluster: Cluster): readonly Line[] {
   const { nodes, clients, datacenters } = cluster
@@ -231,6 +228,8 @@ function describeClients(cluster: Cluster): readonly Line[] {
   // The Java driver, which is the default, needs the name even if there is no other.
   const needsLocalName = datacenters.length > 1 || clients.some(({ driver }) => !driver)
   return [
+    nodes.every(servesOnlyInTunnel) &&
+      'Each client runs on a peer of the mesh, or has a route through one, because the nodes serve clients only inside the tunnels.',
     clients.length === 0 && describe('has addresses of these nodes as its contact points'),
     needsLocalName &&
       localNames !== '' &&

@@ -80,7 +80,7 @@ export function createTunnelStep(start: PlanClusterState, subject: string, tunne
         draftTypedTunnels(drafts, state, typed)
         return drafts.contents
       },
-      actions: () => listTunnelSteps(typed).flatMap(({ actions }) => actions),
+      actions: () => listTunnelSteps(typed, tunnels.areNodes).flatMap(({ actions }) => actions),
     }
 
   if (!findFullMeshInterfaces(cluster.mesh))

@@ -30,6 +30,8 @@ export interface Remark {
   readonly note?: string
   /** The failure that shows it. */
   readonly target?: string
+  /** The facts about logins are all that the answer lacks. */
+  readonly asksForLogins?: true
   /** The tab Estimates has its numbers. */
   readonly hasEstimates?: true
 }

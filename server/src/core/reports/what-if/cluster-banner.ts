@@ -6,6 +6,7 @@ import { capitalize, formatList } from '../../format/text-format.ts'
 import type { Cluster } from '../../model/cluster/cluster.ts'
 import { canWork, countsForVerdict } from '../../simulation/verdict/assess-failure.ts'
 import { losesOnlyOwnDatacenter } from '../../simulation/verdict/lost-datacenters.ts'
+import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
 import { nameKeyspaces } from '../../simulation/wording/request-names.ts'
 import type { ReportStatus, SimulationSummaryLine } from '../../simulation/wording/summary-lines.ts'
@@ -15,6 +16,7 @@ import type { FailureTextReportData } from '../failure-report.ts'
 import type { Banner, Phrase } from './banner.ts'
 import { findQuestion } from './banner-question.ts'
 import { describeTriedFactors, listSourceSentences, phraseAssumptions } from './banner-sources.ts'
+import type { KeyspaceLead } from './keyspace-leads.ts'
 import type { WhatIfScorecard } from './scorecard-answer.ts'
 import type { ServiceAnswer } from './service-answers.ts'
 
@@ -29,8 +31,8 @@ interface BannerParts extends VerdictText {
 
 type Sentence = readonly Phrase[] | string | false | undefined
 
-/** `original` is the cluster in the files, if `page` is about a trial. */
-export function buildClusterBanner(page: FailureTextReportData, answer: BannerParts, original?: Cluster): Banner {
+/** `original` is the cluster in the files, if `page` is about a trial. The verdict follows a `lead`. */
+export function buildClusterBanner(page: FailureTextReportData, answer: BannerParts, original?: Cluster, lead?: KeyspaceLead): Banner {
   const { subject, assessment, targets } = page
   const outlook = targets.length === 0 ? answer.scorecard?.outlook : undefined
   // With nothing taken down and nothing wrong, the news is what a single failure would do.
@@ -52,6 +54,7 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
 
   // The panel folds what does not fit, so the reason and what could change the result come first.
   const sentences: readonly Sentence[] = [
+    ...(lead ? [...lead.sentences, `${result.headline}.`] : []),
     ...(forecast?.details ?? [toSentence(result.detail)]),
     ...result.reasons,
     question,
@@ -59,7 +62,7 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
     ...answer.conditions.map(({ kind, text }) => !(kind === 'switch' && result.statesSwitch && !forecast) && text),
     phraseAssumptions(assumptions),
     ...(tried?.sentences ?? []),
-    describeOtherFailures(page, answer),
+    describeOtherFailures(page, answer, lead?.keyspaces ?? []),
     ...unique([answer.caveat?.says, ...(outlook?.warnings ?? [])]),
     !forecast && outlook?.weakestPoint,
     !doubtsLogins && toSentence(result.aside),
@@ -71,7 +74,7 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
   const hasWarning = answer.status === 'OK' && answer.caveat?.status === 'WARN'
   return {
     status: forecast?.status ?? (hasWarning ? 'WARN' : answer.status),
-    headline: forecast?.headline ?? result.headline,
+    headline: lead?.headline ?? forecast?.headline ?? result.headline,
     sentences: sentences.flatMap(sentence => {
       if (!sentence || sentence.length === 0) return []
       return [typeof sentence === 'string' ? [{ text: sentence }] : sentence]
@@ -81,18 +84,18 @@ export function buildClusterBanner(page: FailureTextReportData, answer: BannerPa
 
 const toSentence = (clause: string | false | undefined): Sentence => clause && `${capitalize(clause)}.`
 
-/** The help of the first doubt is a next step, so the remarks have it. */
-function describeDoubt({ assessment }: FailureTextReportData, whole: string): string {
+/** The help of the first doubt is a next step, so the remarks have it. They also say why logins may fail. */
+function describeDoubt({ assessment }: FailureTextReportData, whole: string): Sentence {
   const [first] = describeDoubts(assessment.doubts)
-  return first ? formatDoubt({ ...first, help: '' }) : whole
+  return first ? formatDoubt({ ...first, help: '' }) : !lacksOnlyLogins(assessment) && whole
 }
 
 /** Names the services that fail, and the failing requests that the headline is not about. */
-function describeOtherFailures({ assessment }: FailureTextReportData, { services }: BannerParts): string {
+function describeOtherFailures({ assessment }: FailureTextReportData, { services }: BannerParts, leading: readonly string[]): string {
   const stated = selectWorstResults(assessment)
   const others = assessment.results.filter(
     request =>
-      request.result === 'fails' && countsForVerdict(request) && !stated.includes(request) && !canWork(assessment),
+      request.result === 'fails' && countsForVerdict(request) && !stated.includes(request) && !leading.includes(request.keyspace) && !canWork(assessment),
   )
   const stranded = stated.some(losesOnlyOwnDatacenter)
     ? []

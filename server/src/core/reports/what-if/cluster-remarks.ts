@@ -9,7 +9,7 @@ import { hasKnownNodes } from '../../model/cluster/cluster.ts'
 import { authKeyspaceName } from '../../model/keyspace/logins.ts'
 import type { ClusterEstimate } from '../../simulation/estimates/cluster-estimate.ts'
 import type { AssessedCluster, Assessment } from '../../simulation/verdict/assess-failure.ts'
-import type { UnstatedFact } from '../../simulation/verdict/missing-facts.ts'
+import { isAboutLogins, type UnstatedFact } from '../../simulation/verdict/missing-facts.ts'
 import { isSplitDoubt } from '../../simulation/verdict/network-doubts.ts'
 import { lacksOnlyLogins } from '../../simulation/verdict/unknown-logins.ts'
 import { countAssumedNodes } from '../../simulation/wording/assumed-node-messages.ts'
@@ -59,12 +59,10 @@ function askForDecidingFact({ subject, missing }: FailureTextReportData, { topic
     return { kind, title: 'The tokens are unknown', note: 'The output of `nodetool ring` has them.' }
 
   // Other facts may be missing too, but they would not decide whether logins work.
-  const isAboutLogins = (fact: UnstatedFact): boolean =>
-    fact.fact === 'authentication' || (fact.fact === 'replication' && fact.keyspace === authKeyspaceName)
   const fact = missing.facts.find(other => !other.assumed && (topic !== 'logins' || isAboutLogins(other)))
   if (fact?.fact === 'replication' && fact.keyspace === authKeyspaceName) {
     const note = 'Cassandra keeps passwords there. With the default, RF 1, logins can fail.'
-    return { kind, title: 'No file shows how system_auth is replicated', note }
+    return { kind, title: 'No file shows how system_auth is replicated', note, ...(topic === 'logins' && { asksForLogins: true }) }
   }
   if (fact?.fact !== 'nodes' || !cluster.hasAssumedNodes)
     return { kind, title: fact ? describeFact(fact) : 'The files do not give a definite answer' }

@@ -14,7 +14,8 @@ import {
   listKeyspaceForms,
   listPlaceForms,
 } from '../../simulation/wording/brief-forms.ts'
-import { describeUnknownRoles } from '../../simulation/wording/dependency-messages.ts'
+import { explainSurplus } from '../../simulation/wording/failure-reason.ts'
+import { describeSurvival } from '../../simulation/wording/success-messages.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
 import {
   formatScorecardLine,
@@ -90,7 +91,7 @@ function describeUnknownRows(scenario: Scenario, scorecard: Scorecard, { lines }
   const isAboutLogins = rows.every(row => lacksOnlyLogins(row.assessment))
   const clauses = [nameKinds(rows), kind].map(kinds =>
     isAboutLogins
-      ? `replicas suffice if a ${kinds} is lost, but logins may fail`
+      ? `${describeSurvival(rows.map(row => row.assessment))} losing a ${kinds}, but logins may fail`
       : `losing a ${kinds} may break requests`,
   )
 
@@ -98,9 +99,9 @@ function describeUnknownRows(scenario: Scenario, scorecard: Scorecard, { lines }
   const detail =
     (doubt && formatDoubt({ ...doubt, help: '' })) ??
     (isAboutLogins && scenario.logins?.isAssumed
-      ? describeUnknownRoles(scenario, assessment.results)
+      ? explainSurplus(assessment.results, scenario.cluster)
       : formatScorecardLine(lines.find(({ kinds }) => kinds?.includes(kind))!))
-  return { status: 'UNKNOWN', headline: buildHeadline(scenario, clauses), details: [detail] }
+  return { status: 'UNKNOWN', headline: buildHeadline(scenario, clauses), details: detail ? [detail] : [] }
 }
 
 const nameKinds = (rows: readonly ScorecardRow[]): string => formatAlternatives(rows.map(({ kind }) => kind))

@@ -43,6 +43,22 @@ export function explainShortage(results: readonly RequestResult[], context: Reas
   return joinSentences(failover, `${capitalize(isTypical ? sentence : `in ${nameKeyspaces([first])}, ${sentence}`)}.`)
 }
 
+/** Says why requests have enough replicas, by the count of those that have the fewest to spare. */
+export function explainSurplus(results: readonly RequestResult[], cluster: Cluster): string | false {
+  const [tightest] = results
+    .filter(({ source, operation, outcome }) => source !== 'login' && operation !== 'truncate' && outcome.required.length > 0)
+    .map(request => ({ request, count: findTightestReplicaRequirement(request.outcome.required) }))
+    .sort((a, b) => a.count.alive - a.count.needed - (b.count.alive - b.count.needed))
+  if (!tightest) return false
+
+  const { request, count } = tightest
+  const { alive, needed, datacenter, batchlog, full } = count
+  if (alive < needed || needed === 0 || batchlog || full) return false
+  const total = countPlacedReplicas(count, request.replication)
+  const left = `${alive} ${alive === 1 ? 'is' : 'are'} ${alive === total ? 'up' : 'left'}`
+  return `${capitalize(nameDemand(request))} needs ${describeQuota(needed, total)}${namePlace(cluster, datacenter)}, and ${left}.`
+}
+
 const countReplicas = ({ outcome, replication }: RequestResult): number =>
   countPlacedReplicas(findTightestReplicaRequirement(outcome.required), replication)
 

@@ -1,5 +1,6 @@
 /** Says what works in a failure: the level, the keyspaces and the clients, as far as one phrase is true of all. */
 
+import { isNumeralLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -76,6 +77,12 @@ export function describeEnoughReplicas(
   const start = `${nameKeyspaces(keyspaces.map(keyspace => ({ keyspace })))} ${keyspaces.length > 1 ? 'have' : 'has'} enough replicas`
   const end = hasPlace && nameWorkingClients(subject, requests) + nameOmittedKeyspaces(subject)
   return { text: msg`${start}${level && ` for ${level}`}${end}` }
+}
+
+/** Returns a clause such as `LOCAL_QUORUM survives`, for requests that have enough replicas. */
+export function describeSurvival(assessments: readonly Assessment[]): string {
+  const [level, other] = unique(assessments.flatMap(listLeveledRequests).map(({ level }) => level))
+  return level === undefined || other !== undefined ? 'your levels survive' : `${isNumeralLevel(level) ? 'level ' : ''}${level} survives`
 }
 
 /** Returns the levels that an option chose, or else the one that all requests have. */
