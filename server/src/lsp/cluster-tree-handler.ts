@@ -12,7 +12,7 @@ import { joinSentences } from '../core/format/message-template.ts'
 import { pluralize } from '../core/format/text-format.ts'
 import type { Client } from '../core/model/client/client.ts'
 import type { Cluster, Datacenter, Keyspace } from '../core/model/cluster/cluster.ts'
-import { listSimulatedClusters } from '../core/model/cluster/complete-cluster.ts'
+import { listAnsweredClusters } from '../core/model/cluster/assumed-layout.ts'
 import type { StandaloneMesh } from '../core/model/mesh/standalone-meshes.ts'
 import type { Node } from '../core/model/node/node.ts'
 import { getRunningCluster } from '../core/model/observed/running-cluster.ts'
@@ -45,7 +45,7 @@ export function* buildClusterTree(
     ...snapshot.findings.flatMap(({ occurrences }) => occurrences),
     ...changeFindings,
   ])
-  const clusters = yield* mapTasks(listSimulatedClusters(snapshot), function* (cluster): Task<ClusterTreeNode> {
+  const clusters = yield* mapTasks(listAnsweredClusters(snapshot), function* (cluster): Task<ClusterTreeNode> {
     const scorecard = buildScorecardItem(yield* buildClusterScorecard(cluster, snapshot, 'editor'), cluster.name)
     const item = yield* buildClusterItem(cluster, snapshot, { toUri, listErrors })
     return { ...item, children: [scorecard, ...item.children] }

@@ -1,11 +1,13 @@
 /** Turns a plan into what its tab shows, with the values that are known in place of their placeholders. */
 
+import { unique } from '../core/collections/lists.ts'
 import { getKnownValues, listPlanFields } from '../core/editor/plan-fields.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { isSimulated } from '../core/plans/plan.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage, type PlanStepPage } from '../core/plans/plan-page.ts'
 import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
+import { getSpanText } from '../core/source/span.ts'
 import { computeChecksum } from '../core/strings/checksum.ts'
 import type { FoundPlan, PlanInput } from './find-plan.ts'
 import { findNextEdit, listStepEdits } from './plan-edits.ts'
@@ -72,14 +74,9 @@ const escapeLines = (step: PlanStepPage): PlanStepPage => ({
   })),
 })
 
-/** A restart or a release has the same words whatever values it deploys. With other values, it has to be done again. */
-function identifyStep({ plan, answer }: FoundPlan, index: number): string {
-  const { title, actions, purpose } = plan.steps[index]!
-  const deploysAll = purpose === 'clients' || actions.some(({ kind }) => kind === 'restart')
-  if (!answer || plan.progress?.isNamed || !deploysAll) return title
-
-  const values = answer.report.changes.flatMap(({ action, kind, key, after }) =>
-    action.kind === 'procedure' || action.kind === 'none' || kind === 'wireguard' ? [] : `${key} ${after}`,
-  )
-  return values.length > 0 ? `${title} ${computeChecksum(values.join('\n'))}` : title
+/** A step has the same words whatever values it deploys. With other values, it has to be done again. */
+function identifyStep({ plan }: FoundPlan, index: number): string {
+  const { title, deployed = [] } = plan.steps[index]!
+  const values = plan.progress?.isNamed ? [] : deployed.map(({ key, span }) => `${key} ${getSpanText(span)}`)
+  return values.length > 0 ? `${title} ${computeChecksum(unique(values).join('\n'))}` : title
 }

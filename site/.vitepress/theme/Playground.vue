@@ -9,14 +9,16 @@ const sample = ref('one-sided-mesh')
 const sketch = ref('east:3,west:3')
 const files = ref<TextFile[]>([])
 const unread = ref<readonly string[]>([])
+const ignored = ref<readonly string[]>([])
 const openPath = ref('')
+const isEdited = ref(false)
 </script>
 
 <script setup lang="ts">
 import { useData, withBase } from 'vitepress'
 import { computed, nextTick, onMounted, onUnmounted, shallowRef, watch } from 'vue'
 import type { CodeEditor } from './code-editor.ts'
-import { maxMebibytes, type ReadFiles, readChosenFiles, readDroppedFiles } from './read-files.ts'
+import { type ChosenFile, listChosenFiles, listDroppedFiles } from './read-files.ts'
 
 interface Place {
   file: string
@@ -30,7 +32,9 @@ interface Finding extends Place {
   help: string
   id: string
   docs: string
+  places?: Place[]
   related?: Place[]
+  omittedRelated?: number
 }
 interface Result {
   sample: string
@@ -41,6 +45,12 @@ interface Result {
     summary: { files: number; nodes: number; clusters: number }
     coverage: { complete: boolean; notAnalyzed: { file: string; reason: string }[] }
   }
+}
+
+interface ReadFiles {
+  files: readonly TextFile[]
+  unread?: readonly string[]
+  ignored?: readonly string[]
 }
 
 type Sketched = { ok: true; value: TextFile[] } | { ok: false; error: string }
@@ -63,14 +73,22 @@ const panel = ref<HTMLIFrameElement>()
 const { isDark } = useData()
 const current = computed(() => files.value.find(({ path }) => path === openPath.value))
 /** An error or warning is also marked where its cause is, such as the RF that a workload fails on. */
-const findPlace = (finding: Finding, path: string): Place | undefined =>
-  [finding, ...(/error|warning/.test(finding.severity) ? (finding.related ?? []) : [])].find(({ file }) => file === path)
+const listPlaces = (finding: Finding): Place[] => [
+  finding,
+  ...(finding.places ?? []),
+  ...(/error|warning/.test(finding.severity) ? (finding.related ?? []) : []),
+]
+const countOtherPlaces = (finding: Finding): number =>
+  new Set(listPlaces(finding).map(({ file, range }) => `${file}:${range.start.line}`)).size - 1 + (finding.omittedRelated ?? 0)
 const findings = computed(() => result.value?.check.findings ?? [])
 const listMarks = (path: string): Finding[] =>
-  findings.value.flatMap(finding => {
-    const place = findPlace(finding, path)
-    return place ? { ...finding, range: place.range } : []
-  })
+  findings.value.flatMap(finding => listPlaces(finding).flatMap(({ file, range }) => (file === path ? { ...finding, range } : [])))
+const countFindings = (path: string): number => new Set(listMarks(path).map(({ id }) => id)).size
+const hasFolder = computed(() => sample.value === '' && files.value.some(({ path }) => path.includes('/')))
+const hasOwnWork = computed(() => (isEdited.value || sample.value === '') && files.value.some(({ text }) => text.trim() !== ''))
+const mayDiscard = (): boolean =>
+  !hasOwnWork.value || confirm(`This replaces your ${sample.value === '' ? 'files' : 'text'}, which the playground does not keep. Continue?`)
+const listSome = (paths: readonly string[]) => paths.slice(0, 3).join(', ') + (paths.length > 3 ? ` and ${paths.length - 3} more` : '')
 const pluralize = (count: number, noun: string) => `${count} ${noun}${count === 1 ? '' : 's'}`
 const getRuleLink = ({ docs }: Finding) => withBase(docs.slice(docs.lastIndexOf('docs/rules/')).replace(/^(.*)\.md/, '/$1'))
 let worker: Worker | undefined
@@ -85,7 +103,7 @@ const listening = new AbortController()
 function pasteExample() {
   const example = samples.value.find(({ name }) => name === 'running-cluster')
   const text = example?.files.find(({ path }) => path === 'cluster.txt')?.text
-  loadFiles([{ path: pastedPath, text: text ?? '' }])
+  loadFiles({ files: [{ path: pastedPath, text: text ?? '' }] })
 }
 
 /** The what-if page turns its verdict gray in any phase but `ready`. */
@@ -107,33 +125,47 @@ function analyze(lose?: string[]) {
   ask({ kind: 'files', files: plainFiles, sample: sample.value, lose })
 }
 
-function loadFiles(newFiles: readonly TextFile[], unreadPaths: readonly string[] = []) {
-  files.value = newFiles.map(file => ({ ...file })).sort((a, b) => (a.path < b.path ? -1 : 1))
-  unread.value = unreadPaths
+function loadFiles(read: ReadFiles) {
+  files.value = read.files.map(file => ({ ...file })).sort((a, b) => (a.path < b.path ? -1 : 1))
+  unread.value = read.unread ?? []
+  ignored.value = read.ignored ?? []
+  isEdited.value = false
   openPath.value = (files.value.find(({ path }) => path.endsWith('cassandra.yaml')) ?? files.value[0])?.path ?? ''
   opensFirstFinding = true
   result.value = undefined
   analyze([])
 }
 
-async function loadOwnFiles(reading: Promise<ReadFiles>) {
+async function readOwnFiles(listing: Promise<readonly ChosenFile[]> | readonly ChosenFile[]) {
+  if (!mayDiscard()) return
   pendingCount.value++
   changePanel({ phase: 'asking' })
-  const read = await reading
+  worker?.postMessage({ kind: 'read', chosen: await listing })
+}
+
+function loadOwnFiles(read: ReadFiles) {
   pendingCount.value--
   sample.value = ''
-  loadFiles(read.files, read.unread)
+  loadFiles(read)
+}
+
+/** Gives a control its earlier value back if the user keeps their text. */
+function change(event: Event, name: 'sample' | 'sketch') {
+  const [control, model] = [event.target as HTMLInputElement, name === 'sample' ? sample : sketch]
+  if (mayDiscard()) model.value = control.value
+  else control.value = model.value
 }
 
 function loadSketch(sketched: Sketched) {
   if (sample.value !== sketchChoice) return
   sketchProblem.value = sketched.ok ? '' : sketched.error
-  if (sketched.ok) loadFiles(sketched.value)
+  if (sketched.ok) loadFiles({ files: sketched.value })
 }
 
 function edit(text: string) {
   if (!current.value) return
   current.value.text = text
+  isEdited.value = true
   opensFirstFinding = false
   analyze()
 }
@@ -181,7 +213,7 @@ function acceptDrops(target: Window) {
     event.preventDefault()
     event.stopPropagation()
     isDragging.value = event.type === 'dragover'
-    if (event.type === 'drop') void loadOwnFiles(readDroppedFiles(event.dataTransfer))
+    if (event.type === 'drop') void readOwnFiles(listDroppedFiles(event.dataTransfer))
   }
   for (const type of ['dragover', 'dragleave', 'drop'] as const)
     target.addEventListener(type, listen, { capture: true, signal: listening.signal })
@@ -189,13 +221,14 @@ function acceptDrops(target: Window) {
 
 function choose(event: Event) {
   const input = event.target as HTMLInputElement
-  if (input.files?.length) void loadOwnFiles(readChosenFiles([...input.files]))
+  if (input.files?.length) void readOwnFiles(listChosenFiles([...input.files]))
 
   // Otherwise the same files could not be chosen again after an edit.
   input.value = ''
 }
 
-function receive(data: Result | { sketched: Sketched } | { page: typeof pageMessage }) {
+function receive(data: Result | { sketched: Sketched } | { read: ReadFiles } | { page: typeof pageMessage }) {
+  if ('read' in data) return loadOwnFiles(data.read)
   if ('sketched' in data) return loadSketch(data.sketched)
   if ('page' in data) {
     if (--pendingCount.value > 0) return
@@ -220,8 +253,8 @@ function fail() {
 
 watch(sample, name => {
   const chosen = samples.value.find(each => each.name === name)
-  if (chosen) loadFiles(chosen.files)
-  else if (name === pasteChoice) loadFiles([{ path: pastedPath, text: '' }])
+  if (chosen) loadFiles(chosen)
+  else if (name === pasteChoice) loadFiles({ files: [{ path: pastedPath, text: '' }] })
 })
 watch([sample, sketch], ([name, text]) => {
   if (name === sketchChoice) worker?.postMessage({ kind: 'sketch', sketch: text })
@@ -231,6 +264,7 @@ watch(isDark, updatePanel)
 
 onMounted(async () => {
   window.addEventListener('message', forwardQuestion, { signal: listening.signal })
+  window.addEventListener('beforeunload', event => hasOwnWork.value && event.preventDefault(), { signal: listening.signal })
   acceptDrops(window)
   // The frame may have loaded before this script.
   connectPanel()
@@ -244,7 +278,7 @@ onMounted(async () => {
   if (files.value.length > 0) analyze([])
 
   samples.value = await (await fetch(withBase('/samples.json'))).json()
-  if (files.value.length === 0) loadFiles(samples.value.find(({ name }) => name === sample.value)?.files ?? [])
+  if (files.value.length === 0) loadFiles(samples.value.find(({ name }) => name === sample.value) ?? { files: [] })
 })
 onUnmounted(() => {
   listening.abort()
@@ -254,11 +288,11 @@ onUnmounted(() => {
 </script>
 
 <template>
-  <div class="playground" :class="{ over: isDragging }">
+  <div class="playground" :class="{ over: isDragging, pasting: isPasting }">
     <header>
       <h1>Playground</h1>
       <label>Input or sample
-        <select v-model="sample">
+        <select :value="sample" @change="change($event, 'sample')">
           <option :value="pasteChoice">Paste a file, nodetool output or an error</option>
           <option :value="sketchChoice">Sketch a new cluster</option>
           <option v-if="sample === ''" value="">Your files</option>
@@ -266,7 +300,7 @@ onUnmounted(() => {
         </select>
       </label>
       <label v-if="sample === sketchChoice">Nodes per datacenter
-        <input v-model.lazy="sketch" class="sketch" spellcheck="false" :aria-invalid="sketchProblem !== ''" />
+        <input :value="sketch" @change="change($event, 'sketch')" class="sketch" spellcheck="false" :aria-invalid="sketchProblem !== ''" />
       </label>
       <div>
         or drop files anywhere, or
@@ -277,15 +311,17 @@ onUnmounted(() => {
       <p>Your text and files stay in the browser and are not uploaded.</p>
       <p v-if="sample === sketchChoice && sketchProblem" role="alert">{{ sketchProblem }}</p>
       <p v-if="unread.length > 0" role="alert">
-        These files were not checked, because they are unreadable or larger than {{ maxMebibytes }} MiB:
-        {{ unread.slice(0, 3).join(', ') }}{{ unread.length > 3 ? ` and ${unread.length - 3} more` : '' }}
+        These files were not checked, because they are unreadable or larger than 8 MiB: {{ listSome(unread) }}
       </p>
+      <p v-if="ignored.length > 0">A .gitignore leaves out {{ listSome(ignored) }}.</p>
+      <p v-if="hasFolder">A browser cannot follow symbolic links, so any files behind them were not checked.</p>
       <p v-if="errorMessage" role="alert">{{ errorMessage }}</p>
     </header>
-    <label v-if="!isPasting" class="file">File
+    <p v-if="isPasting" class="file">Paste your text here:</p>
+    <label v-else class="file">File
       <select v-model="openPath" @change="opensFirstFinding = false">
         <option v-for="{ path } in files" :key="path" :value="path">
-          {{ path }}{{ listMarks(path).length > 0 ? ` (${pluralize(listMarks(path).length, 'finding')})` : '' }}
+          {{ path }}{{ countFindings(path) > 0 ? ` (${pluralize(countFindings(path), 'finding')})` : '' }}
         </option>
       </select>
     </label>
@@ -321,6 +357,7 @@ onUnmounted(() => {
             <button type="button" @click="goTo(finding)">
               <strong>{{ finding.severity }}</strong> {{ finding.file }}:{{ finding.range.start.line }}
             </button>
+            <span v-if="countOtherPlaces(finding) > 0" class="quiet"> and {{ pluralize(countOtherPlaces(finding), 'more location') }}</span>
             <p><strong>{{ finding.headline }}</strong></p>
             <p><component :is="index % 2 ? 'code' : 'span'" v-for="(part, index) in finding.help.split('`')" :key="index">{{ part }}</component></p>
             <details v-if="finding.detail">
@@ -380,5 +417,6 @@ li summary { margin: 0; font-size: 0.8rem; color: var(--vp-c-text-2); cursor: po
 li a { font-size: 0.8rem; color: var(--vp-c-brand-1); }
 @media (max-width: 60rem) {
   .playground { grid-template: "header" auto "panel" 80vh "file" auto "editor" 50vh "findings" auto / minmax(0, 1fr); height: auto; }
+  .playground.pasting { grid-template: "header" auto "file" auto "editor" 30vh "findings" auto "panel" 80vh / minmax(0, 1fr); }
 }
 </style>

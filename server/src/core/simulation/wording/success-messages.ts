@@ -1,6 +1,5 @@
 /** Says what works in a failure: the level, the keyspaces and the clients, as far as one phrase is true of all. */
 
-import { isNumeralLevel } from '../../analysis/requests/consistency-level.ts'
 import { unique } from '../../collections/lists.ts'
 import { msg } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
@@ -12,6 +11,7 @@ import {
 } from '../verdict/assess-failure.ts'
 import { type BriefClause, listDatacenterForms, listKeyspaceForms, type Shorten } from './brief-forms.ts'
 import { areRequestsAlike, nameKeyspaces, nameRequests } from './request-names.ts'
+import { isNumeralLevel } from './summary-lines.ts'
 
 export interface SuccessClause {
   readonly text: string
