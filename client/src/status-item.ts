@@ -55,7 +55,11 @@ interface StatusItemContent {
   readonly label: string
 }
 
-const readinessPrefixes = { ready: 'Ready to start: ', 'needs-endpoints': 'Enter the real endpoints: ', unsaved: 'Save before you start: ' } as const
+const readinessPrefixes = {
+  ready: 'Ready to start: ',
+  'needs-endpoints': 'Enter the real endpoints: ',
+  unsaved: 'Save before you start: ',
+} as const
 
 const describeReadiness = ({ staleFiles, undeployed }: WorkspaceStatus): string =>
   !staleFiles && undeployed?.state === 'holds' && undeployed.readiness ? readinessPrefixes[undeployed.readiness] : ''

@@ -130,7 +130,9 @@ function WaysToDecide({ asksForLogins }: Remark): JSX.Element {
   const datacenter = map.sites.find(({ name, size }) => size?.source === 'assumed' && isAskedValue(view, 'nodes', name))
   const canConfirm = canTry && datacenter !== undefined
   const complete = (): void =>
-    isEditor ? host.send({ kind: 'state', subject: asksForLogins ? 'logins' : 'missing' }) : select({ tab: 'Assumptions' })
+    isEditor
+      ? host.send({ kind: 'state', subject: asksForLogins ? 'logins' : 'missing' })
+      : select({ tab: 'Assumptions' })
   return (
     <>
       {isEditor && !map.snapshot && !map.isMesh && (

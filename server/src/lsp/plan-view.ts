@@ -77,6 +77,8 @@ const escapeLines = (step: PlanStepPage): PlanStepPage => ({
 /** A step has the same words whatever values it deploys. With other values, it has to be done again. */
 function identifyStep({ plan }: FoundPlan, index: number): string {
   const { title, deployed = [] } = plan.steps[index]!
-  const values = plan.progress?.isNamed ? [] : deployed.map(({ key, span }) => `${key} ${getSpanText(span)}`)
+  const values = plan.progress?.isNamed
+    ? []
+    : deployed.map(({ key, after, span }) => `${key} ${after ?? getSpanText(span)}`)
   return values.length > 0 ? `${title} ${computeChecksum(unique(values).join('\n'))}` : title
 }

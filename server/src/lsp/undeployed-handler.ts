@@ -47,10 +47,7 @@ const paramsSchema = z.object({
 export const parseStatement = (params: unknown): UndeployedStatement | undefined =>
   paramsSchema.safeParse(params).data?.statement
 
-export function describeStatement(
-  session: LanguageServerSession,
-  snapshot: Snapshot,
-): UndeployedStatus | undefined {
+export function describeStatement(session: LanguageServerSession, snapshot: Snapshot): UndeployedStatus | undefined {
   const { undeployed } = session
   if (!undeployed) return undefined
   if (isDisproved(snapshot, undeployed)) return { state: 'has-run' }

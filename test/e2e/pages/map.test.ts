@@ -11,7 +11,7 @@ import { runToCompletion } from '../../../server/src/core/control-flow/task.ts'
 import { buildClusterMaps } from '../../../server/src/core/reports/cluster-map.ts'
 import { listMapNodes } from '../../../server/src/core/reports/map-nodes.ts'
 import { askWhatIf } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
-import { analyzeFiles } from '../../support/gateway-networks.ts'
+import { analyzeFiles, writeNetwork } from '../../support/gateway-networks.ts'
 import { isFullSize } from '../../support/test-size.ts'
 import { assets, openBrowserPage, pictures } from './browser-page.ts'
 import { type DrawnCard, listTextFaults, readCards } from './inspect-page.ts'
@@ -25,7 +25,7 @@ const styles = Object.keys(nameStyles) as readonly ClusterShape['style'][]
 const shapes = [3, 8, 40, 200]
   .flatMap(nodes => [1, 2, 3, 4, 5, 6].flatMap(datacenters => (datacenters > nodes ? [] : { nodes, datacenters })))
   .flatMap((shape, index) =>
-    (isFullSize ? styles : [styles[(index + seed) % styles.length]!]).map(style => ({
+    (isFullSize || (shape.nodes === 40 && shape.datacenters === 4) ? styles : [styles[(index + seed) % styles.length]!]).map(style => ({
       ...shape,
       style,
     })),
@@ -44,7 +44,7 @@ async function show(message: MessageToWhatIfPage): Promise<void> {
 
 /** A label must not start or end inside a number. */
 const isPartOf = (name: string, label: string): boolean =>
-  new RegExp(`(?<!\\d)${label.replaceAll('.', '\\.')}(?!\\d)`).test(name)
+  new RegExp(`(?<!\\d)${label.replaceAll('.', '\\.').replaceAll('…', '\\W.*\\W')}(?!\\d)`).test(name)
 
 function listLabelFaults({ datacenter, title, nodes }: DrawnCard, needsLabels: boolean): readonly string[] {
   const faults = nodes.flatMap(({ name, label }) => {
@@ -67,7 +67,7 @@ test.for(shapes)('$nodes nodes in $datacenters datacenters, with $style names', 
   await show({ clusters, now: { ...question, keyspace: 'customer_sessions', phase: 'ready', answer } })
 
   const between = (min: number, max: number): number => Math.round(min + random() * (max - min))
-  for (const width of [420, between(421, 719), between(720, 1000), between(1001, 1599), 1600]) {
+  for (const width of [shape.nodes === 40 && shape.datacenters === 4 ? 390 : 420, between(421, 719), between(720, 1000), between(1001, 1599), 1600]) {
     await page.setViewportSize({ width, height: 900 })
     await page.evaluate(() => new Promise(resolve => requestAnimationFrame(resolve)))
     if (process.env.PICTURES) {
@@ -84,4 +84,21 @@ test.for(shapes)('$nodes nodes in $datacenters datacenters, with $style names', 
     expect(cards.flatMap(card => card.nodes)).toHaveLength(shape.nodes)
     expect(await page.locator('.keyspace:is([aria-pressed="true"], .chosen)').innerText()).toBe('customer_sessions')
   }
+})
+
+test('the search goes to the node with exactly that name, and shows which match has the focus', async () => {
+  const names = Array.from({ length: 40 }, (_, index) => `cassandra-prod-node${40 - index}`)
+  const hosts = names.map((name, id) => ({ name, site: id < 20 ? 'east' : 'west', id, address: `10.99.0.${id + 1}` }))
+  const snapshot = analyzeFiles(writeNetwork(hosts))
+  const clusters = buildClusterMaps(snapshot)
+  const question = { cluster: clusters[0]!.cluster, lose: [] }
+  await show({ clusters, now: { ...question, phase: 'ready', ...runToCompletion(askWhatIf(snapshot, question)) } })
+
+  await page.getByRole('button', { name: 'Find a node' }).click()
+  await page.getByRole('textbox', { name: 'Find a node' }).fill('cassandra-prod-node3')
+  await page.keyboard.press('Enter')
+  expect(await page.locator('.node:focus').getAttribute('data-host')).toBe('cassandra-prod-node3')
+
+  const readOutline = (selector: string) => page.locator(selector).first().evaluate(node => getComputedStyle(node).outline)
+  expect(await readOutline('.node:focus')).not.toBe(await readOutline('.node.found:not(:focus)'))
 })

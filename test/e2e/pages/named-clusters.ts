@@ -38,6 +38,23 @@ export const nameStyles = {
     nameRack: (_, index) => `1${'abc'[index]}`,
     nameHost: ({ rack, number }) => `10.20.${rack.charCodeAt(1)}.${number % 250}`,
   },
+  role: {
+    datacenters: cities,
+    nameRack: (_, index) => `r${index + 1}`,
+    nameHost: ({ datacenter, rack, ordinal }) =>
+      `cassandra-${rack === 'r1' ? 'seed' : 'storage'}-${datacenter}-${rack === 'r3' ? 1 : 0}${ordinal}.db.example.net`,
+  },
+  zone: {
+    datacenters: cities.map(city => `${city}-southeast1`),
+    nameRack: (_, index) => 'abc'[index]!,
+    nameHost: ({ datacenter, rack, ordinal }) => `cassandra-0${ordinal}.${datacenter}-${rack}.c.payments-prod.internal`,
+  },
+  replacement: {
+    datacenters: cities,
+    nameRack: (_, index) => `availability-${index + 1}`,
+    nameHost: ({ datacenter, number, ordinal, rack }) =>
+      `${datacenter.slice(0, 3)}-${number}${ordinal === 0 && rack !== 'availability-3' ? '-replacement-after-fire' : ''}`,
+  },
 } satisfies Record<string, NameStyle>
 
 export interface ClusterShape {

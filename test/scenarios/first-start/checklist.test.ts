@@ -27,8 +27,8 @@ datastax-java-driver {
 const python = (name: string) =>
   `#- app/${name}.py\nfrom cassandra.cluster import Cluster\nsession = Cluster(["10.20.1.11", "10.20.1.12"]).connect("shop")\n`
 
-const internode = 'The nodes can reach each other on TCP port 7000, and no other host can.'
-const native = 'Clients can reach the nodes on TCP port 9042.'
+const internode = 'The firewalls let the nodes reach each other on TCP port 7000, and let no other host in.'
+const native = 'The firewalls let clients reach the nodes on TCP port 9042.'
 const emptyData = 'The data directories are empty. Some packages start Cassandra when they are installed.'
 const contactPoints = 'Every client has addresses of these nodes as its contact points.'
 const clocks =
@@ -101,7 +101,6 @@ test('directories that no package creates need an owner', () => {
 
 describe('tunnels', () => {
   const mesh = `${three}#- mesh: 3\n`
-  const tunnelsFirst = 'The tunnels are up before Cassandra starts, because it listens on their addresses.'
   const examples = expect.stringMatching(/^The endpoints of .*db1.* are examples/)
   const inDb2 = (pattern: RegExp, replacement: string) => (text: string, path: string) =>
     path === 'dc1/db2/wg0.conf' ? text.replace(pattern, replacement) : text
@@ -117,7 +116,8 @@ describe('tunnels', () => {
   })
 
   test('need their port, and come up before the nodes', () => {
-    expect(listUnusual(mesh)).toEqual([examples, 'UDP port 51820 is open on every host.', tunnelsFirst])
+    expect(listUnusual(mesh)).toEqual([examples, 'UDP port 51820 is open on every host.'])
+    expect(describeStart(mesh).steps.join(' ')).toMatch(/enable --now.*latest-handshakes.*Start the nodes/)
   })
 
   test.each([

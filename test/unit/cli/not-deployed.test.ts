@@ -36,7 +36,7 @@ describe('the list before the first start', () => {
   test('ends the Markdown report, and is in the JSON', async () => {
     const { output } = await run('check --not-deployed --format markdown', writeSmallDraft())
     expect(output).toContain(
-      `|\n\n${heading}\n\n- The nodes can reach each other on TCP port 7000, and no other host can.\n`,
+      `|\n\n${heading}\n\n- The firewalls let the nodes reach each other on TCP port 7000, and let no other host in.\n`,
     )
     expect(open(writeSmallDraft(), { notDeployed: true }).check.firstStart!.order).toEqual(['db1', 'db2', 'db3'])
   })

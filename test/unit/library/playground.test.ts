@@ -1,6 +1,7 @@
 /** The worker of the playground takes what `foretell check -` takes, and never reads configuration as a log. */
 
 import { expect, test, vi } from 'vitest'
+import { readChosenFiles } from '../../../server/src/library/chosen-files.ts'
 import type { PlaygroundRequest, PlaygroundResponse } from '../../../server/src/library/playground.ts'
 import { exampleHostConfig } from '../../support/example-mesh.ts'
 import { createRunningNodes, formatStatus } from '../../support/saved-outputs.ts'
@@ -55,6 +56,27 @@ test.each(Object.entries(formats))('pasted, %s gets the findings of the command 
   expect(list(report).sort()).toEqual(list(JSON.parse(output)).sort())
   expect(report.findings.map(({ file }) => file)).toEqual(report.findings.map(() => '<pasted>'))
   expect([explanation, problem]).toEqual([undefined, undefined])
+})
+
+test('a folder is read as the command line reads it', async () => {
+  const texts = {
+    '.gitignore': 'rendered/\nwg0.conf\n*.key\nold.cql\naccepted.json\n',
+    'foretell.yaml': 'baseline: accepted.json\n',
+    'accepted.json': '{}',
+    'db1/cassandra.yaml': yaml,
+    'db1/wg0.conf': '[Interface]\n',
+    'db1/wg0.key': 'secret\n',
+    'logo.png': '',
+    'old.cql': '',
+    'rendered/db9/cassandra.yaml': yaml,
+    'node_modules/tool/cassandra.yaml': yaml,
+  }
+  const chosen = Object.entries(texts).map(([path, text]) => ({ path: `repo/${path}`, content: new Blob([text]) }))
+  const { files, ignored } = await readChosenFiles(chosen)
+
+  const paths = files.map(({ path }) => path.slice('repo/'.length)).filter(path => path !== '.gitignore')
+  expect(paths.sort()).toEqual(['accepted.json', 'db1/cassandra.yaml', 'db1/wg0.conf', 'foretell.yaml'])
+  expect(ignored).toEqual(['repo/old.cql', 'repo/rendered'])
 })
 
 test('a single file whose name tells nothing is recognized too, and its errors come first', async () => {

@@ -64,6 +64,32 @@ describe('an edited line', () => {
     await expectFixAlone()
   })
 
+  test.each(['concurrent_reds: 32', 'concurrent_reads 32'])('promises no steps beside the line "%s"', async typo => {
+    editor = await startPlanSession(files)
+    await editor.replace(yaml, '64MiB', '128MiB')
+    await editor.replace('hosts/fra-db2/cassandra.yaml', 'num_tokens', `${typo}\nnum_tokens`)
+
+    const { lenses } = await editor.compare()
+    expect(lenses.filter(({ uri }) => uri.endsWith(yaml)).map(({ title }) => title)).toEqual([
+      expect.stringMatching(/^No steps/),
+    ])
+    expect((await editor.plan(edit)).page?.steps ?? []).toEqual([])
+  })
+
+  test.each([
+    [yaml, '64MiB', '128MiB', '256MiB'],
+    ['hosts/fra-db1/wg0.conf', 'Keepalive = 25', 'Keepalive = 20', 'Keepalive = 15'],
+  ])('of %s loses the ticks of its step with another value', async (path, from, to, later) => {
+    editor = await startPlanSession(files)
+    await editor.replace(path, from, to)
+    const tab = await editor.openTab(edit)
+    await editor.replace(path, /$/, '# A remark changes nothing.\n')
+    expect((await tab.refresh()).page!.steps[0]!.key).toBe(tab.first.page!.steps[0]!.key)
+
+    await editor.replace(path, to, later)
+    expect((await tab.refresh()).page!.steps[0]!.key).not.toBe(tab.first.page!.steps[0]!.key)
+  })
+
   test('with any other mistake has its fix before the steps', async () => {
     editor = await startPlanSession(files)
     const tunnel = 'hosts/fra-db1/wg0.conf'

@@ -1,6 +1,7 @@
 /** The first start of a new cluster: one list for its README and the editor, and a field for each example endpoint. */
 
 import { afterEach, expect, test } from 'vitest'
+import { dirtyStateNotification } from '../../../server/src/lsp/custom-requests.ts'
 import { type StatementResponse, setStatementRequest, statementRequest } from '../../../server/src/lsp/mend-requests.ts'
 import { generateFiles } from '../new-cluster/generate.ts'
 import { type PlanSession, startPlanSession } from './plan-session.ts'
@@ -20,14 +21,19 @@ test.each(['mesh', 'gateways', 'none'] as const)('the README of a design with %s
   await answer()
 
   const { page } = await editor.plan({ name: 'first-start' })
-  const shown = page!.steps.flatMap(({ lines }) => lines.map(({ text }) => text))
+  const shown = page!.steps.flatMap(({ lines }) => lines.flatMap(({ kind, text }) => (kind === 'text' ? text : [])))
   const section = editor.read()['README.md']!.split('## First start')[1]!.split('##')[0]!
   expect(section.match(/(?<=^(?:\*|\d+\.) ).*/gm)).toEqual(shown)
 
   const tunnels = network === 'none' ? '' : 'wg-quick@wg0.service.d.*daemon-reload.*'
   const routes = network === 'gateways' ? 'Behind gw-east, route 10.2.0.0/24 .*' : ''
-  const order = `${tunnels}${routes}cassandra.yaml.*Start the nodes.*UN.*-f system-keyspaces.cql.*-f schema.cql.*GRANT`
+  const check = network === 'none' ? '' : 'latest-handshakes.*'
+  const order = `${tunnels}${routes}${check}cassandra.yaml.*Start the nodes.*UN.*-f system-keyspaces.cql.*-f schema.cql.*GRANT`
   expect(shown.join(' ')).toMatch(new RegExp(order))
+
+  const commands = page!.steps.flatMap(({ lines }) => lines.filter(({ kind }) => kind === 'command'))
+  expect(commands.map(({ text }) => text)).toContain('nodetool repair -full system_auth')
+  for (const { text } of commands) expect(shown.join(' ')).toContain(`\`${text}\``)
 })
 
 test('it is ready to start only once each example endpoint is replaced', async () => {
@@ -45,4 +51,11 @@ test('it is ready to start only once each example endpoint is replaced', async (
   expect(['198.51.100.', '172.20.1.99', '= 172.20.1.10:51820'].map(editor.countFilesWith)).toEqual([0, 0, 5])
   expect((await tab.refresh()).page!.summary.map(({ kind }) => kind)).toEqual(['good'])
   expect(await answer()).toMatchObject({ readiness: 'ready' })
+
+  const lsp = editor.getLsp()
+  const setDirty = (isDirty: boolean) =>
+    lsp.runAndWait(() => lsp.client.sendNotification(dirtyStateNotification, { uri: lsp.uri('hosts/db2/wg0.conf'), isDirty }))
+  expect((await setDirty(true)).undeployed).toMatchObject({ readiness: 'unsaved' })
+  expect((await tab.refresh()).page!.unsaved).toBe(1)
+  expect((await setDirty(false)).undeployed).toMatchObject({ readiness: 'ready' })
 })

@@ -78,7 +78,7 @@ export async function startPlanSession(files: Files, { hasGit = true } = {}) {
     let response = await plan(first)
     expect(response.problem).toBeUndefined()
     let { params } = response
-    const values: Record<string, string> = {}
+    const values: Record<string, string> = { ...params?.values }
 
     const refresh = async () => {
       response = await plan({ ...params, values })

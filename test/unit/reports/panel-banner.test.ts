@@ -1,6 +1,7 @@
 /** Tests the wording of the panel's verdict, its remarks, its scorecard and its counts of replicas. */
 
 import { describe, expect, test } from 'vitest'
+import { selectBanner } from '../../../client/panel/result-selection.ts'
 import { askWhatIf } from '../../../server/src/core/reports/what-if/ask-what-if.ts'
 import type { WhatIfAnswer } from '../../../server/src/core/reports/what-if/what-if-answer.ts'
 import { ask, load } from '../../support/ask-panel.ts'
@@ -40,6 +41,27 @@ const sound = state(shop)
 const weak = state(shop + sessions)
 const schemaAlone = loadTexts({ 'schema.cql': shop })
 const declare = (keys: string) => state(shop, `workloads: [{ keyspace: shop, ${keys} }]`)
+
+describe('the banner of a selected keyspace', () => {
+  const select = (answer: WhatIfAnswer, keyspace: string) => read({ ...answer, banner: selectBanner(answer, keyspace) })
+
+  test('has its own failure first, and the worse one of another keyspace after it', () => {
+    const answer = ask(state(shop + createKeyspace('sessions', { east: 2, west: 3 }), '', 2), { lose: ['rack:east/rack1'] })
+    const [headline, reason, other] = select(answer, 'shop')
+    expect(headline).toMatch(/^FAIL With .*, shop fails in east$/)
+    expect(reason).toContain('needs 2 of the 3 replicas in east')
+    expect(other).toContain('sessions fails in east')
+    expect(select(answer, 'sessions')).toEqual(read(answer))
+  })
+
+  test('keeps the badge of the cluster if it works', () => {
+    expect(select(ask(weak, { lose: ['node:west-1'] }), 'shop').slice(0, 3)).toEqual([
+      'FAIL With west-1 down, shop works, but sessions does not',
+      'LOCAL_QUORUM needs 2 of the 3 replicas in west, and 2 are left.',
+      'With west-1 down, sessions fails in west.',
+    ])
+  })
+})
 
 describe('the banner of a failure', () => {
   test('gives the share of the data, and the assumed level', () => {
@@ -169,7 +191,9 @@ describe('the banner with nothing down', () => {
     })
     const answer = ask(snapshot, {})
     expect(answer.result).toBe('ok')
-    expect(read(answer)[0]).toBe('UNKNOWN Replicas suffice if a node is lost, but logins may fail')
+    expect(read(answer).slice(0, 2)).toEqual([
+'UNKNOWN LOCAL_QUORUM survives losing a node, but logins may fail',
+'LOCAL_QUORUM needs 2 of the 3 replicas, and 2 are left.'])
     expect(answer.remarks).toMatchObject([{ kind: 'question', title: 'No file shows how system_auth is replicated' }])
   })
 

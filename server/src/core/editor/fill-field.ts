@@ -122,7 +122,9 @@ function checkKey(files: Snapshot, state: Snapshot, { field, value, isPublic }: 
   if (!parsed.ok) return refuseText(value, parsed.error)
 
   if (derived)
-    return derived.key === value ? parsed : refuseText(value, `This key does not match the private key in ${derived.path}.`)
+    return derived.key === value
+      ? parsed
+      : refuseText(value, `This key does not match the private key in ${derived.path}.`)
   const isOpen = hasPrivateKeyForm(value) && !isPublic && value !== field.value
   return isOpen ? err({ problem: doubtfulKey, mayBeSecret: true, isQuestion: true }) : parsed
 }
@@ -150,7 +152,8 @@ function findNewFindings(
   )
   const error = added.find(
     ({ severity, occurrences }) =>
-      severity === 'error' && occurrences.some(own => isOn(written, own) && !own.related.some(other => isOn(open, other))),
+      severity === 'error' &&
+      occurrences.some(own => isOn(written, own) && !own.related.some(other => isOn(open, other))),
   )
   return { error, warning: added[0] }
 }

@@ -15,6 +15,7 @@ import type { PrintablePlan } from '../plans/plan.ts'
 import { getOriginPath } from '../source/rendered-file.ts'
 import { createSpan, getSpanText, type Span } from '../source/span.ts'
 import { looksLikeKey } from '../strings/key-like.ts'
+import type { WireGuardSetting } from '../syntax/wireguard/syntax-tree.ts'
 import { listPlaceholders } from '../workspace/placeholders.ts'
 import type { Snapshot } from '../workspace/snapshot.ts'
 
@@ -73,18 +74,22 @@ export function listPeerValues(snapshot: Snapshot): readonly PeerValue[] {
         if (placeholder)
           return { key, host: nameHost(peer) ?? getSpanText(placeholder), span: placeholder, isPlaceholder: true }
 
-        if (!setting || setting.placeholder || setting.empty) return []
-        if (key === 'PublicKey' && peer.section.publicKey.kind !== 'known') return []
-        const span = key === 'Endpoint' ? dropPort(setting.valueSpan) : setting.valueSpan
-        const text = getSpanText(span)
-
-        // An endpoint that `wg` rejects is listed too, so that its field can correct it.
-        const parsed = key === 'Endpoint' && (!peer.endpoint || looksLikeKey(text)) && parseEndpointHost(text)
-        const problem = parsed && !parsed.ok ? parsed.error : undefined
-        const host = nameHost(peer) ?? (problem === undefined ? text : undefined)
-        return host === undefined ? [] : { key, host, span, isPlaceholder: false, problem }
+        return (setting && readPeerValue(peer, key, setting)) || []
       }),
     )
+}
+
+/** An endpoint that `wg` rejects is read too, so that its field can correct it. */
+function readPeerValue(peer: MeshPeer, key: PlanField['key'], setting: WireGuardSetting): PeerValue | undefined {
+  if (setting.placeholder || setting.empty) return undefined
+  if (key === 'PublicKey' && peer.section.publicKey.kind !== 'known') return undefined
+  const span = key === 'Endpoint' ? dropPort(setting.valueSpan) : setting.valueSpan
+  const text = getSpanText(span)
+
+  const parsed = key === 'Endpoint' && (!peer.endpoint || looksLikeKey(text)) && parseEndpointHost(text)
+  const problem = parsed && !parsed.ok ? parsed.error : undefined
+  const host = nameHost(peer) ?? (problem === undefined ? text : undefined)
+  return host === undefined ? undefined : { key, host, span, isPlaceholder: false, problem }
 }
 
 function dropPort(span: Span): Span {

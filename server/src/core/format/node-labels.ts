@@ -30,7 +30,10 @@ function keepDistinctParts(names: Labels): Labels {
     !startsWithDigit(part) && partLists.every(parts => parts.some(other => toWord(other) === toWord(part)))
 
   const labels = partLists.map(parts => {
-    const runs = parts.map(part => (isShared(part) ? '\n' : part)).join('').split('\n')
+    const runs = parts
+      .map(part => (isShared(part) ? '\n' : part))
+      .join('')
+      .split('\n')
     return runs.filter(Boolean).map(toWord).join('…')
   })
   return areDistinct(labels) && !labels.includes('') ? labels : names

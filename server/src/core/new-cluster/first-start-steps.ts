@@ -83,7 +83,9 @@ const toSteps = (works: readonly Work[]): readonly StartStep[] =>
   works
     .flatMap(work => (typeof work === 'string' ? { text: work } : work || []))
     .flatMap((step: StartStep) =>
-      step.text === '' ? [] : { ...step, text: redactMessage(step.text), commands: (step.commands ?? []).map(redactMessage) },
+      step.text === ''
+        ? []
+        : { ...step, text: redactMessage(step.text), commands: (step.commands ?? []).map(redactMessage) },
     )
 
 const isStartedByKubernetes = ({ deployed }: Node): boolean => (deployed?.pod ?? deployed?.operator) !== undefined
@@ -114,7 +116,9 @@ function describeTunnels({ mesh, nodes }: Cluster, paths: readonly string[], for
   const text = joinSentences(
     `On each ${nodes.every(({ wireguard }) => wireguard.length > 0) ? 'host' : 'WireGuard host'}, copy its ${code(`${name}.conf`)} to \`/etc/wireguard\`${keyFiles.length === 1 ? `, and its private key to ${code(keyFiles[0]!)}` : ''}, with mode 0600.`,
     keyFiles.length > 0 && 'Back up the keys, which are not in those files.',
-    keyFiles.length > 0 && hasDropIn('wg-quick') && "If Foretell created the cluster, each is in `wg0.key` in its host's folder.",
+    keyFiles.length > 0 &&
+      hasDropIn('wg-quick') &&
+      "If Foretell created the cluster, each is in `wg0.key` in its host's folder.",
     dropIns.length > 0 &&
       `Copy ${formatList(
         dropIns.map(folder => code(formatPath(folder))),

@@ -63,7 +63,9 @@ export function addDeployments(context: DeploymentContext): readonly PrintableSt
       typedUnits.some(({ kind }) => kind === 'node') || applies.some(({ unit }) => unit.kind === 'tunnel')
     const checks = loadsFiles ? listUnreadChecks(context) : []
     const actions = nameRestoredFiles(steps, index)
-    const units = new Set([...typedUnits, ...applies.map(({ unit }) => unit)].map(({ kind, name }) => `${kind} ${name}`))
+    const units = new Set(
+      [...typedUnits, ...applies.map(({ unit }) => unit)].map(({ kind, name }) => `${kind} ${name}`),
+    )
     const deployed = edit.differences.flatMap(({ unit, change }) =>
       units.has(`${unit.kind} ${unit.name}`) && !['procedure', 'none'].includes(change.action.kind) ? change : [],
     )

@@ -10,7 +10,12 @@ import { ofJoining } from '../claims.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { validateNodeCopyable } from '../new-node-files.ts'
 import type { NewTunnels } from '../new-tunnels.ts'
-import { buildTunnelCommands, draftNewNodeTunnels, findFullMeshInterfaces, listCopiedKeyActions } from '../new-tunnels.ts'
+import {
+  buildTunnelCommands,
+  draftNewNodeTunnels,
+  findFullMeshInterfaces,
+  listCopiedKeyActions,
+} from '../new-tunnels.ts'
 import type { NewHost, PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
 import { findNetworkTool, reachCheck, requireWgQuick } from '../sync-tunnels.ts'
 import { listTunnelSteps } from '../tunnel-steps.ts'
@@ -113,6 +118,8 @@ export function createTunnelStep(start: PlanClusterState, subject: string, tunne
       return drafts.contents
     },
     actions: state =>
-      tunnels.hosts.length === 0 ? [] : [...listCopiedKeyActions(start, tunnels), ...buildTunnelCommands(state, tunnels)],
+      tunnels.hosts.length === 0
+        ? []
+        : [...listCopiedKeyActions(start, tunnels), ...buildTunnelCommands(state, tunnels)],
   }
 }

@@ -32,7 +32,12 @@ interface BannerParts extends VerdictText {
 type Sentence = readonly Phrase[] | string | false | undefined
 
 /** `original` is the cluster in the files, if `page` is about a trial. The verdict follows a `lead`. */
-export function buildClusterBanner(page: FailureTextReportData, answer: BannerParts, original?: Cluster, lead?: KeyspaceLead): Banner {
+export function buildClusterBanner(
+  page: FailureTextReportData,
+  answer: BannerParts,
+  original?: Cluster,
+  lead?: KeyspaceLead,
+): Banner {
   const { subject, assessment, targets } = page
   const outlook = targets.length === 0 ? answer.scorecard?.outlook : undefined
   // With nothing taken down and nothing wrong, the news is what a single failure would do.
@@ -91,11 +96,19 @@ function describeDoubt({ assessment }: FailureTextReportData, whole: string): Se
 }
 
 /** Names the services that fail, and the failing requests that the headline is not about. */
-function describeOtherFailures({ assessment }: FailureTextReportData, { services }: BannerParts, leading: readonly string[]): string {
+function describeOtherFailures(
+  { assessment }: FailureTextReportData,
+  { services }: BannerParts,
+  leading: readonly string[],
+): string {
   const stated = selectWorstResults(assessment)
   const others = assessment.results.filter(
     request =>
-      request.result === 'fails' && countsForVerdict(request) && !stated.includes(request) && !leading.includes(request.keyspace) && !canWork(assessment),
+      request.result === 'fails' &&
+      countsForVerdict(request) &&
+      !stated.includes(request) &&
+      !leading.includes(request.keyspace) &&
+      !canWork(assessment),
   )
   const stranded = stated.some(losesOnlyOwnDatacenter)
     ? []

@@ -62,7 +62,12 @@ function askForDecidingFact({ subject, missing }: FailureTextReportData, { topic
   const fact = missing.facts.find(other => !other.assumed && (topic !== 'logins' || isAboutLogins(other)))
   if (fact?.fact === 'replication' && fact.keyspace === authKeyspaceName) {
     const note = 'Cassandra keeps passwords there. With the default, RF 1, logins can fail.'
-    return { kind, title: 'No file shows how system_auth is replicated', note, ...(topic === 'logins' && { asksForLogins: true }) }
+    return {
+      kind,
+      title: 'No file shows how system_auth is replicated',
+      note,
+      ...(topic === 'logins' && { asksForLogins: true }),
+    }
   }
   if (fact?.fact !== 'nodes' || !cluster.hasAssumedNodes)
     return { kind, title: fact ? describeFact(fact) : 'The files do not give a definite answer' }

@@ -14,15 +14,15 @@ import {
   listKeyspaceForms,
   listPlaceForms,
 } from '../../simulation/wording/brief-forms.ts'
-import { explainSurplus } from '../../simulation/wording/failure-reason.ts'
-import { describeSurvival } from '../../simulation/wording/success-messages.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
+import { explainSurplus } from '../../simulation/wording/failure-reason.ts'
 import {
   formatScorecardLine,
   listScorecardDoubts,
   type ScorecardText,
 } from '../../simulation/wording/scorecard-messages.ts'
 import { listOutageForms } from '../../simulation/wording/situation.ts'
+import { describeSurvival } from '../../simulation/wording/success-messages.ts'
 import { nameUnit } from '../../simulation/wording/unit-names.ts'
 import type { VerdictAssumption } from '../../simulation/wording/verdict-assumptions.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'

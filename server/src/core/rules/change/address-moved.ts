@@ -72,7 +72,7 @@ rpc_address: 10.20.1.31
         help: text`Replace ${oldAddress} with ${newAddress} in the same edit`,
         related: [
           { span: findFactSpan(after.addresses.effectiveBroadcast) ?? after.span, message: 'The new address' },
-          ...rest.slice(0, 20).map(span => ({ span, message: 'The old address is also used here' })),
+          ...rest.map(span => ({ span, message: 'The old address is also used here' })),
         ],
         entities: [addressEntity(change.after, oldAddress)],
         relatedEntities: [after],

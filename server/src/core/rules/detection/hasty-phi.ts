@@ -96,7 +96,7 @@ phi_convict_threshold: 8
           'so a node is marked down after that long without a heartbeat.',
         ),
         help: `Set phi_convict_threshold to 12 on every node, so that nodes tolerate a stall of about ${Math.round(12 * secondsPerPhi)} seconds`,
-        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),
+        related: rest.map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),
         entities: [cluster],
         relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'phi_convict_threshold')]),
         fixes: () => [

@@ -73,7 +73,7 @@ hinted_handoff_disabled_datacenters: [dc1]
         headline: text`[Node|Nodes] ${disabledOn} [stores|store] no hints`,
         detail: 'If a replica is down and misses writes, only a repair will restore them.',
         help: 'Set hinted_handoff_enabled to true',
-        related: rest.slice(0, 20).map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),
+        related: rest.map(shared => ({ span: shared.span, message: msg`also on ${shared.nodes}` })),
         entities: [cluster],
         relatedEntities: disabledOn
           .slice(0, 100)

@@ -61,7 +61,7 @@ broadcast_rpc_address: 10.20.1.10
           : text`Nodes ${nodes} send drivers to the same address, ${address}`,
         detail: text`A driver cannot discover [node|nodes] ${wrong}, so it depends on its contact points.`,
         help: 'Set broadcast_rpc_address on each node to its own address, which clients can reach',
-        related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'the same address' })),
+        related: rest.map(({ span }) => ({ span, message: 'the same address' })),
         entities: [nodeSettingEntity(wrong[0]!, 'broadcast_rpc_address')],
         relatedEntities: nodes,
       }

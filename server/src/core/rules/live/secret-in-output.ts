@@ -57,7 +57,7 @@ ReleaseVersion: 5.0.9
       headline: msg`This saved output contains ${contents}`,
       detail: `Everyone who can read the file knows ${others.length > 0 ? 'them' : 'it'}.`,
       help: 'Remove each secret from the file, and change it if the file was committed or shared',
-      related: others.slice(0, 20).map(({ span }) => ({ span, message: 'another secret' })),
+      related: others.map(({ span }) => ({ span, message: 'another secret' })),
       entities: [settingEntity(parsed, 'secrets')],
     }
   },

@@ -72,9 +72,7 @@ DN  10.20.1.12  12 GiB  16      100.0%            ...      r2
         headline: text`Node ${node} is down according to ${nameViews(down, sameKind)}, but up according to ${nameViews(up, sameKind)}`,
         detail: 'Requests may fail through some coordinators.',
         help: text`If the outputs were saved at the same time, check the network of ${node}, its clock, and its gossip in \`nodetool info\``,
-        related: up
-          .slice(0, 20)
-          .map(({ record }) => ({ span: record.span, message: 'this output shows the node as up' })),
+        related: up.map(({ record }) => ({ span: record.span, message: 'this output shows the node as up' })),
         entities: [node],
       }
     }
@@ -97,7 +95,7 @@ function* reportMissingMembers(cluster: Cluster): Generator<Violation> {
     headline: text`${msg`[Node|Nodes] ${nodes} [is|are]`} in ${nameViews(listing, all)}, but not in ${nameViews([short], all)}`,
     detail: 'Coordinators that know different members send the same request to different replicas.',
     help: 'Unless the members changed between the two outputs, check the network and `nodetool gossipinfo` on the node with the shorter list, and restart no other node until they agree',
-    related: listing.slice(0, 20).map(({ record }) => ({ span: record.span, message: 'this output lists the node' })),
+    related: listing.map(({ record }) => ({ span: record.span, message: 'this output lists the node' })),
     entities: [cluster],
   }
 }

@@ -196,9 +196,7 @@ function reportMissingKeepalives(iface: MeshInterface, silentPeers: readonly Mes
     headline: text`Node ${nameInterface(iface)} sends no keepalives to this peer`,
     detail: 'After the node restarts, this tunnel may stay down for 16 s.',
     help: text`Set ${code(terms.assign('PersistentKeepalive', 25))}, so that WireGuard connects as soon as it starts`,
-    related: rest
-      .slice(0, 20)
-      .map(({ section }) => ({ span: section.header, message: 'this peer also has no keepalive' })),
+    related: rest.map(({ section }) => ({ span: section.header, message: 'this peer also has no keepalive' })),
     entities: [hostEntity(iface)],
     fixes: () => {
       const edits = silentPeers.map(peer => {

@@ -58,7 +58,6 @@ export default defineRule({
       help: 'Give each node its own time, so that one repair ends before the next starts',
       related: starts
         .filter(other => other.span.file !== span.file || other.span.start !== span.start)
-        .slice(0, 20)
         .map(other => ({ span: other.span, message: `the repair of node ${other.node.name}` })),
     }
   },

@@ -124,9 +124,7 @@ client_encryption_options:
         detail,
       ),
       help,
-      related: rest
-        .slice(0, 20)
-        .map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
+      related: rest.map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
       entities: [cluster],
       relatedEntities: nodes
         .slice(0, 100)

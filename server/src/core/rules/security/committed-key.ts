@@ -170,5 +170,5 @@ function describeKeyFile({ managed }: ParsedWireGuard, key: string): string {
 }
 
 function toRelatedLocations(spans: readonly Span[]) {
-  return spans.slice(0, 20).map(span => ({ span, message: 'another secret key' }))
+  return spans.map(span => ({ span, message: 'another secret key' }))
 }

@@ -64,7 +64,7 @@ GRANT SELECT ON KEYSPACE shop TO reports;
         rest.length > 0 && `Cassandra will also reject ${pluralize(rest.length, 'more statement')}.`,
       ),
       help: text`Enable CassandraAuthorizer with ${namePlan('login')}, or remove the statement`,
-      related: rest.slice(0, 20).map(span => ({ span, message: 'another statement about permissions' })),
+      related: rest.map(span => ({ span, message: 'another statement about permissions' })),
       entities: [cluster],
       relatedEntities: nodes.slice(0, 100),
     }

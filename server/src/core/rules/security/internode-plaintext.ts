@@ -113,9 +113,7 @@ server_encryption_options:
       help: isOverlay
         ? 'Make sure that the overlay network of the nodes encrypts the traffic'
         : text`Enable TLS with ${namePlan('internode-encryption', { to: 'all' })}, or use a tunnel`,
-      related: rest
-        .slice(0, 20)
-        .map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
+      related: rest.map(group => ({ span: group.span, message: msg`also unencrypted on [node|nodes] ${group.nodes}` })),
       entities: [cluster],
       relatedEntities: plaintextNodes
         .slice(0, 100)

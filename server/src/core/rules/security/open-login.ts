@@ -90,7 +90,7 @@ authorizer: CassandraAuthorizer
         'can read and change all data.',
       ),
       help: text`Follow ${namePlan('login')} to enable PasswordAuthenticator without locking out clients`,
-      related: rest.slice(0, 20).map(group => ({
+      related: rest.map(group => ({
         span: group.span,
         message: msg`authentication is also disabled on [node|nodes] ${group.nodes}`,
       })),

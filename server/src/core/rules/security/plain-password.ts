@@ -56,9 +56,7 @@ server_encryption_options:
     yield {
       span: first.span,
       ...describePasswords(passwords, keys),
-      related: rest
-        .slice(0, 20)
-        .map(password => ({ span: password.span, message: `${password.key} is also in plain text` })),
+      related: rest.map(password => ({ span: password.span, message: `${password.key} is also in plain text` })),
       entities: keys.map(key => settingEntity(parsed, key)),
     }
   },

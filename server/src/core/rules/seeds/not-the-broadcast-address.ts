@@ -85,7 +85,7 @@ seed_provider:
           text`If all nodes start together, ${target} will wait for another seed.`,
         ),
         help: text`Change the seed entry to \`${firstReplacement}\``,
-        related: entries.slice(1, 20).map(({ span }) => ({ span, message: 'same seed in another list' })),
+        related: entries.slice(1).map(({ span }) => ({ span, message: 'same seed in another list' })),
         entities: [target],
         relatedEntities: [nodeSettingEntity(target, 'seed_provider')],
         fixes: () => [

@@ -101,7 +101,7 @@ function describeSeeds(cluster: Cluster, seeds: SeedsByAddress): Omit<Violation,
   return {
     span: locations[0]!.span,
     headline: text`No node in the checked files has the seed [address|addresses] ${[...seeds.keys()]}`,
-    related: locations.slice(1, 20).map(({ span }) => ({ span, message: 'another seed entry that matches no node' })),
+    related: locations.slice(1).map(({ span }) => ({ span, message: 'another seed entry that matches no node' })),
     entities: [cluster],
     relatedEntities: unique(locations.map(({ node }) => node)),
   }

@@ -43,7 +43,7 @@ function createViolation(cluster: Cluster, faults: readonly RouteFault[]): Viola
     help,
     restsOn: faults.some(({ isProven }) => isProven) ? undefined : fault.restsOn,
     related: faults
-      .slice(1, 20)
+      .slice(1)
       .map(other => ({ span: locateFault(cluster, other), message: renderText(describeRouteFault(cluster, other)) })),
     entities: [toEntity(fault.host), ...entities.slice(0, 1)],
     relatedEntities: entities.slice(1),

@@ -138,9 +138,7 @@ function* checkIgnoredRackdc(cluster: Cluster): Generator<Violation> {
       ...(isCloud ? describeCloudLocation : describe)(nodes, snitch),
       related: [
         ...(snitchSpan ? [{ span: snitchSpan, message: 'the snitch is set here' }] : []),
-        ...rest
-          .slice(0, 20)
-          .map(({ node, entry }) => ({ span: entry.valueSpan, message: msg`also ignored on node ${node}` })),
+        ...rest.map(({ node, entry }) => ({ span: entry.valueSpan, message: msg`also ignored on node ${node}` })),
       ],
       helpVersusFix: 'harmless',
       // A node that kept SimpleSnitch would be in a datacenter of its own.

@@ -63,7 +63,7 @@ prefer_local=true
         text`That address is outside the tunnel on [node|nodes] ${nodesOutsideTunnel}.`,
       ),
       help: 'Set `prefer_local=false`',
-      related: rest.slice(0, 20).map(({ node, span }) => ({ span, message: msg`same setting on node ${node}` })),
+      related: rest.map(({ node, span }) => ({ span, message: msg`same setting on node ${node}` })),
       entities: [datacenter],
       relatedEntities: locations.map(({ node }) => node),
       fixes: () => [

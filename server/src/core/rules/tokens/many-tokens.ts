@@ -62,9 +62,7 @@ cassandra: "4.1"
       headline: `In a growing cluster, ${tokens} tokens per node make two failed nodes more likely to share data`,
       detail: 'A node that has already joined cannot change num_tokens.',
       help: 'To use fewer tokens, migrate to a new datacenter with token allocation and 4 or 16 tokens per node',
-      related: rest
-        .slice(0, 20)
-        .map(group => ({ span: group.span, message: msg`also on [node|nodes] ${group.nodes}` })),
+      related: rest.map(group => ({ span: group.span, message: msg`also on [node|nodes] ${group.nodes}` })),
       entities: [cluster],
       relatedEntities: affectedNodes.flatMap(node => [node, nodeSettingEntity(node, 'num_tokens')]),
     }

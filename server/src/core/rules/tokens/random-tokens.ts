@@ -92,9 +92,7 @@ num_tokens: 16
         headline: `With only ${pluralize(tokens, 'token')} per node, picked at random, some nodes will get ${effect === 'costs' ? 'more' : 'much more'} data than others`,
         detail: text`[Node|Nodes] ${nodes} [picks|pick] tokens at random.`,
         ...adviseOnAllocation(cluster, nodes),
-        related: rest
-          .slice(0, 20)
-          .map(group => ({ span: group.span, message: msg`also on [node|nodes] ${group.nodes}` })),
+        related: rest.map(group => ({ span: group.span, message: msg`also on [node|nodes] ${group.nodes}` })),
         entities: [cluster],
         relatedEntities: nodes.flatMap(node => [node, nodeSettingEntity(node, 'num_tokens')]),
       }

@@ -45,7 +45,7 @@ rack=r1
         detail: 'If a zone is down, LOCAL_QUORUM will fail in its datacenter.',
         help: 'Use the region as the datacenter and the zones as racks',
         changesStored: [{ nodes: zones.flatMap(({ nodes }) => nodes), property: 'datacenter' }],
-        related: zones.slice(1, 10).map(zone => ({ span: zone.span, message: `availability zone ${zone.name}` })),
+        related: zones.slice(1).map(zone => ({ span: zone.span, message: `availability zone ${zone.name}` })),
         entities: zones,
       }
     }

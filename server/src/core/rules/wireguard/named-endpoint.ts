@@ -87,7 +87,7 @@ function* checkEndpoints(parsed: ParsedWireGuard): Generator<Violation> {
     help: 'Use an IP address instead of the host name',
     related: line
       ? [{ span: first.hostSpan, message: 'a host name that the line gets' }]
-      : rest.slice(0, 20).map(({ hostSpan }) => ({ span: hostSpan, message: 'another endpoint with a host name' })),
+      : rest.map(({ hostSpan }) => ({ span: hostSpan, message: 'another endpoint with a host name' })),
     entities: [settingEntity(parsed, 'Endpoint')],
   }
 }

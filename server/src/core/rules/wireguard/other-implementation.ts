@@ -50,7 +50,7 @@ MTU = 1420
       span: { ...first.span, end: first.span.start + first.value.length },
       headline: text`wg-quick will reject this file because ${keys} [is an AmneziaWG setting|are AmneziaWG settings]`,
       help: 'Start this interface with awg-quick',
-      related: rest.slice(0, 20).map(({ span }) => ({ span, message: 'another AmneziaWG setting' })),
+      related: rest.map(({ span }) => ({ span, message: 'another AmneziaWG setting' })),
       entities: [fileEntity(parsed.file)],
     }
   },

@@ -167,7 +167,6 @@ function reportConflict(parsed: ParsedWireGuard, claims: readonly PrefixClaim[])
         : `Keep ${prefix} only for the peer that it belongs to, and give each peer its own range`,
     related: claims
       .filter(claim => claim.prefix.span !== span)
-      .slice(0, 20)
       .map(claim => ({
         span: claim.prefix.span,
         message:

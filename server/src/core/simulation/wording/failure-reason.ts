@@ -46,7 +46,9 @@ export function explainShortage(results: readonly RequestResult[], context: Reas
 /** Says why requests have enough replicas, by the count of those that have the fewest to spare. */
 export function explainSurplus(results: readonly RequestResult[], cluster: Cluster): string | false {
   const [tightest] = results
-    .filter(({ source, operation, outcome }) => source !== 'login' && operation !== 'truncate' && outcome.required.length > 0)
+    .filter(
+      ({ source, operation, outcome }) => source !== 'login' && operation !== 'truncate' && outcome.required.length > 0,
+    )
     .map(request => ({ request, count: findTightestReplicaRequirement(request.outcome.required) }))
     .sort((a, b) => a.count.alive - a.count.needed - (b.count.alive - b.count.needed))
   if (!tightest) return false

@@ -82,7 +82,9 @@ export function describeEnoughReplicas(
 /** Returns a clause such as `LOCAL_QUORUM survives`, for requests that have enough replicas. */
 export function describeSurvival(assessments: readonly Assessment[]): string {
   const [level, other] = unique(assessments.flatMap(listLeveledRequests).map(({ level }) => level))
-  return level === undefined || other !== undefined ? 'your levels survive' : `${isNumeralLevel(level) ? 'level ' : ''}${level} survives`
+  return level === undefined || other !== undefined
+    ? 'your levels survive'
+    : `${isNumeralLevel(level) ? 'level ' : ''}${level} survives`
 }
 
 /** Returns the levels that an option chose, or else the one that all requests have. */
