@@ -201,6 +201,7 @@ const scenarios = {
   'schema-one-host': { write: copyOf('samples/one-host'), settings: forPictures, run: gettingStarted },
   readme: { write: copyOf('samples/site-gateways'), run: mendRoute },
   'production-file': { ...(await loadSources('test/e2e/scenarios/production-file.ts')) },
+  'selected-keyspace': { ...(await loadSources('test/e2e/scenarios/selected-keyspace.ts')) },
   ...(await loadSources('test/e2e/scenarios/edit-plans.ts')).scenarios,
   ...(await loadSources('test/e2e/scenarios/plan-fields.ts')).scenarios,
   ...(await loadSources('test/e2e/scenarios/start-list.ts')).scenarios,

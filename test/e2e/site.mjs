@@ -4,9 +4,9 @@
  */
 
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { createServer } from 'node:http'
-import { extname, join } from 'node:path'
+import { dirname, extname, join } from 'node:path'
 import { freePort, openBrowser } from './browser.mjs'
 import { installTools } from './install-tools.mjs'
 
@@ -58,6 +58,8 @@ page.on('response', response => {
   if (response.status() >= 400) missing.push(`${response.status()} ${response.url()}`)
 })
 page.on('pageerror', error => failed.push(`an error on ${page.url()}: ${error.message}`))
+let keepsText = false
+page.on('dialog', dialog => (keepsText ? dialog.dismiss() : dialog.accept()))
 const panel = page.frameLocator('.playground iframe')
 const open = path => page.goto(`http://127.0.0.1:${port}${path}`)
 
@@ -240,6 +242,44 @@ await step('a file can be chosen, or dropped on the panel, the editor or the men
     await page.locator('.playground section[data-sample=""]', { hasText: '1 file' }).waitFor()
     await misspelling.waitFor()
   }
+})
+
+await step('a folder loses what Git ignores, has a mark in every file, and is not replaced unasked', async () => {
+  const checkout = join(pictures, 'checkout')
+  const hosts = ['db1', 'db2', 'db3', 'rendered/db4'].map(host => [`${host}/cassandra.yaml`, misspelled])
+  rmSync(checkout, { recursive: true, force: true })
+  for (const [path, text] of [['.gitignore', 'rendered/\n'], ...hosts]) {
+    mkdirSync(dirname(join(checkout, path)), { recursive: true })
+    writeFileSync(join(checkout, path), text)
+  }
+
+  await open('/playground')
+  await panel.locator('.map').waitFor()
+  await page.getByLabel('Choose a folder').setInputFiles(checkout)
+  await page.locator('.playground section[data-sample=""]', { hasText: '3 files' }).waitFor()
+  await page.getByText('leaves out checkout/rendered').waitFor()
+  await page.getByText('cannot follow symbolic links').waitFor()
+  await misspelling.filter({ hasText: 'and 2 more locations' }).waitFor()
+  await page.getByRole('combobox', { name: /^File/ }).selectOption('checkout/db3/cassandra.yaml')
+  await page.locator('.cm-line:has(.cm-lintRange-error)', { hasText: 'concurent_reads' }).waitFor()
+  await page.screenshot({ path: join(pictures, 'playground-folder.png') })
+
+  keepsText = true
+  await page.getByLabel('Sample').selectOption('lost-quorum')
+  keepsText = false
+  if ((await page.getByLabel('Sample').inputValue()) !== '') throw new Error('the files were replaced')
+})
+
+await step('on a phone, the box for pasting is on the first screen', async () => {
+  const viewport = page.viewportSize()
+  await page.setViewportSize({ width: 390, height: 800 })
+  await open('/playground')
+  await page.locator('.playground section[data-sample]').waitFor()
+  await page.getByLabel('Sample').selectOption('paste')
+  const { y } = await page.getByLabel('Pasted text').boundingBox()
+  await page.screenshot({ path: join(pictures, 'playground-phone.png') })
+  await page.setViewportSize(viewport)
+  if (y > 500) throw new Error(`it starts at ${y} px`)
 })
 
 await step('the verdict is gray until the edit has been checked', async () => {

@@ -25,7 +25,10 @@ const styles = Object.keys(nameStyles) as readonly ClusterShape['style'][]
 const shapes = [3, 8, 40, 200]
   .flatMap(nodes => [1, 2, 3, 4, 5, 6].flatMap(datacenters => (datacenters > nodes ? [] : { nodes, datacenters })))
   .flatMap((shape, index) =>
-    (isFullSize || (shape.nodes === 40 && shape.datacenters === 4) ? styles : [styles[(index + seed) % styles.length]!]).map(style => ({
+    (isFullSize || (shape.nodes === 40 && shape.datacenters === 4)
+      ? styles
+      : [styles[(index + seed) % styles.length]!]
+    ).map(style => ({
       ...shape,
       style,
     })),
@@ -67,7 +70,13 @@ test.for(shapes)('$nodes nodes in $datacenters datacenters, with $style names', 
   await show({ clusters, now: { ...question, keyspace: 'customer_sessions', phase: 'ready', answer } })
 
   const between = (min: number, max: number): number => Math.round(min + random() * (max - min))
-  for (const width of [shape.nodes === 40 && shape.datacenters === 4 ? 390 : 420, between(421, 719), between(720, 1000), between(1001, 1599), 1600]) {
+  for (const width of [
+    shape.nodes === 40 && shape.datacenters === 4 ? 390 : 420,
+    between(421, 719),
+    between(720, 1000),
+    between(1001, 1599),
+    1600,
+  ]) {
     await page.setViewportSize({ width, height: 900 })
     await page.evaluate(() => new Promise(resolve => requestAnimationFrame(resolve)))
     if (process.env.PICTURES) {
@@ -99,6 +108,10 @@ test('the search goes to the node with exactly that name, and shows which match 
   await page.keyboard.press('Enter')
   expect(await page.locator('.node:focus').getAttribute('data-host')).toBe('cassandra-prod-node3')
 
-  const readOutline = (selector: string) => page.locator(selector).first().evaluate(node => getComputedStyle(node).outline)
+  const readOutline = (selector: string) =>
+    page
+      .locator(selector)
+      .first()
+      .evaluate(node => getComputedStyle(node).outline)
   expect(await readOutline('.node:focus')).not.toBe(await readOutline('.node.found:not(:focus)'))
 })

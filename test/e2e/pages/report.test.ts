@@ -109,3 +109,14 @@ test.for([forty, meshed])(
     expect(text).not.toMatch(/Click |Reset|^Details$|^\d+ more$/m)
   },
 )
+
+test('a list of locations that is cut says how many it leaves out, as JSON does', async () => {
+  const files = writeNamedCluster({ style: 'short', nodes: 30, datacenters: 2 }, () => 1)
+  const { output } = await runCommand(['check', '--format', 'json', '.'], files)
+  const cut = JSON.parse(output).findings.find(({ omittedRelated }: { omittedRelated?: number }) => omittedRelated)
+  expect([cut.related.length, cut.omittedRelated]).toEqual([20, 9])
+
+  await openReport({ style: 'short', nodes: 30, datacenters: 2 }, 1200)
+  const list = page.locator('.findings details', { hasText: '29 more locations' }).first()
+  expect(await list.locator('li').last().textContent()).toContain('and 9 more')
+})

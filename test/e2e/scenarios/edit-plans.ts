@@ -121,7 +121,35 @@ async function continueAfterCommit(stage: Stage): Promise<void> {
   })
 }
 
+async function followPlan(stage: Stage): Promise<void> {
+  const { editor, step, picture } = stage
+  const { plan, lens, start, typeOver, showTab } = usePlans(stage)
+  const path = 'hosts/fra-db1/cassandra.yaml'
+
+  await step('another value takes the ticks of its step', async () => {
+    await start()
+    await typeOver(path, 'throughput: ', '64', '128')
+    await lens.click()
+    await plan.getByRole('checkbox').first().waitFor()
+    for (const box of await plan.getByRole('checkbox').all()) await box.check()
+    await editor.saveAll()
+    await typeOver(path, 'throughput: ', '128', '256')
+    await showTab()
+    await plan.getByText('setcompactionthroughput 256').first().waitFor()
+    assert.equal(await plan.getByRole('checkbox', { checked: true }).count(), 0)
+  })
+
+  await step('beside a typo that stops a node, no lens promises steps', async () => {
+    await editor.saveAll()
+    await typeOver(path, '', 'num_tokens', 'num_tokns')
+    await editor.page.locator('.codelens-decoration a', { hasText: 'No steps' }).first().waitFor()
+    assert.equal(await lens.count(), 0)
+    await picture('no-steps')
+  })
+}
+
 export const scenarios = {
+  'edit-plan-follows': { write, run: followPlan },
   'edit-plan-conditional': { write, run: raiseConditionalKeyspace },
   'edit-plan-reverse': { write: writePlainCreate, run: typeTooHighFactor },
   'edit-plan-commit': { write: writePlainCreate, run: continueAfterCommit },

@@ -1,6 +1,7 @@
 /** From an empty window to a simulated failure: first on a sketch, and then on the files that were written from it. */
 import { readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { createPrivateKey } from '../../support/orders-cluster.ts'
 import { findIcon } from './cluster-view.ts'
 import type { Stage } from './stage-types.ts'
 
@@ -71,6 +72,14 @@ export async function run({
     await page.keyboard.press('Enter')
     await expectDefault('endpoint of each WireGuard host', 'gw-east=198.51.100.1, gw-west=198.51.100.2')
     await picture('endpoints')
+    await typeInPalette('gw-east=172.20.2.l3')
+    await quickInput.getByText('Enter an IP address').waitFor()
+    await page.keyboard.insertText(createPrivateKey('gw-east'))
+    await quickInput.getByText('looks like a key').waitFor()
+    await picture('key')
+    if ((await quickInput.locator('input[type=text]').inputValue()) !== 'gw-east=172.20.2.l3')
+      throw new Error('the key stays')
+    await typeInPalette('gw-east=203.0.113.5')
     await answer('endpoint of each WireGuard host', 'gw-east=203.0.113.5, gw-west=198.51.100.2')
   })
   await step('the files are written, with private keys, and the README opens beside the map', async () => {

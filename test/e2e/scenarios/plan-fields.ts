@@ -50,6 +50,33 @@ async function enterWrongValues(stage: Stage): Promise<void> {
   })
 }
 
+async function enterInWizard(stage: Stage): Promise<void> {
+  const { editor, step, picture } = stage
+  const { plan, start, answer, enter, pictureAtBothWidths } = usePlans(stage)
+
+  await step('the wizard refuses the endpoint of another host, and clears a key', async () => {
+    await start()
+    await editor.planChange('add-node')
+    await answer('Select the datacenter', 'frankfurt')
+    await answer('number of nodes')
+    await answer('name of new node', 'fra-db4')
+    for (const prompt of ['address of node fra-db4', 'rack of node']) await answer(prompt)
+    await answer('peers use', '172.20.1.11')
+    await answer('the endpoint of fra-db1', privateKey.slice(0, -1))
+    await editor.quickInput.getByText('looks like a key').waitFor()
+    assert.equal(await editor.quickInput.locator('input[type=text]').inputValue(), '')
+    await picture('key')
+  })
+
+  await step('its endpoint has a field, which shows a warning and takes a correction', async () => {
+    await answer('looks like a key', '127.0.0.1')
+    await plan.locator('.fields > .uncertain', { hasText: '127.0.0.1' }).waitFor()
+    await pictureAtBothWidths('warning')
+    await enter(endpointField, '172.20.1.14')
+    await plan.locator('.fields > .holds', { hasText: endpointField }).waitFor()
+  })
+}
+
 async function correctValues(stage: Stage): Promise<void> {
   const { editor, step } = stage
   const plans = usePlans(stage)
@@ -180,6 +207,7 @@ async function rotateKey(stage: Stage): Promise<void> {
 
 export const scenarios = {
   'plan-fields-refusal': { write: writeWith('hook'), run: enterWrongValues },
+  'plan-fields-wizard': { write: writeWith('hook'), run: enterInWizard },
   'plan-fields-correction': { write: writeWith('hook'), run: correctValues },
   'plan-fields-private-key': { write: writeWith('inline'), run: keepPrivateKeyInItsFile },
   'plan-fields-rotation': { write: writeWith('hook'), run: rotateKey },

@@ -25,10 +25,13 @@ export async function run(stage: Stage): Promise<void> {
   }
 
   await step('the lens is on the first screen, and the verdict starts with the replicas', async () => {
-    await status('at least 1 node')
+    await status('at least 4 nodes')
     await chooseLayout('Two datacenters')
     await whatIf.getByRole('button', { name: /^datacenter west/ }).click()
-    await verdict.filter({ hasText: /With west down, .*replicas.*, but logins may fail/ }).waitFor()
+    await verdict
+      .filter({ hasText: /With west down, LOCAL_QUORUM survives, but logins may fail.*2 of the 3 replicas/ })
+      .waitFor()
+    assert.doesNotMatch(await verdict.innerText(), /system_auth/)
     await pictureAtBothWidths('two-datacenters')
   })
 
@@ -38,7 +41,7 @@ export async function run(stage: Stage): Promise<void> {
     await answer('name of datacenter west', 'frankfurt')
     await answer('name of the keyspace', 'orders')
     await page.locator('.view-line', { hasText: /amsterdam:\s3,\sfrankfurt:\s3/ }).waitFor()
-    assert.equal(await page.locator('.view-line', { hasText: /<DATACENTER>|<KEYSPACE>/ }).count(), 0)
+    assert.equal(await page.locator('.view-line', { hasText: /<DATACENTER>|<KEYSPACE>|<RACK>|<LEVEL>/ }).count(), 0)
     await picture('completed')
     await editor.runCommand('View: Revert and Close Editor')
   })

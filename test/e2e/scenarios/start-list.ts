@@ -25,12 +25,17 @@ async function readList(stage: Stage): Promise<void> {
     await answerNeverRun(stage)
     await plan.locator('.checklist').first().waitFor()
     const shown = await plan.locator('.checklist label').allTextContents()
-    assert.match(shown.join(' '), /daemon-reload.*Start the nodes.* as UN.*repair -full.*-f schema\.cql/)
+    assert.match(
+      shown.join(' '),
+      /daemon-reload.*latest-handshakes.*Start the nodes.* as UN.*repair -full.*-f schema\.cql/,
+    )
 
     const section = read('README.md').split('## First start')[1]!.split('##')[0]!.replaceAll('`', '')
     assert.deepEqual(shown, section.match(/(?<=^(?:\*|\d+\.) ).*/gm))
 
     await plan.locator('.step > summary').first().click()
+    await plan.locator('.step > summary', { hasText: 'Start the tunnels' }).click()
+    await plan.locator('.command', { hasText: 'latest-handshakes' }).getByRole('button', { name: 'Copy' }).waitFor()
     await plan.locator('.step > summary').last().click()
     await pictureAtBothWidths('steps')
   })
@@ -55,9 +60,14 @@ async function enterEndpoints(stage: Stage): Promise<void> {
   await step('each has a field, and the cluster is ready after the last', async () => {
     await enter('Endpoint of db1', '172.20.1.11', '5 files')
     await enter('Endpoint of db2', '172.20.1.11', 'the endpoint of db1')
+    await enter('Endpoint of db2', '172.20.1.l2', 'Enter an IP address')
     for (const number of [2, 3, 4, 5, 6]) await enter(`Endpoint of db${number}`, `172.20.1.1${number}`, '5 files')
-    await status('Ready to start')
+    await status('Save before you start')
+    await plan.getByText('Save 6 files first').waitFor()
+    await pictureAtBothWidths('unsaved')
     await editor.saveAll()
+    await status('Ready to start')
+    await plan.getByText('Save 6 files first').waitFor({ state: 'detached' })
     assert.equal(countFilesWith('198.51.100.'), 0)
     await stage.picture('ready')
   })

@@ -101,6 +101,7 @@ test('directories that no package creates need an owner', () => {
 
 describe('tunnels', () => {
   const mesh = `${three}#- mesh: 3\n`
+  const clientsInside = expect.stringMatching(/^Each client runs on a peer of the mesh/)
   const examples = expect.stringMatching(/^The endpoints of .*db1.* are examples/)
   const inDb2 = (pattern: RegExp, replacement: string) => (text: string, path: string) =>
     path === 'dc1/db2/wg0.conf' ? text.replace(pattern, replacement) : text
@@ -116,7 +117,7 @@ describe('tunnels', () => {
   })
 
   test('need their port, and come up before the nodes', () => {
-    expect(listUnusual(mesh)).toEqual([examples, 'UDP port 51820 is open on every host.'])
+    expect(listUnusual(mesh)).toEqual([examples, 'UDP port 51820 is open on every host.', clientsInside])
     expect(describeStart(mesh).steps.join(' ')).toMatch(/enable --now.*latest-handshakes.*Start the nodes/)
   })
 
@@ -129,7 +130,7 @@ describe('tunnels', () => {
     [/Address.*/, 'Address = {{ address }}', undefined],
   ])('with %s replaced by "%s"', (pattern, replacement, line) => {
     expect(listUnusual(mesh, inDb2(pattern, replacement))).toEqual(
-      [examples, 'UDP port 51820 is open on every host.', line ?? [], tunnelsFirst].flat(),
+      [examples, 'UDP port 51820 is open on every host.', line ?? [], clientsInside].flat(),
     )
   })
 })

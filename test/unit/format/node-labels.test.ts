@@ -18,7 +18,12 @@ test.each([
   ['addresses', ['10.0.1.5', '10.0.2.16'], 7, ['5', '16']],
   ['addresses with one last octet', ['10.0.1.5', '10.0.2.5'], 0, ['1.5', '2.5']],
   ['hexadecimal ids', ['i-0a1b14', 'i-0a1b15'], 0, ['0a1b14', '0a1b15']],
-  ['a shared middle', ['cass-seed-frankfurt-01', 'cass-storage-frankfurt-01'], 0, ['seed…01', 'storage…01']],
+  [
+    'a shared middle',
+    ['cass-seed-frankfurt-01', 'cass-storage-frankfurt-01', 'cass-storage-frankfurt-02'],
+    0,
+    ['seed…01', 'storage…01', 'storage…02'],
+  ],
   ['zones', ['cass-02.asia-east1-a.c.shop.internal', 'cass-02.asia-east1-b.c.shop.internal'], 0, ['a', 'b']],
   ['a single node', ['cass-prod-lon-1.example.com'], 8, ['lon-1']],
 ])('a label keeps the part that differs: %s', (_, names, maxLength, expected) => {
@@ -57,7 +62,9 @@ test('any names get labels that differ, and that are pieces of them with whole n
     fc.property(names, fc.nat(12), (all, maxLength) => {
       for (const labels of [abbreviateNodeNames(all, maxLength), shortenHostNames(all)]) {
         expect(new Set(labels.values()).size).toBe(all.length)
-        for (const [name, label] of [...labels].flatMap(([name, whole]) => whole.split('…').map(part => [name, part] as const)))
+        for (const [name, label] of [...labels].flatMap(([name, whole]) =>
+          whole.split('…').map(part => [name, part] as const),
+        ))
           expect(name).toMatch(new RegExp(`(?<!\\d(?=\\d))(?=.)${label.replaceAll('.', '\\.')}(?!(?<=\\d)\\d)`))
         expect([...labels.values()]).not.toContain('')
       }

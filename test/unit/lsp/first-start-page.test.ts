@@ -54,7 +54,9 @@ test('it is ready to start only once each example endpoint is replaced', async (
 
   const lsp = editor.getLsp()
   const setDirty = (isDirty: boolean) =>
-    lsp.runAndWait(() => lsp.client.sendNotification(dirtyStateNotification, { uri: lsp.uri('hosts/db2/wg0.conf'), isDirty }))
+    lsp.runAndWait(() =>
+      lsp.client.sendNotification(dirtyStateNotification, { uri: lsp.uri('hosts/db2/wg0.conf'), isDirty }),
+    )
   expect((await setDirty(true)).undeployed).toMatchObject({ readiness: 'unsaved' })
   expect((await tab.refresh()).page!.unsaved).toBe(1)
   expect((await setDirty(false)).undeployed).toMatchObject({ readiness: 'ready' })

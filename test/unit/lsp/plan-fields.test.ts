@@ -87,7 +87,10 @@ test.each(['0.0.0.0', '10.8.7.7'])('endpoint %s, which `check` calls an error, i
   await tab.fill(keyField, publicKey)
   const last = await tab.fill(endpointField, value)
   expect([before, after, last]).toEqual(Array(3).fill({ problem: expect.any(String) }))
-  expect(await tab.fill(endpointField, 'fra-db4.corp.internal')).toEqual({ value: 'fra-db4.corp.internal', files: 6 })
+  expect(await tab.fill(endpointField, 'fra-db4.corp.internal')).toMatchObject({
+    value: 'fra-db4.corp.internal',
+    files: 6,
+  })
 })
 
 test('an endpoint that gets a warning is written, and the field has the warning', async () => {

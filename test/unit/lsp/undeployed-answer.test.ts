@@ -124,7 +124,9 @@ test('without an error, the page has the lines of the command line, in their ord
   const { statement } = await lsp.request<StatementResponse>(statementRequest, {})
   const snapshot = load(Object.entries(healthy).map(([path, text]) => ({ path, text })))
   const { checklist, steps } = describeFirstStart(snapshot, statement, String)!
-  const shown = (await requestPage()).page!.steps.flatMap(({ lines }) => lines.map(({ text }) => text))
+  const shown = (await requestPage()).page!.steps.flatMap(({ lines }) =>
+    lines.flatMap(({ kind, text }) => (kind === 'text' ? text : [])),
+  )
   expect(shown).toEqual([...checklist, ...steps])
 
   const path = 'graz3/cassandra.yaml'

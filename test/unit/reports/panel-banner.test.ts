@@ -46,7 +46,9 @@ describe('the banner of a selected keyspace', () => {
   const select = (answer: WhatIfAnswer, keyspace: string) => read({ ...answer, banner: selectBanner(answer, keyspace) })
 
   test('has its own failure first, and the worse one of another keyspace after it', () => {
-    const answer = ask(state(shop + createKeyspace('sessions', { east: 2, west: 3 }), '', 2), { lose: ['rack:east/rack1'] })
+    const answer = ask(state(shop + createKeyspace('sessions', { east: 2, west: 3 }), '', 2), {
+      lose: ['rack:east/rack1'],
+    })
     const [headline, reason, other] = select(answer, 'shop')
     expect(headline).toMatch(/^FAIL With .*, shop fails in east$/)
     expect(reason).toContain('needs 2 of the 3 replicas in east')
@@ -192,8 +194,9 @@ describe('the banner with nothing down', () => {
     const answer = ask(snapshot, {})
     expect(answer.result).toBe('ok')
     expect(read(answer).slice(0, 2)).toEqual([
-'UNKNOWN LOCAL_QUORUM survives losing a node, but logins may fail',
-'LOCAL_QUORUM needs 2 of the 3 replicas, and 2 are left.'])
+      'UNKNOWN LOCAL_QUORUM survives losing a node, but logins may fail',
+      'LOCAL_QUORUM needs 2 of the 3 replicas, and 2 are left.',
+    ])
     expect(answer.remarks).toMatchObject([{ kind: 'question', title: 'No file shows how system_auth is replicated' }])
   })
 
