@@ -40,7 +40,7 @@ export async function run(stage: Stage): Promise<void> {
 
   await step('the verdict starts with the keyspace of the lens, under the badge of the cluster', async () => {
     await lenses.filter({ hasText: 'LOCAL_QUORUM tolerates' }).first().click()
-    await verdict('fail', /orders works, but sessions does not/)
+    await verdict('fail', /orders works, but sessions fails/)
     await pictureAtBothWidths('orders')
     await whatIf
       .getByRole('button', { name: /sessions/ })

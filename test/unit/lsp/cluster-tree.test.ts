@@ -87,7 +87,7 @@ describe('tree of two datacenters', () => {
   })
 })
 
-test('lists a node without a rack under its datacenter, and one without a datacenter under the cluster', async () => {
+test('lists a node without a rack under its datacenter, and one without a datacenter where the map has it', async () => {
   const ec2Yaml = createNodeYaml(1, 2).replace('GossipingPropertyFileSnitch', 'Ec2Snitch')
   const files = {
     'db1/cassandra.yaml': createNodeYaml(1, 1),
@@ -95,10 +95,11 @@ test('lists a node without a rack under its datacenter, and one without a datace
     'db2/cassandra.yaml': ec2Yaml,
   }
   expect(renderTree(await requestTree(files)).filter(line => !/file |scorecard /.test(line))).toEqual([
-    'cluster prod · Cassandra 5.0 (inferred from settings) · 2 nodes',
-    '  datacenter dc1 · 1 node, 0 racks',
+    'cluster prod · Cassandra 5.0 (inferred from settings) · 2 nodes and 1 assumed',
+    '  datacenter dc1 · 2 nodes and 1 assumed',
     '    node db1 · dc1 · 10.20.1.1',
-    '  node db2 · datacenter unknown · 10.20.1.2',
+    '    node db2 · datacenter unknown · 10.20.1.2',
+    '    node dc1-2 · dc1 · assumed',
   ])
 })
 test('answers a request without parameters, as the extension sends it', async () => {

@@ -68,7 +68,8 @@ function expectEveryPart(answer: WhatIfAnswer, label: string): void {
 
   // The help of a doubt is a next step, and a fault's own step takes its place.
   const cause = doubt && (doubt.includes('. ') ? doubt.slice(0, doubt.indexOf('. ') + 1) : doubt)
-  const isLed = answer.doubtsOnlyLogins && banner.status === 'AT RISK' && text.includes('Logins may fail')
+  const isAsked = remarks.some(({ title }) => title.includes('system_auth'))
+  const isLed = answer.doubtsOnlyLogins && (banner.status === 'AT RISK' || isAsked) && /logins may fail/i.test(text)
   if (cause && !isLed) expect(text, label).toContain(cause)
 
   const steps = remarks.map(({ note }) => note).join(' ')

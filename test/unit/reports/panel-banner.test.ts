@@ -58,7 +58,7 @@ describe('the banner of a selected keyspace', () => {
 
   test('keeps the badge of the cluster if it works', () => {
     expect(select(ask(weak, { lose: ['node:west-1'] }), 'shop').slice(0, 3)).toEqual([
-      'FAIL With west-1 down, shop works, but sessions does not',
+      'FAIL With west-1 down, shop works, but sessions fails',
       'LOCAL_QUORUM needs 2 of the 3 replicas in west, and 2 are left.',
       'With west-1 down, sessions fails in west.',
     ])

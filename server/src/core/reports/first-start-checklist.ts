@@ -229,7 +229,7 @@ function describeClients(cluster: Cluster): readonly Line[] {
   // The Java driver, which is the default, needs the name even if there is no other.
   const needsLocalName = datacenters.length > 1 || clients.some(({ driver }) => !driver)
   return [
-    nodes.every(servesOnlyInTunnel) &&
+    nodes.some(servesOnlyInTunnel) &&
       'Each client runs on a peer of the mesh, or has a route through one, because the nodes serve clients only inside the tunnels.',
     clients.length === 0 && describe('has addresses of these nodes as its contact points'),
     needsLocalName &&
