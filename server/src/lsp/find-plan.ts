@@ -4,6 +4,7 @@ import { type EditAnswer, planEdit } from '../core/change-review/edit-plan/plan-
 import { type Revision, resumePlan } from '../core/change-review/edit-plan/resume-plan.ts'
 import { describeUndeployedStart } from '../core/change-review/edit-plan/undeployed-start.ts'
 import { ok } from '../core/control-flow/result.ts'
+import type { FileComparer } from '../core/editor/copied-keys.ts'
 import { fillField } from '../core/editor/fill-field.ts'
 import { listPlanFields } from '../core/editor/plan-fields.ts'
 import { editPlanName } from '../core/format/plan-link.ts'
@@ -32,6 +33,7 @@ export interface PlanInput extends Analysis {
   readonly today?: string
   /** The number of files with unsaved edits. */
   readonly unsaved?: number
+  readonly areFilesEqual?: FileComparer
   readonly undeployed?: UndeployedStatement | undefined
 }
 

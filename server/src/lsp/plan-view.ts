@@ -1,6 +1,7 @@
 /** Turns a plan into what its tab shows, with the values that are known in place of their placeholders. */
 
 import { unique } from '../core/collections/lists.ts'
+import { describeCopiedKeys } from '../core/editor/copied-keys.ts'
 import { getKnownValues, listPlanFields } from '../core/editor/plan-fields.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { isSimulated } from '../core/plans/plan.ts'
@@ -18,7 +19,7 @@ const halfwayProblem = 'The files have changed, and without Git, nothing shows w
 
 export function describePlan(
   found: FoundPlan,
-  { snapshot, starts }: PlanInput,
+  { snapshot, starts, areFilesEqual }: PlanInput,
   { values: given, document }: PlanParams,
   toUri: UriResolver,
 ): Partial<PlanResponse> {
@@ -30,7 +31,13 @@ export function describePlan(
   if (found.isHalfway) return { problem: halfwayProblem, ...next }
 
   const built = buildPlanPage(plan, { values })
-  const page = { ...built, summary: [...built.summary, ...notes.map(text => ({ kind: 'to do', text }) as const)] }
+  const copied = areFilesEqual ? describeCopiedKeys(found.start, snapshot, areFilesEqual) : []
+  const summary = [
+    ...copied.map(text => ({ kind: 'bad', text }) as const),
+    ...built.summary,
+    ...notes.map(text => ({ kind: 'to do', text }) as const),
+  ]
+  const page = { ...built, summary }
   const edits = listStepEdits(plan)
   const steps = page.steps.map((step, index): StepView => {
     const { title, hasCaution, outOfOrder } = plan.steps[index]!

@@ -1,7 +1,8 @@
 /** A typed edit has one way to its plan, whatever its CQL says, and also after a commit. */
 
 import assert from 'node:assert/strict'
-import { listOrdersFiles } from '../../support/orders-cluster.ts'
+import { copyHost, createPrivateKey, listOrdersFiles } from '../../support/orders-cluster.ts'
+import { createRepository } from '../repository.ts'
 import { usePlans, writeFiles } from './plan-tab.ts'
 import type { Stage } from './stage-types.ts'
 
@@ -148,7 +149,26 @@ async function followPlan(stage: Stage): Promise<void> {
   })
 }
 
+function writeCopyWithKey(folder: string): void {
+  const key = `${createPrivateKey('fra-db3')}\n`
+  writeFiles(folder, { ...files, '.gitignore': '*.key\n', 'hosts/fra-db3/wg0.key': key })
+  createRepository(folder)
+  writeFiles(folder, { ...copyHost(files), 'hosts/fra-db4/wg0.key': key })
+}
+
+async function nameCopiedKey(stage: Stage): Promise<void> {
+  const { plan, lens } = usePlans(stage)
+
+  await stage.step('the plan of a copied host says that it has the key file of its original', async () => {
+    await stage.editor.openFile('hosts/fra-db4/cassandra.yaml')
+    await lens.first().click()
+    await plan.locator('.summary .fails', { hasText: 'still has the private key of fra-db3' }).waitFor()
+    await stage.picture('copied-key')
+  })
+}
+
 export const scenarios = {
+  'edit-plan-copied-key': { write: writeCopyWithKey, run: nameCopiedKey },
   'edit-plan-follows': { write, run: followPlan },
   'edit-plan-conditional': { write, run: raiseConditionalKeyspace },
   'edit-plan-reverse': { write: writePlainCreate, run: typeTooHighFactor },

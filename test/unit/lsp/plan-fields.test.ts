@@ -228,7 +228,6 @@ test.each(['inline', 'hook'] as const)('a copied host with its key %s gets the s
   const tab = await editor.openTab({ name: 'edit', answers: {} })
   expect(tab.first.page!.fields.map(({ key, host }) => `${key} ${host}`)).toEqual([keyField, endpointField])
   expect(JSON.stringify([tab.first.page, tab.first.markdown])).not.toContain(createPrivateKey('fra-db3'))
-  expect(tab.first.markdown.includes('`wg0.key` of its original')).toBe(keys === 'hook')
   await tab.fill(endpointField, '172.20.1.14')
   await tab.applyStep(1)
   if (keys === 'inline') await editor.replace(ownFile, '${FRA_DB4_PRIVATE_KEY}', privateKey)
@@ -239,6 +238,22 @@ test.each(['inline', 'hook'] as const)('a copied host with its key %s gets the s
   const { page } = await tab.refresh()
   expect(page!.summary[0]!.kind).toBe('good')
   expect(page!.steps.filter(({ isEditable }) => isEditable)).toEqual([])
+})
+
+test('the plan of a copied host names the key file of its original as long as it has that', async () => {
+  editor = await startPlanSession(listOrdersFiles('hook'))
+  for (const [path, text] of Object.entries(copyHost(editor.read()))) await editor.type(path, text)
+  const { disk } = editor.getLsp()
+  for (const host of ['fra-db3', 'fra-db4']) disk.set(`hosts/${host}/wg0.key`, privateKey)
+
+  const tab = await editor.openTab({ name: 'edit', answers: {} })
+  const warning = 'hosts/fra-db4/wg0.key still has the private key of fra-db3'
+  expect(tab.first.page!.summary[0]!.text).toContain(warning)
+  await tab.applyStep(1)
+  expect((await tab.refresh()).page!.summary[0]!.text).toContain(warning)
+
+  disk.set('hosts/fra-db4/wg0.key', createPrivateKey(otherName))
+  expect((await tab.refresh()).markdown).not.toContain('still has')
 })
 
 test('a copied host keeps a private key of its own, and its peers get the public one', async () => {

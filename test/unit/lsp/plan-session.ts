@@ -51,7 +51,11 @@ export type PlanSession = Awaited<ReturnType<typeof startPlanSession>>
 /** The `files` are the first commit, unless the folder has no Git. */
 export async function startPlanSession(files: Files, { hasGit = true } = {}) {
   const commits = [files]
-  const host = hasGit ? createGitHost(commits) : {}
+  const readUri = (uri: string): string | undefined => lsp.disk.get(uri.slice(lsp.uri('').length))
+  const host: Partial<LanguageServerHost> = {
+    ...(hasGit && createGitHost(commits)),
+    haveSameText: (_, a, b) => readUri(a) !== undefined && readUri(a) === readUri(b),
+  }
   let lsp = await startLspSession(files, { host, initializationOptions: { clientCommands: true } })
 
   const compare = () => lsp.request<CompareResponse>(compareRequest, hasGit ? { base: 'HEAD' } : {})

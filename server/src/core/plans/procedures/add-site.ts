@@ -10,12 +10,7 @@ import { ofJoining } from '../claims.ts'
 import { createPlanFileDrafts } from '../file-drafts.ts'
 import { validateNodeCopyable } from '../new-node-files.ts'
 import type { NewTunnels } from '../new-tunnels.ts'
-import {
-  buildTunnelCommands,
-  draftNewNodeTunnels,
-  findFullMeshInterfaces,
-  listCopiedKeyActions,
-} from '../new-tunnels.ts'
+import { buildTunnelCommands, draftNewNodeTunnels, findFullMeshInterfaces } from '../new-tunnels.ts'
 import type { NewHost, PlanClusterState, PlanStep, Procedure } from '../procedure.ts'
 import { findNetworkTool, reachCheck, requireWgQuick } from '../sync-tunnels.ts'
 import { listTunnelSteps } from '../tunnel-steps.ts'
@@ -117,9 +112,6 @@ export function createTunnelStep(start: PlanClusterState, subject: string, tunne
       draftNewNodeTunnels(drafts, state, tunnels)
       return drafts.contents
     },
-    actions: state =>
-      tunnels.hosts.length === 0
-        ? []
-        : [...listCopiedKeyActions(start, tunnels), ...buildTunnelCommands(state, tunnels)],
+    actions: state => (tunnels.hosts.length === 0 ? [] : buildTunnelCommands(state, tunnels)),
   }
 }
