@@ -102,7 +102,7 @@ function toPlanParams(preset: WizardAnswers, { history }: WizardState): PlanPara
 const goBack = ({ history, undone }: WizardState): WizardState => ({
   history: history.slice(0, -1),
   // A refused key must not return to the screen.
-  undone: [...history.slice(-1).filter(({ value }) => !looksLikeKey(value)), ...undone],
+  undone: [...history.slice(-1).map(last => (looksLikeKey(last.value) ? { ...last, value: '' } : last)), ...undone],
 })
 
 async function ask(host: WizardHost, state: WizardState, prompt: Prompt): Promise<WizardState | undefined> {

@@ -46,6 +46,6 @@ export async function run(stage: Stage): Promise<void> {
       .getByRole('button', { name: /sessions/ })
       .first()
       .click()
-    await whatIf.locator('.headline', { hasText: 'sessions fails in frankfurt' }).waitFor()
+    await whatIf.locator('.headline', { hasText: 'sessions fails in amsterdam' }).waitFor()
   })
 }
