@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { getHover } from '../../../server/src/core/editor/hover.ts'
 import { load } from '../../support/ask-panel.ts'
 import { healthyCluster } from '../../support/fixture.ts'
+import { listOrdersFiles } from '../../support/orders-cluster.ts'
 
 /** The cluster has two datacenters of three nodes, and the pointer is on the last factor. */
 function hover(strategy: string, factors: string): string {
@@ -25,4 +26,13 @@ test('`replication_factor` stands for each datacenter without an entry of its ow
   const listDatacenters = (factors: string) => hover('NetworkTopologyStrategy', factors).match(/dc\d/g)
   expect(listDatacenters("'replication_factor': 3")).toEqual(['dc1', 'dc2'])
   expect(listDatacenters("'dc1': 2, 'replication_factor': 3")).toEqual(['dc2'])
+})
+
+test('the QUORUM row of system_auth has a dot for each of its replicas', () => {
+  const files = listOrdersFiles()
+  const snapshot = load(Object.entries(files).map(([path, text]) => ({ path, text })))
+  const { markdown } = getHover(snapshot, 'schema.cql', files['schema.cql']!.indexOf('system_auth') + 1, {})!
+
+  const row = markdown.split('\n').find(line => line.startsWith('|') && line.includes('4 of 6'))!
+  expect(row.match(/[●○]/g)).toHaveLength(6)
 })
