@@ -171,7 +171,10 @@ describe('the layout', () => {
   test('keeps a label that is wider than its row', () => {
     const nodes = ['a'.repeat(40), 'db2'].map(createNode)
     const map = { ...createMap({}), sites: [{ name: 'dc1', gateways: [], racks: [{ name: 'r1', nodes }] }] }
-    expect([...labelNodes(map.sites[0]!, chooseLayout(map, 420, true)).labels.values()]).toEqual(['a'.repeat(40), 'db2'])
+    expect([...labelNodes(map.sites[0]!, chooseLayout(map, 420, true)).labels.values()]).toEqual([
+      'a'.repeat(40),
+      'db2',
+    ])
   })
 
   test('draws cells where boxes do not fit', () => {
