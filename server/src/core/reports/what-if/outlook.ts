@@ -14,14 +14,15 @@ import {
   listKeyspaceForms,
   listPlaceForms,
 } from '../../simulation/wording/brief-forms.ts'
-import { describeUnknownRoles } from '../../simulation/wording/dependency-messages.ts'
 import { describeDoubts, formatDoubt } from '../../simulation/wording/doubt-messages.ts'
+import { explainSurplus } from '../../simulation/wording/failure-reason.ts'
 import {
   formatScorecardLine,
   listScorecardDoubts,
   type ScorecardText,
 } from '../../simulation/wording/scorecard-messages.ts'
 import { listOutageForms } from '../../simulation/wording/situation.ts'
+import { describeSurvival } from '../../simulation/wording/success-messages.ts'
 import { nameUnit } from '../../simulation/wording/unit-names.ts'
 import type { VerdictAssumption } from '../../simulation/wording/verdict-assumptions.ts'
 import { selectWorstResults } from '../../simulation/wording/verdict-messages.ts'
@@ -90,7 +91,7 @@ function describeUnknownRows(scenario: Scenario, scorecard: Scorecard, { lines }
   const isAboutLogins = rows.every(row => lacksOnlyLogins(row.assessment))
   const clauses = [nameKinds(rows), kind].map(kinds =>
     isAboutLogins
-      ? `replicas suffice if a ${kinds} is lost, but logins may fail`
+      ? `${describeSurvival(rows.map(row => row.assessment))} losing a ${kinds}, but logins may fail`
       : `losing a ${kinds} may break requests`,
   )
 
@@ -98,9 +99,9 @@ function describeUnknownRows(scenario: Scenario, scorecard: Scorecard, { lines }
   const detail =
     (doubt && formatDoubt({ ...doubt, help: '' })) ??
     (isAboutLogins && scenario.logins?.isAssumed
-      ? describeUnknownRoles(scenario, assessment.results)
+      ? explainSurplus(assessment.results, scenario.cluster)
       : formatScorecardLine(lines.find(({ kinds }) => kinds?.includes(kind))!))
-  return { status: 'UNKNOWN', headline: buildHeadline(scenario, clauses), details: [detail] }
+  return { status: 'UNKNOWN', headline: buildHeadline(scenario, clauses), details: detail ? [detail] : [] }
 }
 
 const nameKinds = (rows: readonly ScorecardRow[]): string => formatAlternatives(rows.map(({ kind }) => kind))

@@ -11,6 +11,7 @@ import {
 } from '../verdict/assess-failure.ts'
 import { type BriefClause, listDatacenterForms, listKeyspaceForms, type Shorten } from './brief-forms.ts'
 import { areRequestsAlike, nameKeyspaces, nameRequests } from './request-names.ts'
+import { isNumeralLevel } from './summary-lines.ts'
 
 export interface SuccessClause {
   readonly text: string
@@ -76,6 +77,14 @@ export function describeEnoughReplicas(
   const start = `${nameKeyspaces(keyspaces.map(keyspace => ({ keyspace })))} ${keyspaces.length > 1 ? 'have' : 'has'} enough replicas`
   const end = hasPlace && nameWorkingClients(subject, requests) + nameOmittedKeyspaces(subject)
   return { text: msg`${start}${level && ` for ${level}`}${end}` }
+}
+
+/** Returns a clause such as `LOCAL_QUORUM survives`, for requests that have enough replicas. */
+export function describeSurvival(assessments: readonly Assessment[]): string {
+  const [level, other] = unique(assessments.flatMap(listLeveledRequests).map(({ level }) => level))
+  return level === undefined || other !== undefined
+    ? 'your levels survive'
+    : `${isNumeralLevel(level) ? 'level ' : ''}${level} survives`
 }
 
 /** Returns the levels that an option chose, or else the one that all requests have. */
