@@ -2,7 +2,7 @@
  * The time from opening the workspace folders until their first diagnostics.
  *
  * A part of a workspace gives false alarms and false all-clears, so requests wait for the rest. If the pass is
- * long, it shows its progress, and the open documents get their early findings and hovers meanwhile.
+ * long, it shows its progress, and the open documents get their early findings, hovers and completions meanwhile.
  */
 import { memoize } from '../core/cache/memoize.ts'
 import type { KnownPart } from '../core/editor/hover.ts'
@@ -32,11 +32,14 @@ export function beginFirstPass(session: LanguageServerSession): void {
     mayBeDeployed: true,
     diskFiles: new Map(),
     earlyFindings: new Map(),
-    cancelTimer: session.host.schedule(longPass.milliseconds, () => {
-      updateFirstPass(session, { isLong: true })
-      void publishEarlyFindings(session)
-    }),
+    cancelTimer: session.host.schedule(longPass.milliseconds, () => markPassAsLong(session)),
   }
+}
+
+export function markPassAsLong(session: LanguageServerSession): void {
+  if (session.firstPass?.isLong) return
+  updateFirstPass(session, { isLong: true })
+  void publishEarlyFindings(session)
 }
 
 export type FirstPassChange = Partial<Pick<FirstPass, 'stage' | 'isLong' | 'progress' | 'mayBeDeployed'>>
@@ -68,11 +71,18 @@ export function getNeededPart(method: string): KnownPart | undefined {
   return method.startsWith('textDocument/') && !slowDocumentRequestPattern.test(method) ? 'model' : 'findings'
 }
 
+/** These can be answered from the open file alone. */
+const singleFileRequests: ReadonlySet<string> = new Set([
+  'textDocument/hover',
+  'textDocument/completion',
+  'completionItem/resolve',
+])
+
 export function mustWaitForFirstPass(pass: FirstPass | undefined, method: string): boolean {
   const needed = getNeededPart(method)
   if (!pass || !needed) return false
   if (!hasEarlyResults(pass)) return true
-  return pass.stage === 'reading' ? method !== 'textDocument/hover' : needed === 'findings'
+  return !singleFileRequests.has(method) && (pass.stage === 'reading' || needed === 'findings')
 }
 
 /** Publishes the early findings of the open documents. Never rejects. */

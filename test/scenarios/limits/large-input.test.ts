@@ -64,7 +64,7 @@ test.each([
   ['schema.cql.erb', `<%# License %>\n<% if enabled %>\n${keyspace}\n<% end %>\n`],
 ])('reads the replication of a keyspace in %s (%#)', (path, text) => {
   const folder = createTempFolder({ [path]: text })
-  const { files } = readFilesAtPaths(folder.path, folder.path, ['.'], () => false)
+  const { files } = readFilesAtPaths(folder.path, folder.path, ['.'])
   const { keyspaces } = analyze(Object.fromEntries(files.map(file => [file.path, file.text])))
   expect(keyspaces.map(({ replication }) => replication.kind)).toEqual([
     text.includes(longKeyspace) ? 'network-topology' : 'simple',

@@ -29,7 +29,7 @@ beforeAll(() => {
 afterAll(() => rmSync(root, { recursive: true, force: true }))
 
 const listPaths = (requestedPaths: readonly string[], exclude: (path: string) => boolean = () => false) =>
-  readFilesAtPaths(root, root, requestedPaths, exclude).files.map(file => file.path)
+  readFilesAtPaths(root, root, requestedPaths, { exclude }).files.map(file => file.path)
 
 describe('reading a folder', () => {
   test('returns candidate files, and skips ignored files and excluded paths', () => {
@@ -48,7 +48,9 @@ describe('reading a folder', () => {
     write('secret/wg0.conf', 'a')
     write('secret/nginx.conf', 'a')
     write('secret/cassandra.yaml', 'a')
-    const { files, skipped } = readFilesAtPaths(root, root, ['secret', 'sub'], path => path === 'sub/x.cql')
+    const { files, skipped } = readFilesAtPaths(root, root, ['secret', 'sub'], {
+      exclude: path => path === 'sub/x.cql',
+    })
     expect(files.map(({ path }) => path)).toEqual(['secret/cassandra.yaml', 'secret/wg0.conf', 'sub/wg0.conf'])
     expect(skipped).toEqual([
       { path: 'secret/nginx.conf', reason: 'ignored by .gitignore' },
@@ -65,23 +67,23 @@ describe('reading a folder', () => {
     ])
   })
   test('reports a path that does not exist', () => {
-    expect(readFilesAtPaths(root, root, ['nowhere'], () => false).openErrors).toEqual([
+    expect(readFilesAtPaths(root, root, ['nowhere']).openErrors).toEqual([
       { path: 'nowhere', reason: 'no such file or folder' },
     ])
   })
   test('passes invalid bytes on to the parsers, and removes a byte order mark', () => {
-    const readText = (path: string) => readFilesAtPaths(root, root, [path], () => false).files[0]!.text
+    const readText = (path: string) => readFilesAtPaths(root, root, [path]).files[0]!.text
     expect(readText('sub/x.cql')).toBe('\ufffd\u0000A')
     expect(readText('sub/wg0.conf')).toBe('[Interface]')
   })
   test('returns paths relative to the given root', () => {
-    expect(readFilesAtPaths(join(root, 'sub'), root, ['.'], () => false).files.map(file => file.path)).toEqual([
+    expect(readFilesAtPaths(join(root, 'sub'), root, ['.']).files.map(file => file.path)).toEqual([
       'sub/wg0.conf',
       'sub/x.cql',
     ])
-    expect(
-      readFilesAtPaths(join(root, 'sub'), join(root, 'sub'), ['../db1'], () => false).files.map(file => file.path),
-    ).toEqual(['../db1/cassandra.yaml'])
+    expect(readFilesAtPaths(join(root, 'sub'), join(root, 'sub'), ['../db1']).files.map(file => file.path)).toEqual([
+      '../db1/cassandra.yaml',
+    ])
   })
   test('finds foretell.yaml in a parent directory within the repository', () => {
     expect(findForetellFileAbove(join(root, 'sub'), '.')).toBe(join(root, 'foretell.yaml'))

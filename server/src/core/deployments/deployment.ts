@@ -292,6 +292,8 @@ export interface Deployment {
    * cluster. Nodes in different scopes are never merged into one cluster just because a service or host name matches.
    */
   readonly scope: string
+  /** The scope is an Ansible inventory, even if none of its hosts is known to be a node. */
+  readonly isInventory?: true
   readonly nodes: readonly DeployedNode[]
   readonly nonNodes: readonly NonCassandraService[]
   readonly meshHosts?: readonly DeployedMeshHost[]

@@ -62,7 +62,7 @@ export const inputLimits = {
   ansibleGroupDepth: { max: 100, counted: 'levels of nested Ansible groups' },
   ansibleIncludeDepth: { max: 100, counted: 'levels of Ansible roles, includes and imported playbooks' },
   ansibleTasks: { max: 100_000, counted: 'tasks in one run of an Ansible playbook' },
-  ansibleEvaluationSteps: { max: 100_000_000, counted: 'Jinja evaluation steps in one run of an Ansible playbook' },
+  ansibleEvaluationSteps: { max: 50_000_000, counted: 'Jinja evaluation steps, over all inventories and playbooks' },
   ansibleWork: { max: 500_000, counted: 'Ansible tasks to evaluate, over all inventories, playbooks and hosts' },
 } as const satisfies Record<string, InputLimit>
 

@@ -3,6 +3,7 @@
  * names to file kinds.
  */
 
+import { memoize } from '../cache/memoize.ts'
 import { findFileKey, isPrivateKeyName } from '../source/key-file.ts'
 import { hasCustomDelimiters, stripTemplateSuffix } from '../source/placeholder.ts'
 import { baseName, type SourceFile } from '../source/source-file.ts'
@@ -192,7 +193,7 @@ const mayConfigureClient = (file: SourceFile): boolean =>
   listClientMentions(file).length > 0 || setsLevelVariable(file.text)
 
 /** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
-export function isIrrelevantFile(file: SourceFile): boolean {
+export const isIrrelevantFile = memoize((file: SourceFile): boolean => {
   const { path } = file
   if (file.readError !== undefined || isAlwaysKept(path) || isKafkaSink(file)) return false
   if (isNotebook(path)) return !isClientNotebook(file)
@@ -204,7 +205,7 @@ export function isIrrelevantFile(file: SourceFile): boolean {
   if (isContentCandidate(path)) return !isSchemaCandidate(path) || !isRelevantSource(path, file.text)
   // The other revision of a comparison may have its plain text.
   return !detectFileEncryption(file.text) && isIrrelevantConfig(file)
-}
+})
 
 function isIrrelevantConfig(file: SourceFile): boolean {
   const { path } = file

@@ -55,10 +55,13 @@ export function mentionsCassandraServer(text: string): boolean {
   return imageLines.some(isServerImage) || serverPatterns.some(pattern => pattern.test(text))
 }
 
+export const isInTemplateFolder = ({ path, text }: SourceFile): boolean =>
+  /(?:^|\/)templates\//.test(path) && /\{[{%]|<%/.test(text)
+
 /** Checks whether a YAML problem comes from the syntax of a template language, such as Jinja, Helm or ERB. */
 export function isCausedByTemplate({ kind, span: { file, start } }: YamlProblem | MergeConflict): boolean {
   if (kind === 'merge-conflict' || kind === 'over-limit') return false
-  if (/(?:^|\/)templates\//.test(file.path) && /\{[{%]|<%/.test(file.text)) return true
+  if (isInTemplateFolder(file)) return true
   if (/^[ \t]*(?:\{%|<%|\{\{-? ?(?:if|range|with|end)\b)/m.test(file.text) && kind === 'duplicate-key') return true
   const lineStart = file.text.lastIndexOf('\n', start - 1) + 1
   const previousLine = file.text.slice(file.text.lastIndexOf('\n', lineStart - 2) + 1, lineStart)

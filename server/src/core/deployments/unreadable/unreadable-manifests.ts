@@ -23,7 +23,13 @@ import {
   listMentionedPaths,
   reverseFileGraph,
 } from './file-graph.ts'
-import { isCausedByTemplate, listWords, mentionsCassandraServer, type UnreadableFileImpact } from './unreadable-file.ts'
+import {
+  isCausedByTemplate,
+  isInTemplateFolder,
+  listWords,
+  mentionsCassandraServer,
+  type UnreadableFileImpact,
+} from './unreadable-file.ts'
 
 /** What a text search finds in a document that may not parse. */
 interface DocumentSummary {
@@ -73,6 +79,9 @@ export function findUnreadableManifests(
   )
   const index = { cassandraDocuments, graph, builtFiles: findReachableFiles(graph, builders) }
   return files.flatMap(file => {
+    // A chart's template has an error on most lines, and finding them all is slow.
+    if (isInTemplateFolder(file) && !findMergeConflict(file)) return []
+
     const yamlProblem = findProblem(file, index)
     const problem = yamlProblem && (findMergeConflict(file) ?? yamlProblem)
     // The reader skips Helm and Jinja templates.

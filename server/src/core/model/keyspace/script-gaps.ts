@@ -12,7 +12,7 @@ import { createSpan, getSpanText } from '../../source/span.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { detectProgrammingLanguage } from '../../syntax/source-code/languages.ts'
 import type { Cluster, Keyspace } from '../cluster/cluster.ts'
-import { isApplicationFile, type PurposeLookup } from '../joins/file-purpose.ts'
+import { isApplicationFile, isForTests, type PurposeLookup } from '../joins/file-purpose.ts'
 import { getKeyspaceSchema } from './keyspace-schema.ts'
 import { isNumberedScript } from './schema-scripts.ts'
 import type { ScriptedOperation } from './scripted-operations.ts'
@@ -115,7 +115,7 @@ export const listAccordTables = ({ name, tables }: Keyspace): readonly NotAnalyz
 
 /** Tables in source code are not simulated, but a view there would change a verdict. */
 export const listViewsInCode = (file: SourceFile, getPurpose: PurposeLookup): readonly NotAnalyzed[] =>
-  listViews(file).filter(() => isApplicationFile(file, getPurpose))
+  isForTests(getPurpose(file.path)) ? [] : listViews(file).filter(() => isApplicationFile(file, getPurpose))
 
 const listViews = memoize((file: SourceFile): readonly NotAnalyzed[] => {
   const offset = detectProgrammingLanguage(file.path)

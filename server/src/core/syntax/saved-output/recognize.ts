@@ -11,7 +11,7 @@ const deploymentKeyPattern = /^(?:services|apiVersion|- (?:hosts|name)):/m
 /** Parses a file that no other parser has claimed. Returns undefined if it is not saved output. */
 export function recognizeSavedOutput(file: SourceFile): ParsedSavedOutput | undefined {
   const { path, text } = file
-  if (!mentionsSavedOutput(text) || (mayDeclareNodes(path) && deploymentKeyPattern.test(text))) return undefined
+  if ((mayDeclareNodes(path) && deploymentKeyPattern.test(text)) || !mentionsSavedOutput(text)) return undefined
   const parsed = parseSavedOutput(file)
   if (!parsed) return undefined
   // In notes and source code, statements alone declare a schema, even if someone copied them from DESCRIBE.

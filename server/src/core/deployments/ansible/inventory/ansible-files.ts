@@ -6,6 +6,7 @@
 import { memoize } from '../../../cache/memoize.ts'
 import { addToGroup } from '../../../collections/group-by.ts'
 import { unique } from '../../../collections/lists.ts'
+import { prepareInSteps, type Task } from '../../../control-flow/task.ts'
 import { stripTemplateSuffix } from '../../../source/placeholder.ts'
 import { baseName, dirName, getCommonFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { hasInventoryPluginKey } from '../../../syntax/deployment-candidates.ts'
@@ -87,7 +88,7 @@ function excludeHiddenFiles(files: readonly SourceFile[]): readonly SourceFile[]
   return files.filter(({ path }) => !/(?:^|\/)\.[^.]/.test(isOutside(path) ? path.slice(outsidePrefix.length) : path))
 }
 
-export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'>): AnsibleFiles | undefined {
+export function* collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'>): Task<AnsibleFiles | undefined> {
   const templates = [...byPath.values()].filter(({ path }) => isTemplatePath(path))
   const hasNodeTemplate = templates.some(isNodeConfigTemplate)
   // A workspace can have thousands of cassandra.yaml files, so they are not searched for plays.
@@ -97,9 +98,12 @@ export function collectAnsibleFiles({ byPath }: Pick<DeploymentSources, 'byPath'
   )
     return undefined
 
+  const visible = excludeHiddenFiles([...byPath.values()])
+  yield* prepareInSteps(visible, 'reading playbooks', classifyFile)
+
   const [variables, roles] = [new Map<string, SourceFile[]>(), new Map<string, SourceFile[]>()]
   const all: SourceFile[] = []
-  for (const file of excludeHiddenFiles([...byPath.values()])) {
+  for (const file of visible) {
     const category = classifyFile(file)
     if (category.kind === 'nothing') continue
     all.push(file)

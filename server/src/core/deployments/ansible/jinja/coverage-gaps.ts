@@ -76,3 +76,9 @@ export function reportIfUnsupported(
 
 export const describeUnsupported = (feature: string): string =>
   `Foretell cannot evaluate ${feature}, so the values that depend on it are unknown.`
+
+export const createExhaustionGap = (span: Span): SkippedInput => ({
+  span,
+  reason:
+    'The templates of this task are too large, too deeply nested or recursive, so some of their values are unknown.',
+})

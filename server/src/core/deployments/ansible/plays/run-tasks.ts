@@ -16,6 +16,7 @@ import {
   combineUncertainty,
   evaluateForHost,
   getSearchPath,
+  recordSkippedTasks,
   startTask,
   type TaskScope,
   type TaskTarget,
@@ -173,12 +174,11 @@ function* runTaskFile(file: SourceFile, outer: TaskScope, targets: readonly Task
 }
 
 /** Records tasks that cannot be read. They may change any file that was written before them. */
-function skipMissing(span: Span, cause: string, { run, play }: TaskScope, targets: readonly TaskTarget[]): void {
-  run.gaps.push({ span, reason: `${cause}, so the configuration that it writes is unknown.` })
-  if (play) run.writingPlays.add(play)
+function skipMissing(span: Span, cause: string, scope: TaskScope, targets: readonly TaskTarget[]): void {
+  recordSkippedTasks(scope, { span, reason: `${cause}, so the configuration that it writes is unknown.` })
   const isWireGuard = /wireguard|\bwg\b/i.test(`${span.file.path} ${cause}`)
   for (const { host } of targets) {
-    const files = run.files.get(host)
+    const files = scope.run.files.get(host)
     for (const [name, file] of files ?? [])
       if ((file.target.kind === 'wireguard') === isWireGuard) files?.set(name, { ...file, file: undefined })
   }

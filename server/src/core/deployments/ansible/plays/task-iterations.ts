@@ -5,7 +5,7 @@ import { baseName, dirName } from '../../../source/source-file.ts'
 import type { Span } from '../../../source/span.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
 import { createAnsibleHostContext } from '../inventory/host-variables.ts'
-import { describeUnsupported, toUncertainGap } from '../jinja/coverage-gaps.ts'
+import { createExhaustionGap, describeUnsupported, toUncertainGap } from '../jinja/coverage-gaps.ts'
 import { evaluateJinjaCondition } from '../jinja/evaluation.ts'
 import type { JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
 import { parseJinjaExpression } from '../jinja/expression-parser.ts'
@@ -67,12 +67,10 @@ export function withGaps<T>({ variables: { budget } }: HostEvaluation, span: Spa
   const count = budget.gaps.length
   const value = evaluate()
   const gaps = budget.gaps.splice(count)
-  const reason =
-    'The templates of this task are too large, too deeply nested or recursive, so some of their values are unknown.'
   const distinct = new Map(
     gaps.map(gap => [`${gap.span.file.path} ${gap.span.start} ${gap.reason} ${gap.undefinedVariable?.host}`, gap]),
   )
-  return { value, gaps: budget.steps < 0 ? [{ span, reason }] : [...distinct.values()] }
+  return { value, gaps: budget.steps < 0 ? [createExhaustionGap(span)] : [...distinct.values()] }
 }
 
 const platformFactPattern = /\b(?:ansible_)?(?:os_family|distribution\w*|pkg_mgr|service_mgr|system|architecture|lsb)\b/

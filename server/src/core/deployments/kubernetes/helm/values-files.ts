@@ -6,7 +6,7 @@
 
 import { startsWithEnvironment } from '../../../source/environments.ts'
 import { LimitExceededError } from '../../../source/limits.ts'
-import { baseName, dirName, joinPath, type SourceFile } from '../../../source/source-file.ts'
+import { baseName, dirName, isInFolder, joinPath, type SourceFile } from '../../../source/source-file.ts'
 import { createSpan } from '../../../source/span.ts'
 import { helmAdvice } from '../../../syntax/unread-forms.ts'
 import { parseKubernetesYaml } from '../../../syntax/yaml/tool-yaml.ts'
@@ -68,9 +68,12 @@ export function readChartReleases(
   for (const { path } of overlays) context.usedPaths.add(path)
 
   const requirementsPath = joinPath(folder, 'requirements.yaml')
-  // Only a chart that is the database, or depends on others, needs its values parsed.
-  if (!context.byPath.get(requirementsPath) && !/dependencies|cassandra/.test(chartFile.text)) {
-    for (const path of [chartFile.path, basePath]) if (context.byPath.get(path)) context.usedPaths.add(path)
+  // Only a chart that is the database, or may depend on it, needs its values parsed.
+  const metadata = chartFile.text + (context.byPath.get(requirementsPath)?.text ?? '')
+  const hasSubcharts = files.some(({ path }) => isInFolder(path, joinPath(folder, 'charts')))
+  if (!hasSubcharts && !/cassandra|k8ssandra|scylla|file:/.test(metadata)) {
+    for (const path of [chartFile.path, basePath, requirementsPath])
+      if (context.byPath.get(path)) context.usedPaths.add(path)
     return []
   }
 
