@@ -9,7 +9,7 @@
 
 import { allVersionSeries } from '../catalog/versions/version-series.ts'
 import type { FindingAtOccurrence } from '../findings/finding.ts'
-import { matchesRule } from '../findings/suppressions.ts'
+import { matchesRule } from '../findings/phases/suppressions.ts'
 import { unspecifiedVersion } from '../model/node/draft-version.ts'
 import type { Node } from '../model/node/node.ts'
 import { validateNodeSettings, validateSettingsForSeries } from '../model/node/settings-validation.ts'

@@ -3,12 +3,12 @@
  * resource. The merged finding names all of these nodes.
  */
 
-import { groupBy } from '../collections/group-by.ts'
-import { unique } from '../collections/lists.ts'
-import { joinSentences } from '../format/message-template.ts'
-import { renderText, text } from '../format/text.ts'
-import type { RawFinding } from './finding.ts'
-import { addDetail } from './revise-finding.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { renderText, text } from '../../format/text.ts'
+import type { RawFinding } from '../finding.ts'
+import { addDetail } from '../revise-finding.ts'
 
 export function mergeFindingsOfSharedLines(findings: readonly RawFinding[]): readonly RawFinding[] {
   const groups = groupBy(findings, finding => {
@@ -21,16 +21,13 @@ export function mergeFindingsOfSharedLines(findings: readonly RawFinding[]): rea
     const node = findOnlyNode(first!)
     const others = unique(rest.flatMap(finding => findOnlyNode(finding) ?? [])).filter(other => other !== node)
     if (!node || others.length === 0) return first!
-    const { message, renderWithout } = first!
+    const { renderWithout } = first!
     const namesNode = renderWithout([node.name]) !== renderWithout([])
     const note = namesNode && text`The same applies to [node|nodes] ${others}.`
-    const addNote = (start: string, names?: readonly string[]): string =>
-      joinSentences(start, note && renderText(note, names))
     return {
       ...first!,
       ...addDetail(first!, note),
-      message: addNote(message),
-      renderWithout: names => addNote(renderWithout(names), names),
+      renderWithout: names => joinSentences(renderWithout(names), note && renderText(note, names)),
       relatedEntities: [first!, ...rest].flatMap(({ relatedEntities }) => relatedEntities).concat(others),
     }
   })
