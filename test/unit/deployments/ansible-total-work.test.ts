@@ -1,13 +1,18 @@
 /** Tests that the work on an Ansible repository depends on the tasks that can affect a node. */
 import { expect, onTestFinished, test } from 'vitest'
-import { inputLimits } from '../../../server/src/core/source/limits.ts'
+import { type InputLimit, inputLimits } from '../../../server/src/core/source/limits.ts'
+import { createWorkspace } from '../../../server/src/core/workspace/workspace.ts'
 import { createProject, type ProjectFiles } from '../../conformance/deployments/ansible/playbook-project.ts'
 import { analyze, repeat } from '../../scenarios/limits/limit-fixtures.ts'
 
+function lowerLimit(limit: InputLimit, max: number): void {
+  const before = limit.max
+  Object.assign(limit, { max })
+  onTestFinished(() => void Object.assign(limit, { max: before }))
+}
+
 function analyzeWithin(max: number, changes: ProjectFiles) {
-  const before = inputLimits.ansibleWork.max
-  Object.assign(inputLimits.ansibleWork, { max })
-  onTestFinished(() => void Object.assign(inputLimits.ansibleWork, { max: before }))
+  lowerLimit(inputLimits.ansibleWork, max)
   return analyze(Object.fromEntries(createProject(changes).map(({ path, text }) => [path, text])))
 }
 
@@ -52,4 +57,33 @@ test('beyond the limit, the remaining inventories are listed and the others keep
   const { nodes, coverage } = analyzeWithin(400, { ...withRoles('app, cassandra'), ...inventories })
   expect(nodes.map(({ name }) => name)).toEqual(['a1'])
   expect(coverage.notAnalyzed).toMatchObject([{ file: 'b/hosts', reason: expect.stringContaining('was skipped') }])
+})
+
+test('a skipped inventory stays listed beside one with a syntax error', () => {
+  const inventories = { hosts: '[cassandra]\nb[1:9]\n', 'other/hosts': '[cassandra\na1\n' }
+  const { coverage } = analyzeWithin(400, { ...withRoles('app, cassandra'), ...inventories })
+  expect(coverage.notAnalyzed).toContainEqual(
+    expect.objectContaining({ file: 'hosts', reason: expect.stringContaining('was skipped') }),
+  )
+})
+
+test('the steps of all runs count toward one limit, whether they come from the cache or not', () => {
+  // The probe and each host take about 1,500 steps.
+  lowerLimit(inputLimits.ansibleEvaluationSteps, 5200)
+  const counting = 'cluster_name: shop\n{% for i in range(500) %}{% if i %}{% endif %}{% endfor %}\n'
+  const first = { path: 'a/hosts', text: '[cassandra]\na1\n' }
+  const files = createProject({
+    hosts: undefined,
+    'b/hosts': '[cassandra]\nb1\n',
+    'c/hosts': '[cassandra]\nc1\n',
+    'roles/cassandra/templates/cassandra.yaml.j2': counting,
+  })
+  const workspace = createWorkspace()
+  workspace.apply({ set: files })
+  expect(workspace.snapshot().nodes.map(({ name }) => name)).toEqual(['b1', 'c1'])
+
+  workspace.apply({ set: [first] })
+  const fresh = analyze(Object.fromEntries([...files, first].map(({ path, text }) => [path, text])))
+  expect(fresh.coverage.notAnalyzed).toMatchObject([{ file: 'c/hosts', reason: expect.stringContaining('Jinja') }])
+  expect(workspace.snapshot().coverage).toEqual(fresh.coverage)
 })

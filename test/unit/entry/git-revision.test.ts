@@ -213,6 +213,16 @@ test('both revisions have the source files that only name a table', async () => 
   expect(output).not.toContain('has no column book')
 })
 
+test('the base has a client that no longer mentions its driver, even if Git assumes it to be unchanged', () => {
+  const client = 'from cassandra.cluster import Cluster\nsession = Cluster(["10.0.1.1"]).connect()\n'
+  const { path, git } = createRepository({ 'app/old.py': client, 'app/same.py': client, 'app/other.py': 'x = 1\n' })
+  git('update-index', '--assume-unchanged', 'app/old.py')
+  writeFileSync(join(path, 'app/old.py'), 'x = 2\n')
+
+  const programs = unwrap(runToCompletion(readFilesAtRevision('HEAD', path))).filter(file => file.path.endsWith('.py'))
+  expect(programs).toEqual(['old', 'same'].map(name => ({ path: join(path, `app/${name}.py`), text: client })))
+})
+
 test('a gap in a file that is not edited takes one line, and does not decide the headline', async () => {
   const terraform = 'resource "aws_instance" "cassandra" {\n  count = 3\n}\n'
   const { path, foretell } = createRepository({ 'infra/main.tf': terraform })

@@ -1,6 +1,6 @@
 /** The open file during the first pass, with a host that holds back the other files. */
 import { expect, test, vi } from 'vitest'
-import { CancellationTokenSource, type Hover, LSPErrorCodes } from 'vscode-languageserver'
+import { CancellationTokenSource, type CompletionList, type Hover, LSPErrorCodes } from 'vscode-languageserver'
 import { longPass } from '../../../server/src/lsp/first-pass.ts'
 import type { LanguageServerHost } from '../../../server/src/lsp/host.ts'
 import { getPosition, type LspSession, type LspSessionOptions, startLspSession } from './lsp-session.ts'
@@ -71,6 +71,23 @@ test('a long list of files holds back no hover, but the errors that a deployment
   const { lsp } = await openEarly(largeFiles, path, { host: { listFiles } })
   expect(await hoverOn(lsp, path, 'cluster_name')).toMatch(/\*\*cluster_name\*\*.*still reading/)
   expect(lsp.log).toEqual([])
+  await lsp.end()
+})
+
+test('a misspelled key and completion do not wait for the list of files', async () => {
+  const listFiles: LanguageServerHost['listFiles'] = (_folder, _scope, _tables, onListed) => {
+    onListed?.(longPass.files)
+    return new Promise(() => undefined)
+  }
+  const files = { ...largeFiles, [path]: `concurent_writes: 8\n${largeFiles[path]}` }
+  const { lsp } = await openEarly(files, path, { host: { listFiles } })
+  await waitFor(() => expect(lsp.log).toEqual([`${path}: settings/unknown-key`]))
+
+  const params = { textDocument: { uri: lsp.uri(path) }, position: { line: 0, character: 6 } }
+  const { items, isIncomplete } = await lsp.request<CompletionList>('textDocument/completion', params)
+  expect(items.map(({ label }) => label)).toContain('concurrent_writes')
+  expect(isIncomplete).toBe(true)
+  expect(await lsp.request('completionItem/resolve', items[0])).toMatchObject({ label: items[0]!.label })
   await lsp.end()
 })
 

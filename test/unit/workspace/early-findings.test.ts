@@ -64,3 +64,24 @@ test('a syntax error does not wait for deployments', () => {
   const files = { [nodePath]: `${nodeText}a: [\n`, 'compose.yaml': 'services:\n  db:\n    image: cassandra:4.1\n' }
   expect(checkEarly(toFiles(files))).toEqual(['syntax/yaml-unreadable'])
 })
+
+const compose = { 'compose.yaml': 'services:\n  web:\n    image: nginx\n' }
+
+test.each([
+  ['concurent_compactors: 2', ['settings/unknown-key']],
+  ['cache_load_timeout: 30 s', ['settings/wrong-unit']],
+  ['column_index_size: 64KB', ['settings/wrong-unit']],
+  ['line_for_our_script: 2', []],
+  ['cache_load_timeout: TIMEOUT', []],
+  ['concurrent_compactors: many', []],
+])('beside a deployment, `%s` gives the early findings %j', (line, rules) => {
+  expect(checkEarly(toFiles({ [nodePath]: `${nodeText}${line}\n`, ...compose }))).toEqual(rules)
+})
+
+test.each(['baseline: baseline.json', 'suppress: [{ rule: settings/*, entity: x, reason: y }]', 'exclude: [dc1]'])(
+  'typing errors wait for the workspace under `%s`',
+  config => {
+    const text = `${nodeText}concurent_compactors: 2\ncache_load_timeout: 30 s\n`
+    expect(checkEarly(toFiles({ [nodePath]: text, 'foretell.yaml': `${config}\n`, ...compose }))).toEqual([])
+  },
+)
