@@ -43,7 +43,7 @@ export const diskFileAccess: Pick<LanguageServerHost, 'listFiles' | 'readFile' |
       }
       const [report, options] = tables ? [undefined, { tables }] : [onError, { observer: memory }]
       for (const path of walkFiles(fileURLToPath(folder), fileURLToPath(scope), report, options)) {
-        uris.push(pathToFileURL(path).href)
+        if (path !== undefined) uris.push(pathToFileURL(path).href)
         onListed?.(uris.length)
         await letMessagesIn()
       }
