@@ -111,8 +111,8 @@ function evaluateCondition(condition: JinjaValue, context: JinjaEvaluationContex
   return expression && evaluateJinjaCondition(expression, context)
 }
 
-/** Creates a context for the paths of files in the repository, which may use variables such as `role_path`. */
-function createPathContext({ variables, scope }: HostEvaluation): JinjaEvaluationContext {
+/** Returns the context for the paths of files in the repository, which may use variables such as `role_path`. */
+const getPathContext = memoize(({ variables, scope }: HostEvaluation): JinjaEvaluationContext => {
   const folders = {
     playbook_dir: scope.playbookFolder,
     role_path: scope.roleFolders[0],
@@ -122,11 +122,11 @@ function createPathContext({ variables, scope }: HostEvaluation): JinjaEvaluatio
   for (const [name, folder] of Object.entries(folders))
     if (folder !== undefined) locals.set(name, createJinjaString(`${workspaceRoot}/${folder}`))
   return createAnsibleHostContext({ ...variables, locals })
-}
+})
 
 /** Renders a path. Each part that is unknown becomes `{{ }}`. */
 export function renderPath(path: JinjaValue | undefined, evaluation: HostEvaluation): string {
-  const rendered = path && renderJinjaText(path, createPathContext(evaluation))
+  const rendered = path && renderJinjaText(path, getPathContext(evaluation))
   if (!rendered) return '{{ }}'
   const parts = rendered.parts ?? [rendered]
   const hasStatement = parts.some(({ isPartial, text }) => isPartial && text.startsWith('{%'))
