@@ -159,7 +159,7 @@ function identifyValuesFile(file: SourceFile): string | undefined {
 
 /** Lists the files that no release uses, although they have values for one. */
 export function skipUnusedValues(files: readonly SourceFile[], { usedPaths }: HelmContext): readonly SkippedInput[] {
-  const bases = files.filter(file => usedPaths.has(file.path) && identifyValuesFile(file) === 'cassandra')
+  const bases = files.filter(file => usedPaths.has(file.path) && mayBeDatabaseValues(file))
   return files
     .filter(({ path }) => !usedPaths.has(path))
     .flatMap(file => [...skipSubchartValues(file), ...skipPossibleOverlay(file, bases)])
@@ -167,7 +167,9 @@ export function skipUnusedValues(files: readonly SourceFile[], { usedPaths }: He
 
 function skipPossibleOverlay(file: SourceFile, bases: readonly SourceFile[]): readonly SkippedInput[] {
   const { path } = file
-  const base = bases.find(other => findOverlayName(path, other.path) ?? isInEnvironmentFolder(path, other.path))
+  const base = bases
+    .filter(other => findOverlayName(path, other.path) ?? isInEnvironmentFolder(path, other.path))
+    .find(other => identifyValuesFile(other) === 'cassandra')
   if (!base && !isNamedForChart(path)) return []
   const values = findManifestMapping(parseKubernetesYaml(file).root)
   if (!values || !hasOnlyBitnamiKeys(values)) return []
