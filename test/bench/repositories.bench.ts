@@ -30,7 +30,7 @@ function measureCheck(folder: string): readonly number[] {
 const readBusyTime = ({ pid }: Editor): number =>
   Number(readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ')[0]) / 1e9
 
-/** Returns the time until both mistakes are marked, the longest wait for a hover or a completion, and the whole load. */
+/** Returns the times until both mistakes are marked, of the longest wait for a response, and of the whole load. */
 async function measureLoad(folder: string, path: string): Promise<readonly number[]> {
   const editor = await openEditor([resolve('dist/server.cjs'), '--stdio'], folder)
   const hasBoth = (list: unknown) => ['unknown-key', 'wrong-unit'].every(rule => JSON.stringify(list).includes(rule))

@@ -42,7 +42,7 @@ test.each(['utf-16', 'utf-8-bom'] as const)('an INI inventory in %s has no hosts
   const { nodes, findings } = workspace.snapshot()
   expect(nodes).toEqual([])
   expect(findings.filter(({ span }) => span.file.path === 'hosts')).toMatchObject([
-    { message: expect.stringContaining('UTF-16 or with a byte order mark') },
+    { headline: expect.stringContaining('UTF-16 or with a byte order mark') },
   ])
 })
 
