@@ -6,7 +6,9 @@
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { reuseEqual } from '../../cache/reuse-equal.ts'
+import { mapInSteps, prepareInSteps, type Task } from '../../control-flow/task.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
+import { listValuesContainers } from '../../deployments/applications/helm-values.ts'
 import { listApplicationContainers } from '../../deployments/applications/list-containers.ts'
 import { createDeploymentSources } from '../../deployments/collect-deployments.ts'
 import { cacheWithFileReads } from '../../deployments/compose/tracked-sources.ts'
@@ -21,6 +23,7 @@ import { baseName, dirName, joinPath, type SourceFile } from '../../source/sourc
 import { createSpan, type Span } from '../../source/span.ts'
 import { isFrameworkCassandraName, parseClientConfig } from '../../syntax/client-config.ts'
 import { hasClientVariable, listClientMentions } from '../../syntax/client-mentions.ts'
+import { isHelmFileName } from '../../syntax/deployment-candidates.ts'
 import { parseHocon } from '../../syntax/hocon/parse-hocon.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
@@ -81,17 +84,26 @@ const mentionsClientOptions = memoize(
     listClientMentions(file).length > 0,
 )
 
+const mayConcernClients = ({ kind }: ParsedFile): boolean => /^(?:client-config|unrecognised|image-script)$/.test(kind)
+
+const mayShowClient = ({ kind, file }: ParsedFile): boolean =>
+  kind === 'client-config' || mentionsClientOptions(file) || mentionsPackagedApplication(file) || !!findDriverUse(file)
+
+/** Reads the source code and Helm values that `gatherClients` needs. In a large repository, that takes seconds. */
+export function* prepareClients({ files, getPurpose }: ClientSources): Task<void> {
+  const candidates = files.filter(mayConcernClients)
+  const used = candidates.map(({ file }) => file).filter(({ path }) => !isForTests(getPurpose(path)))
+  yield* prepareInSteps(used, 'finding the clients', findDriverUse)
+
+  const values = candidates.some(mayShowClient) ? used.filter(({ path }) => isHelmFileName(path)) : []
+  yield* mapInSteps(values, 'finding the clients', file => listValuesContainers([file]))
+}
+
 /** Without a cluster, no result depends on the clients in programs, which take time to find. */
 export function gatherClients(sources: ClientSources, hasClusters: boolean): GatheredClients {
   const { cache, configs, deployments } = sources
-  const files = sources.files.filter(({ kind }) => /^(?:client-config|unrecognised|image-script)$/.test(kind))
-  const first = files.find(
-    ({ kind, file }) =>
-      kind === 'client-config' ||
-      mentionsClientOptions(file) ||
-      mentionsPackagedApplication(file) ||
-      findDriverUse(file),
-  )
+  const files = sources.files.filter(mayConcernClients)
+  const first = files.find(mayShowClient)
   if (!first) return noClients
 
   const queryFiles = selectQueryFiles(sources.files, sources.getPurpose)
