@@ -6,9 +6,7 @@
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
 import { memoize } from '../../cache/memoize.ts'
 import { reuseEqual } from '../../cache/reuse-equal.ts'
-import { mapInSteps, prepareInSteps, type Task } from '../../control-flow/task.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
-import { listValuesContainers } from '../../deployments/applications/helm-values.ts'
 import { listApplicationContainers } from '../../deployments/applications/list-containers.ts'
 import { createDeploymentSources } from '../../deployments/collect-deployments.ts'
 import { cacheWithFileReads } from '../../deployments/compose/tracked-sources.ts'
@@ -23,10 +21,8 @@ import { baseName, dirName, joinPath, type SourceFile } from '../../source/sourc
 import { createSpan, type Span } from '../../source/span.ts'
 import { isFrameworkCassandraName, parseClientConfig } from '../../syntax/client-config.ts'
 import { hasClientVariable, listClientMentions } from '../../syntax/client-mentions.ts'
-import { isHelmFileName } from '../../syntax/deployment-candidates.ts'
 import { parseHocon } from '../../syntax/hocon/parse-hocon.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
 import { flattenHocon } from '../client-config/hocon-assignments.ts'
 import {
@@ -40,6 +36,7 @@ import { joinValuesToApplications, markClientsOfValues } from '../joins/applicat
 import type { PurposeLookup } from '../joins/file-purpose.ts'
 import { isForTests } from '../joins/file-purpose.ts'
 import { type Application, listApplications, matchContainers, setsCassandraOptions } from './applications.ts'
+import { mayConcernClients, mayShowClient } from './candidate-files.ts'
 import type { Client } from './client.ts'
 import { addCodeClients } from './code-clients.ts'
 import { isLocalHost } from './contact-nodes.ts'
@@ -53,7 +50,7 @@ import {
 import type { QueryFiles } from './loaded-statements.ts'
 import { selectQueryFiles } from './loaded-statements.ts'
 import { locateInContainer, locateOnHost } from './local-contact-points.ts'
-import { findPackagedApplication, mentionsPackagedApplication, readPackagedClients } from './packaged-clients.ts'
+import { findPackagedApplication, readPackagedClients } from './packaged-clients.ts'
 import { listOwnSessions } from './spring-sessions.ts'
 import { listUnreadClients, mayHaveUnlistedClients } from './unread-clients.ts'
 
@@ -83,21 +80,6 @@ const mentionsClientOptions = memoize(
     hasClientVariable(file.text) ||
     listClientMentions(file).length > 0,
 )
-
-const mayConcernClients = ({ kind }: ParsedFile): boolean => /^(?:client-config|unrecognised|image-script)$/.test(kind)
-
-const mayShowClient = ({ kind, file }: ParsedFile): boolean =>
-  kind === 'client-config' || mentionsClientOptions(file) || mentionsPackagedApplication(file) || !!findDriverUse(file)
-
-/** Reads the source code and Helm values that `gatherClients` needs. In a large repository, that takes seconds. */
-export function* prepareClients({ files, getPurpose }: ClientSources): Task<void> {
-  const candidates = files.filter(mayConcernClients)
-  const used = candidates.map(({ file }) => file).filter(({ path }) => !isForTests(getPurpose(path)))
-  yield* prepareInSteps(used, 'finding the clients', findDriverUse)
-
-  const values = candidates.some(mayShowClient) ? used.filter(({ path }) => isHelmFileName(path)) : []
-  yield* mapInSteps(values, 'finding the clients', file => listValuesContainers([file]))
-}
 
 /** Without a cluster, no result depends on the clients in programs, which take time to find. */
 export function gatherClients(sources: ClientSources, hasClusters: boolean): GatheredClients {
