@@ -1,13 +1,22 @@
 /** Selects the files that may show a client, and reads them in steps. */
 
+import { memoize } from '../../cache/memoize.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { mapInSteps, prepareInSteps, type Task } from '../../control-flow/task.ts'
 import { listValuesContainers } from '../../deployments/applications/helm-values.ts'
+import { hasClientVariable, listClientMentions } from '../../syntax/client-mentions.ts'
 import { isHelmFileName } from '../../syntax/deployment-candidates.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
-import type { PurposeLookup } from '../joins/file-purpose.ts'
-import { isForTests } from '../joins/file-purpose.ts'
+import { isForTests, type PurposeLookup } from '../joins/file-purpose.ts'
 import { mentionsPackagedApplication } from './packaged-clients.ts'
+
+const mentionsClientOptions = memoize(
+  (file: SourceFile) =>
+    /spring[._](?:data[._])?cassandra[._]|datastax-java-driver|^[ \t]{1,99}local-datacenter:/im.test(file.text) ||
+    hasClientVariable(file.text) ||
+    listClientMentions(file).length > 0,
+)
 
 export const mayConcernClients = ({ kind }: ParsedFile): boolean =>
   /^(?:client-config|unrecognised|image-script)$/.test(kind)

@@ -4,7 +4,6 @@
  */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
-import { memoize } from '../../cache/memoize.ts'
 import { reuseEqual } from '../../cache/reuse-equal.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import { listApplicationContainers } from '../../deployments/applications/list-containers.ts'
@@ -20,7 +19,6 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { isFrameworkCassandraName, parseClientConfig } from '../../syntax/client-config.ts'
-import { hasClientVariable, listClientMentions } from '../../syntax/client-mentions.ts'
 import { parseHocon } from '../../syntax/hocon/parse-hocon.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
 import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
@@ -73,13 +71,6 @@ export interface ClientSources {
 }
 
 const noClients: GatheredClients = { clients: [], skipped: [] }
-
-const mentionsClientOptions = memoize(
-  (file: SourceFile) =>
-    /spring[._](?:data[._])?cassandra[._]|datastax-java-driver|^[ \t]{1,99}local-datacenter:/im.test(file.text) ||
-    hasClientVariable(file.text) ||
-    listClientMentions(file).length > 0,
-)
 
 /** Without a cluster, no result depends on the clients in programs, which take time to find. */
 export function gatherClients(sources: ClientSources, hasClusters: boolean): GatheredClients {
