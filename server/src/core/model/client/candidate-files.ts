@@ -1,9 +1,9 @@
 /** Selects the files that may show a client, and reads them in steps. */
 
 import { memoize } from '../../cache/memoize.ts'
-import type { SourceFile } from '../../source/source-file.ts'
 import { mapInSteps, prepareInSteps, type Task } from '../../control-flow/task.ts'
 import { listValuesContainers } from '../../deployments/applications/helm-values.ts'
+import type { SourceFile } from '../../source/source-file.ts'
 import { hasClientVariable, listClientMentions } from '../../syntax/client-mentions.ts'
 import { isHelmFileName } from '../../syntax/deployment-candidates.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
