@@ -4,7 +4,6 @@
  */
 
 import type { GenerationalCache } from '../../cache/generational-cache.ts'
-import { memoize } from '../../cache/memoize.ts'
 import { reuseEqual } from '../../cache/reuse-equal.ts'
 import type { ApplicationContainer } from '../../deployments/applications/application-container.ts'
 import { listApplicationContainers } from '../../deployments/applications/list-containers.ts'
@@ -20,10 +19,8 @@ import { resolveOrigin } from '../../source/rendered-file.ts'
 import { baseName, dirName, joinPath, type SourceFile } from '../../source/source-file.ts'
 import { createSpan, type Span } from '../../source/span.ts'
 import { isFrameworkCassandraName, parseClientConfig } from '../../syntax/client-config.ts'
-import { hasClientVariable, listClientMentions } from '../../syntax/client-mentions.ts'
 import { parseHocon } from '../../syntax/hocon/parse-hocon.ts'
 import type { ParsedFile } from '../../syntax/parsed-file.ts'
-import { findDriverUse } from '../../syntax/source-code/driver-use.ts'
 import { parseSpringFile } from '../../syntax/spring/spring-documents.ts'
 import { flattenHocon } from '../client-config/hocon-assignments.ts'
 import {
@@ -37,6 +34,7 @@ import { joinValuesToApplications, markClientsOfValues } from '../joins/applicat
 import type { PurposeLookup } from '../joins/file-purpose.ts'
 import { isForTests } from '../joins/file-purpose.ts'
 import { type Application, listApplications, matchContainers, setsCassandraOptions } from './applications.ts'
+import { mayConcernClients, mayShowClient } from './candidate-files.ts'
 import type { Client } from './client.ts'
 import { addCodeClients } from './code-clients.ts'
 import { isLocalHost } from './contact-nodes.ts'
@@ -50,7 +48,7 @@ import {
 import type { QueryFiles } from './loaded-statements.ts'
 import { selectQueryFiles } from './loaded-statements.ts'
 import { locateInContainer, locateOnHost } from './local-contact-points.ts'
-import { findPackagedApplication, mentionsPackagedApplication, readPackagedClients } from './packaged-clients.ts'
+import { findPackagedApplication, readPackagedClients } from './packaged-clients.ts'
 import { listOwnSessions } from './spring-sessions.ts'
 import { listUnreadClients, mayHaveUnlistedClients } from './unread-clients.ts'
 
@@ -74,24 +72,11 @@ export interface ClientSources {
 
 const noClients: GatheredClients = { clients: [], skipped: [] }
 
-const mentionsClientOptions = memoize(
-  (file: SourceFile) =>
-    /spring[._](?:data[._])?cassandra[._]|datastax-java-driver|^[ \t]{1,99}local-datacenter:/im.test(file.text) ||
-    hasClientVariable(file.text) ||
-    listClientMentions(file).length > 0,
-)
-
 /** Without a cluster, no result depends on the clients in programs, which take time to find. */
 export function gatherClients(sources: ClientSources, hasClusters: boolean): GatheredClients {
   const { cache, configs, deployments } = sources
-  const files = sources.files.filter(({ kind }) => /^(?:client-config|unrecognised|image-script)$/.test(kind))
-  const first = files.find(
-    ({ kind, file }) =>
-      kind === 'client-config' ||
-      mentionsClientOptions(file) ||
-      mentionsPackagedApplication(file) ||
-      findDriverUse(file),
-  )
+  const files = sources.files.filter(mayConcernClients)
+  const first = files.find(mayShowClient)
   if (!first) return noClients
 
   const queryFiles = selectQueryFiles(sources.files, sources.getPurpose)
