@@ -5,7 +5,7 @@ import { baseName, dirName } from '../../../source/source-file.ts'
 import type { Span } from '../../../source/span.ts'
 import type { SkippedInput } from '../../skipped-input.ts'
 import { createAnsibleHostContext } from '../inventory/host-variables.ts'
-import { describeUnsupported, toUncertainGap } from '../jinja/coverage-gaps.ts'
+import { createExhaustionGap, describeUnsupported, toUncertainGap } from '../jinja/coverage-gaps.ts'
 import { evaluateJinjaCondition } from '../jinja/evaluation.ts'
 import type { JinjaEvaluationContext } from '../jinja/evaluation-context.ts'
 import { parseJinjaExpression } from '../jinja/expression-parser.ts'
@@ -67,12 +67,10 @@ export function withGaps<T>({ variables: { budget } }: HostEvaluation, span: Spa
   const count = budget.gaps.length
   const value = evaluate()
   const gaps = budget.gaps.splice(count)
-  const reason =
-    'The templates of this task are too large, too deeply nested or recursive, so some of their values are unknown.'
   const distinct = new Map(
     gaps.map(gap => [`${gap.span.file.path} ${gap.span.start} ${gap.reason} ${gap.undefinedVariable?.host}`, gap]),
   )
-  return { value, gaps: budget.steps < 0 ? [{ span, reason }] : [...distinct.values()] }
+  return { value, gaps: budget.steps < 0 ? [createExhaustionGap(span)] : [...distinct.values()] }
 }
 
 const platformFactPattern = /\b(?:ansible_)?(?:os_family|distribution\w*|pkg_mgr|service_mgr|system|architecture|lsb)\b/
@@ -113,8 +111,8 @@ function evaluateCondition(condition: JinjaValue, context: JinjaEvaluationContex
   return expression && evaluateJinjaCondition(expression, context)
 }
 
-/** Creates a context for the paths of files in the repository, which may use variables such as `role_path`. */
-function createPathContext({ variables, scope }: HostEvaluation): JinjaEvaluationContext {
+/** Returns the context for the paths of files in the repository, which may use variables such as `role_path`. */
+const getPathContext = memoize(({ variables, scope }: HostEvaluation): JinjaEvaluationContext => {
   const folders = {
     playbook_dir: scope.playbookFolder,
     role_path: scope.roleFolders[0],
@@ -124,11 +122,11 @@ function createPathContext({ variables, scope }: HostEvaluation): JinjaEvaluatio
   for (const [name, folder] of Object.entries(folders))
     if (folder !== undefined) locals.set(name, createJinjaString(`${workspaceRoot}/${folder}`))
   return createAnsibleHostContext({ ...variables, locals })
-}
+})
 
 /** Renders a path. Each part that is unknown becomes `{{ }}`. */
 export function renderPath(path: JinjaValue | undefined, evaluation: HostEvaluation): string {
-  const rendered = path && renderJinjaText(path, createPathContext(evaluation))
+  const rendered = path && renderJinjaText(path, getPathContext(evaluation))
   if (!rendered) return '{{ }}'
   const parts = rendered.parts ?? [rendered]
   const hasStatement = parts.some(({ isPartial, text }) => isPartial && text.startsWith('{%'))
