@@ -30,7 +30,11 @@ export function generateDefaultConfigsJson(corpus: FileCollection): string {
     const stock = corpus.read(`stock/${folder}`)
     return [
       series,
-      { usual: extractSettings(stock, 'cassandra.yaml'), latest: extractSettings(stock, 'cassandra_latest.yaml') },
+      {
+        usual: extractSettings(stock, 'cassandra.yaml'),
+        latest: extractSettings(stock, 'cassandra_latest.yaml'),
+        quantities: extractQuantities(stock),
+      },
     ]
   })
   return `${JSON.stringify(Object.fromEntries(files), undefined, 1)}\n`
@@ -39,6 +43,12 @@ export function generateDefaultConfigsJson(corpus: FileCollection): string {
 export function generateShippedCommentsJson(corpus: FileCollection): string {
   const comments = corpus.read('stock').flatMap(({ text }) => [...text.matchAll(/#(.*)/g)].map(match => match[1]!))
   return `${JSON.stringify([...new Set(comments.map(hashComment))].sort().join(' '))}\n`
+}
+
+function extractQuantities(files: readonly SourceFile[]): Readonly<Record<string, string>> {
+  const { text } = files.find(({ path }) => path === 'cassandra.yaml')!
+  const lines = text.matchAll(/^(?:# ?)?(\w+): ([1-9]\d*(?:ms|[smhd]|(?:[KMG]i)?B(?:\/s)?))(?: +#.*)?$/gm)
+  return Object.fromEntries([...lines].map(([, name, value]) => [name!, value!]))
 }
 
 /** Returns the settings of a default file, or undefined if the version has no file of that name. */

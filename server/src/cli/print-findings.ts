@@ -7,6 +7,9 @@ import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape
 import { listClustersWithNodes } from '../core/model/cluster/cluster.ts'
 import { describeFirstStart } from '../core/new-cluster/first-start.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
+import { listStandaloneMeshes } from '../core/model/mesh/standalone-meshes.ts'
+import { describeUntracedNetworks } from '../core/reports/mesh/mesh-summary.ts'
+import { getOriginPath } from '../core/source/rendered-file.ts'
 import { formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -93,6 +96,9 @@ function buildSummary(run: CheckRun): CheckSummary {
   // The named cluster may have no nodes, or a fix may have renamed it.
   const clusters = listClustersWithNodes(snapshot).filter(({ name }) => name === (request.cluster ?? name))
   const checkedPaths = listCheckedPaths(snapshot, workspace.isRequested)
+  const meshes = listStandaloneMeshes(snapshot).filter(({ hosts }) =>
+    hosts.some(({ interfaces }) => interfaces.some(({ span }) => workspace.isRequested(getOriginPath(span)))),
+  )
   return {
     files: checkedPaths.length,
     requestedFiles: checkedPaths.filter(path => workspace.isRequested(path)).length,
@@ -100,6 +106,7 @@ function buildSummary(run: CheckRun): CheckSummary {
     clusters: request.isolated ? 0 : clusters.length,
     coverage: selectCoverage(run),
     savedOutputs: listSavedOutputPaths(clusters),
+    untracedNetworks: describeUntracedNetworks(meshes),
     queries: snapshot.countQueries(workspace.isRequested),
     firstStart: describeFirstStart(snapshot, workspace.options.undeployed, run.formatPath),
   }

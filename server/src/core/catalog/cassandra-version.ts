@@ -10,7 +10,7 @@ export interface CassandraVersion {
    * Whether `--cassandra`, foretell.yaml or a marker comment specifies the version. If so, only that series is checked.
    */
   readonly stated: boolean
-  /** The series to display: the stated one, or else the newest stable candidate. */
+  /** The series to display: the stated one, or else the candidate that the files fit best. */
   readonly series: VersionSeries
   /** The patch version, if stated (13 for `4.0.13`). */
   readonly patch?: number

@@ -10,6 +10,8 @@ interface DefaultYamlFiles {
   readonly usual: string
   /** The text of cassandra_latest.yaml, which exists since 5.0. */
   readonly latest?: string
+  /** The top-level settings with a unit, also those that are commented out, unless they are zero. */
+  readonly quantities: Readonly<Record<string, string>>
 }
 const filesBySeries: { readonly [series: string]: DefaultYamlFiles } = data
 
@@ -20,6 +22,11 @@ const filesBySeries: { readonly [series: string]: DefaultYamlFiles } = data
 export function getDefaultYamlFiles(series: VersionSeries): DefaultYamlFiles {
   const candidates = allVersionSeries.slice(0, allVersionSeries.indexOf(series) + 1).reverse()
   return filesBySeries[candidates.find(candidate => filesBySeries[candidate]) ?? allVersionSeries[0]!]!
+}
+
+export function findShippedQuantity(series: VersionSeries, name: string): string | undefined {
+  const { quantities } = getDefaultYamlFiles(series)
+  return Object.hasOwn(quantities, name) ? quantities[name] : undefined
 }
 
 /** The default cassandra-rackdc.properties, which is the same in every version. */

@@ -136,6 +136,8 @@ export type DeploymentFault =
       /** The source cannot be mounted as writable. */
       readonly isAlwaysReadOnly: boolean
     }
+  /** The entrypoint must write to a file that the folder which is mounted at `target` does not have. */
+  | { readonly kind: 'hidden-file'; readonly span: Span; readonly target: string; readonly name: string }
   /** The image does not read this variable. `alternative` is the variable that was probably meant. */
   | {
       readonly kind: 'variable-without-effect'

@@ -20,6 +20,9 @@ export function computeOuterPacketLength(innerLength: number, senderMtu: number,
   return Math.min(ceil16(innerLength), senderMtu) + getTunnelOverhead(outer)
 }
 
+/** Every IPv4 host must accept packets of this size (RFC 791). */
+export const minIpv4Mtu = 576
+
 /** Below this MTU, the kernel removes IPv6 from the interface. */
 export const minIpv6Mtu = 1280
 

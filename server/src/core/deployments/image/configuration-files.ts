@@ -44,16 +44,26 @@ export function getMountedFile(lookup: FileLookup): SourceFile | undefined {
   return typeof lookup === 'object' ? lookup.file : undefined
 }
 
+const findPathInMount = ({ target }: ContainerMount, folders: readonly string[], name: string) =>
+  folders
+    .map(folder => `${folder}/${name}`)
+    .find(path => path === target || path.startsWith(target === '/' ? target : `${target}/`))
+
+/** Finds the innermost volume that covers a file of the image, whether or not it has that file. */
+export function findCoveringVolume({ mounts }: Container, folders: readonly string[], name: string) {
+  return mounts
+    .filter(mount => !mount.isLayer && findPathInMount(mount, folders, name))
+    .reduce<ContainerMount | undefined>(
+      (best, mount) => (best && best.target.length > mount.target.length ? best : mount),
+      undefined,
+    )
+}
+
 /** Finds the mount that covers a file of the image. */
-export function findContainerFile({ mounts }: Container, folders: readonly string[], name: string): FileLookup {
-  const paths = folders.map(folder => `${folder}/${name}`)
-  const findCoveredPath = ({ target }: ContainerMount) =>
-    paths.find(path => path === target || path.startsWith(target === '/' ? target : `${target}/`))
-  const volumes = mounts.filter(mount => !mount.isLayer && findCoveredPath(mount))
-  const innermost = volumes.reduce<ContainerMount | undefined>(
-    (best, mount) => (best && best.target.length > mount.target.length ? best : mount),
-    undefined,
-  )
+export function findContainerFile(container: Container, folders: readonly string[], name: string): FileLookup {
+  const { mounts } = container
+  const findCoveredPath = (mount: ContainerMount) => findPathInMount(mount, folders, name)
+  const innermost = findCoveringVolume(container, folders, name)
   if (innermost && innermost.content !== 'as-image') return findInMount(innermost, findCoveredPath(innermost)!)
   for (const layer of mounts.filter(mount => mount.isLayer && findCoveredPath(mount)).reverse()) {
     const inLayer = findInMount(layer, findCoveredPath(layer)!)

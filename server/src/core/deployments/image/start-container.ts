@@ -218,7 +218,8 @@ const officialVariablePattern = /^CASSANDRA_(?:CLUSTER_NAME|ENDPOINT_SNITCH|NUM_
 
 const joinShellCode = ({ shellCode }: ContainerStartCommand): string => shellCode.map(({ text }) => text).join('\n')
 
-function findStartupFaults({ container, image, command, yaml, rackdc }: Startup): readonly DeploymentFault[] {
+function findStartupFaults(startup: Startup): readonly DeploymentFault[] {
+  const { container, image, command, yaml, rackdc } = startup
   const faults = [...findIgnoredImageVariables(container, image.entryPoint, joinShellCode(command))]
   if (image.entryPoint !== 'official' || command.kind === 'unknown') return faults
 
@@ -242,13 +243,21 @@ function findStartupFaults({ container, image, command, yaml, rackdc }: Startup)
     })
 
   const setsLocation = ['CASSANDRA_DC', 'CASSANDRA_RACK'].some(name => container.variables.get(name)?.value.text)
-  for (const [{ lookup, isRedirected }, isWritten] of [
-    [yaml, true],
-    [rackdc, setsLocation],
-  ] as const)
-    if (isWritten && !isRedirected && typeof lookup === 'object' && lookup.mount.isReadOnly) {
-      const { span, target, isReadOnly } = lookup.mount
-      faults.push({ kind: 'read-only-mount', span, target, isAlwaysReadOnly: isReadOnly === 'always' })
-    }
-  return faults
+  const written = setsLocation ? [yaml, rackdc] : [yaml]
+  const unwritable = written.flatMap(file => findUnwritableFile(startup, file) ?? [])
+  // The entrypoint stops at the first file that is missing.
+  return [...faults, ...(unwritable[0]?.kind === 'hidden-file' ? unwritable.slice(0, 1) : unwritable)]
+}
+
+function findUnwritableFile(startup: Startup, file: StartupFile): DeploymentFault | undefined {
+  const { name, lookup, hiddenBy, edits, isRedirected } = file
+  if (isRedirected) return undefined
+  if (typeof lookup === 'object' && lookup.mount.isReadOnly) {
+    const { span, target, isReadOnly } = lookup.mount
+    return { kind: 'read-only-mount', span, target, isAlwaysReadOnly: isReadOnly === 'always' }
+  }
+
+  if (!hiddenBy || hiddenBy.isAssumed || hiddenBy.isWrittenByInit) return undefined
+  const mayBeCreated = edits.length > 0 || hasUnknownFiles(startup)
+  return mayBeCreated ? undefined : { kind: 'hidden-file', span: hiddenBy.span, target: hiddenBy.target, name }
 }

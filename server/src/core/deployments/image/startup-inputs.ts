@@ -4,7 +4,7 @@
  */
 import { baseName, dirName, joinPath } from '../../source/source-file.ts'
 import { trimEndChars } from '../../strings/trim.ts'
-import { type FileLookup, findContainerFile, getMountedFile, jvmOptionFileNames } from './configuration-files.ts'
+import { type FileLookup, findContainerFile, findCoveringVolume, getMountedFile, jvmOptionFileNames } from './configuration-files.ts'
 import type { Container } from './container.ts'
 import type { ContainerMount } from './container-mount.ts'
 import type { CassandraImage } from './image-name.ts'
@@ -15,6 +15,8 @@ import type { ContainerStartCommand } from './start-command.ts'
 export interface StartupFile {
   readonly name: string
   readonly lookup: FileLookup
+  /** The mounted folder that lacks the file. */
+  readonly hiddenBy?: ContainerMount | undefined
   readonly edits: readonly ConfigEdit[]
   /** A system property points Cassandra to this file, so it does not read the one that the entrypoint writes. */
   readonly isRedirected?: boolean
@@ -58,7 +60,8 @@ export function resolveStartup(declared: Container, image: CassandraImage, comma
       ...buildEdits.flatMap(({ edit, layerCount }) => (isBuiltBefore(layerCount) ? [edit] : [])),
       ...effects.edits.filter(edit => !copies.get(edit)),
     ]
-    return { name, lookup, edits: edits.filter(({ files }) => files.includes(kind)) }
+    const hiddenBy = lookup ? undefined : findCoveringVolume(container, folders, name)
+    return { name, lookup, hiddenBy, edits: edits.filter(({ files }) => files.includes(kind)) }
   }
 
   const jvmOptions = jvmOptionFileNames.map(name => resolve('jvm', name))

@@ -4,6 +4,7 @@ import { noFailure } from '../../analysis/network/reachability.ts'
 import { type ConsistencyLevel, isLocalLevel, isSerialLevel } from '../../analysis/requests/consistency-level.ts'
 import type { RequirementCount } from '../../analysis/requests/range-evaluation.ts'
 import { groupBy } from '../../collections/group-by.ts'
+import { sumBy } from '../../collections/lists.ts'
 import type { ErrorFacts } from '../../help/errors/error-facts.ts'
 import type { ErrorReading } from '../../help/errors/recognize-error.ts'
 import { authKeyspaceName, superuserReadLevel } from '../../model/keyspace/logins.ts'
@@ -57,7 +58,7 @@ export function listRequestCandidates(subject: AssessedCluster, error: ErrorRead
   const distinct = groupBy(requests, ({ keyspace, level, client }) => [keyspace, level, client].join('\0'))
   const sentByKeyspace = groupBy([...expected.requests, ...expected.leftOut], ({ keyspace }) => keyspace)
   return [...distinct.values()].flatMap(([first]): RequestCandidate | [] => {
-    const fitting = fitRequest(scenario, { ...first!, failover: [] }, facts)
+    const fitting = fitRequest(scenario, { ...first!, failover: [] }, error)
     if (!fitting) return []
     const { request, counts } = fitting
 
@@ -78,9 +79,13 @@ export function listRequestCandidates(subject: AssessedCluster, error: ErrorRead
 function fitRequest(
   scenario: Scenario,
   request: ExpectedRequest,
-  facts: ErrorFacts,
+  { kind, facts }: ErrorReading,
 ): Pick<RequestCandidate, 'request' | 'counts'> | undefined {
   const healthy = findOutcome({ basis: scenario, failure: noFailure }, request, request.client)?.required ?? []
+  // A timeout at EACH_QUORUM counts the quorums of all datacenters together.
+  const isSum = kind === 'timeout' && request.level === 'EACH_QUORUM'
+  if (isSum && sumBy(healthy, ({ needed }) => needed) === facts.required) return { request, counts: healthy }
+
   const selectFitting = (counts: readonly RequirementCount[]) =>
     counts.filter(count => fitsRequirement(count, request.level, facts))
   if (selectFitting(healthy).length > 0) return { request, counts: selectFitting(healthy) }

@@ -118,8 +118,9 @@ type ShortageState = Omit<Shortage, keyof RequestCandidate>
 function findShortage(candidate: RequestCandidate, { kind, facts }: ErrorReading): ShortageState | undefined {
   const { scenario } = candidate.subject
   const isTimeout = kind === 'timeout'
-  // Since 4.0, an error at EACH_QUORUM always reports 0 replicas as alive.
-  const available = candidate.request.level === 'EACH_QUORUM' && facts.available === 0 ? undefined : facts.available
+  // Since 4.0, an error at EACH_QUORUM always reports 0 replicas as alive, and a timeout adds up all datacenters.
+  const isUncounted = candidate.request.level === 'EACH_QUORUM' && (isTimeout || facts.available === 0)
+  const available = isUncounted ? undefined : facts.available
   const allUp = tryState(candidate, 'all-up', 0)
   // A request that can never be met does not time out, and cannot count more replicas than there are.
   if (allUp?.extent === 'all' && (isTimeout || allUp.count.alive < (available ?? 0))) return undefined

@@ -8,9 +8,11 @@ export default defineRule({
   scope: 'node',
   effects: ['never-works'],
   certainty: 'proven',
-  title: 'read-only mount of a file that the entrypoint must write',
-  description:
+  title: 'mount that keeps the entrypoint from writing a file',
+  description: joinSentences(
     'Reports a configuration file that is mounted read-only, although the entrypoint of the image writes to it.',
+    'Also reports a mounted folder that hides such a file.',
+  ),
   rationale: joinSentences(
     'The container exits at startup if its entrypoint script cannot write the configuration files.',
     'The official image writes seeds and addresses into cassandra.yaml at every start.',
@@ -49,6 +51,15 @@ seed_provider:
     with: '- ./cassandra.yaml:/etc/cassandra/cassandra.yaml',
   },
   *check(node) {
+    for (const { span, target, name } of listDeploymentFaults(node, 'hidden-file'))
+      yield {
+        span,
+        preventsStart: true,
+        headline: text`The container will exit at startup, because the mount at ${{ path: target }} hides ${name}`,
+        detail: text`The entrypoint script of node ${node} must write to that file, and the mounted folder lacks it.`,
+        help: "Mount single files, or a writable folder that has all of Cassandra's configuration files",
+      }
+
     for (const { span, target, isAlwaysReadOnly } of listDeploymentFaults(node, 'read-only-mount'))
       yield {
         span,

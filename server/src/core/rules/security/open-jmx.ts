@@ -1,7 +1,7 @@
 import { bulletList, joinParagraphs, joinSentences } from '../../format/message-template.ts'
 import { joinTexts, text } from '../../format/text.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
-import { getJvmFacts } from '../../model/node/jvm-facts.ts'
+import { getJvmFacts, type JvmFlag } from '../../model/node/jvm-facts.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getBooleanSetting, getSetting } from '../../model/node/setting.ts'
 import { findFactSpan } from '../../model/node/value-groups.ts'
@@ -19,6 +19,17 @@ function describeOpenJmx(
     headline: `Remote JMX requires no password, so anyone who can reach ${portText} controls Cassandra`,
     detail: joinTexts(text`They can stop ${nameNode(node)} and delete its data.`, alternative),
   }
+}
+
+/**
+ * The cassandra-env.sh of an image opens the port unless LOCAL_JMX is empty or `yes`. It also turns authentication on,
+ * which overrides the container's JVM_OPTS, but not its JVM_EXTRA_OPTS or arguments.
+ */
+function findPortOfImageScript({ deployed, environmentScript }: Node, authFlag: JvmFlag | undefined) {
+  if (deployed?.startup?.jvm.hasOwnScript !== false || !authFlag || authFlag.stage === 'container') return undefined
+  const local = environmentScript?.assignments.findLast(({ name }) => name === 'LOCAL_JMX')
+  if (!local || local.placeholder || ['', 'yes'].includes(local.value)) return undefined
+  return { name: 'cassandra.jmx.remote.port', value: '', span: local.valueSpan }
 }
 
 export default defineRule({
@@ -62,11 +73,14 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
 `,
   *check(node) {
     const { properties } = getJvmFacts(node)
-    const remotePort =
-      properties.get('cassandra.jmx.remote.port') ?? properties.get('com.sun.management.jmxremote.port')
     const authFlag = properties.get('com.sun.management.jmxremote.authenticate')
+    const remotePort =
+      properties.get('cassandra.jmx.remote.port') ??
+      properties.get('com.sun.management.jmxremote.port') ??
+      findPortOfImageScript(node, authFlag)
     // LOCAL_JMX controls only the flags that cassandra-env.sh sets.
     const isSetByEnvScript = remotePort?.name === 'cassandra.jmx.remote.port'
+    const place = node.deployed?.startup?.jvm.hasOwnScript === false ? "the container's variables" : 'cassandra-env.sh'
 
     if (remotePort && authFlag && /^false$/i.test(authFlag.value))
       yield {
@@ -75,7 +89,7 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
           node,
           /^\d+$/.test(remotePort.value) ? remotePort.value : undefined,
           isSetByEnvScript &&
-            'If you do not need remote JMX, you can turn it off with `LOCAL_JMX=yes` in cassandra-env.sh.',
+            `If you do not need remote JMX, you can turn it off with \`LOCAL_JMX=yes\` in ${place}.`,
         ),
         help: 'Set `authenticate=true` in this JVM option, and configure a password file',
         related: [{ span: remotePort.span, message: 'remote JMX is enabled here' }],

@@ -114,7 +114,7 @@ const findPatchDependentEntries = createYamlEntrySearch(
 )
 
 /** Finds another name for the same setting that the version series accepts. */
-function findEquivalentKey(series: VersionSeries, key: string): string | undefined {
+export function findEquivalentKey(series: VersionSeries, key: string): string | undefined {
   return listSettingAliases(key).find(name => name !== key && acceptsSetting(series, name))
 }
 
@@ -123,9 +123,14 @@ function buildFixes(node: Node, error: SettingLoadError, equivalent: string | un
   if (!match) return []
   const removal: Fix = { title: `Remove ${error.path}`, safe: false, edits: [deleteYamlEntry(match.entry)] }
   if (equivalent === undefined || match.siblings.includes(equivalent)) return [removal]
-  const edits = buildRenameEdits(equivalent, match.entry)
+  const renames = offerEquivalentKey(equivalent, match.entry)
   // Prefer renaming. Without the line, the default would apply or startup would fail for lack of the setting.
-  return edits ? [{ title: `Rename to ${equivalent}`, safe: false, edits }] : [removal]
+  return renames.length > 0 ? renames : [removal]
+}
+
+export function offerEquivalentKey(equivalent: string, entry: YamlEntry): readonly Fix[] {
+  const edits = buildRenameEdits(equivalent, entry)
+  return edits ? [{ title: `Rename to ${equivalent}`, safe: false, edits }] : []
 }
 
 /** Says when a key was added or removed, such as `was added in 5.0` or `was removed in 4.0`. */

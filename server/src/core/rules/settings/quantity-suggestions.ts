@@ -47,7 +47,7 @@ export function findDefaultAmount(series: VersionSeries, name: string): number |
 /** A value this many times below its default is taken for a mistake in the unit. */
 export const implausibleFactor = 100
 
-const getDistance = (amount: number, usual: number): number => Math.max(amount / usual, usual / amount)
+export const getDistance = (amount: number, usual: number): number => Math.max(amount / usual, usual / amount)
 
 /** Lists the amounts that a number gives in some unit and that are near the default, the closest first. */
 export function listAmountsNearDefault(number: number, kind: QuantityType['kind'], usual: number): readonly number[] {

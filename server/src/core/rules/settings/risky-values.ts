@@ -6,6 +6,7 @@ import type { Node } from '../../model/node/node.ts'
 import { getClassSetting, getNodeSettingName, getSetting } from '../../model/node/setting.ts'
 import { knownValue } from '../../source/fact.ts'
 import type { Violation, ViolationText } from '../rule.ts'
+import { findNativeLimit, limitedTimeouts } from '../shared/native-timeout.ts'
 
 interface RiskyValue {
   /** The settings that share this risk, by their newest names. A node gets one finding for all of them. */
@@ -46,14 +47,10 @@ export const disabledSafeguards: readonly RiskyValue[] = [
     }),
   },
   {
-    settings: [
-      'read_request_timeout',
-      'write_request_timeout',
-      'counter_write_request_timeout',
-      'range_request_timeout',
-      'request_timeout',
-    ],
-    isRisky: value => value > minute,
+    settings: [...limitedTimeouts, 'request_timeout'],
+    // A timeout above native_transport_timeout never takes effect.
+    isRisky: (value, node, setting) =>
+      value > minute && !(limitedTimeouts.includes(setting) && value > (findNativeLimit(node)?.value ?? value)),
     describe: (name, value) => ({
       headline: `An overloaded node will keep requests queued for up to ${formatDuration(value)} (${name})`,
       detail: 'Most clients give up and retry much earlier.',

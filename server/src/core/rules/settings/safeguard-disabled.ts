@@ -37,7 +37,7 @@ export default defineRule({
     'DataStax Montecristo: CompactionSettings',
     'AxonOps cassandra-analyzer: extended_configuration.py',
   ],
-  supersededBy: [supersededByOutOfRange],
+  supersededBy: [supersededByOutOfRange, { rule: 'settings/implausible-unit', sharing: 'setting' }],
   invalid: `
 #- cluster: 1x1
 #- dc1/db1/cassandra.yaml (patch)

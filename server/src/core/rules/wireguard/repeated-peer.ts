@@ -8,6 +8,7 @@ import type { WireGuardPeer } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule } from '../rule.ts'
 import { deleteLines, getLineNumber, insertLinesBelow } from '../shared/line-edits.ts'
 import { getWireGuardTerms, type WireGuardTerms } from '../wireguard-terms.ts'
+import { identifyPeer } from './peer-identity.ts'
 
 export default defineRule({
   id: 'wireguard/repeated-peer',
@@ -16,7 +17,7 @@ export default defineRule({
   certainty: 'proven',
   fixGround: 'repair',
   title: 'WireGuard peer with two [Peer] sections',
-  description: 'Reports two [Peer] sections in one file that have the same PublicKey.',
+  description: 'Reports two [Peer] sections in one file that have the same PublicKey, or unknown keys and the same Endpoint.',
   rationale: joinParagraphs(
     'One section loses its AllowedIPs, because two [Peer] sections with the same PublicKey count as one peer.',
     joinSentences(
@@ -74,24 +75,24 @@ PersistentKeepalive = 25
     if (parsed.kind !== 'wireguard' || parsed.linesMayBeElsewhere) return
 
     const terms = getWireGuardTerms(parsed)
-    const peersByKey = new Map<string, WireGuardPeer>()
+    const peersByKey = new Map<string | WireGuardPeer, WireGuardPeer>()
     for (const peer of parsed.peers) {
-      if (peer.publicKey.kind !== 'known') continue
-      const key = peer.publicKey.value
-      const earlier = peersByKey.get(key)
-      peersByKey.set(key, peer)
-      if (!earlier) continue
+      const earlier = peersByKey.get(identifyPeer(peer))
+      peersByKey.set(identifyPeer(peer), peer)
+      const key = knownValue(peer.publicKey)
+      // A template that writes a section twice loses nothing.
+      if (!earlier || (key === undefined && listLostPrefixes(earlier, peer).length === 0)) continue
 
       const order = parsed.managed ? 'later' : 'earlier'
       const isCopy = areForDifferentHosts(earlier, peer)
       yield {
         span: peer.header,
         headline: joinSentences(
-          `This ${terms.peerSection} has the same public key as the one`,
+          `This ${terms.peerSection} has the same ${key === undefined ? 'endpoint' : 'public key'} as the one`,
           `on line ${getLineNumber(earlier.header)}`,
         ),
         detail: joinSentences(
-          `Both are for ${formatPublicKey(key)},`,
+          `Both are for ${key === undefined ? 'one peer' : formatPublicKey(key)},`,
           `so this one replaces the ${terms.key('AllowedIPs')} and ${terms.key('Endpoint')} of the other.`,
         ),
         help: isCopy
@@ -118,11 +119,12 @@ function areForDifferentHosts(a: WireGuardPeer, b: WireGuardPeer): boolean {
     : second!.some(({ family }) => family === first![0]?.family)
 }
 
+const listLostPrefixes = (earlier: WireGuardPeer, later: WireGuardPeer) =>
+  earlier.allowedIps.filter(prefix => !later.allowedIps.some(other => getSpanText(other.span) === getSpanText(prefix.span)))
+
 /** Builds a fix that keeps the later section and adds the earlier section's prefixes to it. */
 function buildMergeFix(earlier: WireGuardPeer, later: WireGuardPeer, terms: WireGuardTerms) {
-  const missing = earlier.allowedIps.filter(
-    prefix => !later.allowedIps.some(other => getSpanText(other.span) === getSpanText(prefix.span)),
-  )
+  const missing = listLostPrefixes(earlier, later)
   const anchor = later.settings.at(-1)?.lineSpan ?? later.header
   const added =
     missing.length > 0

@@ -15,6 +15,7 @@ import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
 import { deleteLines, getLineNumber, replaceSpan } from '../shared/line-edits.ts'
+import { identifyPeer } from './peer-identity.ts'
 import { getWireGuardTerms, type WireGuardTerms } from '../wireguard-terms.ts'
 
 export default defineRule({
@@ -125,9 +126,8 @@ interface PrefixClaim {
 function groupClaimsByPrefix({ peers }: ParsedWireGuard): Iterable<readonly PrefixClaim[]> {
   const claimsByPrefix = new Map<string | number, Map<string | WireGuardPeer, PrefixClaim>>()
   for (const peer of peers) {
-    // Sections with one key are one peer. A placeholder stands for a key of its own, even if all read `REDACTED`.
     if (peer.publicKey.kind === 'absent') continue
-    const identity = knownValue(peer.publicKey) ?? peer
+    const identity = identifyPeer(peer)
 
     for (const prefix of peer.allowedIps) {
       const key = getIpPrefixMapKey(toIpPrefix(prefix, prefix.length))

@@ -21,11 +21,32 @@ function describeShortfall(facts: ErrorFacts, outcome: string, state: (count: nu
   return `${request}, because it needed ${pluralize(required, 'replica')} and ${count} ${state(available)}.`
 }
 
-const serialLevel = cause(
-  'A lightweight transaction at SERIAL, the default, needs a majority of the replicas of all datacenters.',
-  'Restore the missing nodes. A serial consistency of LOCAL_SERIAL avoids this, but is safe only if one datacenter writes each partition.',
-  'client/default-serial-level',
-)
+const serialLevel = (check: string): KnownCause => ({
+  ...cause(
+    'A lightweight transaction at SERIAL, the default, needs a majority of the replicas of all datacenters.',
+    `${check} A serial consistency of LOCAL_SERIAL avoids this, but is safe only if one datacenter writes each partition.`,
+    'client/default-serial-level',
+  ),
+  tag: 'serial-spans-datacenters',
+  when: facts => facts.level === 'SERIAL' && mayNeedRemoteReplicas(facts),
+})
+
+const remoteLevel = (trouble: string, check: string): KnownCause => ({
+  ...cause(
+    `The level counts the replicas of other datacenters, and ${trouble}.`,
+    `${check} LOCAL_QUORUM needs only the local datacenter, but may miss recent writes from others.`,
+    'failure/lost-with-one-datacenter',
+    'consistency/non-local-level',
+    'failure/lost-with-one-tunnel',
+    'failure/lost-with-one-gateway',
+  ),
+  tag: 'level-spans-datacenters',
+  when: facts =>
+    facts.level === 'EACH_QUORUM' ||
+    (facts.level === 'QUORUM' && facts.required !== undefined && mayNeedRemoteReplicas(facts)),
+})
+
+const checkLinks = 'Check the links between the datacenters.'
 
 const pendingReplica: KnownCause = {
   ...cause(
@@ -38,11 +59,7 @@ const pendingReplica: KnownCause = {
 }
 
 const unavailableCauses: readonly KnownCause[] = [
-  {
-    ...serialLevel,
-    tag: 'serial-spans-datacenters',
-    when: facts => facts.level === 'SERIAL' && mayNeedRemoteReplicas(facts),
-  },
+  serialLevel('Restore the missing nodes.'),
   {
     ...cause(
       'ALL needs every replica, so one node that is down is enough.',
@@ -54,20 +71,7 @@ const unavailableCauses: readonly KnownCause[] = [
     tag: 'level-needs-all',
     when: ({ level, available }) => level === 'ALL' && available !== 0,
   },
-  {
-    ...cause(
-      'The level counts the replicas of other datacenters, and too many of those are down or cut off.',
-      'Look for DN in `nodetool status`. LOCAL_QUORUM needs only the local datacenter, but may miss recent writes from others.',
-      'failure/lost-with-one-datacenter',
-      'consistency/non-local-level',
-      'failure/lost-with-one-tunnel',
-      'failure/lost-with-one-gateway',
-    ),
-    tag: 'level-spans-datacenters',
-    when: facts =>
-      facts.level === 'EACH_QUORUM' ||
-      (facts.level === 'QUORUM' && facts.required !== undefined && mayNeedRemoteReplicas(facts)),
-  },
+  remoteLevel('too many of those are down or cut off', 'Look for DN in `nodetool status`.'),
   {
     ...cause(
       'The keyspace has no replicas in this datacenter, often because its replication names another one.',
@@ -220,6 +224,8 @@ export const requestErrors: readonly KnownError[] = [
     },
     causes: [
       { ...contention, when: isTransaction },
+      serialLevel(checkLinks),
+      remoteLevel('those are slow to reach or have just been cut off', checkLinks),
       {
         ...cause(
           'The read covers too much: a scan, a `count(*)`, a large partition or many tombstones.',
