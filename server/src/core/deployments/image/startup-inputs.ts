@@ -4,7 +4,13 @@
  */
 import { baseName, dirName, joinPath } from '../../source/source-file.ts'
 import { trimEndChars } from '../../strings/trim.ts'
-import { type FileLookup, findContainerFile, findCoveringVolume, getMountedFile, jvmOptionFileNames } from './configuration-files.ts'
+import {
+  type FileLookup,
+  findContainerFile,
+  findCoveringVolume,
+  getMountedFile,
+  jvmOptionFileNames,
+} from './configuration-files.ts'
 import type { Container } from './container.ts'
 import type { ContainerMount } from './container-mount.ts'
 import type { CassandraImage } from './image-name.ts'

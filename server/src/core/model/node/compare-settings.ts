@@ -94,8 +94,8 @@ function getTopLevelName(name: string): string {
   return dot < 0 ? name : name.slice(0, dot)
 }
 
-/** Finds the compared settings that some file sets and whose values differ between the nodes, sorted by name. */
-export function findSettingMismatches(nodes: readonly Node[], compared: SettingsToCompare): readonly SettingMismatch[] {
+/** Lists the compared settings that some file sets and whose text differs between the nodes, sorted by name. */
+export function listDifferingSettings(nodes: readonly Node[], compared: SettingsToCompare): readonly string[] {
   const distinct = [...new Map(nodes.map(node => [compared.getSourceText(node), node])).values()]
   if (distinct.length < 2) return []
   const files = distinct.map(collectSettingTexts)
@@ -104,8 +104,12 @@ export function findSettingMismatches(nodes: readonly Node[], compared: Settings
     ...[...setNames].filter(compared.includes),
     ...compared.nested.filter(name => setNames.has(getTopLevelName(name))),
   ]
-  const differing = names.filter(name => new Set(files.map(file => file.get(getTopLevelName(name)))).size > 1)
-  return differing.sort().flatMap(name => {
+  return names.filter(name => new Set(files.map(file => file.get(getTopLevelName(name)))).size > 1).sort()
+}
+
+/** Finds those of them whose values differ too. */
+export function findSettingMismatches(nodes: readonly Node[], compared: SettingsToCompare): readonly SettingMismatch[] {
+  return listDifferingSettings(nodes, compared).flatMap(name => {
     const groups = groupNodesByValue(nodes, node => getComparableValue(node, name))
     return groups.length > 1 ? [{ name, groups }] : []
   })

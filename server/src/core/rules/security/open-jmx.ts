@@ -88,8 +88,7 @@ JVM_OPTS="$JVM_OPTS -Dcom.sun.management.jmxremote.authenticate=false"
         ...describeOpenJmx(
           node,
           /^\d+$/.test(remotePort.value) ? remotePort.value : undefined,
-          isSetByEnvScript &&
-            `If you do not need remote JMX, you can turn it off with \`LOCAL_JMX=yes\` in ${place}.`,
+          isSetByEnvScript && `If you do not need remote JMX, you can turn it off with \`LOCAL_JMX=yes\` in ${place}.`,
         ),
         help: 'Set `authenticate=true` in this JVM option, and configure a password file',
         related: [{ span: remotePort.span, message: 'remote JMX is enabled here' }],

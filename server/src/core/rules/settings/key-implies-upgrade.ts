@@ -1,5 +1,4 @@
 import { isSeriesBefore } from '../../catalog/cassandra-version.ts'
-import { baseName } from '../../source/source-file.ts'
 import { acceptsSetting } from '../../catalog/settings-catalog.ts'
 import { allVersionSeries, type VersionSeries } from '../../catalog/versions/version-series.ts'
 import { unique } from '../../collections/lists.ts'
@@ -7,6 +6,7 @@ import { code, joinParagraphs, joinSentences } from '../../format/message-templa
 import { nodeSettingEntity } from '../../model/entity.ts'
 import type { Node } from '../../model/node/node.ts'
 import { validateNodeSettings } from '../../model/node/settings-validation.ts'
+import { baseName } from '../../source/source-file.ts'
 import { findYamlEntry, getYamlEntryTable } from '../../syntax/yaml/yaml-tree.ts'
 import { countOutdatedKeys, inferVersion } from '../../validation/cassandra-yaml/infer-version.ts'
 import { isInTemplateBranch } from '../../validation/cassandra-yaml/template-branches.ts'

@@ -17,7 +17,8 @@ export default defineRule({
   certainty: 'proven',
   fixGround: 'repair',
   title: 'WireGuard peer with two [Peer] sections',
-  description: 'Reports two [Peer] sections in one file that have the same PublicKey, or unknown keys and the same Endpoint.',
+  description:
+    'Reports two [Peer] sections in one file that have the same PublicKey, or unknown keys and the same Endpoint.',
   rationale: joinParagraphs(
     'One section loses its AllowedIPs, because two [Peer] sections with the same PublicKey count as one peer.',
     joinSentences(
@@ -120,7 +121,9 @@ function areForDifferentHosts(a: WireGuardPeer, b: WireGuardPeer): boolean {
 }
 
 const listLostPrefixes = (earlier: WireGuardPeer, later: WireGuardPeer) =>
-  earlier.allowedIps.filter(prefix => !later.allowedIps.some(other => getSpanText(other.span) === getSpanText(prefix.span)))
+  earlier.allowedIps.filter(
+    prefix => !later.allowedIps.some(other => getSpanText(other.span) === getSpanText(prefix.span)),
+  )
 
 /** Builds a fix that keeps the later section and adds the earlier section's prefixes to it. */
 function buildMergeFix(earlier: WireGuardPeer, later: WireGuardPeer, terms: WireGuardTerms) {

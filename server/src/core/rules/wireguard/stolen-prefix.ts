@@ -15,8 +15,8 @@ import type { TextEdit } from '../../source/text-edit.ts'
 import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../syntax/wireguard/syntax-tree.ts'
 import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
 import { deleteLines, getLineNumber, replaceSpan } from '../shared/line-edits.ts'
-import { identifyPeer } from './peer-identity.ts'
 import { getWireGuardTerms, type WireGuardTerms } from '../wireguard-terms.ts'
+import { identifyPeer } from './peer-identity.ts'
 
 export default defineRule({
   id: 'wireguard/stolen-prefix',
