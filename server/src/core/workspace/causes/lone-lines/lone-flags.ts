@@ -14,6 +14,7 @@ import { deleteLines, insertLineAbove, insertLinesBelow, replaceSpan } from '../
 import { containsSecret } from '../../../source/redact-secrets.ts'
 import { baseName } from '../../../source/source-file.ts'
 import { createSpan, getSpanText, toAnchorSpan } from '../../../source/span.ts'
+import type { TextEdit } from '../../../source/text-edit.ts'
 import { computeEditDistance } from '../../../strings/closest-name.ts'
 import { javaOptionTakesArgument } from '../../../validation/java/java-option.ts'
 import { findLoner, isSlip } from './find-loner.ts'
@@ -123,43 +124,46 @@ function pairMisspelled(differences: readonly Difference[]): readonly Difference
   return joined.filter(difference => !paired.has(difference))
 }
 
+function isMistyped(own: Option, theirs: Option): boolean {
+  if (own.name !== theirs.name) return isSlip(own.text, theirs.text, 2)
+  return !/^\d/.test(own.value) && isSlip(own.value, theirs.value)
+}
+
 function describeDifference({ node, model, own, theirs }: Difference, read: ReadOptions): LoneLine | undefined {
   const { name } = (theirs ?? own)!
-  const isMistake =
-    own &&
-    theirs &&
-    (own.name === name ? !/^\d/.test(own.value) && isSlip(own.value, theirs.value) : isSlip(own.text, theirs.text, 2))
+  const isMistake = own && theirs && isMistyped(own, theirs)
   // A slip of a value that may be shown is no secret.
   if ((theirs && !isShown(theirs)) || (own && !isShown(own) && !isMistake)) return undefined
   if (!theirs && isListedJavaOption(name)) return undefined
 
   const gap = own ? undefined : locateGap(read(node), read(model), theirs!)
-  const span = own?.span ?? toAnchorSpan(gap?.span ?? node.span)
-  const { flags } = getJvmFacts(node)
-  const line: LoneLine = {
+  const isPlain = name.startsWith('--') || (!getJavaOptionNeed(name).unsafe && !mentionsProtection(name))
+  const former = {
+    rule: 'drift/differs-in-datacenter',
+    entity: nodeSettingEntity(node, 'JVM flags'),
+    span: getJvmFacts(node).flags[0]!.span,
+  }
+  return {
     node,
     key: name,
     entity: settingEntity(node, name),
-    span,
+    span: own?.span ?? toAnchorSpan(gap?.span ?? node.span),
     found: own?.text,
     expected: theirs?.text,
     witness: theirs?.span,
     isMistake,
-    formerFindings: name.startsWith('-XX:')
-      ? [{ rule: 'drift/differs-in-datacenter', entity: nodeSettingEntity(node, 'JVM flags'), span: flags[0]!.span }]
-      : [],
+    edit: isPlain || isMistake ? (gap?.edit ?? (own && editOption(own, theirs))) : undefined,
+    formerFindings: name.startsWith('-XX:') ? [former] : [],
   }
+}
 
-  const isPlain = name.startsWith('--') || (!getJavaOptionNeed(name).unsafe && !mentionsProtection(name))
-  if (!isPlain && !isMistake) return line
-  if (own && theirs)
-    return getSpanText(own.span) === own.text ? { ...line, edit: replaceSpan(own.span, theirs.text) } : line
-  if (theirs) return { ...line, edit: gap?.edit }
+function editOption({ name, span, text }: Option, theirs: Option | undefined): TextEdit | undefined {
+  if (theirs) return getSpanText(span) === text ? replaceSpan(span, theirs.text) : undefined
 
   // Only a line of tuning is removed. An agent or a property may do anything.
-  const removal = deleteLines(own!.span)
+  const removal = deleteLines(span)
   const isTuning = name.startsWith('-XX:') && !/Unlock|OutOfMemory|Disable/.test(name)
-  return isTuning && getSpanText(removal.span).trim() === own!.text ? { ...line, edit: removal } : line
+  return isTuning && getSpanText(removal.span).trim() === text ? removal : undefined
 }
 
 /** Finds the place for a missing flag: after the one that precedes it on the model, or else before the next. */
