@@ -75,8 +75,8 @@ function describeGroup(group: readonly Shortage[], context: ShortageContext): st
   )
 }
 
-function describeRequirement(group: readonly Shortage[], { namesClusters }: ShortageContext): string {
-  const { subject, request, count, isAssumed, hasClients } = group[0]!
+function describeRequirement(group: readonly Shortage[], { namesClusters, isTimeout }: ShortageContext): string {
+  const { subject, request, count, counts, state, isAssumed, hasClients } = group[0]!
   const { level, replication } = request
   const keyspaces = listKeyspaces(group).filter(name => name !== assumedKeyspaceName)
   const datacenters = unique(group.flatMap(other => other.count.datacenter ?? [])).filter(
@@ -95,6 +95,8 @@ function describeRequirement(group: readonly Shortage[], { namesClusters }: Shor
   const start = conditions.length > 0 ? `${capitalize(conditions.join(', '))}, ` : ''
   const subjectText = request.source === 'login' ? `${start ? 'r' : 'R'}eading a role at ${level} from` : `${level} on`
   const target = keyspaces.length > 0 ? msg`[keyspace|keyspaces] ${keyspaces}` : 'a keyspace'
+  if (isTimeout && state === 'unknown' && level === 'EACH_QUORUM' && counts.length > 1)
+    return `${start}${subjectText} ${target} needs a quorum in each of its ${counts.length} datacenters.`
   return `${start}${subjectText} ${target} needs ${needed}${datacenters.length > 0 ? ` in ${nameCandidates(datacenters)}` : ''}.`
 }
 

@@ -39,6 +39,7 @@ MTU = 142
       headline: `An MTU of ${mtu.value} is far too small for a tunnel`,
       detail: `Every IPv4 host must accept packets of ${minIpv4Mtu} bytes. The tunnel will be slow, if it comes up.`,
       help: `Set ${getWireGuardTerms(parsed).key('MTU')} to the path MTU minus 80, which is usually 1420`,
+      helpVersusFix: 'vaguer',
       entities: [settingEntity(parsed, 'MTU')],
     }
   },

@@ -98,6 +98,7 @@ PersistentKeepalive = 25
           `Set ${terms.key('AllowedIPs')} to the address of the peer with \`/32\`,`,
           'and any networks behind the peer',
         ),
+        helpVersusFix: 'vaguer',
         ...(hasHub(parsed) && adviseSpoke(parsed, peer)),
         entities: [settingEntity(parsed, 'AllowedIPs')],
         relatedEntities: [peerEntity(parsed, peer)],

@@ -76,6 +76,7 @@ function compareLine(sections: readonly Section[], key: string): readonly LoneLi
       span: own?.valueSpan ?? toAnchorSpan(loner.header),
       found,
       expected,
+      expectedValue: theirs.value,
       witness: theirs.valueSpan,
       edit: own
         ? replaceSpan(own.valueSpan, getSpanText(theirs.valueSpan))
