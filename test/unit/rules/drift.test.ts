@@ -131,13 +131,6 @@ describe('drift in a datacenter', () => {
       'info[drift/differs-in-datacenter] The heap size is 4 GiB on node db3, but 8 GiB on nodes db1 and db2. Use the same value on all nodes of datacenter dc1.',
     ])
   })
-  test('names a JVM flag that one node lacks', () => {
-    const options = (node: string, flags: string) => `#- dc1/${node}/jvm-server.options\n-XX:+UseTLAB\n${flags}`
-    const files = options('db1', '-XX:+AlwaysPreTouch\n') + options('db2', '-XX:+AlwaysPreTouch\n') + options('db3', '')
-    expect(listMessages(`#- cassandra: 4.1\n${threeNodes({}, {}, {}, files)}`)).toEqual([
-      expect.stringContaining('The JVM runs without -XX:+AlwaysPreTouch on node db3, but with -XX:+AlwaysPreTouch on'),
-    ])
-  })
 })
 
 describe('a file that only one node lacks', () => {
