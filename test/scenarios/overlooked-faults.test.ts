@@ -7,7 +7,10 @@ import { wordFinding } from '../support/worded-finding.ts'
 import { runCommand } from '../unit/cli/run-command.ts'
 
 async function run(args: readonly string[], fixture: string) {
-  const { status, output } = await runCommand([...args], parseFixture(fixture).files.map(({ path, text }) => [path, text]))
+  const { status, output } = await runCommand(
+    [...args],
+    parseFixture(fixture).files.map(({ path, text }) => [path, text]),
+  )
   return { status, text: output.replace(/\s+/g, ' ') }
 }
 
@@ -28,7 +31,9 @@ test.each([
   // The script of the image turns authentication on after this variable.
   ['no', 'JVM_OPTS', 0],
 ])('LOCAL_JMX=%s without authentication in %s gets %i warnings', (local, variable, count) => {
-  const text = service(`environment: { LOCAL_JMX: "${local}", ${variable}: -Dcom.sun.management.jmxremote.authenticate=false }`)
+  const text = service(
+    `environment: { LOCAL_JMX: "${local}", ${variable}: -Dcom.sun.management.jmxremote.authenticate=false }`,
+  )
   expect(getFindings('security/open-jmx', text)).toHaveLength(count)
 })
 
@@ -43,7 +48,9 @@ test.each([
   ['10.8.0.0/24', '192.0.2.2', ['wireguard/repeated-peer']],
 ])('with unknown keys, a second section for %s at %s gets %j', (allowed, endpoint, expected) => {
   const peers = peer('{{ key }}', '10.9.0.2/32', '192.0.2.2') + peer('{{ key }}', allowed, endpoint)
-  const errors = getFindings('wireguard', `#- wg0.conf\n${tunnel('10.9.0.1')}${peers}`).filter(({ severity }) => severity === 'error')
+  const errors = getFindings('wireguard', `#- wg0.conf\n${tunnel('10.9.0.1')}${peers}`).filter(
+    ({ severity }) => severity === 'error',
+  )
   expect(errors.map(({ rule }) => rule)).toEqual(expected)
 })
 

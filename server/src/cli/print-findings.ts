@@ -4,14 +4,12 @@ import { sumBy } from '../core/collections/lists.ts'
 import type { Finding } from '../core/findings/finding.ts'
 import { escapeCiCommands, escapeControlCharacters } from '../core/format/escape.ts'
 import { listClustersWithNodes } from '../core/model/cluster/cluster.ts'
-import { listStandaloneMeshes } from '../core/model/mesh/standalone-meshes.ts'
 import { describeFirstStart } from '../core/new-cluster/first-start.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
 import { describeUntracedNetworks } from '../core/reports/mesh/mesh-summary.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
-import { getOriginPath } from '../core/source/rendered-file.ts'
 import { omitClientNotices } from '../core/workspace/coverage.ts'
 import { listCheckedPaths, listSavedOutputPaths } from '../core/workspace/snapshot.ts'
 import type { CheckRun } from './check-run.ts'
@@ -92,9 +90,6 @@ function buildSummary(run: CheckRun): CheckSummary {
   // The named cluster may have no nodes, or a fix may have renamed it.
   const clusters = listClustersWithNodes(snapshot).filter(({ name }) => name === (request.cluster ?? name))
   const checkedPaths = listCheckedPaths(snapshot, workspace.isRequested)
-  const meshes = listStandaloneMeshes(snapshot).filter(({ hosts }) =>
-    hosts.some(({ interfaces }) => interfaces.some(({ span }) => workspace.isRequested(getOriginPath(span)))),
-  )
   return {
     files: checkedPaths.length,
     requestedFiles: checkedPaths.filter(path => workspace.isRequested(path)).length,
@@ -102,7 +97,7 @@ function buildSummary(run: CheckRun): CheckSummary {
     clusters: request.isolated ? 0 : clusters.length,
     coverage: selectCoverage(run),
     savedOutputs: listSavedOutputPaths(clusters),
-    untracedNetworks: describeUntracedNetworks(meshes),
+    untracedNetworks: describeUntracedNetworks(snapshot, workspace.isRequested),
     queries: snapshot.countQueries(workspace.isRequested),
     firstStart: describeFirstStart(snapshot, workspace.options.undeployed, run.formatPath),
   }

@@ -48,7 +48,10 @@ describe('a timeout above native_transport_timeout', () => {
   test('is named in the plan of an upgrade', async () => {
     const { files } = parseFixture(patch('4.1.3', 'range_request_timeout: 60s'))
     const args = ['plan', 'upgrade', '--to', '4.1.10', '--cassandra', '4.1.3']
-    const { output } = await runCommand(args, files.map(({ path, text }) => [path, text]))
+    const { output } = await runCommand(
+      args,
+      files.map(({ path, text }) => [path, text]),
+    )
     expect(output).toContain('native_transport_timeout')
   })
 })
@@ -63,15 +66,15 @@ describe('an inferred version', () => {
     expect(version.candidates).toContain('5.0')
   })
 
-  test.each([
-    shipped('4.0', 'native_transport_idle_timeout: 60s'),
-    shipped('4.1', 'storage_compatibility_mode: NONE'),
-  ])('is asked for if one key alone raises it (%#)', text => {
-    const rules = listRules(text)
-    expect(rules).toContain('settings/key-implies-upgrade')
-    expect(rules).not.toContain('settings/renamed-key')
-    expect(listRules(`#- cassandra: 5.0\n${text}`)).not.toContain('settings/key-implies-upgrade')
-  })
+  test.each([shipped('4.0', 'native_transport_idle_timeout: 60s'), shipped('4.1', 'storage_compatibility_mode: NONE')])(
+    'is asked for if one key alone raises it (%#)',
+    text => {
+      const rules = listRules(text)
+      expect(rules).toContain('settings/key-implies-upgrade')
+      expect(rules).not.toContain('settings/renamed-key')
+      expect(listRules(`#- cassandra: 5.0\n${text}`)).not.toContain('settings/key-implies-upgrade')
+    },
+  )
 
   test('is not asked for if an option file shows it', () => {
     const text = shipped('4.1', 'storage_compatibility_mode: NONE\n#- jvm17-server.options\n-XX:+UseG1GC')

@@ -12,7 +12,8 @@ import { runCommand } from '../../cli/run-command.ts'
 
 type Files = ReturnType<typeof parseFixture>['files']
 
-const options = '-Xms8G\n-Xmx8G\n-XX:+AlwaysPreTouch\n-XX:MaxGCPauseMillis=300\n--add-opens java.base/java.util=ALL-UNNAMED\n'
+const options =
+  '-Xms8G\n-Xmx8G\n-XX:+AlwaysPreTouch\n-XX:MaxGCPauseMillis=300\n--add-opens java.base/java.util=ALL-UNNAMED\n'
 const healthy = parseFixture(`#- cluster: 1x4
 #- mesh: 4
 #- foretell.yaml
@@ -32,7 +33,9 @@ const known = new Set(analyze(healthy).map(({ id }) => id))
 const listAdded = (files: Files) => analyze(files).filter(({ id, causedBy }) => !known.has(id) && !causedBy)
 
 function edit(name: string, from: string | RegExp, to: string, files = healthy, host = 'db3'): Files {
-  const edited = files.map(file => (file.path === `dc1/${host}/${name}` ? { ...file, text: file.text.replace(from, to) } : file))
+  const edited = files.map(file =>
+    file.path === `dc1/${host}/${name}` ? { ...file, text: file.text.replace(from, to) } : file,
+  )
   expect(edited).not.toEqual(files)
   return edited
 }
@@ -107,7 +110,12 @@ describe('a node with choices of its own', () => {
     ['jvm-server.options', '=300', '=200\n-Dtracer.account=own9Account'],
   ].reduce((edited, [name, from, to]) => edit(name!, from!, to!, edited), healthy)
   const run = async (...args: string[]) =>
-    (await runCommand(['check', ...args], files.map(({ path, text }) => [path, text]))).output
+    (
+      await runCommand(
+        ['check', ...args],
+        files.map(({ path, text }) => [path, text]),
+      )
+    ).output
 
   test.each(['--verbose', '--format=json'])('shows no secret with %s', async option => {
     const output = await run(option)
@@ -125,7 +133,9 @@ describe('a flag that an earlier release reported as drift/differs-in-datacenter
 
   test('stays suppressed', () => {
     const suppression = 'suppress:\n  - { rule: drift/differs-in-datacenter, reason: canary }\n'
-    const config = files.map(file => (file.path === 'foretell.yaml' ? { ...file, text: file.text + suppression } : file))
+    const config = files.map(file =>
+      file.path === 'foretell.yaml' ? { ...file, text: file.text + suppression } : file,
+    )
     expect(listAdded(config)).toEqual([])
   })
 
@@ -142,5 +152,10 @@ test('a lone line keeps its diagnostic after a keystroke on another line', () =>
   workspace.apply({ set: files })
   workspace.snapshot().getFileFindings(path)
   workspace.apply({ set: [{ path, text: `\n${text}` }] })
-  expect(workspace.checkEdits()!.get(path)!.map(({ rule }) => rule)).toContain('drift/odd-one-out')
+  expect(
+    workspace
+      .checkEdits()!
+      .get(path)!
+      .map(({ rule }) => rule),
+  ).toContain('drift/odd-one-out')
 })

@@ -7,7 +7,8 @@ import { formatDuration } from '../../format/duration.ts'
 import { joinSentences, msg } from '../../format/message-template.ts'
 import type { Node } from '../../model/node/node.ts'
 import { getNodeSettingName, getNumberSetting } from '../../model/node/setting.ts'
-import { findDefaultAmount } from '../settings/quantity-suggestions.ts'
+import { knownValue } from '../../source/fact.ts'
+import { getDefaultSetting } from '../../validation/cassandra-yaml/settings/effective-setting.ts'
 
 export const nativeLimitSetting = 'native_transport_timeout'
 
@@ -44,8 +45,8 @@ export function listTimeoutsAbove(node: Node, limit: number) {
 
 /** Says which timeouts an upgrade cuts off. A target without a patch number stands for the newest of its series. */
 export function describeShortenedTimeouts(nodes: readonly Node[], target: CassandraVersion): string | undefined {
-  const limit = findDefaultAmount(target.series, nativeLimitSetting)
-  if (limit === undefined || !hasLimit(target, target.patch ?? Number.POSITIVE_INFINITY)) return undefined
+  const limit = knownValue(getDefaultSetting(target.series, nativeLimitSetting))
+  if (typeof limit !== 'number' || !hasLimit(target, target.patch ?? Number.POSITIVE_INFINITY)) return undefined
 
   const timeouts = nodes.flatMap(node => (findNativeLimit(node) ? [] : listTimeoutsAbove(node, limit)))
   const names = [...new Set(timeouts.map(({ name }) => name))]

@@ -93,7 +93,7 @@ export function listLoneFlags(all: readonly Node[]): readonly LoneLine[] {
 type ReadOptions = (node: Node) => ReadonlyMap<string, Option>
 
 function isComparable({ node, model, own, theirs }: Difference, isComplete: boolean, read: ReadOptions): boolean {
-  // Another collector has flags of its own, and another heap has both of its sizes. `drift/differs-in-datacenter` has those.
+  // Another collector or heap changes several flags, and has one finding of `drift/differs-in-datacenter`.
   const collector = nameCollector(node)
   if (collector !== undefined && collector !== nameCollector(model)) return false
   const { name } = (own ?? theirs)!
