@@ -1,11 +1,14 @@
 /** Turns a plan into what its tab shows, with the values that are known in place of their placeholders. */
 
+import { unique } from '../core/collections/lists.ts'
+import { describeCopiedKeys } from '../core/editor/copied-keys.ts'
 import { getKnownValues, listPlanFields } from '../core/editor/plan-fields.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
 import { isSimulated } from '../core/plans/plan.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage, type PlanStepPage } from '../core/plans/plan-page.ts'
 import { renderCoverageMarkdown } from '../core/reports/coverage-text.ts'
+import { getSpanText } from '../core/source/span.ts'
 import { computeChecksum } from '../core/strings/checksum.ts'
 import type { FoundPlan, PlanInput } from './find-plan.ts'
 import { findNextEdit, listStepEdits } from './plan-edits.ts'
@@ -16,18 +19,25 @@ const halfwayProblem = 'The files have changed, and without Git, nothing shows w
 
 export function describePlan(
   found: FoundPlan,
-  { snapshot, starts }: PlanInput,
-  { values: entered = {}, document }: PlanParams,
+  { snapshot, starts, areFilesEqual }: PlanInput,
+  { values: given, document }: PlanParams,
   toUri: UriResolver,
 ): Partial<PlanResponse> {
   const { plan, answer, params, notes } = found
+  const entered = { ...given, ...params.values }
   const { fields, privateKeys } = listPlanFields(plan, found.start, snapshot, entered)
   const values = getKnownValues(fields)
   const next = findNextEdit(found, { snapshot, toUri, values })
   if (found.isHalfway) return { problem: halfwayProblem, ...next }
 
   const built = buildPlanPage(plan, { values })
-  const page = { ...built, summary: [...built.summary, ...notes.map(text => ({ kind: 'to do', text }) as const)] }
+  const copied = areFilesEqual ? describeCopiedKeys(found.start, snapshot, areFilesEqual) : []
+  const summary = [
+    ...copied.map(text => ({ kind: 'bad', text }) as const),
+    ...built.summary,
+    ...notes.map(text => ({ kind: 'to do', text }) as const),
+  ]
+  const page = { ...built, summary }
   const edits = listStepEdits(plan)
   const steps = page.steps.map((step, index): StepView => {
     const { title, hasCaution, outOfOrder } = plan.steps[index]!
@@ -52,7 +62,7 @@ export function describePlan(
       name: plan.title + place,
       isProcedure: isSimulated(plan),
       steps,
-      fields,
+      fields: fields.map(field => ({ ...field, warning: found.warnings?.[field.placeholder] })),
       privateKeys,
       coverage,
       ...(isEarlier && starts?.head !== undefined && { newStart: starts.head }),
@@ -71,14 +81,11 @@ const escapeLines = (step: PlanStepPage): PlanStepPage => ({
   })),
 })
 
-/** A restart or a release has the same words whatever values it deploys. With other values, it has to be done again. */
-function identifyStep({ plan, answer }: FoundPlan, index: number): string {
-  const { title, actions, purpose } = plan.steps[index]!
-  const deploysAll = purpose === 'clients' || actions.some(({ kind }) => kind === 'restart')
-  if (!answer || plan.progress?.isNamed || !deploysAll) return title
-
-  const values = answer.report.changes.flatMap(({ action, kind, key, after }) =>
-    action.kind === 'procedure' || action.kind === 'none' || kind === 'wireguard' ? [] : `${key} ${after}`,
-  )
-  return values.length > 0 ? `${title} ${computeChecksum(values.join('\n'))}` : title
+/** A step has the same words whatever values it deploys. With other values, it has to be done again. */
+function identifyStep({ plan }: FoundPlan, index: number): string {
+  const { title, deployed = [] } = plan.steps[index]!
+  const values = plan.progress?.isNamed
+    ? []
+    : deployed.map(({ key, after, span }) => `${key} ${after ?? getSpanText(span)}`)
+  return values.length > 0 ? `${title} ${computeChecksum(unique(values).join('\n'))}` : title
 }

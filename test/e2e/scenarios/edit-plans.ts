@@ -1,7 +1,8 @@
 /** A typed edit has one way to its plan, whatever its CQL says, and also after a commit. */
 
 import assert from 'node:assert/strict'
-import { listOrdersFiles } from '../../support/orders-cluster.ts'
+import { copyHost, createPrivateKey, listOrdersFiles } from '../../support/orders-cluster.ts'
+import { createRepository } from '../repository.ts'
 import { usePlans, writeFiles } from './plan-tab.ts'
 import type { Stage } from './stage-types.ts'
 
@@ -121,7 +122,54 @@ async function continueAfterCommit(stage: Stage): Promise<void> {
   })
 }
 
+async function followPlan(stage: Stage): Promise<void> {
+  const { editor, step, picture } = stage
+  const { plan, lens, start, typeOver, showTab } = usePlans(stage)
+  const path = 'hosts/fra-db1/cassandra.yaml'
+
+  await step('another value takes the ticks of its step', async () => {
+    await start()
+    await typeOver(path, 'throughput: ', '64', '128')
+    await lens.click()
+    await plan.getByRole('checkbox').first().waitFor()
+    for (const box of await plan.getByRole('checkbox').all()) await box.check()
+    await editor.saveAll()
+    await typeOver(path, 'throughput: ', '128', '256')
+    await showTab()
+    await plan.getByText('setcompactionthroughput 256').first().waitFor()
+    assert.equal(await plan.getByRole('checkbox', { checked: true }).count(), 0)
+  })
+
+  await step('beside a typo that stops a node, no lens promises steps', async () => {
+    await editor.saveAll()
+    await typeOver(path, '', 'num_tokens', 'num_tokns')
+    await editor.page.locator('.codelens-decoration a', { hasText: 'No steps' }).first().waitFor()
+    assert.equal(await lens.count(), 0)
+    await picture('no-steps')
+  })
+}
+
+function writeCopyWithKey(folder: string): void {
+  const key = `${createPrivateKey('fra-db3')}\n`
+  writeFiles(folder, { ...files, '.gitignore': '*.key\n', 'hosts/fra-db3/wg0.key': key })
+  createRepository(folder)
+  writeFiles(folder, { ...copyHost(files), 'hosts/fra-db4/wg0.key': key })
+}
+
+async function nameCopiedKey(stage: Stage): Promise<void> {
+  const { plan, lens } = usePlans(stage)
+
+  await stage.step('the plan of a copied host says that it has the key file of its original', async () => {
+    await stage.editor.openFile('hosts/fra-db4/cassandra.yaml')
+    await lens.first().click()
+    await plan.locator('.summary .fails', { hasText: 'still has the private key of fra-db3' }).waitFor()
+    await stage.picture('copied-key')
+  })
+}
+
 export const scenarios = {
+  'edit-plan-copied-key': { write: writeCopyWithKey, run: nameCopiedKey },
+  'edit-plan-follows': { write, run: followPlan },
   'edit-plan-conditional': { write, run: raiseConditionalKeyspace },
   'edit-plan-reverse': { write: writePlainCreate, run: typeTooHighFactor },
   'edit-plan-commit': { write: writePlainCreate, run: continueAfterCommit },
