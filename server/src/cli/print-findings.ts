@@ -8,6 +8,7 @@ import { describeFirstStart } from '../core/new-cluster/first-start.ts'
 import { addRemedies } from '../core/remedies/finding-remedies.ts'
 import { formatSavedOutputNotes } from '../core/reports/coverage-text.ts'
 import { addUnexplainedErrors } from '../core/reports/diagnosis/saved-errors.ts'
+import { describeUntracedNetworks } from '../core/reports/mesh/mesh-summary.ts'
 import { type Coverage, mapCoveragePaths } from '../core/source/not-analyzed.ts'
 import { omitClientNotices } from '../core/workspace/coverage.ts'
 import { listCheckedPaths, listSavedOutputPaths } from '../core/workspace/snapshot.ts'
@@ -98,6 +99,7 @@ function buildSummary(run: CheckRun): CheckSummary {
     clusters: request.isolated ? 0 : clusters.length,
     coverage: selectCoverage(run),
     savedOutputs: listSavedOutputPaths(clusters),
+    untracedNetworks: describeUntracedNetworks(snapshot, workspace.isRequested),
     queries: snapshot.countQueries(workspace.isRequested),
     firstStart: describeFirstStart(snapshot, workspace.options.undeployed, run.formatPath),
   }

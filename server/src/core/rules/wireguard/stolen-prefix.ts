@@ -16,6 +16,7 @@ import type { ParsedWireGuard, WireGuardPeer, WireGuardPrefix } from '../../synt
 import { defineRule, type Fix, type FixContext, type Violation } from '../rule.ts'
 import { deleteLines, getLineNumber, replaceSpan } from '../shared/line-edits.ts'
 import { getWireGuardTerms, type WireGuardTerms } from '../wireguard-terms.ts'
+import { identifyPeer } from './peer-identity.ts'
 
 export default defineRule({
   id: 'wireguard/stolen-prefix',
@@ -125,9 +126,8 @@ interface PrefixClaim {
 function groupClaimsByPrefix({ peers }: ParsedWireGuard): Iterable<readonly PrefixClaim[]> {
   const claimsByPrefix = new Map<string | number, Map<string | WireGuardPeer, PrefixClaim>>()
   for (const peer of peers) {
-    // Sections with one key are one peer. A placeholder stands for a key of its own, even if all read `REDACTED`.
     if (peer.publicKey.kind === 'absent') continue
-    const identity = knownValue(peer.publicKey) ?? peer
+    const identity = identifyPeer(peer)
 
     for (const prefix of peer.allowedIps) {
       const key = getIpPrefixMapKey(toIpPrefix(prefix, prefix.length))
