@@ -20,7 +20,10 @@ export function reviewFixture(text: string) {
   )
   const findings = report.added.filter(({ rule }) => rule.startsWith('change/'))
   const rows = groupChanges(report).flatMap(group =>
-    group.rows.flatMap(row => [joinSentences(row.finding ? formatMessage(row.finding) : row.text, row.note), ...(row.steps ?? [])]),
+    group.rows.flatMap(row => [
+      joinSentences(row.finding ? formatMessage(row.finding) : row.text, row.note),
+      ...(row.steps ?? []),
+    ]),
   )
   return {
     report,
