@@ -1,5 +1,6 @@
 /** Tests what `diff` says about a migration that comes with a new release of the application. */
 import { describe, expect, test } from 'vitest'
+import { wordFinding } from '../../support/worded-finding.ts'
 import { baseSchema, writeCode } from '../../unit/changes/release-fixtures.ts'
 import { reviewFixture } from '../../unit/changes/review-fixture.ts'
 
@@ -7,7 +8,7 @@ const byId = 'SELECT leg FROM trips WHERE id = ?'
 
 function review(oldQuery: string, statements: string, newQuery = byId, path = 'db/V2__next.cql') {
   const edit = `#- edit\n#- ${path}\n${statements}\n${writeCode(newQuery)}`
-  return reviewFixture(`${baseSchema}${writeCode(oldQuery)}${edit}`).report.added
+  return reviewFixture(`${baseSchema}${writeCode(oldQuery)}${edit}`).report.added.map(wordFinding)
 }
 
 describe('a removal', () => {

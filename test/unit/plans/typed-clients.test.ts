@@ -19,7 +19,7 @@ const formatLogin = (user: string) =>
 const planLogin = (user: string) =>
   planReplacement(
     files,
-    ['cluster_name', 'authenticator: PasswordAuthenticator\ncluster_name'],
+    ['cluster_name', 'authenticator: PasswordAuthenticator\nauthorizer: CassandraAuthorizer\ncluster_name'],
     ['# options', formatLogin(user)],
   )
 

@@ -192,8 +192,11 @@ const isAlwaysKept = (path: string): boolean =>
 const mayConfigureClient = (file: SourceFile): boolean =>
   listClientMentions(file).length > 0 || setsLevelVariable(file.text)
 
-/** Returns whether a file that was read only because it might declare something turns out to be irrelevant. */
-export const isIrrelevantFile = memoize((file: SourceFile): boolean => {
+/**
+ * Returns whether a file that was read only because it might declare something turns out to be irrelevant. The mark
+ * lets the extension's bundle leave it out.
+ */
+export const isIrrelevantFile = /* @__PURE__ */ memoize((file: SourceFile): boolean => {
   const { path } = file
   if (file.readError !== undefined || isAlwaysKept(path) || isKafkaSink(file)) return false
   if (isNotebook(path)) return !isClientNotebook(file)

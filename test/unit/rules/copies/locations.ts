@@ -5,6 +5,7 @@ import { expandOccurrences } from '../../../../server/src/core/findings/finding.
 import { buildTracedSnapshot } from '../../../support/check.ts'
 import { parseFixture } from '../../../support/fixture.ts'
 import { listenOn, writeHost, writeKeyspace } from '../../../support/plain-hosts.ts'
+import { wordFinding } from '../../../support/worded-finding.ts'
 
 export interface Layout {
   readonly names?: string
@@ -35,7 +36,10 @@ export function writeCluster(racks: string, layout: Layout = {}): string {
 }
 
 const listFindings = (text: string) => buildTracedSnapshot(parseFixture(text)).findings.flatMap(expandOccurrences)
-export const findCopies = (text: string) => listFindings(text).filter(({ rule }) => rule === 'identity/unfinished-copy')
+export const findCopies = (text: string) =>
+  listFindings(text)
+    .filter(({ rule }) => rule === 'identity/unfinished-copy')
+    .map(wordFinding)
 
 /** Lists the headlines about copies, and then the questions that other helps begin with. */
 function listSuspicions(text: string): readonly string[] {
