@@ -41,8 +41,11 @@ describe('diff', () => {
     ['billing/seed.sql', `DROP TABLE a;\n${'INSERT INTO a VALUES (1);\n'.repeat(50_000)}`],
     ['web/app.js', `${padding('//')}run("${keyspace}")\n`.concat(`// ${keyspace}\n`.repeat(1001))],
     ['vars/cities.yml', `cities:\n${'- Lisbon\n'.repeat(150_000)}`],
-  ])('is quiet about a large %s of another program (%#)', async (path, text) => {
-    expect(await diff({ [path]: text })).toEqual({ status: 0, output: 'No changes to cluster configuration. ' })
+  ])('at most names a large %s of another program (%#)', async (path, text) => {
+    const output = path.endsWith('.js')
+      ? 'No changes to cluster configuration. '
+      : `No changes in the files that could be compared. Foretell did not read your edit of b/${path}. `
+    expect(await diff({ [path]: text })).toEqual({ status: 0, output })
   })
 })
 
