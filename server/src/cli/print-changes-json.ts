@@ -1,6 +1,7 @@
 /** JSON output of `foretell diff`, version 1. Scripts rely on this format, so any change to it needs a new version. */
 
 import { getCommand, type ReviewedChange } from '../core/change-review/change-actions.ts'
+import { getEffect } from '../core/change-review/change-effect.ts'
 import type { ChangeReport } from '../core/change-review/change-report.ts'
 import { omitUndefined } from '../core/collections/omit-undefined.ts'
 import { mapCoveragePaths } from '../core/source/not-analyzed.ts'
@@ -53,14 +54,14 @@ export function changeReportToJson(report: ChangeReport, { base, missing, format
 const publicVersionName = 'release'
 
 function changeToJson(change: ReviewedChange, formatPath: DiffOutputContext['formatPath']) {
-  const { kind, nodes, key, before = null, after = null, takesEffect, action, override, steps, span, side } = change
+  const { kind, nodes, key, before = null, after = null, action, override, steps, span, side } = change
   return {
     kind: kind === 'version' ? publicVersionName : kind,
     nodes: nodes.map(({ name }) => name),
     key: kind === 'version' ? publicVersionName : key,
     before,
     after,
-    takesEffect,
+    takesEffect: getEffect(change),
     action: action.kind,
     ...omitUndefined({ command: getCommand(change), procedure: action.kind === 'procedure' ? action.name : undefined }),
     ...(override === undefined ? {} : { override }),

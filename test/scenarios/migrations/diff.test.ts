@@ -1,5 +1,7 @@
 /** Tests what `foretell diff` says of each statement of a new migration. */
+
 import { expect, test } from 'vitest'
+import { getEffect } from '../../../server/src/core/change-review/change-effect.ts'
 import { reviewFixture } from '../../unit/changes/review-fixture.ts'
 import { createKeyspaces, orders, view, writeHistory } from './history-fixtures.ts'
 
@@ -11,7 +13,7 @@ function addMigration(statements: string, { config = 'cassandra: "5.0"', scripts
   )
   return {
     text,
-    effects: report.changes.map(({ takesEffect }) => takesEffect),
+    effects: report.changes.map(getEffect),
     problems: report.added.flatMap(({ severity, rule }) => (severity === 'info' ? [] : `${severity} ${rule}`)),
   }
 }
@@ -30,9 +32,9 @@ test.each([
 test('a migration is rejected even if the same edit updates a snapshot of the schema', () => {
   const edit = `#- schema.cql\n${orders.replace('note text', 'note int')}\n#- migrations/V4__note.cql\nALTER TABLE orders ADD note int;\n`
   const { report } = reviewFixture(`#- schema.cql\n${orders}\n${writeHistory(history)}#- edit\n${edit}`)
-  expect(report.changes.flatMap(({ span, takesEffect }) => (span.file.path.includes('V4') ? takesEffect : []))).toEqual(
-    ['refused'],
-  )
+  expect(report.changes.flatMap(change => (change.span.file.path.includes('V4') ? getEffect(change) : []))).toEqual([
+    'refused',
+  ])
 })
 
 test('a second view is rejected too while views are disabled', () => {

@@ -1,5 +1,7 @@
 /** Tests how the tool of a folder and its options are found, and what follows from them. */
+
 import { describe, expect, test } from 'vitest'
+import { getEffect } from '../../../server/src/core/change-review/change-effect.ts'
 import { wordFinding } from '../../support/worded-finding.ts'
 import { reviewFixture } from '../../unit/changes/review-fixture.ts'
 import { runCommand } from '../../unit/cli/run-command.ts'
@@ -54,7 +56,7 @@ describe('several statements in a script of golang-migrate', () => {
   test('diff calls none of them applicable', () => {
     const edit = `#- db/migrations/2_more.up.cql\nALTER TABLE orders ADD a int;\nALTER TABLE orders ADD b int;\n`
     const { report, text } = reviewFixture(`${make(url)}#- db/migrations/1_orders.up.cql\n${orders}\n#- edit\n${edit}`)
-    expect(report.changes.map(({ takesEffect }) => takesEffect)).toEqual(['refused', 'refused'])
+    expect(report.changes.map(getEffect)).toEqual(['refused', 'refused'])
     expect(text).not.toContain('is new')
   })
 })
@@ -113,7 +115,7 @@ describe('a new version below the highest', () => {
   test('is not called applicable', () => {
     const { findings, report } = review('', n => `${n}_x.up.cql`)
     expect(findings).toEqual(['warning migration-out-of-order'])
-    expect(report.changes.map(({ takesEffect }) => takesEffect)).toEqual(['ignored'])
+    expect(report.changes.map(getEffect)).toEqual(['ignored'])
   })
 
   test.each([

@@ -1,5 +1,7 @@
 /** Tests that `foretell diff` knows what cass-operator and K8ssandra reject, and what they do themselves. */
+
 import { describe, expect, test } from 'vitest'
+import { getEffect } from '../../../server/src/core/change-review/change-effect.ts'
 import { reviewFixture, reviewReplacement } from './review-fixture.ts'
 
 const storage = `storageConfig: { cassandraDataVolumeClaimSpec: { storageClassName: fast, resources: { requests: { storage: 100Gi } } } }`
@@ -158,7 +160,7 @@ test.each([
   ['K8ssandraCluster', `${k8ssandra}    config: { cassandraYaml: { max_hint_window: 3h } }\n`],
 ])('suggests no nodetool command for a setting of a %s, whose pods restart', (_, resource) => {
   const review = reviewReplacement(resource, ['3h', '2h'])
-  expect(review.report.changes).toMatchObject([{ key: 'max_hint_window', takesEffect: 'restart' }])
+  expect(review.report.changes.map(change => [change.key, getEffect(change)])).toEqual([['max_hint_window', 'restart']])
   // The repair after a long outage is no way to apply the setting.
   expect(review.text).not.toMatch(/nodetool (?!repair)/)
 })

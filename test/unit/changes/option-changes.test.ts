@@ -4,6 +4,7 @@
  */
 
 import { expect, test } from 'vitest'
+import { getEffect } from '../../../server/src/core/change-review/change-effect.ts'
 import { renderChangeMarkdown } from '../../../server/src/core/change-review/change-markdown.ts'
 import { buildChangeReport } from '../../../server/src/core/change-review/change-report.ts'
 import { findLeaks, plantSecrets } from '../../scenarios/secrets/planted-secrets.ts'
@@ -22,7 +23,7 @@ function listChanges(path: string, before: string, after: string): readonly stri
       new Map([[path, `${snapshot.parsed.get(path)?.file.text ?? '-Dcassandra.ring_delay_ms=30000'}\n${lines}\n`]]),
     )
   return buildChangeReport(withLines(before), withLines(after), undefined).changes.map(
-    change => `${change.takesEffect} ${change.key}: ${change.before} → ${change.after}`,
+    change => `${getEffect(change)} ${change.key}: ${change.before} → ${change.after}`,
   )
 }
 

@@ -16,6 +16,7 @@ import { absent } from '../source/fact.ts'
 import { getCommonFolder } from '../source/source-file.ts'
 import type { Span } from '../source/span.ts'
 import type { RevisionChange } from './change.ts'
+import { needs } from './change.ts'
 import { type BeforeAfter, type MatchResult, matchByKeys } from './match-by-keys.ts'
 
 /** A client keeps its identity if its files move, or if a container starts to run it. */
@@ -131,7 +132,7 @@ function createChange(client: Client, difference: string): RevisionChange {
     key: client.name,
     before: undefined,
     after: undefined,
-    takesEffect: 'restart',
+    ...needs('release'),
     span: client.span,
     side: 'after',
     description: `${capitalize(describeClient(client))}: ${difference}.`,

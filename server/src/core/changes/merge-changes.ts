@@ -11,9 +11,10 @@ export const getCause = ({
   openBefore,
   before = openBefore,
   after,
-  takesEffect,
+  need,
+  data,
   side,
-}: RevisionChange): string => JSON.stringify([kind, key, before ?? null, after ?? null, takesEffect, side])
+}: RevisionChange): string => JSON.stringify([kind, key, before ?? null, after ?? null, need.kind, data, side])
 
 /** The first change stands for the others. */
 export const mergeChanges = (group: readonly RevisionChange[]): RevisionChange => ({

@@ -46,6 +46,15 @@ function listFileChanges({ kind, name, before, after }: HostChange): readonly Re
   const values = { before: undefined, after: undefined, [side]: 'set' }
   const key = `${iface.interfaceName} peer ${name}`
   return [
-    { kind: 'wireguard', key, option: 'peer', ...values, nodes: [], takesEffect: 'ordered', span: iface.span, side },
+    {
+      kind: 'wireguard',
+      key,
+      option: 'peer',
+      ...values,
+      nodes: [],
+      need: { kind: 'command', tunnel: 'with-peer' },
+      span: iface.span,
+      side,
+    },
   ]
 }

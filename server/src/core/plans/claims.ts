@@ -44,10 +44,10 @@ export const ofVersion: Claim = ({ kind, key, side }) =>
 /** An operator's resource for a datacenter that comes or goes. */
 export const ofResource =
   (datacenter: string): Claim =>
-  ({ kind, takesEffect }, node) =>
+  ({ kind, need }, node) =>
     kind === 'resource' &&
-    takesEffect !== 'restart' &&
-    takesEffect !== 'live' &&
+    need.kind !== 'restart' &&
+    need.kind !== 'command' &&
     !!node &&
     getNodeDatacenter(node) === datacenter
 

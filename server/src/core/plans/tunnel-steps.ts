@@ -189,8 +189,8 @@ export function addsRoutes({ change: { option }, peer }: TunnelEdit): boolean {
 
 /** `wg syncconf` ignores what wg-quick does itself. Older versions also keep two settings whose line is gone. */
 export function needsTunnelRestart(edit: TunnelEdit): boolean {
-  const { option, takesEffect, side } = edit.change
-  if (takesEffect === 'restart' || option === 'Address') return true
+  const { option, need, side } = edit.change
+  if ((need.kind === 'command' && need.tunnel === 'restart') || option === 'Address') return true
   if (option === 'MTU') return findNewMtu(edit) === undefined
   if (side === 'before' && (option === 'PersistentKeepalive' || option === 'PresharedKey')) return true
 
