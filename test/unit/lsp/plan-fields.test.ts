@@ -3,6 +3,7 @@
 import { afterEach, describe, expect, test } from 'vitest'
 import { canBePublicKey, hasPrivateKeyForm } from '../../../server/src/core/syntax/wireguard/keys.ts'
 import { copyHost, createPrivateKey, createPublicKey, listOrdersFiles } from '../../support/orders-cluster.ts'
+import { share } from '../../support/test-size.ts'
 import { type PlanSession, startPlanSession } from './plan-session.ts'
 
 let editor: PlanSession
@@ -18,8 +19,8 @@ const [name, otherName] = names.filter(
 ) as [string, string]
 const [privateKey, publicKey, otherKey] = [createPrivateKey(name), createPublicKey(name), createPublicKey(otherName)]
 
-describe.each([true, false])('with Git: %s', hasGit => {
-  test.each(['before', 'after'])('a value that is entered %s the edits can be corrected', async time => {
+describe.each(share([false, true]))('with Git: %s', hasGit => {
+  test.each(share(['after', 'before']))('a value that is entered %s the edits can be corrected', async time => {
     editor = await startPlanSession(listOrdersFiles('hook'), { hasGit })
     const tab = await editor.openTab(addNode)
     expect(tab.first.markdown).toContain('Fill in')
@@ -46,7 +47,7 @@ describe.each([true, false])('with Git: %s', hasGit => {
   })
 })
 
-test.each(['before', 'after'])('a wrong value is refused %s the edits, and is not repeated', async time => {
+test.each(share(['before', 'after']))('a wrong value is refused %s the edits, and is not repeated', async time => {
   editor = await startPlanSession(listOrdersFiles())
   const tab = await editor.openTab(addNode)
   if (time === 'after') await tab.applyStep(1)
@@ -78,7 +79,7 @@ test.each(['before', 'after'])('a wrong value is refused %s the edits, and is no
   expect(editor.read()).toEqual(before)
 })
 
-test.each(['0.0.0.0', '10.8.7.7'])('endpoint %s, which `check` calls an error, is refused', async value => {
+test.each(share(['0.0.0.0', '10.8.7.7']))('endpoint %s, which `check` calls an error, is refused', async value => {
   editor = await startPlanSession(listOrdersFiles('hook'))
   const tab = await editor.openTab(addNode)
   const before = await tab.fill(endpointField, value)
@@ -103,7 +104,7 @@ test('an endpoint that gets a warning is written, and the field has the warning'
   })
 })
 
-test.each(['172.20.1.l4', '172.20.1.11', privateKey.slice(0, -1)])(
+test.each(share(['172.20.1.l4', '172.20.1.11', privateKey.slice(0, -1)]))(
   'a wrong endpoint in the files is corrected in its field (%#)',
   async wrong => {
     editor = await startPlanSession(listOrdersFiles('hook'))
@@ -219,7 +220,7 @@ test('a new key replaces only the old one of its host, which is refused', async 
   expect([oldKey, otherKey, publicKey].map(editor.countFilesWith)).toEqual([0, 0, 5])
 })
 
-test.each(['inline', 'hook'] as const)('a copied host with its key %s gets the same fields', async keys => {
+test.each(share(['inline', 'hook'] as const))('a copied host with its key %s gets the same fields', async keys => {
   editor = await startPlanSession(listOrdersFiles(keys))
   for (const [path, text] of Object.entries(copyHost(editor.read()))) await editor.type(path, text)
   await editor.replace(ownFile, 'MTU', '# Ask the network team first.\nMTU')

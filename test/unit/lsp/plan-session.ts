@@ -84,13 +84,19 @@ export async function startPlanSession(files: Files, { hasGit = true } = {}) {
     let { params } = response
     const values: Record<string, string> = { ...params?.values }
 
+    const getInput = () => JSON.stringify([read(), values, commits.length])
+    let shown = { lsp, input: getInput() }
+
     const refresh = async () => {
       response = await plan({ ...params, values })
       params = response.params ?? params
+      shown = { lsp, input: getInput() }
       return response
     }
+    // Like a real tab, it acts on the page that it has, unless something has changed.
+    const getPage = async () => (shown.lsp === lsp && shown.input === getInput() ? response : refresh())
     const fill = async (label: string, value: string, isPublic = false) => {
-      const field = (await refresh()).page!.fields.find(({ host, key }) => `${key} ${host}` === label)!
+      const field = (await getPage()).page!.fields.find(({ host, key }) => `${key} ${host}` === label)!
       const request = { field, value, isPublic, plan: { ...params, values } }
       const { edit, ...answer } = await lsp.request<FillValueResponse>(fillValueRequest, request)
       if (edit) await apply(edit)
@@ -98,7 +104,7 @@ export async function startPlanSession(files: Files, { hasGit = true } = {}) {
       return answer
     }
     const applyStep = async (number: number) => {
-      const { next, noEdit } = await refresh()
+      const { next, noEdit } = await getPage()
       expect(next?.number ?? noEdit).toBe(number)
       await apply(next!.edit)
     }

@@ -6,6 +6,7 @@ import { allProcedures } from '../../../../server/src/core/plans/all-procedures.
 import type { PrintableStep } from '../../../../server/src/core/plans/plan.ts'
 import type { Snapshot } from '../../../../server/src/core/workspace/snapshot.ts'
 import { createKey } from '../../../support/file-editor.ts'
+import { share } from '../../../support/test-size.ts'
 import { unwrap } from '../../../support/unwrap.ts'
 import { createClusterState, loadTwoDatacenters, requirePlan } from '../../plans/plan-fixtures.ts'
 import { procedureCases } from '../../plans/procedure-cases.ts'
@@ -24,7 +25,7 @@ const listCommands = ({ actions }: PrintableStep) =>
 /** The files cannot tell a dead node from one that leaves. */
 const readings: Record<string, string> = { 'remove-node': 'decommission' }
 
-test.each(allProcedures.map(({ name }) => name))('%s', name => {
+test.each(share(allProcedures, 2).map(({ name }) => name))('%s', name => {
   const { request, version, createStart } = procedureCases.findLast(
     other => other.name === name && other.version !== '3.11',
   )!
