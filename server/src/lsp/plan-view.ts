@@ -44,7 +44,7 @@ export function describePlan(
     return {
       ...escapeLines(step),
       title,
-      key: identifyStep(found, index),
+      key: identifyStep(found, index, values),
       isEditable: edits[index]!.files.length > 0 && !edits[index]!.isManual,
       reason: hasCaution ? '' : outOfOrder,
     }
@@ -82,10 +82,16 @@ const escapeLines = (step: PlanStepPage): PlanStepPage => ({
 })
 
 /** A step has the same words whatever values it deploys. With other values, it has to be done again. */
-function identifyStep({ plan }: FoundPlan, index: number): string {
-  const { title, deployed = [] } = plan.steps[index]!
-  const values = plan.progress?.isNamed
-    ? []
-    : deployed.map(({ key, after, span }) => `${key} ${after ?? getSpanText(span)}`)
+function identifyStep({ plan }: FoundPlan, index: number, entered: ReturnType<typeof getKnownValues>): string {
+  const { title, files, deployed = [] } = plan.steps[index]!
+  const isWritten = (value: string): boolean => files.some(({ text }) => text?.includes(value))
+
+  // A named plan writes its own edits, so only what the user enters can change.
+  const values =
+    plan.progress?.isNamed || !plan.progress
+      ? Object.entries(entered)
+          .flatMap(([placeholder, value]) => (isWritten(placeholder) || isWritten(value) ? value : []))
+          .sort()
+      : deployed.map(({ key, after, span }) => `${key} ${after ?? getSpanText(span)}`)
   return values.length > 0 ? `${title} ${computeChecksum(unique(values).join('\n'))}` : title
 }

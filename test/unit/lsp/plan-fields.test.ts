@@ -273,3 +273,17 @@ test('the edit of a step keeps what the user has typed in its files', async () =
   await (await editor.openTab(addNode)).applyStep(1)
   for (const text of [remark, '# fra-db4\n']) expect(editor.read()[path]).toContain(text)
 })
+
+test('only the step that deploys a value loses its ticks when the value is corrected', async () => {
+  editor = await startPlanSession(listOrdersFiles('hook'))
+  const tab = await editor.openTab(addNode)
+  const listKeys = async () => (await tab.refresh()).page!.steps.map(({ key }) => key)
+
+  await tab.fill(endpointField, '172.20.1.41')
+  const entered = await listKeys()
+  await tab.applyStep(1)
+  expect(await listKeys()).toEqual(entered)
+
+  await tab.fill(endpointField, '172.20.1.14')
+  expect((await listKeys()).map((key, index) => key === entered[index])).toEqual([false, true, true])
+})
