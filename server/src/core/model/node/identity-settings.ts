@@ -50,7 +50,7 @@ export function findMisspelledProviderKey(
     [parameters, 'seeds'],
   ] as const) {
     if (owner?.kind !== 'mapping' || findYamlEntry(owner, intended)) continue
-    const entry = owner.entries.find(({ key }) => isTypoOf(key.text, intended))
+    const entry = owner.entries.find(({ key }) => key.text.toLowerCase() === intended || isTypoOf(key.text, intended))
     if (entry) return { span: entry.key.span, intended }
   }
   return undefined

@@ -95,6 +95,16 @@ seed_provider:
       - seed: "10.20.1.11"
 #       ^^^^ 💡 warning[settings/missing-key]: seeds
 `,
+    `
+#- cluster: 1x1
+#- cassandra: 5.0
+#- dc1/db1/cassandra.yaml (patch)
+seed_provider:
+  - class_name: org.apache.cassandra.locator.SimpleSeedProvider
+    parameters:
+      - Seeds: "10.20.1.11"
+#       ^^^^^ 💡 warning[settings/missing-key]: seeds
+`,
   ],
   valid: '#- cluster: 1x1',
   fixed: {

@@ -2,18 +2,21 @@ import { findConfigClassProperty } from '../../catalog/settings-catalog.ts'
 import type { VersionSeries } from '../../catalog/versions/version-series.ts'
 import { joinSentences } from '../../format/message-template.ts'
 import { nodeSettingEntity } from '../../model/entity.ts'
+import type { Node } from '../../model/node/node.ts'
+import { getBooleanSetting, getNumberSetting } from '../../model/node/setting.ts'
 import { getNodeSettingLoadErrors, getNodeStartupErrors } from '../../model/node/settings-validation.ts'
+import { knownValue } from '../../source/fact.ts'
 import { findLegacyMaximum } from '../../validation/cassandra-yaml/load/legacy-converters.ts'
 import type { SettingLoadError } from '../../validation/cassandra-yaml/load/loaded-value.ts'
 import { describeExpectedSetting } from '../../validation/cassandra-yaml/startup/startup-messages.ts'
-import { defineRule } from '../rule.ts'
+import { defineRule, type Violation } from '../rule.ts'
 import { replaceSpan } from '../shared/line-edits.ts'
 import { describeExpectedType, formatSettingValue } from '../shared/setting-values.ts'
 
 export default defineRule({
   id: 'settings/out-of-range',
   scope: 'node',
-  effects: ['refuses'],
+  effects: ['refuses', 'never-works'],
   certainty: 'proven',
   title: 'setting value out of range',
   description: joinSentences(
@@ -30,6 +33,7 @@ export default defineRule({
   sources: [
     'Cassandra: DatabaseDescriptor.applySimpleConfig, GuardrailsOptions',
     'Measured with the JAR files of Cassandra 3.11.19, 4.0.19, 4.1.10, 5.0.9 and 6.0-alpha2',
+    'Measured: starts of 4.1.10 and 5.0.9 with a native_transport_port above 65535',
   ],
   invalid: `
 #- cassandra: 4.1
@@ -46,13 +50,23 @@ seed_provider:
     parameters:
       - seeds: 10.0.0.1
 `,
+  moreInvalid: [
+    `
+#- cluster: 1x1
+#- dc1/db1/cassandra.yaml (patch)
+native_transport_port: 90422
+#                      ^^^^^ error[settings/out-of-range]: 90422
+`,
+  ],
   valid: '#- cluster: 1x1',
   fixed: { replace: 'phi_convict_threshold: 20', with: 'phi_convict_threshold: 16' },
   *check(node) {
+    yield* checkClientPort(node)
     for (const error of getNodeSettingLoadErrors(node)) {
       if (error.kind !== 'too-large') continue
       yield {
         span: error.span,
+        effect: 'refuses',
         headline: `Cassandra will not start because ${formatSettingValue(error.path, error.text ?? '')} is out of range for ${error.path}`,
         detail: error.versionNote,
         help: `Use ${describeLimit(node.version.series, error)}`,
@@ -66,6 +80,7 @@ seed_provider:
       const { nearest } = error
       yield {
         span: error.span,
+        effect: 'refuses',
         headline: `Cassandra will not start because ${actual} is out of range for ${name}`,
         detail: error.versionNote,
         help: error.expected ? `Use a value that is ${describeExpectedSetting(error.expected)}` : 'Correct the value',
@@ -78,6 +93,25 @@ seed_provider:
     }
   },
 })
+
+/** Cassandra accepts the file, and fails only at the end of its start, when it opens the port. */
+function checkClientPort(node: Node): readonly Violation[] {
+  const name = 'native_transport_port'
+  const port = getNumberSetting(node, name)
+  const isOpened = knownValue(getBooleanSetting(node, 'start_native_transport')) === true
+  if (!isOpened || port.kind !== 'known' || !port.span || (port.value >= 0 && port.value <= 65535)) return []
+
+  return [
+    {
+      span: port.span,
+      effect: 'never-works',
+      preventsStart: true,
+      headline: `Cassandra will not start because ${port.value} is out of range for ${name}`,
+      help: 'Use a value that is between 1 and 65535',
+      entities: [nodeSettingEntity(node, name)],
+    },
+  ]
+}
 
 /** Describes the limit of the Java type that a number violates. The startup checks can restrict a setting further. */
 function describeLimit(series: VersionSeries, { type, owner, path, text, quantityProblem }: SettingLoadError): string {
