@@ -109,6 +109,9 @@ async function correctValues(stage: Stage): Promise<void> {
 
     await enter(keyField, publicKey)
     await editor.page.locator('.tab.dirty').first().waitFor()
+    // The peers need the corrected key, so their step has to be done again.
+    await plan.getByRole('checkbox', { checked: true }).waitFor({ state: 'detached' })
+    await plan.getByText('Save 6 files first').waitFor()
     await plans.applyEdits(2)
     await editor.saveAll()
     assert.deepEqual([publicKey, otherKey].map(countFilesWith), [6, 0])
