@@ -77,6 +77,8 @@ async function typeTooHighFactor(stage: Stage): Promise<void> {
     await editor.page.keyboard.press('Escape')
     await entries.waitFor({ state: 'hidden' })
     await editor.openQuickFix('Show the steps')
+    // The first entry is the way back.
+    await editor.page.keyboard.press('ArrowDown')
     await editor.page.keyboard.press('Enter')
     await plan.getByRole('heading', { name: /from 3 to 5/ }).waitFor()
     await plan.locator('.summary .fails', { hasText: 'It has 3' }).first().waitFor()
