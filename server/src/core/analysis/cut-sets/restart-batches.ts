@@ -260,28 +260,45 @@ function buildSingleNodeBatches(
 function buildBatches(cluster: SimulatedCluster, guards: readonly RequestGuard[]): readonly (readonly number[])[] {
   const racks = interleaveRacks(cluster.topology)
   const checker = createRestartChecker(cluster, guards)
-  const ring =
-    cluster.ring && !needsNetworkPathAnalysis(summarizeClusterNetwork(cluster), 'nodes') ? cluster.ring : undefined
+  const hasPaths = needsNetworkPathAnalysis(summarizeClusterNetwork(cluster), 'nodes')
+  const ring = hasPaths ? undefined : cluster.ring
   // If a whole rack can be down, so can each of its nodes. Only the nodes of the other racks are tested individually.
   const nodesToTest = racks.filter(rack => checker.listAtRisk(rack).length > 0).flat()
   if (!ring) markCriticalNodes(checker, nodesToTest)
-  else if (nodesToTest.length > 0)
-    for (const guard of guards) {
-      markCriticalReplicas(cluster, ring, guard)
-      guard.isAtRisk = guard.criticalNodes.size > 0
-    }
+  else if (nodesToTest.length > 0) markCriticalGuards(cluster, ring, guards)
+
   const batches: number[][] = []
-  const findFirstFit = (nodes: readonly number[]) => batches.findIndex(batch => !checker.isUnsafe([...batch, ...nodes]))
-  const individualNodes = racks.filter(rack => checker.isUnsafe(rack)).flat()
+  const findFirstFit = (nodes: readonly number[], start = 0) =>
+    batches.findIndex((batch, index) => index >= start && !checker.isUnsafe([...batch, ...nodes]))
+  const splitRacks = racks.filter(rack => checker.isUnsafe(rack))
   for (const rack of racks.filter(candidate => !checker.isUnsafe(candidate)))
     addToBatch(batches, rack, findFirstFit(rack))
-  const conflicts = ring && individualNodes.length > 0 ? buildConflicts(cluster, ring, guards, batches) : undefined
-  for (const node of individualNodes) {
-    const index = conflicts ? conflicts.findFirstFit(node, batches.length) : findFirstFit([node])
-    conflicts?.add(node, index >= 0 ? index : batches.length)
-    addToBatch(batches, [node], index)
+
+  const conflicts = ring && splitRacks.length > 0 ? buildConflicts(cluster, ring, guards, batches) : undefined
+  // Without tokens and paths, a rack's nodes are alike: a batch that had no room for one has none for the next.
+  const areAlike = !cluster.ring && !hasPaths
+  for (const rack of splitRacks) {
+    let start = 0
+    for (const node of rack) {
+      const found = conflicts ? conflicts.findFirstFit(node, batches.length) : findFirstFit([node], start)
+      const index = found >= 0 ? found : batches.length
+      conflicts?.add(node, index)
+      addToBatch(batches, [node], found)
+      if (areAlike) start = index
+    }
   }
   return batches
+}
+
+function markCriticalGuards(
+  cluster: SimulatedCluster,
+  ring: NonNullable<SimulatedCluster['ring']>,
+  guards: readonly RequestGuard[],
+): void {
+  for (const guard of guards) {
+    markCriticalReplicas(cluster, ring, guard)
+    guard.isAtRisk = guard.criticalNodes.size > 0
+  }
 }
 
 function markCriticalNodes(checker: RestartChecker, nodes: readonly number[]): void {
