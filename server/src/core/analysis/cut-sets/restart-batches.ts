@@ -260,45 +260,36 @@ function buildSingleNodeBatches(
 function buildBatches(cluster: SimulatedCluster, guards: readonly RequestGuard[]): readonly (readonly number[])[] {
   const racks = interleaveRacks(cluster.topology)
   const checker = createRestartChecker(cluster, guards)
-  const hasPaths = needsNetworkPathAnalysis(summarizeClusterNetwork(cluster), 'nodes')
-  const ring = hasPaths ? undefined : cluster.ring
+  const ring =
+    cluster.ring && !needsNetworkPathAnalysis(summarizeClusterNetwork(cluster), 'nodes') ? cluster.ring : undefined
   // If a whole rack can be down, so can each of its nodes. Only the nodes of the other racks are tested individually.
   const nodesToTest = racks.filter(rack => checker.listAtRisk(rack).length > 0).flat()
   if (!ring) markCriticalNodes(checker, nodesToTest)
-  else if (nodesToTest.length > 0) markCriticalGuards(cluster, ring, guards)
-
+  else if (nodesToTest.length > 0)
+    for (const guard of guards) {
+      markCriticalReplicas(cluster, ring, guard)
+      guard.isAtRisk = guard.criticalNodes.size > 0
+    }
   const batches: number[][] = []
   const findFirstFit = (nodes: readonly number[], start = 0) =>
     batches.findIndex((batch, index) => index >= start && !checker.isUnsafe([...batch, ...nodes]))
-  const splitRacks = racks.filter(rack => checker.isUnsafe(rack))
+  const individualNodes = racks.filter(rack => checker.isUnsafe(rack)).flat()
   for (const rack of racks.filter(candidate => !checker.isUnsafe(candidate)))
     addToBatch(batches, rack, findFirstFit(rack))
+  const conflicts = ring && individualNodes.length > 0 ? buildConflicts(cluster, ring, guards, batches) : undefined
 
-  const conflicts = ring && splitRacks.length > 0 ? buildConflicts(cluster, ring, guards, batches) : undefined
-  // Without tokens and paths, a rack's nodes are alike: a batch that had no room for one has none for the next.
-  const areAlike = !cluster.ring && !hasPaths
-  for (const rack of splitRacks) {
-    let start = 0
-    for (const node of rack) {
-      const found = conflicts ? conflicts.findFirstFit(node, batches.length) : findFirstFit([node], start)
-      const index = found >= 0 ? found : batches.length
-      conflicts?.add(node, index)
-      addToBatch(batches, [node], found)
-      if (areAlike) start = index
-    }
+  // Batches only grow, so one that had no room for a node has none for an interchangeable one.
+  const classByNode = cluster.ring ? undefined : classifyNodes(cluster)
+  const startByClass = new Map<number, number>()
+  for (const node of individualNodes) {
+    const nodeClass = classByNode?.[node] ?? node
+    const found = conflicts?.findFirstFit(node, batches.length) ?? findFirstFit([node], startByClass.get(nodeClass))
+    const index = found >= 0 ? found : batches.length
+    conflicts?.add(node, index)
+    startByClass.set(nodeClass, index)
+    addToBatch(batches, [node], found)
   }
   return batches
-}
-
-function markCriticalGuards(
-  cluster: SimulatedCluster,
-  ring: NonNullable<SimulatedCluster['ring']>,
-  guards: readonly RequestGuard[],
-): void {
-  for (const guard of guards) {
-    markCriticalReplicas(cluster, ring, guard)
-    guard.isAtRisk = guard.criticalNodes.size > 0
-  }
 }
 
 function markCriticalNodes(checker: RestartChecker, nodes: readonly number[]): void {
