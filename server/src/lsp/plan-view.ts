@@ -4,6 +4,7 @@ import { unique } from '../core/collections/lists.ts'
 import { describeCopiedKeys } from '../core/editor/copied-keys.ts'
 import { getKnownValues, listPlanFields } from '../core/editor/plan-fields.ts'
 import { escapeControlCharacters } from '../core/format/escape.ts'
+import type { FilledValues } from '../core/format/fill-values.ts'
 import { isSimulated } from '../core/plans/plan.ts'
 import { renderPlanMarkdown } from '../core/plans/plan-markdown.ts'
 import { buildPlanPage, type PlanStepPage } from '../core/plans/plan-page.ts'
@@ -82,7 +83,7 @@ const escapeLines = (step: PlanStepPage): PlanStepPage => ({
 })
 
 /** A step has the same words whatever values it deploys. With other values, it has to be done again. */
-function identifyStep({ plan }: FoundPlan, index: number, entered: ReturnType<typeof getKnownValues>): string {
+function identifyStep({ plan }: FoundPlan, index: number, entered: FilledValues): string {
   const { title, files, deployed = [] } = plan.steps[index]!
   const isWritten = (value: string): boolean => files.some(({ text }) => text?.includes(value))
 

@@ -11,7 +11,7 @@ import { containsPlaceholder } from '../../source/placeholder.ts'
 import { redactLogins } from '../../source/redact-secrets.ts'
 import type { Span } from '../../source/span.ts'
 import { createSpan, type Located, located } from '../../source/span.ts'
-import { isTypoOf } from '../../strings/closest-name.ts'
+import { findNearMiss } from '../../strings/closest-name.ts'
 import type { ParsedCassandraYaml } from '../../syntax/parsed-file.ts'
 import type { ParsedWireGuard } from '../../syntax/wireguard/syntax-tree.ts'
 import { findYamlEntry, type YamlMapping, type YamlNode, type YamlScalar } from '../../syntax/yaml/yaml-tree.ts'
@@ -50,7 +50,7 @@ export function findMisspelledProviderKey(
     [parameters, 'seeds'],
   ] as const) {
     if (owner?.kind !== 'mapping' || findYamlEntry(owner, intended)) continue
-    const entry = owner.entries.find(({ key }) => key.text.toLowerCase() === intended || isTypoOf(key.text, intended))
+    const entry = owner.entries.find(({ key }) => findNearMiss(key.text, [intended]))
     if (entry) return { span: entry.key.span, intended }
   }
   return undefined
