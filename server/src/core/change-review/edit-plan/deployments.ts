@@ -23,9 +23,17 @@ import type { NotAnalyzed } from '../../source/not-analyzed.ts'
 import { isRendered, resolveOrigin } from '../../source/rendered-file.ts'
 import { outlineYamlFile } from '../coverage/file-edits.ts'
 import { isVariablesFile } from '../coverage/unrelated-edits.ts'
+import {
+  type Difference,
+  type Edit,
+  getPath,
+  hasNoEffect,
+  type TypedDifference,
+  type Unit,
+  wholeUnit,
+} from '../steps/differences.ts'
 import { listBegunFiles } from './begun-files.ts'
-import { type Difference, type Edit, hasNoEffect, type TypedDifference, type Unit, wholeUnit } from './differences.ts'
-import { formatEdits, getPath } from './edit-names.ts'
+import { formatEdits } from './edit-names.ts'
 import { getOwnAction, type OrderedStep } from './ordered-step.ts'
 
 export interface DeploymentContext {

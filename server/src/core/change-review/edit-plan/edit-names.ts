@@ -5,11 +5,8 @@ import { unique } from '../../collections/lists.ts'
 import { code } from '../../format/message-template.ts'
 import { formatList } from '../../format/text-format.ts'
 import { formatNames } from '../../plans/name-lists.ts'
-import { getOriginPath, isRendered } from '../../source/rendered-file.ts'
-import type { Difference } from './differences.ts'
-
-export const getPath = ({ change, tunnelEdit }: Difference): string =>
-  getOriginPath((tunnelEdit?.change ?? change).span)
+import { isRendered } from '../../source/rendered-file.ts'
+import { type Difference, getPath } from '../steps/differences.ts'
 
 function nameEdit({ unit, change: { kind, key, option } }: Difference): string {
   if (unit.kind === 'keyspace') return `the replication of ${code(key)}`

@@ -9,7 +9,7 @@ import { getOriginPath } from '../../source/rendered-file.ts'
 import type { ReviewedChange } from '../change-actions.ts'
 import type { ChangeReport } from '../change-report.ts'
 import { listClusterFiles } from '../finding-clusters.ts'
-import { type Edit, selectChanges } from './differences.ts'
+import { type Edit, selectChanges } from '../steps/differences.ts'
 
 type Part = ClusterChanges<ReviewedChange>
 

@@ -2,8 +2,8 @@
 
 import type { ChangeAction } from '../../changes/change-action.ts'
 import type { PrintableStep } from '../../plans/plan.ts'
+import type { TypedDifference } from '../steps/differences.ts'
 import type { ChainedPart } from './chain-procedures.ts'
-import type { TypedDifference } from './differences.ts'
 
 export interface OrderedStep {
   readonly step: PrintableStep

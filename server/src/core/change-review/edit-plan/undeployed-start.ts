@@ -3,8 +3,8 @@
 import { joinSentences } from '../../format/message-template.ts'
 import type { Plan } from '../../plans/plan.ts'
 import type { Snapshot } from '../../workspace/snapshot.ts'
+import { createEdit, listDifferences } from '../steps/differences.ts'
 import { alignBase } from './align-edit.ts'
-import { createEdit, listDifferences } from './differences.ts'
 import { formatEdits } from './edit-names.ts'
 import type { Revision } from './resume-plan.ts'
 

@@ -59,6 +59,9 @@ export interface Edit {
 
 export const wholeUnit = '*'
 
+export const getPath = ({ change, tunnelEdit }: Difference): string =>
+  getOriginPath((tunnelEdit?.change ?? change).span)
+
 export const compareStates: (from: Snapshot, to: Snapshot) => ModelComparison = memoizeWithKey(
   (from: Snapshot, to: Snapshot) => compareModels(from, to),
   (from, to) => [from, to],

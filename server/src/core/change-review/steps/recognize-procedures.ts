@@ -1,31 +1,34 @@
 /**
  * Recognizes the procedure that an edit is a step of, and the steps that the edit skips.
  *
- * Each step is compared with the files before and after the edit. A step that only runs commands leaves no trace in the
- * files, so its status is inferred from its position between the other steps.
+ * A step that only runs commands leaves no trace in the files, so its status is inferred from its position between the
+ * other steps.
  */
 
-import { lazy, memoize } from '../cache/memoize.ts'
-import type { ChangedCluster } from '../changes/comparison.ts'
-import { isOperatorManaged } from '../changes/deployment/match-operators.ts'
-import { mayHoldData } from '../changes/skipped-bootstraps.ts'
-import { groupBy } from '../collections/group-by.ts'
-import { unique } from '../collections/lists.ts'
-import { joinSentences } from '../format/message-template.ts'
-import { renderText } from '../format/text.ts'
-import { formatList } from '../format/text-format.ts'
-import type { Cluster } from '../model/cluster/cluster.ts'
-import { copyCluster } from '../model/cluster/copy-cluster.ts'
-import { isNameBeingAdded } from '../model/cluster/marked-new.ts'
-import { collectSeedNodes } from '../model/cluster/seed-map.ts'
-import { getNodeDatacenter } from '../model/node/node.ts'
-import { listOriginFiles } from '../source/rendered-file.ts'
-import type { Snapshot } from '../workspace/snapshot.ts'
-import { getProcedure } from './all-procedures.ts'
-import { applyStepEdit } from './apply-step-edit.ts'
-import { type CandidateProcedure, listCandidateProcedures } from './candidate-procedures.ts'
-import type { PlanClusterState, PlanStep } from './procedure.ts'
-import { describeClientTolerance, getClientResilienceRows } from './step-tolerance.ts'
+import { lazy } from '../../cache/memoize.ts'
+import type { ChangedCluster } from '../../changes/comparison.ts'
+import { isOperatorManaged } from '../../changes/deployment/match-operators.ts'
+import { mayHoldData } from '../../changes/skipped-bootstraps.ts'
+import { groupBy } from '../../collections/group-by.ts'
+import { unique } from '../../collections/lists.ts'
+import { mapTasks, runToCompletion, type Task } from '../../control-flow/task.ts'
+import { joinSentences } from '../../format/message-template.ts'
+import { renderText } from '../../format/text.ts'
+import { formatList } from '../../format/text-format.ts'
+import type { Cluster } from '../../model/cluster/cluster.ts'
+import { copyCluster } from '../../model/cluster/copy-cluster.ts'
+import { isNameBeingAdded } from '../../model/cluster/marked-new.ts'
+import { collectSeedNodes } from '../../model/cluster/seed-map.ts'
+import { getNodeDatacenter } from '../../model/node/node.ts'
+import { getProcedure } from '../../plans/all-procedures.ts'
+import { applyStepEdit } from '../../plans/apply-step-edit.ts'
+import { type CandidateProcedure, listCandidateProcedures } from '../../plans/candidate-procedures.ts'
+import { enableOverrides } from '../../plans/deployed/adapt-plan.ts'
+import type { PlanClusterState, PlanRequest, PlanStep } from '../../plans/procedure.ts'
+import { describeClientTolerance, getClientResilienceRows } from '../../plans/step-tolerance.ts'
+import type { Snapshot } from '../../workspace/snapshot.ts'
+import { createEdit, type Difference, getPath } from './differences.ts'
+import { type AppliedStep, listReachedSteps, matchSteps } from './match-steps.ts'
 
 export interface RecognizedProcedure {
   readonly name: string
@@ -44,7 +47,7 @@ export interface RecognizedStep {
   /**
    * The status of the step with respect to the edit.
    * - `before`: it was already done, or it leaves no trace in the files.
-   * - `done`: the edit performs it.
+   * - `done`: the edit performs it, or a part of it.
    * - `missing`: it is not done, but a later step is.
    * - `later`: it is still to come.
    */
@@ -61,17 +64,18 @@ type Request = Pick<CandidateProcedure, 'name' | 'request'>
 /** Further candidates of one procedure would be similar. */
 const maxCandidatesPerProcedure = 3
 
-export function recognizeProcedures(
+export function* recognizeProcedures(
   before: Snapshot,
   after: Snapshot,
   change: ChangedCluster,
-): readonly RecognizedProcedure[] {
-  return [...groupBy(listCandidateProcedures(change), ({ name }) => name).values()]
+): Task<readonly RecognizedProcedure[]> {
+  const candidates = [...groupBy(listCandidateProcedures(change), ({ name }) => name).values()]
     .flatMap(alike => alike.slice(0, maxCandidatesPerProcedure))
     .filter(candidate => candidate.refusal === undefined && isApplicable(candidate, change))
     .map(({ name, request }): Request => ({ name, request: { ...request, ignoresAssumptions: true } }))
     .concat(listLeavingDatacenters(change))
-    .flatMap(candidate => matchProcedure(candidate, change, before, after) ?? [])
+  const recognized = yield* mapTasks(candidates, candidate => matchProcedure(candidate, change, before, after))
+  return recognized.flatMap(procedure => procedure ?? [])
 }
 
 /** Before the nodes of a datacenter leave, and after its data has, the plan takes them out of the seed lists. */
@@ -94,30 +98,32 @@ function isApplicable({ name, request }: Request, change: ChangedCluster): boole
   )
 }
 
-function matchProcedure(
+function* matchProcedure(
   { name, request }: Request,
   change: ChangedCluster,
   before: Snapshot,
   after: Snapshot,
-): RecognizedProcedure | undefined {
-  const oldState: PlanClusterState = { snapshot: before, cluster: omitOldKeyspaces(change.before) }
-  const newState: PlanClusterState = { snapshot: after, cluster: omitOldKeyspaces(change.after) }
-  const result = getProcedure(name).plan(request, oldState)
-  if (!result.ok) return undefined
+): Task<RecognizedProcedure | undefined> {
+  const typed = { snapshot: after, change }
+  const start = omitOldKeyspaces(enableOverrides({ snapshot: before, cluster: change.before, typed }))
+  const newState = omitOldKeyspaces({ snapshot: after, cluster: change.after, typed })
+  const result = getProcedure(name).plan(request, start)
+  const applied = result.ok && (yield* applySteps(result.value.steps, start, request))
+  if (!applied) return undefined
 
   const outline = result.value
-  const traces = outline.steps.map(step => ({
-    pendingBefore: listPendingFiles(step, oldState),
-    pendingAfter: listPendingFiles(step, newState),
-  }))
-  const isDone = traces.map(trace => trace.pendingBefore.length > 0 && trace.pendingAfter.length === 0)
+  const match = yield* matchSteps(start.snapshot, applied, createEdit(before, after, change.before.name))
+  // Seed lists that name the new nodes from the start take nothing away that the steps before them need.
+  const isDone = listReachedSteps(match).map(
+    (isReached, index) => isReached && !(outline.steps[index]!.purpose === 'seeds' && change.added.length > 0),
+  )
   const stages = assignStages(outline.steps)
   const done = new Set(stages.filter((_, index) => isDone[index]))
   if (done.size === 0) return undefined
 
   const steps = outline.steps.map((step, index): RecognizedStep => {
-    const files = traces[index]!.pendingAfter
-    const state = getStepStatus(index, stages, isDone, files.length > 0)
+    const files = isDone[index] ? [] : listEditedFiles(applied[index]!, match.changes[index]!)
+    const state = getStepStatus(index, stages, isDone, match.states[index] !== undefined)
     return {
       title: step.title,
       state,
@@ -137,28 +143,40 @@ function matchProcedure(
   return {
     name,
     title: outline.title,
-    explanation: explainMatch(steps, outline.steps, isOutOfOrder),
+    explanation: explainMatch(steps, outline.steps, isOutOfOrder, match.states.indexOf('partly made')),
     isOutOfOrder,
     steps,
-    getEndState: lazy(() => applySteps(outline.steps.slice(isDone.lastIndexOf(true) + 1), newState)),
+    getEndState: lazy(() => {
+      const rest = runToCompletion(applySteps(outline.steps.slice(isDone.lastIndexOf(true) + 1), newState, request))
+      const end = rest?.at(-1)?.after.snapshot
+      return end === after ? undefined : end
+    }),
   }
 }
 
 /** A plan alters a keyspace that only saved output has without a file, so old output cannot show that it did not. */
-const omitOldKeyspaces = memoize((cluster: Cluster): Cluster => {
+function omitOldKeyspaces(state: PlanClusterState): PlanClusterState {
+  const { cluster } = state
   const keyspaces = cluster.keyspaces.filter(({ isObserved }) => !isObserved)
   const isKept = keyspaces.length === cluster.keyspaces.length || cluster.observed?.areMembersPresent
-  return isKept ? cluster : copyCluster(cluster, { keyspaces })
-})
+  return isKept ? state : { ...state, cluster: copyCluster(cluster, { keyspaces }) }
+}
 
-function applySteps(steps: readonly PlanStep[], start: PlanClusterState): Snapshot | undefined {
-  let state = start
+/** Makes the edits of the steps, one after the other. Returns undefined if one of them cannot be made. */
+function* applySteps(
+  steps: readonly PlanStep[],
+  start: PlanClusterState,
+  { hosts }: PlanRequest,
+): Task<readonly AppliedStep[] | undefined> {
+  const applied: AppliedStep[] = []
   for (const { edit } of steps) {
-    const applied = edit && applyStepEdit(state, edit(state), [])
-    if (applied && !applied.ok) return undefined
-    state = applied?.value.after ?? state
+    yield 'recognizing procedures'
+    const state = omitOldKeyspaces(applied.at(-1)?.after ?? start)
+    const result = applyStepEdit(state, edit?.(state) ?? new Map(), hosts)
+    if (!result.ok) return undefined
+    applied.push(result.value)
   }
-  return state.snapshot === start.snapshot ? undefined : state.snapshot
+  return applied
 }
 
 /** Assigns a stage number to each step. Consecutive combinable steps share a stage. */
@@ -186,20 +204,15 @@ function getStepStatus(
   return hasPendingEdits || index > first ? 'missing' : 'before'
 }
 
-/** Lists the paths that a step would still change in the given state. */
-function listPendingFiles({ edit }: PlanStep, state: PlanClusterState): readonly string[] {
-  const paths = [...(edit?.(state) ?? [])].flatMap(([path, text]) => {
-    const file = state.snapshot.findFile(path)?.file
-    if (file?.text === text) return []
-    return file ? listOriginFiles(file).map(source => source.path) : [path]
-  })
-  return unique(paths)
-}
+/** An edit that cannot be written to a template is named by the place of the value. */
+const listEditedFiles = ({ files }: AppliedStep, changes: readonly Difference[]): readonly string[] =>
+  unique(files.length > 0 ? files.map(({ path }) => path) : changes.map(getPath))
 
 function explainMatch(
   steps: readonly RecognizedStep[],
   definitions: readonly PlanStep[],
   isOutOfOrder: boolean,
+  partlyMade: number,
 ): string {
   const numbered = steps.map(({ state }, index) => ({ state, number: String(index + 1), step: definitions[index]! }))
   const filterByStatus = (status: RecognizedStep['state']) => numbered.filter(({ state }) => state === status)
@@ -219,6 +232,10 @@ function explainMatch(
       `Finish ${describeStep(done[0]!)} before you start ${describeStep(done.at(-1)!)}.`,
       done[0]!.step.outOfOrder,
     )
+
+  // Naming the next step would invite it too early.
+  if (partlyMade >= 0) return `This edit performs only a part of ${describeStep(numbered[partlyMade]!)}.`
+
   const nextHint = next && `The next step is "${next.step.title}".`
   if (steps.length === 1) return 'This edit is the only step of the procedure.'
   const firstTitle = `"${done[0]!.step.title}"`
